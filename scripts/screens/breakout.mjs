@@ -75,6 +75,11 @@ export async function takeBreakout(camera, sitting) {
   const words = "At night, nobody at the border can confirm a match with the bureau.";
   await camera.take("breakout-2-idea", { ...phone, act: (page) => page.fill(".idea-form textarea", words) });
 
+  await asChair("setBreakoutTimer", { breakoutId: breakout.id, seconds: 380 });
+  await asChair("showInBreakout", { breakoutId: breakout.id, topicId: topicIds[0] });
+  await camera.take("breakout-2-shown-board", board);
+  await camera.take("breakout-2-shown-hall", sitting.hall);
+
   const { ranking } = await asChair("openRanking", { breakoutId: breakout.id }, "ranking { id }");
   for (const [index, country] of countries
     .filter((_, place) => place % 7 !== 5)

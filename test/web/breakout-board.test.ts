@@ -1,6 +1,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { openRanking } from "../support/breakout.js";
+import { ask, openPoll, openPresentation } from "../support/presentation.js";
 import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
 import {
@@ -106,7 +107,13 @@ describeInBrowser("the board of a breakout", () => {
     for (let tabs = 0; tabs < 12 && (await page.locator(".idea:focus").count()) === 0; tabs += 1)
       await press(page, "Tab");
     await press(page, "ArrowDown", "Enter");
-    await expectTexts(page.getByRole("option"), ["Borders", "Éducation", "New topic", "Withdraw the idea …"]);
+    await expectTexts(page.getByRole("option"), [
+      "Borders",
+      "Éducation",
+      "New topic",
+      "Show on all screens",
+      "Withdraw the idea …",
+    ]);
     await press(page, "Escape");
     await expectFocus(page, "Second");
     await moveByKeys(page, "edu");
@@ -301,5 +308,93 @@ describeInBrowser("the board of a breakout", () => {
     await page.locator(".board-side > .button").click();
     await page.getByRole("textbox").waitFor();
     await expectUsable(page, "an idea said aloud");
+  });
+
+  async function visitHall(): Promise<Page> {
+    const { id } = table.demo;
+    const { accessCode } = await table.demo.chair.mutate("openHallScreen", { roundTableId: id }, "accessCode");
+    return (await environment.visit(accessCode, `/hall/${id}`, { width: 1280, height: 720 })).page;
+  }
+
+  it("shows an idea or a topic in the hall and runs a timer, with the keyboard alone", async () => {
+    await table.openBreakout();
+    const long = "Our posts are offline for hours. ".repeat(15).trim();
+    await table.createTopic("Borders", [await table.post("gh", "No scanners")]);
+    await table.post("ke", long);
+    const [{ page }, hall] = [await table.visit(CHAIR, LAPTOP), await visitHall()];
+    const stage = hall.locator(".hall-stage");
+    await expectText(stage, /Please scan and check in[^]*127\.0\.0\.1[^]*30 delegations are present/);
+    const pressOn = async (target: Locator): Promise<void> => (await target.focus(), press(page, "Enter"));
+
+    await list(page, "Not grouped yet").getByRole("listitem").focus();
+    await moveByKeys(page, "show");
+    await expectTexts(hall.locator(".hall-shown-idea"), [long]);
+    await expectText(stage, /Kenya\s+Challenge/);
+    await expectTexts(hall.locator(".hall-page"), [""]);
+    await pressOn(page.locator(".topic summary"));
+    await pressOn(button(page.locator(".menu-card"), "Show on all screens"));
+    await expectText(stage, /Borders[^]*Ghana[^]*No scanners/);
+    await button(page, "Undo").click();
+    await expectText(page.locator(".board-shown"), /On all screens\s+Kenya/);
+
+    await pressOn(button(page, "Set a timer …"));
+    await page.getByLabel("Minutes for ideas").fill("5");
+    await press(page, "Enter");
+    await expectText(stage, /Time left\s+0[345]:\d\d/);
+    await expectUsable(page, "the board with a shown idea and a timer");
+    const endsAt = async (): Promise<number> => Date.parse((await table.read("timerEndsAt")).timerEndsAt);
+    const before = await endsAt();
+    await pressOn(button(page, "One more minute"));
+    await expectValue(endsAt, before + 60_000);
+    await table.asChair("setBreakoutTimer", { breakoutId: table.breakoutId, seconds: 1 });
+    for (const screen of [page, hall]) await screen.getByText("The time is up").waitFor();
+    await pressOn(button(page, "Stop the timer"));
+    await expectFocus(page, "Set a timer …");
+    await pressOn(button(page, "Stop showing"));
+    await hall.locator(".hall-ideas").waitFor();
+    await expectCount(hall.locator(".breakout-timer"), 0);
+    await hall.context().close();
+  });
+
+  it("keeps the presentation of the item in reach, and lets it interrupt the hall", async () => {
+    const presentationId = await openPresentation(table.demo.chair, table.itemId);
+    await ask(await table.demo.delegate("ke"), presentationId, "Who pays for it?");
+    await table.openBreakout();
+    const ideaId = await table.post("gh", "No scanners");
+    const [{ page }, hall] = [await table.visit(CHAIR, LAPTOP), await visitHall()];
+    await button(page, "Presentation, questions and polls").click();
+    const question = page.getByRole("listitem").filter({ hasText: "Who pays for it?" });
+    await question.getByRole("button").first().click();
+    await expectText(hall.locator(".hall-question"), "Who pays for it?");
+    await page.getByText("A question or poll is on the hall screen").waitFor();
+    await expectUsable(page, "the board with a presentation");
+    await question.getByRole("button").first().click();
+    await hall.locator(".hall-ideas").waitFor();
+
+    const pollId = await openPoll(table.demo.chair, presentationId);
+    await hall.locator(".hall-item").waitFor();
+    for (const country of AFRICAN_COUNTRIES.slice(0, 5))
+      await table.asDelegate(country, "answerPoll", { pollId, choices: [1] });
+    for (const mutation of ["closePoll", "showPollResults"]) await table.asChair(mutation, { pollId });
+    await hall.locator(".hall-results").waitFor();
+    await table.asChair("showInBreakout", { breakoutId: table.breakoutId, ideaId });
+    await expectTexts(hall.locator(".hall-shown-idea"), ["No scanners"]);
+    await hall.context().close();
+  });
+
+  it.each([1440, 360])("never covers an idea with its menu at a width of %i pixels", async (width) => {
+    await table.openBreakout();
+    for (const letter of "ABCDEFGH") await table.createTopic(letter, [await table.post("ke", `Idea ${letter}`)]);
+    const { page } = await table.visit(CHAIR, { width, height: 700 });
+    for (const letter of "ADH") {
+      const row = list(page, letter).getByRole("listitem");
+      await row.getByText(`Idea ${letter}`).click();
+      const [menu, idea] = [(await page.locator(".move-menu").boundingBox())!, (await row.boundingBox())!];
+      const meets = (at: "x" | "y", size: "width" | "height"): boolean =>
+        menu[at] + 1 < idea[at] + idea[size] && idea[at] + 1 < menu[at] + menu[size];
+      const isInWindow = menu.y >= 0 && menu.y + menu.height <= 700;
+      expect([letter, meets("x", "width") && meets("y", "height"), isInWindow]).toEqual([letter, false, true]);
+      await press(page, "Escape");
+    }
   });
 });

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { BrowserContext } from "playwright-core";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { type Plenary, openSitting, expectText, loadPlenary, screenText } from "./hall-plenary.js";
+import { qrOn } from "./qr-reader.js";
 import {
   type BrowserSession,
   describeInBrowser,
@@ -40,6 +41,8 @@ describeInBrowser("the hall screen", () => {
   it("follows the sitting: welcome, agenda item, text in its language, speaker and suspension", async () => {
     const { page } = hall;
     await expectText(page, /Welcome\s+مرحباً بكم\s+Bienvenue\s+Bienvenidos/);
+    await expectText(page, /Please scan and check in[^]*127\.0\.0\.1[^]*No delegation is present yet/);
+    expect(await qrOn(page)).toBe(new URL("/", page.url()).href);
     const french = await environment.visit("demo-observer", `/hall/${plenary.id}`, { language: "fr" });
     await expectText(french.page, /^[^]*Bienvenue/);
     await openSitting(plenary);

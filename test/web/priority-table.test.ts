@@ -34,6 +34,13 @@ async function expectHallAccessible(hall: Page, where: string): Promise<void> {
   }
 }
 
+/** The other pages of the hall lie beside its box. */
+const textsOnPage = (page: Page, selector: string): Promise<string[]> =>
+  page.evaluate(`[...document.querySelectorAll("${selector}")].filter((one) => {
+    const [own, box] = [one, one.closest(".breakout-paged")].map((element) => element.getBoundingClientRect());
+    return own.left > box.left - 1 && own.right < box.right + 1;
+  }).map((one) => one.innerText)`);
+
 describeInBrowser("priorities on the hall screen, in the plenary and at the secretariat", () => {
   let environment: TestEnvironment;
   let africa: BreakoutRoundTable;
@@ -116,15 +123,39 @@ describeInBrowser("priorities on the hall screen, in the plenary and at the secr
     await page.clock.install();
     await africa.asChair("closeRanking", { rankingId });
     await expectText(stage(page), /Africa\u2069: our priorities[^]*Topic G\s+Thème G[^]*Page 1 of 2/);
-    await expectTexts(
-      page.locator(".rank-disc"),
-      [1, 2, 2, 4, 4, 4].map((rank) => `Rank\n${rank}`),
-    );
+    const ranks = [1, 2, 2, 4, 4, 4].map((rank) => `Rank\n${rank}`);
+    expect(await textsOnPage(page, ".rank-disc")).toEqual(ranks);
     await expectCount(page.locator(".rank-disc[data-top]"), 3);
     await expectValue(async () => {
       await page.clock.fastForward(5_000);
-      return page.locator(".hall-ranking .hall-wordings").allInnerTexts();
+      return textsOnPage(page, ".hall-ranking .hall-wordings");
     }, ["Topic F"]);
+  });
+
+  it("shows long titles and their translations whole, on as many pages as they need", async () => {
+    await africa.nextItem();
+    await africa.openBreakout();
+    for (const letter of "ABCDEF") {
+      const long = (locale: string): string => `${letter} ${locale} ${"cooperation with providers ".repeat(5)}`;
+      const topicId = await africa.createTopic(long("EN"));
+      for (const locale of ["AR", "ES", "FR"])
+        await africa.asChair("renameIdeaTopic", { topicId, title: long(locale), locale });
+    }
+    const { page } = await visitHall();
+    const expectWhole = async (list: string): Promise<void> => {
+      await page.locator(list).waitFor();
+      await expectText(stage(page), /Page \d of [2-6]/);
+      const cut = await page.evaluate(`[...document.querySelectorAll(".breakout-paged li bdi")].filter((title) => {
+        const [own, row, box] = [title, title.closest("li"), title.closest(".breakout-paged")].map((one) => one.getBoundingClientRect());
+        return own.top < row.top - 1 || own.bottom > Math.min(row.bottom, box.bottom) + 1;
+      }).length`);
+      expect([list, cut]).toEqual([list, 0]);
+    };
+    await expectWhole(".hall-gathering .hall-topics");
+    const rankingId = await openRanking(africa.demo.chair, africa.breakoutId);
+    await expectWhole(".is-choice");
+    await africa.asChair("closeRanking", { rankingId });
+    await expectWhole(".hall-ranking");
   });
 
   it("lets the secretariat arrange rows from themes and topics, while the plenary follows", async () => {
@@ -205,7 +236,7 @@ describeInBrowser("priorities on the hall screen, in the plenary and at the secr
   it("has accessible hall scenes in all languages", async () => {
     await africa.nextItem();
     await africa.openBreakout();
-    await africa.createTopic("Borders", [await africa.post("sd", "ينقطع الاتصال", { locale: "AR" })]);
+    const topicId = await africa.createTopic("Borders", [await africa.post("sd", "ينقطع الاتصال", { locale: "AR" })]);
     await africa.createTopic("Training");
     const halls = await Promise.all(LANGUAGES.map(async (language) => (await visitHall(language)).page));
     const expectScene = async (selector: string): Promise<void> => {
@@ -215,6 +246,9 @@ describeInBrowser("priorities on the hall screen, in the plenary and at the secr
       }
     };
     await expectScene(".hall-ideas");
+    await africa.asChair("setBreakoutTimer", { breakoutId: africa.breakoutId, seconds: 1 });
+    await africa.asChair("showInBreakout", { breakoutId: africa.breakoutId, topicId });
+    await expectScene(".hall-shown-ideas");
     const rankingId = await openRanking(africa.demo.chair, africa.breakoutId);
     await expectScene(".is-choice");
     await africa.asChair("closeRanking", { rankingId });

@@ -13,6 +13,8 @@ export interface BoardState {
   readonly authorOf: (idea: Idea) => string | undefined;
   /** Whether ideas can be grouped: until the round table is over, so that the rapporteur can tidy up after the breakout. */
   readonly mayGroup: boolean;
+  /** Whether the user can show ideas and topics, and set the timer. */
+  readonly mayLead: boolean;
   /** The new topic whose title has the cursor. */
   readonly namedTopicId: string | null;
   readonly nameTopic: Dispatch<SetStateAction<string | null>>;

@@ -3,6 +3,7 @@ import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { useBoard } from "./board-context.js";
+import { ShowButton } from "./board-shown.js";
 import type { Idea, Topic } from "./breakout-state.js";
 import { EditDialog } from "./idea-dialogs.js";
 import { IdeaText } from "./idea-parts.js";
@@ -31,7 +32,7 @@ interface BoardListProps {
 
 /** The ideas of one topic, or of none. Tab reaches the list, the arrows move in it, and Enter opens the menu of an idea. */
 export function BoardList({ topic, label, title, menu, empty }: BoardListProps) {
-  const { breakout, groups, authorOf, mayGroup } = useBoard();
+  const { breakout, groups, authorOf, mayGroup, mayLead } = useBoard();
   const all = groups.get(topic?.id ?? null) ?? [];
   const least = topic ? SHOWN_IN_TOPIC : PORTION;
   const [limit, setLimit] = useState(least);
@@ -59,6 +60,7 @@ export function BoardList({ topic, label, title, menu, empty }: BoardListProps) 
             mayCorrect={breakout.isOpen && idea.isEnteredByStaff === true}
             isTabStop={idea.id === tabStop}
             mayMove={mayGroup}
+            mayShow={mayLead}
           />
         ))}
       </ul>
@@ -175,19 +177,23 @@ interface CardProps {
   readonly isTabStop: boolean;
   readonly mayMove: boolean;
   readonly mayCorrect: boolean;
+  readonly mayShow: boolean;
 }
 
 /** The list handles its clicks and keys, so it is drawn again only when the idea changes. */
-const Card = memo(function Card({ idea, author, isInTopic, isTabStop, mayMove, mayCorrect }: CardProps) {
+const Card = memo(function Card({ idea, author, isInTopic, isTabStop, mayMove, mayCorrect, mayShow }: CardProps) {
   const supports = t("breakout.haveThisToo", { count: idea.supportCount });
   return (
     <li className="idea" tabIndex={isTabStop ? 0 : -1} draggable={mayMove}>
       <IdeaText idea={idea} author={author}>
         {isInTopic ? (
-          <span className="idea-supports" role="img" aria-label={supports}>
-            <Icon name="people" />
-            <span className="number">{idea.supportCount}</span>
-          </span>
+          <>
+            <span className="idea-supports" role="img" aria-label={supports}>
+              <Icon name="people" />
+              <span className="number">{idea.supportCount}</span>
+            </span>
+            {mayShow && <ShowButton ideaId={idea.id} />}
+          </>
         ) : undefined}
       </IdeaText>
       {mayCorrect && isInTopic && <CorrectButton idea={idea} />}
@@ -195,6 +201,7 @@ const Card = memo(function Card({ idea, author, isInTopic, isTabStop, mayMove, m
         <div className="idea-foot">
           <span>{idea.supportCount > 0 && supports}</span>
           {mayCorrect && <CorrectButton idea={idea} />}
+          {mayShow && <ShowButton ideaId={idea.id} />}
           {mayMove && (
             <button type="button" className="button is-plain is-small" tabIndex={-1} aria-haspopup="dialog">
               {t("board.moveTo")} <Icon name="down" />

@@ -10,6 +10,7 @@ import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { useBoard } from "./board-context.js";
 import { BoardList, KEYS_HINT } from "./board-list.js";
+import { BoardTimer } from "./board-timer.js";
 import { expectedAnswers, type Ranking } from "./breakout-state.js";
 import { AloudDialog, TakePartDialog } from "./idea-dialogs.js";
 import { BreakoutIcon, Stressed } from "./idea-parts.js";
@@ -79,8 +80,11 @@ function Lead() {
             ? t("board.item", { number: item.position, title: item.title })
             : t("breakout.item", { number: item.position })}
         </p>
-        <h1 dir="auto">{question ?? item.title}</h1>
+        <h1 dir="auto" tabIndex={-1}>
+          {question ?? item.title}
+        </h1>
       </div>
+      <BoardTimer />
       <div className="board-tools">
         {breakout.hidesNames && <span className="state-mark">{t("board.namesHidden")}</span>}
         {authors.size > 0 && (

@@ -1,6 +1,7 @@
 import "./board.css";
-import { useEffect, useMemo, useRef, useState } from "react";
-import { t } from "../../messages/messages.js";
+import "./board-leading.css";
+import { lazy, Suspense, useEffect, useMemo, useRef, useState } from "react";
+import { t, withMessages } from "../../messages/messages.js";
 import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
@@ -12,15 +13,18 @@ import { BreakoutDownloads } from "../files/lazy-downloads.js";
 import { BoardContext, type BoardState } from "./board-context.js";
 import { Topics, Ungrouped } from "./board-main.js";
 import { Panel, type Part, StripButtons, Tabs } from "./board-panels.js";
+import { OnAllScreens } from "./board-shown.js";
 import { BoardSteps } from "./board-steps.js";
 import { ideasByTopic } from "./breakout-state.js";
 import { useAuthors } from "./use-authors.js";
 import { type LiveBreakout, useBreakout } from "./use-breakout.js";
 
+const Presentation = lazy(() => withMessages("presentation", import("../presentation/beside-breakout.js")));
+
 /** The facilitator page while it shows a breakout: the ideas that are not grouped yet, the topics, and the next step. */
 export default function Board({ item, page }: WithPageParts & { readonly item: Item }) {
   const { Header, Steps } = page;
-  const { roundTable, chooseText } = useRoundTable();
+  const { roundTable, chooseText, mayPreside } = useRoundTable();
   const { phase } = useFeedState();
   const { clock } = useApp();
   const times = useTimes();
@@ -53,8 +57,16 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
               </p>
             )}
             <page.StrawPolls />
+            {isUnderWay && item.presentation && (
+              <ErrorBoundary>
+                <Suspense>
+                  <Presentation id={item.presentation.id} mayPreside={mayPreside} key={item.presentation.id} />
+                </Suspense>
+              </ErrorBoundary>
+            )}
             <ErrorBoundary>{board ? <Topics /> : <Loading error={live.error} retry={live.reload} />}</ErrorBoundary>
-            {Boolean(live.breakout?.ideas.length) && <BreakoutDownloads id={item.breakout!.id} />}
+            {Boolean(live.breakout?.ideas.size) && <BreakoutDownloads id={item.breakout!.id} />}
+            <ErrorBoundary>{board && <OnAllScreens />}</ErrorBoundary>
           </main>
           {board && isUnderWay ? <BoardSteps page={page} /> : <Steps roundTable={roundTable} />}
           <Tabs part={part} show={show} />
@@ -75,12 +87,15 @@ function useCurrentReport({ breakout, reload }: LiveBreakout): void {
 }
 
 function useBoardState(item: Item, { breakout, change, sendAnswer }: LiveBreakout): BoardState | null {
-  const { seats, state } = useRoundTable().roundTable;
+  const { roundTable, mayPreside } = useRoundTable();
+  const { seats, state } = roundTable;
   const [namedTopicId, nameTopic] = useState<string | null>(null);
   const [placed] = useState(() => new Set<string>());
   const authorOf = useAuthors(seats, breakout?.ideas);
   const groups = useMemo(() => breakout && ideasByTopic(breakout), [breakout]);
   if (!breakout || !groups) return null;
   const mayGroup = state !== "CLOSED" && state !== "CANCELLED";
-  return { breakout, change, sendAnswer, item, groups, authorOf, mayGroup, namedTopicId, nameTopic, placed };
+  // No screen shows the breakout of another item.
+  const mayLead = mayPreside && breakout.isOpen && item.state === "UNDER_DISCUSSION";
+  return { breakout, change, sendAnswer, item, groups, authorOf, mayGroup, mayLead, namedTopicId, nameTopic, placed };
 }

@@ -10,6 +10,7 @@ import type { Closable } from "../../parts/form-dialog.js";
 import { EditDialog, WithdrawDialog } from "./idea-dialogs.js";
 import { titleOf } from "../../parts/topic-title.js";
 import { useGrouping } from "./use-grouping.js";
+import { useShowing } from "./use-showing.js";
 
 interface MoveMenuProps extends Closable {
   /** The idea as it was when the menu opened. */
@@ -86,13 +87,16 @@ export function MoveMenu({ idea, row, onClose }: MoveMenuProps) {
 }
 
 function useChoices(idea: Idea, typed: string): readonly Choice[] {
-  const { breakout } = useBoard();
+  const { breakout, mayLead } = useBoard();
+  const showing = useShowing().choiceFor({ kind: "IDEA", id: idea.id });
   const { mayPreside } = useRoundTable();
   const { move, createTopic } = useGrouping();
   const openDialog = useDialogs();
   /** The choices keep their places while somebody else adds or merges topics. */
   const [topics] = useState(breakout.topics.filter(({ id }) => id !== idea.topic?.id));
   const matches = ({ label }: Choice): boolean => searchable(label).includes(searchable(typed));
+  // Enter after the title of a new topic, such as "Screen", must not put the idea before the room.
+  const beginsWithTyped = ({ label }: Choice): boolean => searchable(label).startsWith(searchable(typed));
   const toTopics = topics.map((topic) => ({ key: topic.id, label: titleOf(topic), run: () => move(idea, topic) }));
   const edit = (): void => openDialog((close) => <EditDialog idea={idea} onClose={close} />);
   const withdraw = (): void => openDialog((close) => <WithdrawDialog idea={idea} onClose={close} />);
@@ -100,6 +104,7 @@ function useChoices(idea: Idea, typed: string): readonly Choice[] {
   const others: readonly Choice[] = [
     untitled,
     ...(idea.topic ? [{ key: "none", label: t("board.notGrouped"), run: () => move(idea, null) }] : []),
+    ...(mayLead ? [{ key: "show", ...showing, stays: true }] : []),
     ...(idea.isEnteredByStaff && breakout.isOpen
       ? [{ key: "edit", label: `${t("board.editIdea")} …`, run: edit, stays: true }]
       : []),
@@ -112,20 +117,43 @@ function useChoices(idea: Idea, typed: string): readonly Choice[] {
     label: t("board.newTopicNamed", { title: typed }),
     run: () => createTopic(idea, typed),
   };
-  return [...toTopics.filter(matches), ...others.filter(matches), ...(typed ? [titled] : [])];
+  return [
+    ...toTopics.filter(matches),
+    ...others.filter((choice) => matches(choice) && (choice.key !== "show" || beginsWithTyped(choice))),
+    ...(typed ? [titled] : []),
+  ];
 }
 
-/** Opens a modal dialog below the element, or as near to it as the window allows. */
+/** The distance from the edges of the window and from the idea, in pixels. */
+const GAP = 8;
+/** The field and two choices. */
+const LEAST_HEIGHT = 160;
+
+/**
+ * Opens a modal dialog that leaves the element in view: below it, or else beside it, or else on the side with more room, where
+ * its list scrolls.
+ */
 function useMenuBeside(element: HTMLElement) {
   const menu = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     const dialog = menu.current!;
     dialog.showModal();
-    const { left, right, bottom } = element.getBoundingClientRect();
-    const start = isRightToLeft() ? innerWidth - right : left;
-    const within = (place: number, room: number): string => `${Math.max(8, Math.min(place, room - 8))}px`;
-    dialog.style.insetInlineStart = within(start, innerWidth - dialog.offsetWidth);
-    dialog.style.insetBlockStart = within(bottom, innerHeight - dialog.offsetHeight);
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    const { offsetWidth: width, offsetHeight: height, style } = dialog;
+    const [start, end] = isRightToLeft() ? [innerWidth - right, innerWidth - left] : [left, right];
+    const within = (place: number, room: number): string => `${Math.max(GAP, Math.min(place, room - GAP))}px`;
+    const [above, below] = [top - 2 * GAP, innerHeight - bottom - 2 * GAP];
+    const beside = [end + GAP, start - GAP - width].find((place) => place >= GAP && place + width + GAP <= innerWidth);
+    if (height > below && beside !== undefined) {
+      style.insetInlineStart = `${beside}px`;
+      style.insetBlockStart = within(top, innerHeight - height);
+    } else {
+      const isBelow = height <= below || below >= above;
+      const room = Math.max(LEAST_HEIGHT, isBelow ? below : above);
+      style.insetInlineStart = within(start, innerWidth - width);
+      style.maxBlockSize = `${room}px`;
+      style[isBelow ? "insetBlockStart" : "insetBlockEnd"] = `${innerHeight - room - GAP}px`;
+    }
     return () => dialog.close();
   }, [element]);
   return menu;

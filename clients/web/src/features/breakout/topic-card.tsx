@@ -13,6 +13,7 @@ import type { Topic } from "./breakout-state.js";
 import { titleOf } from "../../parts/topic-title.js";
 import { BreakoutIcon, TopicTitle } from "./idea-parts.js";
 import { DeleteDialog, MergeDialog, RenameDialog, SplitDialog, type TopicDialogProps } from "./topic-dialogs.js";
+import { useShowing } from "./use-showing.js";
 
 export function TopicCard({ topic }: { readonly topic: Topic }) {
   const { mayGroup, namedTopicId } = useBoard();
@@ -33,16 +34,19 @@ export function TopicCard({ topic }: { readonly topic: Topic }) {
 }
 
 function TopicMenu({ topic }: { readonly topic: Topic }) {
-  const { breakout, groups } = useBoard();
+  const { breakout, groups, mayLead } = useBoard();
+  const showing = useShowing().choiceFor({ kind: "TOPIC", id: topic.id });
   const openDialog = useDialogs();
-  const choice = (label: string, TopicDialog: ComponentType<TopicDialogProps>) => (
+  const opening = (TopicDialog: ComponentType<TopicDialogProps>) => () =>
+    openDialog((close) => <TopicDialog topic={topic} onClose={close} />);
+  const choice = (label: string, run: () => unknown) => (
     <button
       type="button"
       className="button is-plain"
       onClick={({ currentTarget }) => {
-        // The dialog gives the focus back to where it was, and this button is hidden by then.
+        // This button is about to be hidden, so it can neither keep the focus nor get it back from a dialog.
         currentTarget.closest("details")?.querySelector("summary")?.focus();
-        openDialog((close) => <TopicDialog topic={topic} onClose={close} />);
+        void run();
       }}
     >
       {label}
@@ -56,10 +60,11 @@ function TopicMenu({ topic }: { readonly topic: Topic }) {
   );
   return (
     <Menu label={label}>
-      {choice(t("board.rename.open"), RenameDialog)}
-      {breakout.topics.length > 1 && choice(t("board.merge.open"), MergeDialog)}
-      {groups.get(topic.id)!.length > 1 && choice(t("board.split.open"), SplitDialog)}
-      {choice(t("board.delete.open"), DeleteDialog)}
+      {choice(t("board.rename.open"), opening(RenameDialog))}
+      {breakout.topics.length > 1 && choice(t("board.merge.open"), opening(MergeDialog))}
+      {groups.get(topic.id)!.length > 1 && choice(t("board.split.open"), opening(SplitDialog))}
+      {mayLead && choice(showing.label, showing.run)}
+      {choice(t("board.delete.open"), opening(DeleteDialog))}
     </Menu>
   );
 }

@@ -22,7 +22,7 @@ import { About } from "./about.js";
 import { PollControls } from "./poll-controls.js";
 import { type Presentation, type Question, usePresentation } from "./use-presentation.js";
 
-interface ChairProps {
+export interface ChairProps {
   readonly id: string;
   readonly mayPreside: boolean;
 }
@@ -37,8 +37,7 @@ export default function Chair({ id, mayPreside }: ChairProps) {
         <h1 dir="auto">{presentation.agendaItem.title}</h1>
         <About presentation={presentation} />
       </section>
-      <QuestionList presentation={presentation} mayPreside={mayPreside} />
-      {presentation.mayRun && <PollControls presentation={presentation} />}
+      <Controls presentation={presentation} mayPreside={mayPreside} />
     </div>
   );
 }
@@ -46,6 +45,15 @@ export default function Chair({ id, mayPreside }: ChairProps) {
 interface QuestionListProps {
   readonly presentation: Presentation;
   readonly mayPreside: boolean;
+}
+
+export function Controls({ presentation, mayPreside }: QuestionListProps) {
+  return (
+    <>
+      <QuestionList presentation={presentation} mayPreside={mayPreside} />
+      {presentation.mayRun && <PollControls presentation={presentation} />}
+    </>
+  );
 }
 
 function QuestionList({ presentation, mayPreside }: QuestionListProps) {

@@ -1,8 +1,11 @@
 import "./breakout-scenes.css";
+import "./breakout-pages.css";
 import { type ReactNode, useEffect, useState } from "react";
 import { isRightToLeft, type Language } from "../../messages/messages.js";
 import { varsOf } from "../../features/priority-table/regions.js";
-import { PAGE_DURATION } from "../../features/hall/pagination.js";
+import type { Breakout } from "../../features/breakout/breakout-state.js";
+import { BreakoutTimer } from "../../features/breakout/timer.js";
+import { PAGE_DURATION, PageNumber, usePagination } from "../../features/hall/pagination.js";
 
 /** A text in one language; undefined if it is not known which. */
 export interface Wording {
@@ -42,17 +45,38 @@ export function InLanguage({ text, language }: Wording) {
 
 interface HeadProps {
   readonly title: readonly Wording[];
+  /** Its timer stands beside the title. */
+  readonly breakout?: Breakout;
   /** The figure that matters most, and its words. */
   readonly children: ReactNode;
 }
 
-export function Head({ title, children }: HeadProps) {
+export function Head({ title, breakout, children }: HeadProps) {
   return (
     <div className="hall-head breakout-head">
       <h2>
         <Wordings wordings={title} />
       </h2>
       <p>{children}</p>
+      {breakout && <BreakoutTimer breakout={breakout} />}
+    </div>
+  );
+}
+
+interface PagedProps {
+  /** Changes whenever the content may need other pages. */
+  readonly of: string;
+  readonly sizes?: Parameters<typeof usePagination>[1];
+  readonly children: ReactNode;
+}
+
+/** Content of any height. What does not fit continues on further pages, which are shown in turn. */
+export function Paged({ of, sizes, children }: PagedProps) {
+  const { box, page, pages } = usePagination(of, sizes);
+  return (
+    <div className="breakout-paged">
+      <div ref={box}>{children}</div>
+      <PageNumber page={page} pages={pages} />
     </div>
   );
 }

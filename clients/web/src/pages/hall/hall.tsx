@@ -1,13 +1,15 @@
 import "./hall.css";
-import { Link } from "wouter";
+import { lazy, Suspense } from "react";
 import { HallRoundTableDocument } from "../../api/generated/hall.js";
 import { MyAdmissionDocument } from "../../api/generated/session.js";
 import { useRoomFeed } from "../../parts/use-round-table-feed.js";
-import { FeedProvider, useApp } from "../../parts/app-context.js";
-import { t } from "../../messages/messages.js";
+import { FeedProvider } from "../../parts/app-context.js";
+import { t, withMessages } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { HallScreen } from "./hall-screen.js";
 import { useQuery } from "../../parts/use-query.js";
+
+const ObserverRequired = lazy(() => withMessages("takingPart", import("./observer-required.js")));
 
 /**
  * The screen in the hall. It signs in as an observer, and the API gives observers only what everybody in the hall may
@@ -21,7 +23,12 @@ export default function Hall({ id }: { readonly id: string }) {
   });
   const standing = data?.roundTable?.myAdmission.standing;
   if (standing === "OBSERVER") return <FollowedHall id={id} leave={() => refetch({ requestPolicy: "network-only" })} />;
-  if (standing) return <ObserverRequired id={id} />;
+  if (standing)
+    return (
+      <Suspense>
+        <ObserverRequired id={id} />
+      </Suspense>
+    );
   return (
     <main className="page">
       <p role="status">{error ? causeOf(error) : fetching ? t("page.loading") : t("connection.notAdmitted")}</p>
@@ -36,24 +43,5 @@ function FollowedHall({ id, leave }: { readonly id: string; readonly leave: () =
     <FeedProvider value={feed}>
       <HallScreen leave={leave} />
     </FeedProvider>
-  );
-}
-
-function ObserverRequired({ id }: { readonly id: string }) {
-  const { session } = useApp();
-  return (
-    <main className="page hall-refusal">
-      <h1>{t("hall.ownCode")}</h1>
-      <p>{t("hall.ownCodeWhy")}</p>
-      <p>{t("hall.ownCodeHow")}</p>
-      <p className="hall-refusal-actions">
-        <Link className="button" href={`/table/${id}`}>
-          {t("hall.toTable")}
-        </Link>
-        <button type="button" className="button" onClick={() => void session.signOut()}>
-          {t("page.signOut")}
-        </button>
-      </p>
-    </main>
   );
 }

@@ -1,11 +1,20 @@
 import "./presentation-scene.css";
+import { type ReactNode, useEffect, useState } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { useAnswerCounts } from "../../features/presentation/use-answer-counts.js";
-import { type Poll, type Presentation, usePresentation } from "../../features/presentation/use-presentation.js";
+import {
+  type Poll,
+  type Presentation,
+  type Question,
+  usePresentation,
+} from "../../features/presentation/use-presentation.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import { SpeakerScene } from "./speaker-scene.js";
+
+/** How long the results of a poll interrupt a breakout, in milliseconds. */
+const RESULTS_DURATION = 120_000;
 
 interface PresentationSceneProps {
   readonly id: string;
@@ -20,23 +29,59 @@ export default function PresentationScene({ id, roundTable }: PresentationSceneP
   const { polls, shownQuestion } = presentation;
   const open = polls.findLast(({ state }) => state === "OPEN");
   if (open) return <OpenPoll poll={open} count={answerCountOf(open) ?? 0} />;
-  if (shownQuestion)
-    return (
-      <div className="hall-item hall-question">
-        <p className="hall-label">{t("presentation.questions")}</p>
-        <p className="hall-headline" dir="auto">
-          {shownQuestion.text}
-        </p>
-        {shownQuestion.author && (
-          <p className="hall-label" dir="auto">
-            {shownQuestion.author.displayName}
-          </p>
-        )}
-      </div>
-    );
+  if (shownQuestion) return <ShownQuestion question={shownQuestion} />;
   if (roundTable.speaker) return <SpeakerScene roundTable={roundTable} />;
-  const shown = polls.findLast(({ state, results }) => state === "SHOWN" && results !== null);
+  const shown = polls.findLast(hasShownResults);
   return shown ? <PollResults poll={shown} /> : <Title presentation={presentation} />;
+}
+
+interface PresentationFirstProps {
+  readonly id: string;
+  /** Changes when the chair goes on with the breakout, which ends the results of a poll. */
+  readonly step: string;
+  readonly children: ReactNode;
+}
+
+/** The scene of a breakout, unless the presentation of its item has an open poll, a shown question or new results. */
+export function PresentationFirst({ id, step, children }: PresentationFirstProps) {
+  const { presentation } = usePresentation(id);
+  const answerCountOf = useAnswerCounts(presentation);
+  const results = useNewResults(presentation?.polls, step);
+  const open = presentation?.polls.findLast(({ state }) => state === "OPEN");
+  if (open) return <OpenPoll poll={open} count={answerCountOf(open) ?? 0} />;
+  if (presentation?.shownQuestion) return <ShownQuestion question={presentation.shownQuestion} />;
+  return results ? <PollResults poll={results} /> : children;
+}
+
+/** Results stay shown for good. So only those count that have appeared on this screen a moment ago. */
+function useNewResults(polls: readonly Poll[] | undefined, step: string): Poll | undefined {
+  const shown = polls?.filter(hasShownResults);
+  const ids = shown?.map(({ id }) => id).join();
+  const [old, setOld] = useState({ ids, step });
+  if (ids !== undefined && (old.ids === undefined || old.step !== step)) setOld({ ids, step });
+  useEffect(() => {
+    const timer = setTimeout(() => setOld({ ids, step }), RESULTS_DURATION);
+    return () => clearTimeout(timer);
+  }, [ids, step]);
+  return shown?.findLast(({ id }) => old.ids?.includes(id) === false);
+}
+
+const hasShownResults = ({ state, results }: Poll): boolean => state === "SHOWN" && results !== null;
+
+function ShownQuestion({ question }: { readonly question: Question }) {
+  return (
+    <div className="hall-item hall-question">
+      <p className="hall-label">{t("presentation.questions")}</p>
+      <p className="hall-headline" dir="auto">
+        {question.text}
+      </p>
+      {question.author && (
+        <p className="hall-label" dir="auto">
+          {question.author.displayName}
+        </p>
+      )}
+    </div>
+  );
 }
 
 function Title({ presentation }: { readonly presentation: Presentation }) {

@@ -30,7 +30,7 @@ function useAddress({ conference: { id } }: HallRoundTable): Address | undefined
   // eslint-disable-next-line react-hooks/exhaustive-deps -- twice a minute
   useEffect(() => void (mayMove && refetch()), [now]);
   const hasExpired = joining?.expiresAt && Date.parse(joining.expiresAt) <= now;
-  return joining && addressOf(hasExpired ? { ...joining, code: null } : joining);
+  return joining && addressOf(hasExpired ? { ...joining, code: null, path: null } : joining);
 }
 
 /** One line at the foot of every scene, for people who come late. */
@@ -50,7 +50,13 @@ export function TakingPartLine({ roundTable }: Props) {
 export function PauseScene({ kind, roundTable }: ComponentProps<typeof BreakScene>) {
   const address = useAddress(roundTable);
   const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "takingPart");
-  if (kind !== "welcome" || !address?.code || !languages) return <BreakScene kind={kind} roundTable={roundTable} />;
+  if (kind !== "welcome" || !address?.code || !languages)
+    return (
+      <>
+        <BreakScene kind={kind} roundTable={roundTable} />
+        {kind === "welcome" && <Directions roundTable={roundTable} address={address} />}
+      </>
+    );
   return (
     <HallLanguagesProvider value={languages}>
       <div className="hall-join">
@@ -77,6 +83,40 @@ export function PauseScene({ kind, roundTable }: ComponentProps<typeof BreakScen
         <Present roundTable={roundTable} />
       </div>
     </HallLanguagesProvider>
+  );
+}
+
+/** Stands beside a scene that asks something of the delegations. */
+export function HowToTakePart({ roundTable }: Props) {
+  return <Directions roundTable={roundTable} address={useAddress(roundTable)} />;
+}
+
+/** The address with its QR code, and how many are present. Whoever joins with the code is checked in by the admission. */
+function Directions({ roundTable, address }: Props & { readonly address: Address | undefined }) {
+  const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "takingPart");
+  if (!address || !languages) return <div className="hall-directions" />;
+  const { link, host, typed, code } = address;
+  const count = roundTable.seats.filter(({ isPresent }) => isPresent).length;
+  return (
+    <div className="hall-directions">
+      <Qr text={link} label={t("takingPart.scan")} />
+      <div>
+        <p className="hall-request">
+          <HallLanguagesProvider value={languages}>
+            <Multilingual text={({ t }) => t(code ? "takingPart.scan" : "takingPart.checkIn")} />
+          </HallLanguagesProvider>
+        </p>
+        <p className="hall-address">
+          <bdi>{code ? typed : host}</bdi>
+        </p>
+        {code && (
+          <p>
+            {t("takingPart.code")} <bdi className="hall-address">{code}</bdi>
+          </p>
+        )}
+        <p>{t("takingPart.present", { count })}</p>
+      </div>
+    </div>
   );
 }
 

@@ -1,0 +1,23 @@
+import { Link } from "wouter";
+import { t } from "../../messages/messages.js";
+import { useApp } from "../../parts/app-context.js";
+
+/** What a person gets who may see more than the hall. */
+export default function ObserverRequired({ id }: { readonly id: string }) {
+  const { session } = useApp();
+  return (
+    <main className="page hall-refusal">
+      <h1>{t("takingPart.ownCode")}</h1>
+      <p>{t("takingPart.ownCodeWhy")}</p>
+      <p>{t("takingPart.ownCodeHow")}</p>
+      <p className="hall-refusal-actions">
+        <Link className="button" href={`/table/${id}`}>
+          {t("takingPart.toTable")}
+        </Link>
+        <button type="button" className="button" onClick={() => void session.signOut()}>
+          {t("page.signOut")}
+        </button>
+      </p>
+    </main>
+  );
+}
