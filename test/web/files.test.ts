@@ -21,7 +21,8 @@ describeInBrowser("files and the summary record", () => {
   it("lets a rapporteur add prose, follow a sentence to its ballot and download the result", async () => {
     const roundTable = await DemoRoundTable.open(environment);
     const { itemId } = await roundTable.start();
-    const ballotId = await roundTable.openBallot(await roundTable.propose(itemId, "ao", "Border posts"));
+    const textId = await roundTable.propose(itemId, "ao", "Border posts");
+    const ballotId = await roundTable.openBallot(textId);
     await roundTable.castVotes(ballotId, ["ao"]);
     await roundTable.closeBallot(ballotId);
     await roundTable.declareDecision(ballotId);
@@ -69,6 +70,15 @@ describeInBrowser("files and the summary record", () => {
       const [file] = await Promise.all([page.waitForEvent("download"), press("Download as CSV: Result of the ballot")]);
       expect(file.suggestedFilename()).toMatch(/^ballot-result-HNCB-15-AFR-R-\d+-en\.csv$/);
       expect(readFileSync(await file.path(), "utf8")).toContain("AO,Angola,FOR");
+    });
+
+    await step("the comments are downloaded below the text", async () => {
+      await (await roundTable.delegate("ao")).mutate("postComment", { recommendationId: textId, body: "Well put." });
+      await page.goto(new URL(`/en/table/${roundTable.id}/text/${textId}`, page.url()).href);
+      await page.getByText("Download the comments").click();
+      const [file] = await Promise.all([page.waitForEvent("download"), press("Download as CSV: All comments")]);
+      expect(readFileSync(await file.path(), "utf8")).toContain("AO,Angola,,Well put.");
+      await expectAccessible(page, "the comments as a file");
     });
     expect(environment.errors).toEqual([]);
   });

@@ -1,5 +1,7 @@
+import { useState } from "react";
 import { DiscussionFilesDocument } from "../../api/generated/files.js";
-import { locale } from "../../messages/messages.js";
+import { locale, t } from "../../messages/messages.js";
+import { Loading } from "../../parts/loading.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "./downloads.js";
 
@@ -9,16 +11,22 @@ interface DiscussionDownloadsProps {
   readonly kind: "BREAKOUT_REPORT" | "COMMENTS";
 }
 
+/** Asks for the files only when it is opened, so that the first idea or comment does not make every phone send a query. */
 export default function DiscussionDownloads({ id, kind }: DiscussionDownloadsProps) {
-  const [{ data }] = useQuery({
+  const [isOpen, setOpen] = useState(false);
+  const [{ data, error }, execute] = useQuery({
     query: DiscussionFilesDocument,
     variables: { id, locale: locale() },
     // The cache can have the empty list of a text that had no comments yet.
-    requestPolicy: "cache-and-network",
+    requestPolicy: "network-only",
+    pause: !isOpen,
   });
   const node = data?.node;
-  if (!node) return null;
+  const files = node && ("files" in node ? node.files : "commentFiles" in node ? node.commentFiles : []);
   return (
-    <Downloads kind={kind} files={"files" in node ? node.files : "commentFiles" in node ? node.commentFiles : []} />
+    <details className="discussions" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{t(`files.offer.${kind}`)}</summary>
+      {files ? <Downloads kind={kind} files={files} /> : isOpen && <Loading error={error} retry={execute} />}
+    </details>
   );
 }

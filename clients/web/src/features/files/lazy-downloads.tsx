@@ -4,7 +4,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 
 const Loaded = lazy(() => withMessages("files", import("./discussion-downloads.js")));
 
-/** One line with the report of this breakout in each format. It brings its own code and messages. */
+/** Offers the report of this breakout in each format. It brings its own code and messages. */
 export const BreakoutDownloads = ({ id }: { readonly id: string }) => <Line id={id} kind="BREAKOUT_REPORT" />;
 
 /** The same for the comments on this text. Show it only if there are any. */
