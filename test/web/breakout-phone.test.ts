@@ -291,17 +291,29 @@ describeInBrowser("a breakout on the delegate page", () => {
     await table.post("ke", "Offline posts");
     const { page } = await table.visit(ZAMBIA, PHONE);
     await field(page).fill("Half a thou");
-    const ballotId = await table.demo.openBallot(await table.demo.propose(table.itemId, "ke", "Connect the posts"));
+    const firstId = await table.demo.openBallot(await table.demo.propose(table.itemId, "ke", "Train officers"));
     await page.locator(".ballot h2").waitFor();
+    await table.demo.closeBallot(firstId);
+    await table.demo.declareDecision(firstId);
+    await page.getByText("Result of the previous vote").waitFor();
+    const ballotId = await table.demo.openBallot(await table.demo.propose(table.itemId, "ke", "Connect the posts"));
+    await page.locator(".choice").first().waitFor();
+    await expectCount(page.getByText("Result of the previous vote"), 0);
     await expectCount(field(page), 0);
     await table.asChair("cancelBallot", { ballotId, reason: "Too early." });
     await expectValue(() => field(page).inputValue(), "Half a thou");
+    await expectCount(page.locator(".ballot"), 0);
     await table.asChair("closeBreakout", { breakoutId: table.breakoutId });
     await expectCount(page.locator(".participation"), 0);
     await button(page, "Agenda").tap();
     await button(page.locator(".agenda > [aria-current]"), "Ideas and priorities").tap();
     await expectTexts(words(page), ["Offline posts"]);
-    await expectTexts(page.locator(".participation").locator("button, textarea"), ["Delete these words"]);
+    await expectTexts(page.locator(".participation").locator("button, textarea"), [
+      "Delete these words",
+      "PDF",
+      "DOCX",
+      "CSV",
+    ]);
   });
 
   it.each(["ar", "en", "fr", "es"] as const)("is accessible in %s", async (language) => {

@@ -2,9 +2,11 @@ import type { Page } from "playwright-core";
 
 /**
  * What depends on when a page was opened: clocks, what was last said to screen readers, and the marks of what is new. A page
- * that opens counts what it shows as read, and one that lies on a desk does not.
+ * that opens counts what it shows as read, and one that lies on a desk does not. On "Now", the delegate's banner depends on
+ * how far the page has scrolled.
  */
-const NOT_COMPARED = "[role=timer], [id^=say-], .news, .unread, .all-read, .drafting-lead-margin > button, .idea-new";
+const NOT_COMPARED =
+  "[role=timer], [id^=say-], .news, .unread, .all-read, .drafting-lead-margin > button, .idea-new, .open-bar";
 
 /** Returns the visible words of a page and the states of its controls, one line for each block. */
 export function contentOf(page: Page): Promise<string> {

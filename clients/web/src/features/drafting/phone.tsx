@@ -1,13 +1,12 @@
 import "./phone.css";
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef } from "react";
 import { t } from "../../messages/messages.js";
 import { announce } from "../../parts/announcer.js";
-import { useApp, useFeed } from "../../parts/app-context.js";
+import { useFeed } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { Loading } from "../../parts/loading.js";
 import { Corrected } from "../../parts/text/corrected.js";
-import { RESULT_WHILE_DRAFTING } from "../../parts/text/focus.js";
-import { useBallot } from "../delegation/ballot-query.js";
+import { useFreshResult } from "../delegation/use-fresh-result.js";
 import { useView } from "../delegation/place.js";
 import type { Viewer } from "../delegation/viewer.js";
 import { Brackets, PassageState, progressOf } from "./brackets.js";
@@ -52,33 +51,17 @@ export default function Phone({ id, viewer, ballotId, isWide, cardOf, read }: Ph
         <TextDiscussion text={outline.text} roundTable={viewer.roundTable} user={user}>
           <HasCurrentWords value={isCurrent}>
             <Dialogs>
-              {isWide ? <Laptop outline={outline} store={store} viewer={viewer} read={read} /> : <Reading outline={outline} store={store} viewer={viewer} />}
+              {isWide ? (
+                <Laptop outline={outline} store={store} viewer={viewer} read={read} />
+              ) : (
+                <Reading outline={outline} store={store} viewer={viewer} />
+              )}
             </Dialogs>
           </HasCurrentWords>
         </TextDiscussion>
       )}
     </>
   );
-}
-
-/** Returns whether a result is new and the chair has not gone on, and a function that ends it. */
-function useFreshResult(ballotId: string | undefined): readonly [boolean, () => void] {
-  const { clock } = useApp();
-  const feed = useFeed();
-  const declaredAt = useBallot(ballotId).ballot?.declaredAt;
-  const [leftId, leave] = useState<string>();
-  const remaining = ballotId && declaredAt ? Date.parse(declaredAt) + RESULT_WHILE_DRAFTING - clock.now() : 0;
-  const isShown = remaining > 0 && leftId !== ballotId;
-  useEffect(() => {
-    if (!isShown) return;
-    const timer = setTimeout(() => leave(ballotId), remaining);
-    return () => clearTimeout(timer);
-  }, [isShown, remaining, ballotId]);
-  useEffect(
-    () => feed.onEvent(({ __typename }) => __typename.startsWith("Paragraph") && leave(ballotId)),
-    [feed, ballotId],
-  );
-  return [isShown, () => leave(ballotId)];
 }
 
 const WHOLE_TEXT = "whole text";
@@ -103,7 +86,12 @@ function Reading({ outline, store, viewer }: { outline: Outline; store: TextStor
   const shown = chosen === WHOLE_TEXT ? undefined : (passages.find(({ id }) => id === chosen) ?? focus);
   const back = focus && shown !== focus && <Back outline={outline} onClick={() => go(null)} />;
   return (
-    <section className="drafting-phone" ref={section} data-in-focus={shown === focus || undefined} aria-label={wordingOf(text.negotiatingText.title)}>
+    <section
+      className="drafting-phone"
+      ref={section}
+      data-in-focus={shown === focus || undefined}
+      aria-label={wordingOf(text.negotiatingText.title)}
+    >
       <p className="drafting-above">
         {shown && (
           <button type="button" className="drafting-link" onClick={() => go(WHOLE_TEXT)}>
@@ -145,4 +133,3 @@ function WholeText({ outline, open }: { readonly outline: Outline; readonly open
     </>
   );
 }
-

@@ -1,4 +1,4 @@
-import { lazy, Suspense, useRef, useState } from "react";
+import { lazy, Suspense } from "react";
 import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { enumLabel } from "../../parts/action.js";
@@ -6,6 +6,7 @@ import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { PriorityTable } from "../../features/priority-table/lazy-table.js";
+import { useFreshResult } from "../../features/delegation/use-fresh-result.js";
 import { BallotCard } from "./ballot-card.js";
 import { objectionDraft } from "./consensus.js";
 import { Breakout, UnsentOfBreakouts } from "./lazy-breakout.js";
@@ -17,7 +18,6 @@ import {
   currentText,
   draftedText,
   isOver,
-  isVoting,
   type RoundTable,
   type Viewer,
 } from "../../features/delegation/viewer.js";
@@ -105,21 +105,19 @@ export const shownBallots = (roundTable: RoundTable): readonly string[] =>
   (draftedText(roundTable) ?? breakoutItem(roundTable)) ? [] : currentBallots(roundTable);
 
 /**
- * Returns the ballots that have a card now. One stays while the user writes an objection to it. The end of a ballot that has
- * interrupted a breakout stays above that, until the user calls `leave`.
+ * Returns the ballots that have a card now. One stays while the user writes an objection to it. A new result stands above a
+ * breakout for a moment, or until the user calls `leave`.
  */
 function useBallotCards(roundTable: RoundTable): { ids: readonly string[]; leave: (() => void) | null } {
   const isWriting = useIsWriting();
   const [newest] = currentBallots(roundTable);
   const ids = shownBallots(roundTable);
   const held = useHeld(newest, (id) => id !== undefined && isWriting(objectionDraft(id)));
-  const interrupting = useRef<string>(undefined);
-  const [leftId, leave] = useState<string>();
-  if (isVoting(roundTable)) interrupting.current = currentItem(roundTable)?.breakout?.isOpen ? newest : undefined;
-  const ended = breakoutItem(roundTable) && newest === interrupting.current && newest !== leftId ? newest : undefined;
+  const [isFresh, leave] = useFreshResult(newest);
+  const ended = isFresh && breakoutItem(roundTable) ? newest : undefined;
   const written = held && !draftedText(roundTable) && isWriting(objectionDraft(held)) ? held : undefined;
   const all = new Set([...ids, ended ?? [], written ?? []].flat());
-  return { ids: [...all], leave: ended ? () => leave(ended) : null };
+  return { ids: [...all], leave: ended ? leave : null };
 }
 
 /** The item under discussion, when nothing is asked of the delegation. */
@@ -143,4 +141,3 @@ function Discussion({ viewer: { roundTable }, read }: Pick<NowProps, "viewer" | 
     </section>
   );
 }
-
