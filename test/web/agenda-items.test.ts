@@ -88,8 +88,8 @@ describeInBrowser("going through the agenda", () => {
     await expectTexts(page.locator(".other-steps [role=group] > p"), ["Now", "Text", "Agenda", "Sitting"]);
     await expectAccessible(page, "the other steps");
     await page.getByRole("group", { name: "Sitting" }).getByRole("button", { name: "Close the sitting …" }).click();
-    await expectText(page.getByRole("dialog"), /3 items are not finished:\s*1 First\s*2 Second\s*3 Third/);
-    await expectText(page.getByRole("dialog"), /texts are not decided:\s*On the first item\s*On the second item/);
+    await expectText(page.getByRole("dialog"), /3 items are not finished\s*First\s*Second\s*Third/);
+    await expectText(page.getByRole("dialog"), /texts are not decided\s*On the first item\s*On the second item/);
     await page.context().close();
   });
 

@@ -50,16 +50,22 @@ export function Positions({ changes, next, page }: PositionsProps) {
               </td>
               <td>
                 <Count stance="OPPOSE" count={opponentIds.length} />
-                {mayAgree(change) ? <small>{t("drafting.mayAgree")}</small> : <Names ids={opponentIds} />}
+                {mayAgree(change) && roundTable.quorum.isMet ? (
+                  <small>{t("drafting.mayAgree")}</small>
+                ) : (
+                  <Names ids={opponentIds} />
+                )}
               </td>
             </tr>
             <tr className="row-steps">
-              <td>
-                <ChangeSteps change={change} page={page} />
-              </td>
-              <td colSpan={2} className="silent">
-                <strong>{t("drafting.silent", { count: silent.length })}</strong>
-                <Names ids={silent} />
+              <td colSpan={3}>
+                <div>
+                  <div className="silent">
+                    <strong>{t("drafting.silent", { count: silent.length })}</strong>
+                    <Names ids={silent} />
+                  </div>
+                  <ChangeSteps change={change} page={page} />
+                </div>
               </td>
             </tr>
             {change.amendments.map((one) => (

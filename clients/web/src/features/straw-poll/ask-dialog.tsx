@@ -98,10 +98,10 @@ function ReadyQuestions({ paragraph, chosen, onChoose }: ReadyQuestionsProps) {
   );
   if (!paragraph?.brackets.length) return <p>{wordsOf(undefined)}</p>;
   return (
-    <fieldset>
+    <fieldset className="straw-ready">
       <legend>{t("strawPoll.question")}</legend>
       {[...paragraph.brackets, undefined].map((bracket, index) => (
-        <label key={index} className="radio">
+        <label key={index} className="tick">
           <input type="radio" name="ready" checked={bracket === chosen} onChange={() => onChoose(bracket)} />
           {wordsOf(bracket)}
         </label>

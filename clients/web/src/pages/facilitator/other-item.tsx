@@ -5,11 +5,13 @@ import { t } from "../../messages/messages.js";
 /** An item without a text that the chair has chosen and not taken up yet. */
 export function OtherItem({ item }: { readonly item: Item }) {
   return (
-    <section aria-label={t("text.title")}>
+    <>
       <ElsewhereNotice />
-      <h1 dir="auto">{item.title}</h1>
-      <p className="quiet">{t("text.none")}</p>
-    </section>
+      <section aria-label={t("text.title")}>
+        <h1 dir="auto">{item.title}</h1>
+        <p className="quiet">{t("text.none")}</p>
+      </section>
+    </>
   );
 }
 

@@ -198,30 +198,32 @@ function Unfinished() {
   );
   return (
     <>
-      {items.length > 0 && (
-        <div className="notice is-warning">
-          <p>{t("closeSitting.items", { count: items.length })}</p>
-          <ul className="unfinished">
-            {items.map(({ id, position, title }) => (
-              <li key={id}>
-                <span className="number">{position}</span> <bdi>{title}</bdi>
-              </li>
-            ))}
-          </ul>
-        </div>
-      )}
-      {texts.length > 0 && (
-        <div className="notice is-warning">
-          <p>{t("closeSitting.texts", { count: texts.length })}</p>
-          <ul className="unfinished">
-            {texts.map(({ id, title }) => (
-              <li key={id}>
-                <bdi>{title}</bdi>
-              </li>
-            ))}
-          </ul>
-        </div>
-      )}
+      <Titles heading={t("closeSitting.items", { count: items.length })} of={items} />
+      <Titles heading={t("closeSitting.texts", { count: texts.length })} of={texts} />
     </>
+  );
+}
+
+/** A longer list begins closed, so that it does not push the next one out of view. */
+const MAX_TITLES_IN_VIEW = 6;
+
+interface TitlesProps {
+  readonly heading: string;
+  readonly of: readonly { readonly id: string; readonly title: string }[];
+}
+
+function Titles({ heading, of }: TitlesProps) {
+  if (of.length === 0) return null;
+  return (
+    <details className="notice is-warning unfinished" open={of.length <= MAX_TITLES_IN_VIEW}>
+      <summary>{heading}</summary>
+      <ul>
+        {of.map(({ id, title }) => (
+          <li key={id}>
+            <bdi>{title}</bdi>
+          </li>
+        ))}
+      </ul>
+    </details>
   );
 }
