@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 const REACHABLE = [
   ".facilitator > :is(.agenda, .facilitator-main, .side), .side > :is(.speakers, .delegations, .joining-panel)", // by the tabs
   ".board > :is(.board-main, .board-side), .board .to-panel", // by the tabs
+  ".side > .topic-ideas", // they are in the editor then
   ".facilitator > .tabs > button", // its part is always shown
   ".asked .to-text", // the text is beside it
   ".seat-tabs", // they return after the vote, and with "Read the text"
