@@ -13,7 +13,7 @@ const server = useServer();
 it.each([
   [{ tallyVisibility: "LIVE" }, { staff: [0, 1], delegate: [0, 1] }],
   [{ tallyVisibility: "TURNOUT" }, { staff: [0, 1], delegate: [0, 1] }],
-  [{ tallyVisibility: "HIDDEN" }, { staff: [0, 1], delegate: [1, 2] }],
+  [{ tallyVisibility: "HIDDEN" }, { staff: [0, 1], delegate: [1, 1] }],
   [{ mode: "SECRET" }, { staff: [1, 2], delegate: [1, 2] }],
 ])(
   "with %j, a check-out tells whether the delegation has voted only to those who may see it",

@@ -67,13 +67,13 @@ export class EligibleDelegationsResolver {
   @shareable
   @FieldResolver(() => Int, {
     description:
-      "The eligible delegations that are absent now, but have voted; 0 after the declaration or cancellation. If the viewer may not see who has voted, it counts all that have left since the opening. Ask again after a `QuorumEvent`.",
+      "The eligible delegations that are absent now, but have voted; 0 after the declaration or cancellation. If the viewer may not see who has voted, it counts those that have left since the opening and, going by the turnout, can have voted. Ask again after a `QuorumEvent`.",
   })
   async departedCount(@Root() ballot: Ballot, @Ctx() context: Context): Promise<number> {
     if (ballot.declaredAt || ballot.state === BallotState.CANCELLED) return 0;
-    const { afterVoting, sinceOpening } = (await context.load(load.departedFrom, ballot.id))!;
+    const { afterVoting, atMost } = (await context.load(load.departedFrom, ballot.id))!;
     // Otherwise a check-out would tell whether that delegation has voted.
-    return maySeeHasVoted(await roleForVotesIn(context, ballot.roundTableId), ballot) ? afterVoting : sinceOpening;
+    return maySeeHasVoted(await roleForVotesIn(context, ballot.roundTableId), ballot) ? afterVoting : atMost;
   }
 
   @FieldResolver(() => Boolean, {

@@ -57,21 +57,31 @@ export async function absentCountOf(reader: Reader, ballotIds: readonly string[]
   return orderByKey(ballotIds, rows, (row) => row.id).map((row) => row?.absent ?? 0);
 }
 
-type Departed = { id: string; sinceOpening: number; afterVoting: number };
+/** Numbers of eligible delegations that are absent now. */
+interface Departed {
+  readonly id: string;
+  /** Those that have voted. Always 0 in a secret ballot. */
+  readonly afterVoting: number;
+  /** How many can have voted, judged only by what everybody sees: when they left, and the turnout until then. */
+  readonly atMost: number;
+}
 
 const DEPARTED = forEachKey(
   ["id"],
-  `SELECT k.id,
-     count(*) FILTER (WHERE EXISTS (
-       SELECT FROM seat s JOIN presence_record p ON p.seat_id = s.id
-       WHERE s.round_table_id = b.round_table_id AND s.delegation_id = e.delegation_id AND p.at >= b.opened_at
-     ))::int AS "sinceOpening",
-     count(*) FILTER (WHERE b.mode <> 'SECRET' AND ${TOOK_PART})::int AS "afterVoting"
-   FROM ballot b JOIN ballot_eligibility e ON e.ballot_id = b.id
-   WHERE b.id = k.id AND e.delegation_id <> ALL(${presentDelegationIds("(SELECT round_table_id FROM ballot WHERE id = k.id)")})`,
+  `SELECT k.id, gone.voted AS "afterVoting",
+     CASE b.mode WHEN 'SECRET' THEN gone.since_opening ELSE least(gone.since_opening,
+       (SELECT count(DISTINCT delegation_id)::int FROM vote_record WHERE ballot_id = b.id AND at <= gone.last_at)) END AS "atMost"
+   FROM ballot b CROSS JOIN LATERAL (
+     SELECT count(*) FILTER (WHERE b.mode <> 'SECRET' AND ${TOOK_PART})::int AS voted,
+       count(*) FILTER (WHERE went.at >= b.opened_at)::int AS since_opening, max(went.at) AS last_at
+     FROM ballot_eligibility e CROSS JOIN LATERAL (
+       SELECT max(at) AS at FROM presence_record WHERE seat_id = ANY(ARRAY(
+         SELECT id FROM seat WHERE round_table_id = b.round_table_id AND delegation_id = e.delegation_id))
+     ) went
+     WHERE e.ballot_id = b.id AND e.delegation_id <> ALL(${presentDelegationIds("b.round_table_id")})
+   ) gone WHERE b.id = k.id`,
 );
 
-/** Counts the eligible delegations that are absent now: those that have left since the opening, and those that have voted. */
 export async function departedFrom(reader: Reader, ballotIds: readonly string[]): Promise<(Departed | null)[]> {
   const rows = await reader.read((tx) => queryPrepared<Departed>(tx, "departed_from_ballot", DEPARTED, [ballotIds]));
   return orderByKey(ballotIds, rows, (row) => row.id);

@@ -31,7 +31,8 @@ export function usePagination(
     if (!element) return;
     const fit = (): void => {
       if (sizes) fitLetters(element, sizes);
-      const count = Math.max(1, Math.round(element.scrollWidth / element.clientWidth));
+      // With two columns to a page, the last one can be half a page wide.
+      const count = Math.max(1, Math.ceil(element.scrollWidth / element.clientWidth - 0.25));
       setPages(count);
       setPage((now) => Math.min(now, count - 1));
     };

@@ -40,7 +40,9 @@ export function turnoutOf(ballot: CountedBallot, seats: Iterable<Seat>): RoomTur
   const isEligible = ({ delegation }: Seat): boolean => voters?.has(delegation.id) ?? delegation.mayVote === true;
   const members = [...seats].filter(({ delegation }) => delegation.kind === "MEMBER");
   const absent = members.filter(({ isPresent }) => !isPresent);
-  const countOf = ({ length }: Seat[]): number => decision?.absentCount ?? Math.max(0, length - departedCount);
+  // A rounded turnout hides up to four votes.
+  const departed = Math.min(departedCount, voted + 4);
+  const countOf = ({ length }: Seat[]): number => decision?.absentCount ?? Math.max(0, length - departed);
   return {
     voted,
     expected: Math.max(voted, eligible - countOf(absent.filter(isEligible))),
