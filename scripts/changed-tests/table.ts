@@ -121,7 +121,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "clients/web/src/features/consultation/": "consultation",
   "clients/web/src/features/corrigenda/": "corrigenda slips",
   "clients/web/src/features/delegation/":
-    "delegate. delegate-connection delegate-modes delegate-page amendments typing first-start",
+    "delegate. delegate-connection delegate-modes delegate-page amendments typing first-start breakout-phone drafting-screens",
   "clients/web/src/features/delegation/asked": "sitting-walk",
   "clients/web/src/features/corrections/": "slips amendments",
   "clients/web/src/features/drafting/": "sitting-walk bad-network drafting slips",
@@ -145,7 +145,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "clients/web/src/pages/conclusions/": "secretariat-texts",
   "clients/web/src/pages/consultation/": "consultation",
   "clients/web/src/pages/delegate/":
-    "delegate. delegate-connection delegate-modes delegate-page amendments typing first-start",
+    "delegate. delegate-connection delegate-modes delegate-page amendments typing first-start breakout-phone drafting-screens",
   "clients/web/src/pages/delegate/use-delegate-feed.ts": "structure-live",
   "clients/web/src/pages/demo/": "demo-start",
   "clients/web/src/pages/facilitator/": "facilitator agenda-items motions rounds turnout",

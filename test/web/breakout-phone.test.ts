@@ -308,12 +308,9 @@ describeInBrowser("a breakout on the delegate page", () => {
     await button(page, "Agenda").tap();
     await button(page.locator(".agenda > [aria-current]"), "Ideas and priorities").tap();
     await expectTexts(words(page), ["Offline posts"]);
-    await expectTexts(page.locator(".participation").locator("button, textarea"), [
-      "Delete these words",
-      "PDF",
-      "DOCX",
-      "CSV",
-    ]);
+    await expectTexts(page.locator(".participation").locator("button, textarea"), ["Delete these words"]);
+    await page.getByText("Download the report").tap();
+    await page.getByRole("button", { name: /PDF/ }).waitFor();
   });
 
   it.each(["ar", "en", "fr", "es"] as const)("is accessible in %s", async (language) => {

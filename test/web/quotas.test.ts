@@ -49,8 +49,8 @@ const PAGES: Readonly<Record<string, readonly [ref: string, path: (scene: Scene)
   webhooks: ["secretariat", ofConference("/webhooks"), "SecretariatWebhooks"],
 };
 
-/** What the three drafting screens show once their subscription has answered. */
-const LIVE_TEXT = ".drafting-phone, .drafting-head, .drafting-lead";
+/** What the drafting screens show once their subscription has answered. */
+const LIVE_TEXT = ".drafting-phone, .drafting-laptop, .drafting-head, .drafting-lead";
 
 describeInBrowser("the pages of a conference with full quotas", () => {
   let environment: TestEnvironment;

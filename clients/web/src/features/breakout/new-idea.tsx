@@ -15,7 +15,7 @@ export function NewIdea({ participant, isWide }: { readonly participant: Partici
   const draft = useIdeaDraft(ideaDraft(breakout.id));
   const post = useAction(BreakoutPostIdeaDocument);
   const [isPosted, setPosted] = useState(false);
-  const { form, isTouched, touch } = useTouched();
+  const { form, isTouched, touch } = useTouched(!isWide && draft.length === 0);
   const { id: breakoutId, hidesNames } = breakout;
   const send = async (): Promise<boolean> => {
     touch();
@@ -48,12 +48,12 @@ export function NewIdea({ participant, isWide }: { readonly participant: Partici
 /** A blur would not do: Safari gives the focus to no button that is tapped. */
 const ELSEWHERE = ["click", "keyup", "touchmove", "wheel"];
 
-/** Returns whether the form was touched, and nothing else since. */
-function useTouched() {
+/** Returns whether the form was touched, and nothing else since while it `mayFold`. */
+function useTouched(mayFold: boolean) {
   const form = useRef<HTMLFormElement>(null);
   const [isTouched, setTouched] = useState(false);
   useEffect(() => {
-    if (!isTouched) return;
+    if (!isTouched || !mayFold) return;
     const leave = ({ target }: Event): void => {
       if (form.current!.contains(target as Node)) return;
       form.current!.querySelector("textarea")!.blur();
@@ -61,6 +61,6 @@ function useTouched() {
     };
     for (const type of ELSEWHERE) addEventListener(type, leave, { capture: true, passive: true });
     return () => ELSEWHERE.forEach((type) => removeEventListener(type, leave, { capture: true }));
-  }, [isTouched]);
+  }, [isTouched, mayFold]);
   return { form, isTouched, touch: () => setTouched(true) };
 }
