@@ -37,7 +37,7 @@ const AFTER_TRAIL = {
     openPoll openQuestions openSpeakersList reissueAccessCode removeEmblem reopenAgendaItem reopenAnswer
     reopenComment reopenQuestion requestBilateralMeeting restoreVotingRights revisePrivateDraft revokeAccessCodes
     saveSummaryNote setContact setExternalId setOrganisationName setQuestionAside sponsorRecommendation takeUpAgendaItem
-    showInBreakout stopBreakoutTimer
+    stopBreakoutTimer
     revokeEarlierAccessCodes unlinkIdentity withdrawBilateralRequest withdrawSponsorship`).concat(ENDINGS),
   /** With the reason TRAIL_CLOSED. */
   refused: names(`
@@ -50,7 +50,7 @@ const AFTER_TRAIL = {
     agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
     closeAgendaItem closeBreakout closePoll closeQuestions closeRanking closeSpeakersList closeStrawPoll
     correctAmendment correctText undoTextCorrection
-    correctStrawPoll discardStrawPoll setBreakoutTimer
+    correctStrawPoll discardStrawPoll setBreakoutTimer showInBreakout
     confirmAnnulment createIdeaTopic decideCredentials declareDecision deferAgendaItem deleteIdeaTopic
     draftRecommendation editComment editIdea extendConsultation fileAmendmentTranslation fileTranslation
     focusParagraph formDraftingGroup forwardRecommendation handOverChair makeAnnouncement markParagraph
@@ -277,6 +277,7 @@ async function buildScene() {
     callAttendance: { entries },
     callTheRoll: { entries },
     cancelRoundTable: unopened,
+    showInBreakout: { topicId: null },
     confirmAnnulment: disputed,
     correctAmendment: { wordings: [{ changeId: values.amendmentId, text: "Adds more." }] },
     correctText: { title: "Late", text: null },

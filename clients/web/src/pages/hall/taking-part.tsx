@@ -1,6 +1,7 @@
 import "./taking-part.css";
 import { type ComponentProps, useEffect } from "react";
 import { JoiningStateDocument } from "../../api/generated/joining-state.js";
+import type { JoiningFieldsFragment } from "../../api/generated/types.js";
 import { HallLanguagesProvider, Multilingual, useLoadedLanguages } from "../../features/hall/hall-languages.js";
 import { PageNumber, usePagination } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
@@ -11,6 +12,7 @@ import { Icon } from "../../parts/icon.js";
 import { nameOf, sortNames } from "../../parts/names.js";
 import { Qr } from "../../parts/qr-code.js";
 import { useNow } from "../../parts/use-now.js";
+import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { BreakScene } from "./break-scene.js";
 
@@ -29,8 +31,12 @@ function useAddress({ conference: { id } }: HallRoundTable): Address | undefined
   const mayMove = Boolean(joining?.origin) && joining?.origin !== location.origin;
   // eslint-disable-next-line react-hooks/exhaustive-deps -- twice a minute
   useEffect(() => void (mayMove && refetch()), [now]);
-  const hasExpired = joining?.expiresAt && Date.parse(joining.expiresAt) <= now;
-  return joining && addressOf(hasExpired ? { ...joining, code: null, path: null } : joining);
+  return joining && addressAt(now, joining);
+}
+
+function addressAt(now: number, joining: JoiningFieldsFragment): Address {
+  const hasExpired = joining.expiresAt && Date.parse(joining.expiresAt) <= now;
+  return addressOf(hasExpired ? { ...joining, code: null, path: null } : joining);
 }
 
 /** One line at the foot of every scene, for people who come late. */
@@ -88,7 +94,12 @@ export function PauseScene({ kind, roundTable }: ComponentProps<typeof BreakScen
 
 /** Stands beside a scene that asks something of the delegations. */
 export function HowToTakePart({ roundTable }: Props) {
-  return <Directions roundTable={roundTable} address={useAddress(roundTable)} />;
+  // `TakingPartLine` is on every scene and keeps the cache current.
+  const variables = { id: roundTable.conference.id };
+  const [{ data }] = useQuery({ query: JoiningStateDocument, variables, requestPolicy: "cache-first" });
+  const now = useNow();
+  const joining = data?.conference?.joining;
+  return <Directions roundTable={roundTable} address={joining && addressAt(now, joining)} />;
 }
 
 /** The address with its QR code, and how many are present. Whoever joins with the code is checked in by the admission. */
