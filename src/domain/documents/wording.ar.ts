@@ -1,4 +1,4 @@
-import { arAmendments } from "./summary-record/amendment-wording.ar.js";
+import { arAmendments } from "./amendment-wording.ar.js";
 import type { en } from "./wording.en.js";
 
 export const ar: typeof en = {

@@ -1,4 +1,4 @@
-import { enAmendments } from "./summary-record/amendment-wording.en.js";
+import { enAmendments } from "./amendment-wording.en.js";
 
 /** The wording of documents in English. The other languages have the same keys and placeholders. */
 export const en = {

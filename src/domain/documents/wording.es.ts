@@ -1,4 +1,4 @@
-import { esAmendments } from "./summary-record/amendment-wording.es.js";
+import { esAmendments } from "./amendment-wording.es.js";
 import type { en } from "./wording.en.js";
 
 export const es: typeof en = {

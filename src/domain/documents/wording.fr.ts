@@ -1,4 +1,4 @@
-import { frAmendments } from "./summary-record/amendment-wording.fr.js";
+import { frAmendments } from "./amendment-wording.fr.js";
 import type { en } from "./wording.en.js";
 
 export const fr: typeof en = {

@@ -145,7 +145,6 @@ class SentenceWriter {
       amendmentSentences(context, wording, source, decisions),
       editorialSentences(context, wording, source),
       groupSentences(context, wording, source),
-      decisions.get(null) ?? [],
     ]);
     const title = textIn(wording.locale, source.title, source.titleTranslations);
     const isChairs = (await context.load(delegationById, source.proposedById))!.position === CHAIR_POSITION;
@@ -160,6 +159,7 @@ class SentenceWriter {
     const sentences: TimedSentence[] = [
       ...keys.map((key) => ({ source, at, text: wording.text(key, { symbol, title }) })),
       ...others.flat(),
+      ...(decisions.get(null) ?? []),
     ];
     const counted = ballots.filter(({ state }) => state === BallotState.CLOSED || state === BallotState.DECLARED);
     // A ballot has no sentence until it is declared, so the wording waits for that too.
