@@ -62,7 +62,13 @@ export function Laptop({ outline, store, viewer, read }: LaptopProps) {
             <Corrected text={text} paragraphId={null} />
             <ol className="commented">
               {passages.map((passage) => (
-                <Row key={passage.id} passage={passage} outline={outline} isShown={passage.id === shownId} choose={choose}>
+                <Row
+                  key={passage.id}
+                  passage={passage}
+                  outline={outline}
+                  isShown={passage.id === shownId}
+                  choose={choose}
+                >
                   <Positions passage={passage} outline={outline} store={store} viewer={viewer} />
                 </Row>
               ))}
@@ -97,8 +103,8 @@ function useFollowing(shownId: string, amendedId: string | null) {
   useEffect(() => {
     const row = section.current!.querySelector<HTMLElement>("[data-shown]");
     if (amendedId) scrollTo(0, 0);
-    // Words that are being selected must not move.
-    else if (!selectedWords(shownId)) row?.scrollIntoView({ block: "nearest" });
+    // Words that are being selected must not move. Below the paragraph in focus, further changes need room.
+    else if (!selectedWords(shownId)) row?.scrollIntoView({ block: row.dataset.inFocus ? "start" : "nearest" });
     if (amendedId) section.current!.querySelector<HTMLElement>(".drafting-sheet")!.focus({ preventScroll: true });
     else if (wasAmending.current) row?.focus({ preventScroll: true });
     wasAmending.current = amendedId !== null;
