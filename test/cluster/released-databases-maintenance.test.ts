@@ -17,7 +17,7 @@ afterEach(async () => {
 });
 
 describe.each(RELEASES)("the database of release %s", (version) => {
-  it("lets texts be erased and people be anonymised, still verifies, and can be deleted", async () => {
+  it("has its summary records, lets texts be erased and people be anonymised, still verifies, and can be deleted", async () => {
     const database = await emptyDatabase();
     cleanups.push(() => database.drop());
     const release = await restoreRelease(version, database.url);
@@ -33,6 +33,11 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     const { data } = await secretariat.send(
       "{ conferences { nodes { erasableTexts(withAmendments: true) { textId kind } } } }",
     );
+    const records = await secretariat.send(
+      "{ conferences { nodes { roundTables { summaryRecord { sections { sentences { text } } } } } } }",
+    );
+    expect(records.errors).toBeUndefined();
+    expect(JSON.stringify(records.data)).toMatch(/ proposed to \w+ /);
     const { erasableTexts } = data.conferences.nodes[0];
     expect(erasableTexts).toContainEqual({ textId: expect.any(String), kind: "COMMENT" });
     for (const { textId } of erasableTexts) await expectSuccess(secretariat.mutate("eraseText", { textId }));
