@@ -9,8 +9,8 @@ import { isUuid } from "../../platform/kernel/ids.js";
 import { BallotEvent, VoteCastEvent, VoteChangedEvent } from "../ballot/ballot.events.js";
 import { AdmittedToBallotEvent, ConsensusObjectedEvent } from "../ballot/procedure/procedure.events.js";
 import { viewerOf } from "../identity/viewer.policy.js";
-import { admissionOf } from "../round-table/admission.policy.js";
 import { FeedService, nothingToSubscribeTo } from "./feed.service.js";
+import { ownDelegationId } from "./own-delegation-id.js";
 
 /** The members of a delegation can query all that these events say about it. */
 const CLASSES = new Map<string, new (event: LiveEvent) => object>([
@@ -68,10 +68,6 @@ async function subscribe(
   if (!delegationId) throw nothingToSubscribeTo();
   const feed = context.services.get(FeedService);
   return feed.roundTable(viewerOf(context), roundTableId, after ?? null, filterFor(delegationId, withMotions));
-}
-
-export async function ownDelegationId(context: Context, roundTableId: string): Promise<string | undefined> {
-  return (await admissionOf(context, roundTableId))?.seat?.delegationId;
 }
 
 function filterFor(delegationId: string, withMotions: boolean): EventFilter {

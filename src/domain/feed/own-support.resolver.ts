@@ -10,7 +10,7 @@ import { isUuid } from "../../platform/kernel/ids.js";
 import { IdeaSupportChangedEvent, SupportChange } from "../breakout/breakout.events.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { FeedService, nothingToSubscribeTo } from "./feed.service.js";
-import { ownDelegationId } from "./own-ballot-events.resolver.js";
+import { ownDelegationId } from "./own-delegation-id.js";
 
 @ArgsType()
 class OwnSupportArgs {
