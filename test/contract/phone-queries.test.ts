@@ -29,6 +29,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   DelegateAgendaOrigins: "One person opens the agenda.",
   PrivateDrafts: "One person opens the agenda, and sees the drafts of that delegation.",
   OwnNotices: "One person opens the notices.",
+  DiscussionFiles: "One person opens the downloads.",
   WritingDraft: "One person opens a draft.",
   ReadText: "One person types a text.",
   ReadWordingNotes: "One person types an amendment.",
