@@ -56,7 +56,8 @@ describe("a proposal of the chair", () => {
     await take(kenya, amendmentId, "SUPPORT");
     await agree(chair, amendmentId);
     expect(await recordOn(id)).toEqual([
-      "The chair proposed to replace “every” by “twice a” in paragraph 2 (A.1). As no delegation opposed it, it was agreed without a vote.",
+      "The chair proposed to replace “every” by “twice a” in paragraph 2 (A.1).",
+      "As no delegation opposed it, A.1 was agreed without a vote.",
     ]);
   });
 
@@ -102,7 +103,8 @@ describe("new words for an amendment", () => {
       opponentIds: [],
     });
     expect(await recordOn(id)).toEqual([
-      "Kenya proposed to replace “every year” by “online” in paragraph 2 (A.2). The wording of A.1 was corrected; A.2 replaces it.",
+      "The wording of A.1 was corrected; A.2 replaces it.",
+      "Kenya proposed to replace “every year” by “online” in paragraph 2 (A.2).",
     ]);
   });
 
@@ -236,9 +238,9 @@ describe("another proposer for what staff typed", () => {
     ]);
     expect(await noticesAbout(zambia, wrong)).toEqual([]);
     expect(await recordOn(id)).toEqual([
-      "Kenya orally proposed to replace “every year” by “monthly” in paragraph 2 (A.3, entered by Facilitator africa). " +
-        "The wording of A.1 was corrected; A.2 replaces it. " +
-        "A.2 had been entered under a wrong name, which Facilitator africa corrected; A.3 replaces it.",
+      "The wording of A.1 was corrected; A.2 replaces it.",
+      "A.2 had been entered under a wrong name, which Facilitator africa corrected; A.3 replaces it.",
+      "Kenya orally proposed to replace “every year” by “monthly” in paragraph 2 (A.3, entered by Facilitator africa).",
     ]);
     await agree(chair, right);
     const { currentVersion } = await recommendationOf(zambia, id, "currentVersion { paragraphs(locale: FR) { text } }");
@@ -281,9 +283,8 @@ it("staff withdraw a delegation's own amendment only in its name, which the dele
     await expectSuccess(rapporteur.mutate("withdrawAmendment", { amendmentId, onBehalfOfId: KE }));
   expect(await noticesAbout(kenya, amendmentId)).toEqual(["CHANGED_BY_STAFF"]);
   expect(await recordOn(id)).toEqual([
-    expect.stringMatching(
-      /^Kenya proposed to .* \(A\.1\)\. It was withdrawn in the name of Kenya; Rapporteur africa entered this\.$/,
-    ),
+    expect.stringMatching(/^Kenya proposed to .* \(A\.1\)\.$/),
+    "A.1 was withdrawn in the name of Kenya; Rapporteur africa entered this.",
   ]);
 });
 

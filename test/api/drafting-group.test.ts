@@ -111,8 +111,8 @@ it("takes a text with its open amendments, and gives it back with its history an
   expect((await recordOf(outsider, roundTable.id)).filter((one) => one.includes("drafting group"))).toEqual([
     expect.stringMatching(/was referred to a drafting group: (Zambia, Kenya|Kenya, Zambia)\.$/),
     `The drafting group gave ${symbol} back with a new wording (version 2).`,
-    expect.stringContaining(`(${symbol}/A.1). The drafting group adopted it.`),
-    expect.stringContaining(`(${symbol}/A.3). The drafting group adopted it.`),
+    `The drafting group adopted ${symbol}/A.1.`,
+    `The drafting group adopted ${symbol}/A.3.`,
   ]);
 
   const groupNotices = async (client: Client) =>

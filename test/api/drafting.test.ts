@@ -261,8 +261,9 @@ describe("an agreement", () => {
     await expectSuccess(kenya.mutate("disownAmendment", { amendmentId }));
     const { symbol } = await amendmentOf(zambia, amendmentId, "symbol");
     expect((await recordOf(zambia, roundTable.id)).filter((sentence) => sentence.includes(symbol))).toEqual([
-      `Kenya orally proposed to replace “every year” by “monthly” in paragraph 2 (${symbol}, entered by Rapporteur africa). ` +
-        `As no delegation opposed it, it was agreed without a vote. Kenya stated that it had not proposed ${symbol}.`,
+      `Kenya orally proposed to replace “every year” by “monthly” in paragraph 2 (${symbol}, entered by Rapporteur africa).`,
+      `As no delegation opposed it, ${symbol} was agreed without a vote.`,
+      `Kenya stated that it had not proposed ${symbol}.`,
     ]);
     const { findings, notes } = await recountAfter(server, conference.id);
     expect(findings).toEqual([]);

@@ -27,13 +27,13 @@ async function amend(recommendationId: string, change: object, by = kenya): Prom
 
 async function sentencesOn(id: string, locale = "EN"): Promise<{ text: string; source: string }[]> {
   const { symbol } = await recommendationOf(zambia, id, "symbol");
-  const fields = "text source { __typename } amendment { recommendation { id } }";
+  const fields = "text source { __typename }";
   const query = `{ roundTable(id: "${table.id}") { summaryRecord(locale: ${locale}) { sections { sentences { ${fields} } } } } }`;
   const { data, errors } = await zambia.send(query);
   expect(errors).toBeUndefined();
   return data.roundTable.summaryRecord.sections
     .flatMap(({ sentences }: any) => sentences)
-    .filter(({ amendment }: any) => amendment?.recommendation.id === id)
+    .filter(({ text }: any) => text.includes(`${symbol}/A.`))
     .map(({ text, source }: any) => ({ text: text.replaceAll(`${symbol}/`, ""), source: source.__typename }));
 }
 const recordOn = async (id: string, locale?: string) => (await sentencesOn(id, locale)).map(({ text }) => text);
@@ -73,7 +73,7 @@ describe("the summary record on amendments", () => {
     for (const locale of ["AR", "ES", "FR"]) expect((await recordOn(id, locale)).join()).not.toMatch(/undefined|[{}]/);
   });
 
-  it("adds how each ended, with the words and numbers of that time", async () => {
+  it("keeps the words and numbers of that time, and a sentence of its own for each proposal and each end", async () => {
     const { id, paragraphIds } = await propose();
     const monthly = await replaceWords(kenya, id, "every year", "monthly");
     const weekly = await replaceWords(zambia, id, "every year", "weekly");
@@ -90,12 +90,23 @@ describe("the summary record on amendments", () => {
     await replaceWords(kenya, id, "Invites", "Urges");
     const sentences = await sentencesOn(id);
     expect(sentences.map(({ text }) => text)).toEqual([
-      "Kenya proposed to replace “every year” by “monthly” in paragraph 2 (A.1). As no delegation opposed it, it was agreed without a vote.",
-      "Zambia proposed to replace “every year” by “weekly” in paragraph 2 (A.2). It was withdrawn.",
-      `Kenya proposed to delete paragraph 1, “${PARAGRAPHS[2].text}” (A.3). Decision (Recorded vote). Adopted: 2 for, 0 against, 0 abstaining.`,
+      "Kenya proposed to replace “every year” by “monthly” in paragraph 2 (A.1).",
+      "Zambia proposed to replace “every year” by “weekly” in paragraph 2 (A.2).",
+      `Kenya proposed to delete paragraph 1, “${PARAGRAPHS[2].text}” (A.3).`,
+      "As no delegation opposed it, A.1 was agreed without a vote.",
+      "A.2 was withdrawn.",
+      expect.stringMatching(/A\.3.*Adopted: 2 for, 0 against, 0 abstaining\.$/),
       "Kenya proposed to replace “Invites” by “Urges” in paragraph 1 (A.4).",
     ]);
-    expect(sentences.map(({ source }) => source)).toEqual(["Ballot", "Amendment", "Ballot", "Amendment"]);
+    expect(sentences.map(({ source }) => source)).toEqual([
+      "Amendment",
+      "Amendment",
+      "Amendment",
+      "Ballot",
+      "Amendment",
+      "Ballot",
+      "Amendment",
+    ]);
   });
 
   it("does not give a delegation the words of an amendment to its amendment", async () => {
@@ -105,7 +116,8 @@ describe("the summary record on amendments", () => {
     await agree(chair, await amend(id, { kind: "REPLACE", parentId, text: "Offers training for five years." }, zambia));
     expect(await recordOn(id)).toEqual([
       "Kenya proposed to add after paragraph 3: “Offers training for five years.” (A.1, as amended by A.2).",
-      expect.stringContaining("Zambia proposed to replace “two” by “five” in the amendment A.1 (A.2). As no"),
+      "Zambia proposed to replace “two” by “five” in the amendment A.1 (A.2).",
+      "As no delegation opposed it, A.2 was agreed without a vote.",
     ]);
   });
 
@@ -123,6 +135,7 @@ describe("the summary record on amendments", () => {
     await replaceWords(kenya, id, "Requests", "Demands");
     expect((await recordOn(id, "FR")).map((one) => one.replaceAll("\u00a0", " "))).toEqual([
       expect.stringContaining("a proposé de remplacer « année » par « mois » dans le paragraphe 2 (A.1)."),
+      expect.stringContaining("A.1"),
       "Une délégation (Kenya) a proposé de remplacer « Requests » par « Demands » dans le paragraphe 3 (A.2).",
     ]);
   });
@@ -152,7 +165,8 @@ describe("the summary record on amendments", () => {
     const early = await replaceWords(kenya, id, "Requests", "Demands");
     await server.sql("UPDATE amendment SET edits = NULL WHERE id = $1", [early]);
     expect(await recordOn(id)).toEqual([
-      "Kenya proposed the amendment A.1. Its words were erased. It was withdrawn.",
+      "Kenya proposed the amendment A.1. Its words were erased.",
+      "A.1 was withdrawn.",
       "Kenya proposed to replace “Requests” by “Demands” in paragraph 3 (A.2).",
     ]);
   });

@@ -35,13 +35,4 @@ export const arAmendments: typeof enAmendments = {
   "place.atStart.OPERATIVE": "في بداية المنطوق",
   "place.toStart.PREAMBULAR": "إلى بداية الديباجة",
   "place.toStart.OPERATIVE": "إلى بداية المنطوق",
-  "sequel.agreement": "واتُّفق على التعديل دون تصويت لعدم اعتراض أي وفد.",
-  "sequel.agreementUndone": "واتُّفق على التعديل دون تصويت، ثم أُلغي هذا القرار.",
-  "sequel.decision": "البت في التعديل ({mode}). {result}",
-  "sequel.adoptedByGroup": "واعتمد فريق الصياغة التعديل.",
-  "sequel.withdrawnAloud": "وسُحب التعديل باسم مقدّمه ({name})، وتولّى إدخال ذلك {person}.",
-  "sequel.ACCEPTED_BY_SPONSORS": "وقبل مقدمو النص التعديل دون تصويت.",
-  "sequel.OUT_OF_ORDER": "وقررت الرئاسة عدم مقبولية التعديل.",
-  "sequel.LAPSED": "وسقط التعديل.",
-  "sequel.WITHDRAWN": "وسُحب التعديل.",
 };

@@ -1,4 +1,4 @@
-/** The parts of the sentences on amendments. A `change` follows "proposed", and a `sequel` the proposal. */
+/** The parts of the sentences on amendments. A `change` follows "proposed". */
 export const enAmendments = {
   "amendment.written": "{name} proposed {changes} ({symbol}).",
   "amendment.oral": "{name} orally proposed {changes} ({symbol}, entered by {person}).",
@@ -34,13 +34,4 @@ export const enAmendments = {
   "place.atStart.OPERATIVE": "at the beginning of the operative part",
   "place.toStart.PREAMBULAR": "to the beginning of the preamble",
   "place.toStart.OPERATIVE": "to the beginning of the operative part",
-  "sequel.agreement": "As no delegation opposed it, it was agreed without a vote.",
-  "sequel.agreementUndone": "It was agreed without a vote; this decision was then annulled.",
-  "sequel.decision": "Decision ({mode}). {result}",
-  "sequel.adoptedByGroup": "The drafting group adopted it.",
-  "sequel.withdrawnAloud": "It was withdrawn in the name of {name}; {person} entered this.",
-  "sequel.ACCEPTED_BY_SPONSORS": "The sponsors accepted it without a vote.",
-  "sequel.OUT_OF_ORDER": "The chair ruled it out of order.",
-  "sequel.LAPSED": "It lapsed.",
-  "sequel.WITHDRAWN": "It was withdrawn.",
 };

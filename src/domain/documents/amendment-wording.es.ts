@@ -35,13 +35,4 @@ export const esAmendments: typeof enAmendments = {
   "place.atStart.OPERATIVE": "al principio de la parte dispositiva",
   "place.toStart.PREAMBULAR": "al principio del preámbulo",
   "place.toStart.OPERATIVE": "al principio de la parte dispositiva",
-  "sequel.agreement": "Al no oponerse ninguna delegación, se acordó sin votación.",
-  "sequel.agreementUndone": "Se acordó sin votación; esa decisión se anuló después.",
-  "sequel.decision": "Decisión ({mode}). {result}",
-  "sequel.adoptedByGroup": "El grupo de redacción aprobó la enmienda.",
-  "sequel.withdrawnAloud": "Se retiró en nombre de su proponente ({name}), lo que registró {person}.",
-  "sequel.ACCEPTED_BY_SPONSORS": "Los patrocinadores aceptaron la enmienda sin votación.",
-  "sequel.OUT_OF_ORDER": "La presidencia declaró inadmisible la enmienda.",
-  "sequel.LAPSED": "La enmienda quedó sin objeto.",
-  "sequel.WITHDRAWN": "La enmienda se retiró.",
 };

@@ -35,13 +35,4 @@ export const frAmendments: typeof enAmendments = {
   "place.atStart.OPERATIVE": "au début du dispositif",
   "place.toStart.PREAMBULAR": "au début du préambule",
   "place.toStart.OPERATIVE": "au début du dispositif",
-  "sequel.agreement": "En l’absence d’opposition, l’amendement a été accepté sans vote.",
-  "sequel.agreementUndone": "L’amendement a été accepté sans vote\u00a0; cette décision a ensuite été annulée.",
-  "sequel.decision": "Décision ({mode}). {result}",
-  "sequel.adoptedByGroup": "Le groupe de rédaction a adopté l’amendement.",
-  "sequel.withdrawnAloud": "L’amendement a été retiré au nom de son auteur ({name}), retrait saisi par {person}.",
-  "sequel.ACCEPTED_BY_SPONSORS": "Les auteurs du texte ont accepté l’amendement sans vote.",
-  "sequel.OUT_OF_ORDER": "La présidence a déclaré l’amendement irrecevable.",
-  "sequel.LAPSED": "L’amendement est devenu sans objet.",
-  "sequel.WITHDRAWN": "L’amendement a été retiré.",
 };

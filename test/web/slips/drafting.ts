@@ -44,22 +44,23 @@ export async function playDrafting(sitting: Sitting): Promise<void> {
     const record = (await recordOf(demo.chair, demo.id)).filter((one) => new RegExp(`${symbol}\\b`).test(one));
     const by = (await room.read("amendments { enteredBy }")).amendments[0].enteredBy;
     expect(record.slice(1).map((one) => one.replaceAll(`${symbol}/`, "").replaceAll(symbol, "R"))).toEqual([
-      "Kenya proposed to replace “six” by “three” in paragraph 1 (A.5). It was withdrawn. " +
-        "The wording of A.4 was corrected; A.5 replaces it.",
-      "Senegal proposed to replace “Urges” by “Invites” in paragraph 1 (A.6). " +
-        `It was withdrawn in the name of Senegal; ${by} entered this.`,
-      expect.stringMatching(
-        /^Nigeria orally proposed to insert “online” .* \(A\.3, entered by .*\)\. It was agreed without a vote; this decision was then annulled\. The wording of A\.1 .* A\.3 replaces it\.$/,
-      ),
+      "The wording of A.1 was corrected; A.2 replaces it.",
+      `A.2 had been entered under a wrong name, which ${by} corrected; A.3 replaces it.`,
+      expect.stringMatching(/^Nigeria orally proposed to insert “online” .* \(A\.3, entered by .*\)\.$/),
+      "The wording of A.4 was corrected; A.5 replaces it.",
+      "Kenya proposed to replace “six” by “three” in paragraph 1 (A.5).",
+      "A.5 was withdrawn.",
+      "Senegal proposed to replace “Urges” by “Invites” in paragraph 1 (A.6).",
+      `A.6 was withdrawn in the name of Senegal; ${by} entered this.`,
+      "A.3 was agreed without a vote; this decision was then annulled.",
       "As no delegation opposed it, A.3 was agreed without a vote.",
       "As an editorial correction (R, paragraph 1), the chair replaced “acredited” by “accredited”.",
       "As an editorial correction (R, title), the chair replaced “Reprots” by “Reports”.",
       "As an editorial correction (R, paragraph 2), the chair made it a sub-paragraph.",
       "As an editorial correction (R, paragraph 2), the chair replaced “meeting;” by “meeting!”.",
       "The chair undid the editorial correction (R, paragraph 2).",
-      expect.stringMatching(
-        /^The chair proposed to .* \(A\.7\)\. As no delegation opposed it, it was agreed without a vote\.$/,
-      ),
+      expect.stringMatching(/^The chair proposed to .* \(A\.7\)\.$/),
+      "As no delegation opposed it, A.7 was agreed without a vote.",
     ]);
   });
   await room.table.asChair("endFocus", { roundTableId: demo.id });

@@ -17,18 +17,14 @@ import { changesPhrase } from "./amendment-changes.js";
 import { isAdoptedByGroup } from "./drafting-sentences.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
 
-/** A decision or another end. `sequel` says the same as `text` without the symbol, to follow the proposal of an amendment. */
-export type Ending = TimedSentence & { readonly sequel?: string };
-
 /**
- * Returns one sentence for each amendment to a text, which says who proposed what and how that ended, and stands at the time of
- * that end. Only further decisions on it have sentences of their own. `decisions` has the declared ones by amendment.
+ * Says for each amendment to a text who proposed what, and how it ended if no ballot explains that. Proposal and end are separate
+ * sentences at their own times, so that nothing later changes the numbers that people cite.
  */
 export async function amendmentSentences(
   context: Context,
   wording: Wording,
   text: Recommendation,
-  decisions: ReadonlyMap<string | null, readonly Ending[]>,
 ): Promise<TimedSentence[]> {
   const amendments = await context.load(amendmentsOf, text.id);
   if (amendments.length === 0) return [];
@@ -37,7 +33,7 @@ export async function amendmentSentences(
     context.load(versionsOf, text.id),
   ]);
   const writer = new AmendmentWriter(context, wording, text.symbol, { amendments, withdrawals, versions });
-  return (await Promise.all(amendments.map((one) => writer.sentences(one, decisions.get(one.id) ?? [])))).flat();
+  return (await Promise.all(amendments.map((one) => writer.sentences(one)))).flat();
 }
 
 interface Rows {
@@ -51,7 +47,6 @@ class AmendmentWriter {
   /** By parent, the amendments that became part of it. */
   private readonly merged: ReadonlyMap<string | null, Amendment[]>;
   private readonly withdrawals: ReadonlyMap<string, AmendmentWithdrawal>;
-  private readonly byReplacement: ReadonlyMap<string | null, AmendmentWithdrawal>;
   private readonly versions: ReadonlyMap<number, RecommendationVersion>;
 
   constructor(
@@ -64,25 +59,21 @@ class AmendmentWriter {
     this.byId = new Map(amendments.map((one) => [one.id, one]));
     this.merged = groupBy(adopted, ({ parentId }) => parentId);
     this.withdrawals = new Map(withdrawals.map((one) => [one.amendmentId, one]));
-    this.byReplacement = new Map(withdrawals.map((one) => [one.replacementId, one]));
     this.versions = new Map(versions.map((one) => [one.number, one]));
   }
 
-  /** A replaced amendment is only named by its replacement, because its words or its proposer were a slip. */
-  async sentences(amendment: Amendment, decisions: readonly Ending[]): Promise<TimedSentence[]> {
-    if (this.withdrawals.get(amendment.id)?.replacementId) return decisions.map((one) => ({ ...one, amendment }));
-    const [proposal, corrections, end, disowned] = await Promise.all([
-      this.proposal(amendment),
-      this.corrections(amendment),
-      this.end(amendment),
-      this.context.load(disownedAmendmentById, amendment.id),
+  /** A replaced amendment has neither words nor a proposer, because one of them was a slip. */
+  async sentences(source: Amendment): Promise<TimedSentence[]> {
+    const at = source.proposedAt;
+    const withdrawal = this.withdrawals.get(source.id);
+    if (withdrawal?.replacementId) return [await this.correction(source, withdrawal)];
+    const [text, end, disowned] = await Promise.all([
+      this.proposal(source),
+      this.end(source),
+      this.context.load(disownedAmendmentById, source.id),
     ]);
-    const [first, ...later] = [...decisions, ...end].sort((a, b) => a.at.getTime() - b.at.getTime());
-    const parts = [proposal, ...(first ? [first.sequel ?? first.text] : []), ...corrections];
-    // It can come much later, and must not change the numbers that people cite.
-    if (disowned) parts.push(this.wording.text("record.disowned", await this.names(amendment)));
-    const { source, at } = first ?? { source: amendment, at: amendment.proposedAt };
-    return [{ source, at, text: parts.join(" ") }, ...later].map((one) => ({ ...one, amendment }));
+    const words = disowned && this.wording.text("record.disowned", await this.names(source));
+    return [{ source, at, text }, ...(words ? [{ source, at: disowned.disownedAt, text: words }] : []), ...end];
   }
 
   private async proposal(amendment: Amendment): Promise<string> {
@@ -111,30 +102,23 @@ class AmendmentWriter {
     return changesPhrase(this.context, this.wording, source);
   }
 
-  /** Says which amendments this one replaces, the earliest first. */
-  private async corrections(replacing: Amendment): Promise<string[]> {
-    const sentences: string[] = [];
-    for (let last = replacing; this.byReplacement.has(last.id);) {
-      const withdrawal = this.byReplacement.get(last.id)!;
-      const earlier = this.byId.get(withdrawal.amendmentId)!;
-      const key = earlier.proposedById === last.proposedById ? "record.reworded" : "record.renamed";
-      const symbols = { symbol: this.symbolOf(earlier), replacement: this.symbolOf(last) };
-      sentences.push(this.wording.text(key, { ...symbols, person: await this.personOf(withdrawal) }));
-      last = earlier;
-    }
-    return sentences.reverse();
+  private async correction(source: Amendment, withdrawal: AmendmentWithdrawal): Promise<TimedSentence> {
+    const replacing = this.byId.get(withdrawal.replacementId!)!;
+    const key = source.proposedById === replacing.proposedById ? "record.reworded" : "record.renamed";
+    const symbols = { symbol: this.symbolOf(source), replacement: this.symbolOf(replacing) };
+    const text = this.wording.text(key, { ...symbols, person: await this.personOf(withdrawal) });
+    return { source, at: replacing.proposedAt, text };
   }
 
   /** Only an end that no ballot explains is returned, such as a withdrawal. */
-  private async end(source: Amendment): Promise<Ending[]> {
+  private async end(source: Amendment): Promise<TimedSentence[]> {
     const withdrawal = this.withdrawals.get(source.id);
     const isAdopted = await isAdoptedByGroup(this.context, source);
     const way = withdrawal ? "withdrawnAloud" : isAdopted ? "adoptedByGroup" : source.state;
-    const [alone, after] = [`record.${way}`, `sequel.${way}`];
-    if (!isMessageKey(alone) || !isMessageKey(after)) return [];
+    const key = `record.${way}`;
+    if (!isMessageKey(key)) return [];
     const values = { ...(await this.names(source)), person: withdrawal ? await this.personOf(withdrawal) : "" };
-    const [text, sequel] = [this.wording.text(alone, values), this.wording.text(after, values)];
-    return [{ source, at: source.settledAt ?? source.proposedAt, text, sequel }];
+    return [{ source, at: source.settledAt ?? source.proposedAt, text: this.wording.text(key, values) }];
   }
 
   private async names(amendment: Amendment): Promise<{ name: string; symbol: string }> {

@@ -1,6 +1,5 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { textIn } from "../../../platform/graphql/locale.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import type { Ballot } from "../../ballot/ballot.entity.js";
 import { BallotState, Outcome } from "../../ballot/ballot.enums.js";
 import { allBallotsOf, decisionOf, motionSymbol } from "../../ballot/ballot.loaders.js";
@@ -25,7 +24,7 @@ import type { StrawPoll } from "../../straw-polls/straw-poll.entity.js";
 import { loadCounts, loadSubject, strawPollsOf } from "../../straw-polls/straw-poll.loaders.js";
 import { optionsOf, questionOf } from "../../straw-polls/straw-poll.rules.js";
 import { isMessageKey, type MessageKey, type Wording } from "../wording.js";
-import { amendmentSentences, type Ending } from "./amendment-sentences.js";
+import { amendmentSentences } from "./amendment-sentences.js";
 import { breakoutSentences } from "./breakout-sentences.js";
 import { editorialSentences } from "./correction-sentences.js";
 import { groupSentences } from "./drafting-sentences.js";
@@ -138,13 +137,14 @@ class SentenceWriter {
   async text(source: Recommendation): Promise<TimedSentence[]> {
     const { context, wording } = this;
     const { id, symbol, proposedAt: at } = source;
-    const ballots = await context.load(allBallotsOf, id);
-    const decisions = await this.decisions(source, ballots);
+    const [amendments, ballots] = await Promise.all([context.load(amendmentsOf, id), context.load(allBallotsOf, id)]);
+    const symbols = new Map(amendments.map((one) => [one.id, amendmentSymbol(symbol, one.number)]));
     const others = await Promise.all([
       this.entryByStaff(source),
-      amendmentSentences(context, wording, source, decisions),
+      amendmentSentences(context, wording, source),
       editorialSentences(context, wording, source),
       groupSentences(context, wording, source),
+      ...ballots.map((one) => this.decision(one, one.amendmentId ? symbols.get(one.amendmentId)! : symbol)),
     ]);
     const title = textIn(wording.locale, source.title, source.titleTranslations);
     const isChairs = (await context.load(delegationById, source.proposedById))!.position === CHAIR_POSITION;
@@ -159,7 +159,6 @@ class SentenceWriter {
     const sentences: TimedSentence[] = [
       ...keys.map((key) => ({ source, at, text: wording.text(key, { symbol, title }) })),
       ...others.flat(),
-      ...(decisions.get(null) ?? []),
     ];
     const counted = ballots.filter(({ state }) => state === BallotState.CLOSED || state === BallotState.DECLARED);
     // A ballot has no sentence until it is declared, so the wording waits for that too.
@@ -178,26 +177,13 @@ class SentenceWriter {
     return isMessageKey(key) ? [{ source, text: this.wording.text(key, { symbol: source.symbol }) }] : [];
   }
 
-  /** Returns the declared decisions by their amendment. Null is the key of those on the text and on motions. */
-  private async decisions(text: Recommendation, ballots: readonly Ballot[]): Promise<Map<string | null, Ending[]>> {
-    const amendments = await this.context.load(amendmentsOf, text.id);
-    const symbols = new Map(amendments.map((one) => [one.id, amendmentSymbol(text.symbol, one.number)]));
-    const groups = groupBy(ballots, ({ motionId, amendmentId }) => (motionId ? null : amendmentId));
-    const entries = [...groups].map(async ([id, own]) => {
-      const decisions = await Promise.all(own.map((one) => this.decision(one, id ? symbols.get(id)! : text.symbol)));
-      return [id, decisions.flat()] as const;
-    });
-    return new Map(await Promise.all(entries));
-  }
-
   /** Everybody reads the same record, so it contains only what the role with the fewest rights may see. */
-  private async decision(source: Ballot, symbol: string): Promise<Ending[]> {
+  private async decision(source: Ballot, symbol: string): Promise<TimedSentence[]> {
     if (!source.declaredAt || !maySeeDecision("OBSERVER", source)) return [];
     const { context, wording } = this;
     if (await isAgreement(context, source)) {
-      const key = source.state === BallotState.ANNULLED ? "agreementUndone" : "agreement";
-      const [text, sequel] = [wording.text(`record.${key}`, { symbol }), wording.text(`sequel.${key}`)];
-      return [{ source, text, sequel, at: source.closedAt! }];
+      const key = source.state === BallotState.ANNULLED ? "record.agreementUndone" : "record.agreement";
+      return [{ source, text: wording.text(key, { symbol }), at: source.closedAt! }];
     }
     const decision = (await context.load(decisionOf, source.id))!;
     const outcome = source.state === BallotState.ANNULLED ? Outcome.ANNULLED : decision.outcome;
@@ -219,8 +205,7 @@ class SentenceWriter {
     }
     const meaning = meaningOfYes(source, wording.locale);
     const asked = meaning ? `${wording.text("record.ownQuestion", { question, meaning })} ` : "";
-    const text = asked + wording.text("record.decision", { symbol, mode, result });
-    return [{ source, text, sequel: asked + wording.text("sequel.decision", { mode, result }), at }];
+    return [{ source, text: asked + wording.text("record.decision", { symbol, mode, result }), at }];
   }
 
   /** Corrections belong to the sentence of their ballot, so that a late one does not change the numbers that people cite. */

@@ -4,7 +4,6 @@ import { Node } from "../../../platform/graphql/node.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { smallRows } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
-import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
@@ -43,13 +42,6 @@ export class SummarySentence {
 
   @Field(() => Node, { description: "The object from which the sentence was written, for example a ballot." })
   source!: { readonly id: string };
-
-  @Field(() => Amendment, {
-    nullable: true,
-    description:
-      "The amendment that the sentence is about; otherwise null. If the sentence also reports a decision on it, `source` is that ballot.",
-  })
-  amendment?: Amendment;
 
   /** The text whose adoption the sentence reports, and the language of the record. */
   adoption?: { readonly text: Recommendation; readonly locale: Locale };
