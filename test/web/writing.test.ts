@@ -78,6 +78,9 @@ describeInBrowser("writing a text", () => {
     await expectValue(() => field(rapporteur).inputValue(), merged);
     expect(await texts("id")).toEqual([]);
 
+    await field(chair).fill("");
+    await nextStep(chair, "Show the text to the room").click();
+    await button(chair.getByRole("dialog", { name: "The draft has no text yet" }), "Write the text").click();
     await field(chair).fill(`${merged}\n\nCloses the matter.`);
     await nextStep(chair, "Show the text to the room").click();
     await button(chair.getByRole("dialog"), "Show the text to the room").click();

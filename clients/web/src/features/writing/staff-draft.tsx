@@ -109,6 +109,7 @@ function Question({ draft, onClose }: Closable & { readonly draft: PrivateDraft 
     return { kind: "done" };
   };
   const title = t(isShown ? "steps.showText" : "writing.propose");
+  if (work.edit.text.text.trim() === "") return <EmptyDraftDialog id={draft.id} onClose={onClose} />;
   return (
     <FormDialog title={title} label={title} action={work} onSend={send} onClose={onClose}>
       <div className="writing">
@@ -120,6 +121,25 @@ function Question({ draft, onClose }: Closable & { readonly draft: PrivateDraft 
         </div>
       </div>
     </FormDialog>
+  );
+}
+
+/** Leads to the editor, because the server would refuse a text without words. */
+function EmptyDraftDialog({ id, onClose }: Closable & { readonly id: string }) {
+  const { chooseDraft } = useRoundTable();
+  const write = (): void => {
+    chooseDraft(id);
+    onClose();
+  };
+  const button = (
+    <button type="button" className="button is-main" onClick={write}>
+      {t("writing.goOn")}
+    </button>
+  );
+  return (
+    <Dialog title={t("writing.empty")} onClose={onClose} actions={button}>
+      <p>{t("writing.emptyWords")}</p>
+    </Dialog>
   );
 }
 
