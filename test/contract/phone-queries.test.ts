@@ -30,6 +30,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   PrivateDrafts: "One person opens the agenda, and sees the drafts of that delegation.",
   OwnNotices: "One person opens the notices.",
   DiscussionFiles: "One person opens the downloads.",
+  WritingTopicIdeas: "One person drafts a text from a topic.",
   WritingDraft: "One person opens a draft.",
   ReadText: "One person types a text.",
   ReadWordingNotes: "One person types an amendment.",

@@ -45,7 +45,8 @@ export async function readChairsPage({ chair, id }: Walk, chosen: string | null)
 /** Returns the filled button, and the one beside it. */
 export function nextSteps(page: ChairsPage): Offered[] {
   const { roundTable, shown, item, text, ballot, breakout, outline } = page;
-  if (outline && !drafting.isInterrupted(roundTable)) return [draftingButton(page, drafting.draftingStep(outline))];
+  if (outline && !drafting.isInterrupted(roundTable, false))
+    return [draftingButton(page, drafting.draftingStep(outline))];
   const board = breakout && { ...breakout, ideaCount: breakout.ideas.edges.length, topicCount: breakout.topics.length };
   const situation = {
     ...situationOf(roundTable, ballot, text, shown.otherItem),
@@ -63,7 +64,7 @@ export function otherSteps(page: ChairsPage): Offered[] {
   const entries = Object.entries(may).flatMap(([name, isPossible]) =>
     isPossible && BUTTONS[name] ? { name, moves: [], ...BUTTONS[name](page) } : [],
   );
-  const changes = roundTable.openStrawPoll ? [] : (outline?.focus?.changes ?? []);
+  const changes = drafting.isInterrupted(roundTable, false) ? [] : (outline?.focus?.changes ?? []);
   const onRows = changes.flatMap((change) => [
     ...(drafting.mayAgree(change) ? [draftingButton(page, { kind: "agree", change })] : []),
     draftingButton(page, { kind: "vote", change }),

@@ -103,7 +103,11 @@ function useWithDrafts(shown: RoundTableContextValue | null, chosen: string | nu
       reload();
     };
     const own = drafts?.filter(({ isChairsText }) => isChairsText) ?? [];
-    const hidden = draftId ? { boardItem: undefined, draftedId: undefined } : {};
+    const itemId = own.find(({ id }) => id === draftId)?.agendaItemId;
+    const otherItem = shown.roundTable.agendaItems.find(
+      ({ id, state }) => id === itemId && state !== "UNDER_DISCUSSION",
+    );
+    const hidden = draftId ? { boardItem: undefined, draftedId: undefined, otherItem } : {};
     return { ...shown, ...hidden, drafts: own, draftId, chooseDraft, reloadDrafts: reload };
   }, [shown, chosen, drafts, reload]);
 }

@@ -178,11 +178,21 @@ function CommentForm(props: CommentFormProps) {
     <form className="remark-form" onSubmit={(event) => void submit(event)}>
       <label htmlFor={field}>{label}</label>
       {children}
-      <MentionField id={field} name={draft.name} text={draft.text} write={write} placeholder={isMain ? t("comments.selectToQuote") : undefined} />
+      <MentionField
+        id={field}
+        name={draft.name}
+        text={draft.text}
+        write={write}
+        placeholder={isMain ? t("comments.selectToQuote") : undefined}
+      />
       <p className="quiet small">{t("comments.whoReads")}</p>
       <Problem message={excess > 0 ? t("comments.tooLong", { count: MAX_BODY_LENGTH }) : problem} />
       <p className="row-of-buttons">
-        <button type="submit" className={isMain ? "button is-main" : "button"} disabled={isBusy || body === "" || excess > 0}>
+        <button
+          type="submit"
+          className={isMain ? "button is-main" : "button"}
+          disabled={isBusy || body === "" || excess > 0}
+        >
           {verb}
         </button>
         {onClose && (!isMain || draft.text !== "") && (

@@ -1,9 +1,11 @@
+import { use } from "react";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { nameOf } from "../../parts/names.js";
 import { useSettled } from "../../parts/step-button.js";
 import { NotAdmissibleDialog } from "../chair/not-admissible-dialog.js";
+import { OpenPollContext } from "../chair/open-poll.js";
 import type { WithPageParts } from "../chair/page-parts.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { numberOf, useText } from "../chair/text-query.js";
@@ -11,7 +13,7 @@ import { AmendmentButtons } from "../corrections/lazy-corrections.js";
 import { Count } from "./brackets.js";
 import { useDesk } from "./chair-context.js";
 import { type Amendment, withoutPosition } from "./drafting-state.js";
-import { mayAgree, obstacleToDrafting } from "./drafting-step.js";
+import { isInterrupted, mayAgree, obstacleToDrafting } from "./drafting-step.js";
 import { headingOf, nameOfChange, someOf } from "./labels.js";
 import type { Change } from "./outline.js";
 import { useChairActions } from "./use-chair-actions.js";
@@ -103,7 +105,8 @@ function ChangeSteps({ change, page }: WithPageParts & { readonly change: Change
   const version = desk.outline.text.currentVersion.number;
   // After an agreement the rows move up, and a second click would meet the next one.
   const isSettled = useSettled(`${version} ${desk.outline.focus?.changes.indexOf(change)}`);
-  if (!mayPreside || roundTable.openStrawPoll) return null;
+  const hasOpenPoll = use(OpenPollContext);
+  if (!mayPreside || isInterrupted(roundTable, hasOpenPoll)) return null;
   const may = (kind: "agree" | "vote"): boolean => !obstacleToDrafting({ kind }, roundTable, text);
   const details = text?.currentVersion.number === version && text.amendments.find((one) => one.id === id);
   const name = `${nameOfChange(change)} (${numberOf(change.amendment)})`;

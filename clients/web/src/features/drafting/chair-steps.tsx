@@ -1,8 +1,9 @@
-import { useState } from "react";
+import { use, useState } from "react";
 import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { ReturnDialog } from "../drafting-group/lazy-groups.js";
+import { OpenPollContext } from "../chair/open-poll.js";
 import type { WithPageParts } from "../chair/page-parts.js";
 import { obstacleToBallot } from "../chair/questions.js";
 import { useRoundTable } from "../chair/round-table-context.js";
@@ -25,7 +26,8 @@ export function DraftingSteps({ id, desk, page }: DraftingStepsProps) {
   const { roundTable, mayPreside } = useRoundTable();
   const { text } = useText(mayPreside ? id : null);
   const first = useOtherSteps(id, desk);
-  if (!mayPreside || isInterrupted(roundTable)) return <page.Steps roundTable={roundTable} />;
+  const hasOpenPoll = use(OpenPollContext);
+  if (!mayPreside || isInterrupted(roundTable, hasOpenPoll)) return <page.Steps roundTable={roundTable} />;
   return (
     <footer className="steps" aria-label={t("steps.title")}>
       <page.OtherSteps roundTable={roundTable} ballot={null} text={text} first={first} ofBoard={undefined} />

@@ -1,4 +1,5 @@
 import { type Obstacle, obstacleToBallot } from "../chair/questions.js";
+import { currentItem } from "../chair/shown.js";
 import type { RoundTable, TextDetails } from "../chair/types.js";
 import type { Change, Outline, Passage } from "./outline.js";
 
@@ -23,9 +24,12 @@ export function draftingStep({ passages, focus }: Outline): DraftingStep {
   return passage ? { kind: "takeUp", passage } : { kind: "voteOnText" };
 }
 
-/** Whether a step of the sitting comes first: somebody must take the chair, or a straw poll covers the brackets. */
-export const isInterrupted = ({ openStrawPoll, presidingOfficer, myAdmission }: RoundTable): boolean =>
-  openStrawPoll !== null || (presidingOfficer === null && myAdmission.mayTakeChair);
+/** Whether a step of the sitting comes first: somebody must take the chair, or something covers the brackets. */
+export function isInterrupted(roundTable: RoundTable, hasOpenPoll: boolean): boolean {
+  const { openStrawPoll, presidingOfficer, myAdmission } = roundTable;
+  const isCovered = hasOpenPoll || openStrawPoll !== null || currentItem(roundTable)?.showsPriorityTable === true;
+  return isCovered || (presidingOfficer === null && myAdmission.mayTakeChair);
+}
 
 /** Returns why the server would refuse a step. `text` is null while it loads. */
 export function obstacleToDrafting(

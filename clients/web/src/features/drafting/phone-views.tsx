@@ -24,7 +24,15 @@ export function Back({ outline: { focus }, onClick }: { readonly outline: Outlin
   );
 }
 
-export function Proposal({ textId, paragraphId, onClose }: { textId: string; paragraphId: string; onClose: () => void }) {
+export function Proposal({
+  textId,
+  paragraphId,
+  onClose,
+}: {
+  textId: string;
+  paragraphId: string;
+  onClose: () => void;
+}) {
   const { data, error, refetch } = useText(textId);
   if (!data?.recommendation) return <Loading error={error} retry={refetch} />;
   return <AmendmentForm text={data.recommendation} paragraphId={paragraphId} onClose={onClose} />;

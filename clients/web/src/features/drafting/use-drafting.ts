@@ -28,13 +28,18 @@ export function useDrafting(id: string, owner: object | null = null): LiveText {
   const { api } = useApp();
   const store = useMemo(
     (): TextStore =>
-      sharedStore(owner ?? {}, `live text ${id}`, () => new Store({
-        subscription: {
-          subscribe: uncachedSubscribe(api),
-          query: LiveTextDocument,
-          variables: { id, locale: locale() },
-        },
-      })),
+      sharedStore(
+        owner ?? {},
+        `live text ${id}`,
+        () =>
+          new Store({
+            subscription: {
+              subscribe: uncachedSubscribe(api),
+              query: LiveTextDocument,
+              variables: { id, locale: locale() },
+            },
+          }),
+      ),
     [api, id, owner],
   );
   const { data, error, isCurrent = false } = useStore(store);

@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { t } from "../../messages/messages.js";
+import { useFeed } from "../../parts/app-context.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
 import { About } from "./about.js";
@@ -8,7 +9,7 @@ import { usePresentation } from "./use-presentation.js";
 
 /** The presentation of an item whose breakout fills the chair's page. It is one line until it is opened. */
 export default function BesideBreakout({ id, mayPreside }: ChairProps) {
-  const { presentation, error, refetch } = usePresentation(id);
+  const { presentation, error, refetch } = usePresentation(id, 0, useFeed());
   const [isOpen, setOpen] = useState(false);
   const isInHall = Boolean(presentation?.shownQuestion ?? presentation?.polls.some(({ state }) => state === "OPEN"));
   return (

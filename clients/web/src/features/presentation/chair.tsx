@@ -18,6 +18,7 @@ import { ReasonDialog } from "../../parts/reason-dialog.js";
 import { useHeld } from "../../parts/use-held.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
+import { useFeed } from "../../parts/app-context.js";
 import { About } from "./about.js";
 import { PollControls } from "./poll-controls.js";
 import { type Presentation, type Question, usePresentation } from "./use-presentation.js";
@@ -29,7 +30,7 @@ export interface ChairProps {
 
 /** A presentation for the chair: the questions from the floor, those with the most support first, and the polls. */
 export default function Chair({ id, mayPreside }: ChairProps) {
-  const { presentation, error, refetch } = usePresentation(id);
+  const { presentation, error, refetch } = usePresentation(id, 0, useFeed());
   if (!presentation) return <Loading error={error} retry={refetch} />;
   return (
     <div className="presentation stack">

@@ -1,6 +1,7 @@
 import { useEffect, useState } from "react";
 import { FacilitatorClosePollDocument } from "../../api/generated/presentation-actions.js";
 import { t } from "../../messages/messages.js";
+import { useFeed } from "../../parts/app-context.js";
 import { useAction } from "../../parts/action.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { warningOf } from "./too-few-answers.js";
@@ -9,7 +10,7 @@ import { type Presentation, usePresentation } from "./use-presentation.js";
 
 /** Asks before the chair's next step closes the open poll of a presentation. */
 export default function ClosePollDialog({ id, onClose }: Closable & { readonly id: string }) {
-  const { presentation } = usePresentation(id);
+  const { presentation } = usePresentation(id, 0, useFeed());
   return presentation && <Question presentation={presentation} onClose={onClose} />;
 }
 

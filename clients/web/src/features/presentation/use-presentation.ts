@@ -34,7 +34,10 @@ export interface LivePresentation {
 export function usePresentation(id: string, spread = 0, owner: object | null = null): LivePresentation {
   const { api } = useApp();
   const feed = useFeed();
-  const store = useMemo(() => sharedStore(owner ?? {}, `presentation ${id}`, () => createStore(api, id, feed.roundTableId, spread)), [api, id, feed, spread, owner]);
+  const store = useMemo(
+    () => sharedStore(owner ?? {}, `presentation ${id}`, () => createStore(api, id, feed.roundTableId, spread)),
+    [api, id, feed, spread, owner],
+  );
   useEffect(
     () =>
       feed.onEvent((event) => {

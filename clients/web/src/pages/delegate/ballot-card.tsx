@@ -45,9 +45,7 @@ export function BallotCard({ id, viewer, besideId, isBelowOther, read }: CardPro
         </div>
       )}
       <h2 id={heading} tabIndex={-1}>
-        {ballot
-          ? t(isOver && isBelowOther ? "delegate.now.lastResult" : questionOf(ballot))
-          : t("page.loading")}
+        {ballot ? t(isOver && isBelowOther ? "delegate.now.lastResult" : questionOf(ballot)) : t("page.loading")}
       </h2>
       {!ballot && error && <Loading error={error} retry={refetch} />}
       {ballot && (
@@ -89,7 +87,12 @@ export function subjectOf({ amendment, motion, mode }: Ballot, { roundTable }: V
   return mode === "RECORDED" ? subject : `${enumLabel("mode", mode)} · ${subject}`;
 }
 
-function ReadAndVote({ ballot, viewer, besideId, read }: Omit<CardProps, "id" | "isBelowOther"> & { readonly ballot: Ballot }) {
+function ReadAndVote({
+  ballot,
+  viewer,
+  besideId,
+  read,
+}: Omit<CardProps, "id" | "isBelowOther"> & { readonly ballot: Ballot }) {
   const { id } = ballot.recommendation;
   const isBesideOther = isTakingVotes(ballot) && (besideId ?? id) !== id;
   const isDue = isBesideOther && !ballot.myVote && !ballot.hasVoted;

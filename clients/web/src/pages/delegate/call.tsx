@@ -45,7 +45,8 @@ export function Call({ asked: { kind, id }, showsNow, hasView, showNow }: CallPr
     requestAnimationFrame(() => {
       const part = document.querySelector<HTMLElement>(selector);
       if (part && !isInSight(part)) part.scrollIntoView({ block: "center" });
-      const target = part?.querySelector<HTMLElement>("h2[tabindex]") ?? document.querySelector<HTMLElement>(".room-now");
+      const target =
+        part?.querySelector<HTMLElement>("h2[tabindex]") ?? document.querySelector<HTMLElement>(".room-now");
       target?.focus({ preventScroll: true });
     });
   };

@@ -64,7 +64,12 @@ export function RoomLines({ viewer, go }: Pick<LinesProps, "viewer"> & Partial<L
 }
 
 /** Who has the floor, and the delegation's place on the list or the button that asks for one. */
-export function FloorLines({ viewer, go, before, children }: LinesProps & { before?: ReactNode; children?: ReactNode }) {
+export function FloorLines({
+  viewer,
+  go,
+  before,
+  children,
+}: LinesProps & { before?: ReactNode; children?: ReactNode }) {
   const { roundTable, delegation, seat } = viewer;
   const item = currentItem(roundTable);
   const waiting = item?.speakersList.queue.find((one) => one.delegation.id === delegation.id);

@@ -66,10 +66,7 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
   if (revising.value && !isOld)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
-        <RevisedText
-          text={text}
-          onClose={revising.close}
-        />
+        <RevisedText text={text} onClose={revising.close} />
       </Suspense>
     );
   const lastBallot = text.ballots.findLast(({ state, isAgreement }) => state === "DECLARED" && !isAgreement);

@@ -18,6 +18,7 @@ import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
 import { JoiningPart, JoiningProvider, useIsGathering } from "./lazy-joining.js";
 import { StrawPolls } from "./lazy-straw-polls.js";
+import { OpenPollProvider } from "./open-poll.js";
 import { ElsewhereNotice, OtherItem } from "./other-item.js";
 import { PAGE_PARTS } from "./page-parts.js";
 import { type RoundTable, RoundTableProvider, useRoundTable } from "../../features/chair/round-table-context.js";
@@ -71,21 +72,24 @@ function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
     <UndoProvider>
       <Announcements />
       <JoiningProvider>
-        <Dialogs>
-          {(boardItem && board !== null) || (draftedId && drafting !== null) ? (
-            <ErrorBoundary>
-              {boardItem && board ? (
-                <board.default item={boardItem} page={PAGE_PARTS} key={boardItem.id} />
-              ) : draftedId && drafting ? (
-                <drafting.default id={draftedId} page={PAGE_PARTS} key={draftedId} />
-              ) : (
-                <LoadingPage />
-              )}
-            </ErrorBoundary>
-          ) : (
-            <Sitting roundTable={roundTable} lacksBoard={Boolean(boardItem ?? draftedId)} />
-          )}
-        </Dialogs>
+        <OpenPollProvider>
+          {" "}
+          <Dialogs>
+            {(boardItem && board !== null) || (draftedId && drafting !== null) ? (
+              <ErrorBoundary>
+                {boardItem && board ? (
+                  <board.default item={boardItem} page={PAGE_PARTS} key={boardItem.id} />
+                ) : draftedId && drafting ? (
+                  <drafting.default id={draftedId} page={PAGE_PARTS} key={draftedId} />
+                ) : (
+                  <LoadingPage />
+                )}
+              </ErrorBoundary>
+            ) : (
+              <Sitting roundTable={roundTable} lacksBoard={Boolean(boardItem ?? draftedId)} />
+            )}
+          </Dialogs>
+        </OpenPollProvider>
       </JoiningProvider>
     </UndoProvider>
   );

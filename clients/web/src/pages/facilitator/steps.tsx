@@ -1,4 +1,5 @@
-import type { ReactNode } from "react";
+import { type ReactNode, use } from "react";
+import { FacilitatorForwardingTargetsDocument } from "../../api/generated/facilitator.js";
 import {
   isBreakoutStep,
   nextItem,
@@ -7,6 +8,7 @@ import {
   type Step,
   textStep,
 } from "../../features/chair/next-step.js";
+import { OpenPollContext } from "../../features/chair/open-poll.js";
 import type { StepsProps } from "../../features/chair/page-parts.js";
 import { type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
 import { currentItem } from "../../features/chair/shown.js";
@@ -22,11 +24,11 @@ import { useSecondsUntil } from "../../parts/countdown.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { StepButton } from "../../parts/step-button.js";
+import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useBallot } from "./ballot-panel.js";
 import { JoiningPart } from "./lazy-joining.js";
 import { Obstacle, OtherSteps, RapporteurSteps, StrawPollStep } from "./lazy-steps.js";
 import { rollCallState } from "./roll-call.js";
-import { useHasOpenPoll } from "./use-open-poll.js";
 import { firstItem, useStep } from "./use-step.js";
 import { useItemDraft } from "./writing-steps.js";
 
@@ -83,6 +85,8 @@ function useSituation(props: StepsProps, ballot: Ballot | null, text: TextDetail
   const { roundTable, breakout, lacksBoard } = props;
   const { seats, boardItem, draftId, otherItem } = useRoundTable();
   const draft = useItemDraft();
+  const awaitsPlenary = roundTable.kind === "REGIONAL" && text?.forwardingTargets?.length === 0;
+  usePolledQuery(FacilitatorForwardingTargetsDocument, { id: text?.id ?? "" }, awaitsPlenary ? 10 : null);
   const item = currentItem(roundTable);
   const hasBreakout = item?.breakout?.isOpen && !lacksBoard;
   const rollCall = ballot?.mode === "ROLL_CALL" ? rollCallState(ballot, seats) : null;
@@ -90,7 +94,7 @@ function useSituation(props: StepsProps, ballot: Ballot | null, text: TextDetail
     ...situationOf(roundTable, ballot, text, otherItem),
     isCalling: rollCall !== null && (rollCall.next !== undefined || rollCall.unmarked > 0),
     mayAdmit: Boolean(useJoining()?.firsts.length),
-    hasPoll: useHasOpenPoll(item),
+    hasPoll: use(OpenPollContext),
     draft: draft ? (draft === draftId ? "OPEN" : "WAITING") : undefined,
     breakout: hasBreakout ? (breakout?.situation ?? (boardItem === item ? "LOADING" : "HIDDEN")) : undefined,
   };

@@ -11,7 +11,7 @@ import { useAction } from "../../parts/action.js";
 
 /** Returns a function that takes up any agenda item, also one that was closed or deferred. The current one becomes PENDING. */
 export function useGoToItem() {
-  const { roundTable, textId, chooseText } = useRoundTable();
+  const { roundTable, textId, draftId, chooseText } = useRoundTable();
   const takeUp = useAction(FacilitatorTakeUpAgendaItemDocument);
   const reopen = useAction(FacilitatorReopenAgendaItemDocument);
   const suspend = useAction(FacilitatorSuspendAgendaItemDocument);
@@ -21,7 +21,7 @@ export function useGoToItem() {
     const variables = { input: { agendaItemId: id } };
     const outcome = state === "PENDING" ? await takeUp.run(variables) : await reopen.run(variables);
     if (outcome?.kind !== "done") return false;
-    if (recommendations.every((text) => text.id !== textId)) chooseText(null);
+    if (!draftId && recommendations.every((text) => text.id !== textId)) chooseText(null);
     const undo = () => {
       chooseText(null);
       return before ? takeUp.run({ input: { agendaItemId: before.id } }) : suspend.run(variables);

@@ -66,7 +66,7 @@ export const firstItem = ({ agendaItems }: RoundTable, chosen: Item | undefined)
   chosen?.state === "PENDING" ? chosen : nextItem(agendaItems);
 
 function useSittingSteps(roundTable: RoundTable): Steps {
-  const { otherItem, textId, chooseText } = useRoundTable();
+  const { otherItem, textId, draftId, chooseText } = useRoundTable();
   const openDialog = useDialogs();
   const report = useReportChange();
   const changeItem = useNextItem(roundTable);
@@ -85,7 +85,7 @@ function useSittingSteps(roundTable: RoundTable): Steps {
       if ((await open.run({ input }))?.kind !== "done") return;
       const first = firstItem(roundTable, otherItem);
       if (first) await takeUp.run({ input: { agendaItemId: first.id } });
-      if (!textId) chooseText(null);
+      if (!textId && !draftId) chooseText(null);
       report(t("steps.sittingIsOpen"), () => undoOpening.run({ input }));
     },
     resumeSitting: () => resume.run({ input }),
