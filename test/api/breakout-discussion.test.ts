@@ -136,13 +136,13 @@ describe("with hidden names, the support of a delegation", () => {
         [true, false].map((isSupported) => [{ ideaId: ofKenya, isSupported }]),
       );
     };
-    const live = await follow(zambia);
+    const live = follow(zambia);
     await Promise.all([support(kenya, ofZambia, true), support(zambia, ofKenya, true)]); // usually one event
     await support(kenya, ofZambia, false);
     await support(zambia, ofKenya, false);
     await expectOwn(live);
-    await expectOwn(await follow(zambia)); // from the database
-    const staff = await follow(await conference.as("secretariat"));
+    await expectOwn(follow(zambia)); // from the database
+    const staff = follow(await conference.as("secretariat"));
     await staff.until(1);
     expect(JSON.stringify(staff.messages)).toContain("NOT_FOUND");
   });

@@ -151,6 +151,22 @@ describeInBrowser("a breakout on the delegate page", () => {
     await idea(page, "No power").waitFor();
     await button(page, "Agenda").click();
     await expectCount(page.locator(".open-bar"), 0);
+    await table.asChair("showInBreakout", { breakoutId: table.breakoutId, ideaId });
+    await button(page, "The room discusses ideas Look").click();
+
+    // Far down the board and typing, the delegate still sees the time and is called to the ranking.
+    for (const number of [1, 2, 3, 4])
+      await table.createTopic(`Topic ${number}`, [await table.post("ke", "Long ".repeat(90))]);
+    await page.locator(".room-bar").hover();
+    await page.getByRole("group", { name: "Topic 4" }).waitFor();
+    await field(page).fill("Half an idea");
+    await page.evaluate("scrollTo(0, document.body.scrollHeight)");
+    expect(await page.evaluate("scrollY")).toBeGreaterThan(200);
+    expect((await page.getByRole("timer").boundingBox())!.y).toBeGreaterThan(100);
+    if (process.env.SHOT) await page.screenshot({ path: "/tmp/shots/timer.png" });
+    await table.asChair("openRanking", { breakoutId: table.breakoutId, priorityCount: 1 });
+    await page.locator(".open-bar").click();
+    await button(page, "Choose your priorities").click();
     await button(page, "Delegation").click();
     await button(page, "Check out").click();
     await button(page, "Check in to vote and speak Look").waitFor();

@@ -209,7 +209,7 @@ describeInBrowser("the drafting screens", () => {
     await button(phone, "Drafting has begun Look").waitFor();
     await room.replace("ml", 6, "Urges", "Invites");
     await button(phone, "Your position on a change is asked Answer").click();
-    await button(changeOn(phone, "Invites"), "Oppose").click();
+    await button(changeOn(phone, "Invites"), "Oppose").dblclick({ delay: 90 });
     await phone.getByText("1 position recorded.").waitFor();
     await button(phone, "Propose a change").click();
     await phone.getByLabel("Your wording").fill("Half a thou");

@@ -107,7 +107,7 @@ export const IdeaRow = memo(function IdeaRow(props: IdeaRowProps) {
             type="button"
             className="button"
             aria-pressed={takeBackLabel ? undefined : isSupported}
-            onClick={() => void toggle()}
+            onClick={({ detail }) => detail !== 2 && void toggle()}
           >
             {isSupported ? !takeBackLabel && <Icon name="check" /> : <BreakoutIcon name="plus" />}
             {(isSupported && takeBackLabel) || t("breakout.support")}

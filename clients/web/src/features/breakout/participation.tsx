@@ -40,7 +40,7 @@ export function Participation({ participant, isWide = false, report, actionFor }
   const asked = ranking?.isOpen && t("breakout.rank.question", { count: ranking.priorityCount, name });
   const other = latest?.isOpen ? "breakout.toPriorities" : "breakout.toResult";
   const switchView = latest && (
-    <button type="button" className={showsIdeas ? "button" : "button is-plain"} onClick={toggle}>
+    <button type="button" className={showsIdeas ? "button to-ranking" : "button is-plain"} onClick={toggle}>
       {t(showsIdeas ? other : "breakout.toIdeas")}
     </button>
   );

@@ -69,17 +69,19 @@ interface Breakout {
   readonly isOpen: boolean;
   readonly ideas: ReadonlyMap<string, unknown>;
   readonly ours: ReadonlySet<string>;
+  readonly shown: { readonly id: string } | null;
   readonly ranking: { readonly id: string; readonly isOpen: boolean } | null;
   readonly answer: { readonly rankingId: string; readonly topicIds: readonly string[] | null } | null;
 }
 
 /** `breakout`: what `breakoutOf` returns for the query `Breakout`, for the item under discussion. */
-export function breakoutFacts({ id, isOpen, ideas, ours, ranking, answer }: Breakout): BreakoutFacts {
+export function breakoutFacts({ id, isOpen, ideas, ours, ranking, answer, shown }: Breakout): BreakoutFacts {
   // An answer whose topics were all deleted does not count.
   const hasAnswered = answer?.rankingId === ranking?.id && answer?.topicIds?.length !== 0;
   return {
     id,
     isOpen,
+    shownId: shown?.id,
     hasPosted: [...ours].some((one) => ideas.has(one)),
     ranking: ranking && { id: ranking.id, isOpen: ranking.isOpen, hasAnswered },
   };

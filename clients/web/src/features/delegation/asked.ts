@@ -1,4 +1,4 @@
-/** Something that the room waits for. `id`: the ballot, speech, round table, poll, amendment, ranking, breakout or text. */
+/** Something that the room waits for. `id`: the ballot, speech, round table, poll, amendment, ranking, breakout, idea, topic or text. */
 export interface Asked {
   readonly kind:
     | "VOTE"
@@ -10,7 +10,8 @@ export interface Asked {
     | "POSITION"
     | "PRIORITIES"
     | "IDEAS"
-    // These two ask only for a look.
+    // These ask only for a look.
+    | "BREAKOUT"
     | "DRAFTING"
     | "STRAW_POLL_CHANGED";
   readonly id: string;
@@ -64,6 +65,8 @@ export interface BreakoutFacts {
   readonly id: string;
   readonly isOpen: boolean;
   readonly hasPosted: boolean;
+  /** The idea or topic that the chair shows. */
+  readonly shownId?: string | undefined;
   readonly ranking: { readonly id: string; readonly isOpen: boolean; readonly hasAnswered: boolean } | null;
 }
 
@@ -92,6 +95,7 @@ export function whatIsAsked(facts: Facts): readonly Asked[] {
   for (const id of facts.changeIds ?? []) ask("POSITION", maySpeak && isDrafting && id);
   ask("PRIORITIES", maySpeak && ranking?.isOpen && !ranking.hasAnswered && ranking.id);
   ask("IDEAS", facts.isMember && breakout && !ranking && !breakout.hasPosted && breakout.id);
+  ask("BREAKOUT", breakout && !ranking?.isOpen && unseen(breakout.shownId ?? breakout.id));
   ask("DRAFTING", isDrafting && unseen(draftedId));
   ask("STRAW_POLL_CHANGED", strawPoll?.hasAnswered && strawPoll.hasChanged && unseen(strawPoll.id));
   return asked;

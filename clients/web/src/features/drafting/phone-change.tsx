@@ -55,7 +55,8 @@ export function ChangeRow({ change, textId, store, viewer }: ChangeRowProps) {
               type="button"
               aria-pressed={recorded === stance}
               disabled={!isCurrent}
-              onClick={() => void tap(stance)}
+              // The second half of a double click would take the position back.
+              onClick={({ detail }) => detail !== 2 && void tap(stance)}
             >
               <Mark kind={stance === "SUPPORT" ? "FOR" : "AGAINST"} />
               {t(`drafting.stance.${stance}`)}

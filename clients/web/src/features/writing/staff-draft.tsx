@@ -114,6 +114,7 @@ function Question({ draft, onClose }: Closable & { readonly draft: PrivateDraft 
     <FormDialog title={title} label={title} action={work} onSend={send} onClose={onClose}>
       <div className="writing">
         <p>{t(isShown ? "writing.showWords" : "writing.proposeWords")}</p>
+        {isShown && item.breakout?.isOpen && <p>{t("writing.endsBreakout")}</p>}
         <ColleaguesEdits edit={work.edit} locale={draft.locale} />
         <div className="notice wording" dir="auto" lang={draft.locale.toLowerCase()}>
           <strong>{work.edit.title.text}</strong>

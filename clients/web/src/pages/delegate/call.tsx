@@ -14,8 +14,9 @@ const CALLS: Readonly<Record<Asked["kind"], readonly [words: Key, verb: Key, sel
   STRAW_POLL: ["delegate.bar.strawPoll", "delegate.bar.answer", ".straw-poll"],
   POLL: ["delegate.bar.poll", "delegate.bar.answer", ".poll[data-state=OPEN]"],
   POSITION: ["delegate.bar.position", "delegate.bar.answer", "[data-in-focus]"],
-  PRIORITIES: ["delegate.bar.priorities", "delegate.bar.answer", ".participation"],
+  PRIORITIES: ["delegate.bar.priorities", "delegate.bar.answer", ".priorities, .to-ranking"],
   IDEAS: ["delegate.bar.ideas", "delegate.bar.answer", ".participation"],
+  BREAKOUT: ["delegate.bar.breakout", "delegate.bar.look", ".participation"],
   DRAFTING: ["delegate.bar.drafting", "delegate.bar.look", "[data-in-focus]"],
   STRAW_POLL_CHANGED: ["delegate.bar.changed", "delegate.bar.look", ".straw-poll"],
 };
@@ -45,8 +46,8 @@ export function Call({ asked: { kind, id }, showsNow, hasView, showNow }: CallPr
     requestAnimationFrame(() => {
       const part = document.querySelector<HTMLElement>(selector);
       if (part && !isInSight(part)) part.scrollIntoView({ block: "center" });
-      const target =
-        part?.querySelector<HTMLElement>("h2[tabindex]") ?? document.querySelector<HTMLElement>(".room-now");
+      const heading = (part?.closest(".participation") ?? part)?.querySelector<HTMLElement>("h2[tabindex]");
+      const target = heading ?? document.querySelector<HTMLElement>(".room-now");
       target?.focus({ preventScroll: true });
     });
   };

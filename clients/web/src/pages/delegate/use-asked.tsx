@@ -25,8 +25,13 @@ export function useAsked(
     ballots: ballotIds.flatMap((id) => reported[id]?.ballots ?? []),
   }) as Facts;
   const seenIds = useRef<readonly string[]>([]);
-  seenIds.current = [facts.draftedId ?? [], facts.strawPoll?.hasChanged ? facts.strawPoll.id : []]
-    .flat()
+  seenIds.current = [
+    facts.draftedId,
+    facts.strawPoll?.hasChanged && facts.strawPoll.id,
+    facts.breakout?.id,
+    facts.breakout?.shownId,
+  ]
+    .flatMap((id) => id || [])
     .filter((id) => (showsNow && !facts.isVoting) || seenIds.current.includes(id));
   const watch = (Watcher: ComponentType<WatcherProps>, id: string | undefined): ReactNode =>
     id && (
