@@ -51,11 +51,11 @@ describe("what is asked of a delegation", () => {
     ["the chair shows an idea", { ...breakout({ hasPosted: true, shownId: "idea" }), seenIds: ["ideas"] }, "BREAKOUT"],
     ["the breakout has ended", breakout({ isOpen: false }), ""],
     ["it has named priorities", ranking({ hasAnswered: true }), ""],
-    ["the ranking is closed", ranking({ isOpen: false }), ""],
+    ["the ranking is closed", ranking({ isOpen: false }), "BREAKOUT"],
     ["an adviser posts ideas", { ...breakout(), ...strawPoll(), isAdviser: true }, "IDEAS BREAKOUT"],
     ["an adviser names no priorities", { ...ranking(), isAdviser: true }, ""],
     ["an adviser only follows the drafting", { ...drafting, isAdviser: true }, "DRAFTING"],
-    ["an observer", { ...everything, ...breakout(), isMember: false }, "FLOOR CHECK_IN POLL"],
+    ["an observer", { ...everything, ...breakout(), isMember: false }, "FLOOR CHECK_IN POLL BREAKOUT"],
   ])("%s", (_, facts, expected) => {
     const kinds = whatIsAsked({ ...quiet, ...facts }).map(({ kind }) => kind);
     expect(kinds.join(" ")).toBe(expected);

@@ -101,12 +101,12 @@ describeInBrowser("pages in a bad network", () => {
       await sitting.amend();
     });
     await burst("a query without an answer during drafting", async () => {
-      await withTrap({ request: "query", fault: "no answer" }, "laptop", () => sitting.agree());
+      await withTrap({ request: "query", fault: "no answer" }, "facilitator", () => sitting.agree());
       await sitting.amend();
       await sitting.comment();
     });
     await burst("cuts during the queries after an agreement and after the opening of a vote", async () => {
-      await withTrap({ request: "query", fault: "cut" }, "laptop", () => sitting.agree());
+      await withTrap({ request: "query", fault: "cut" }, "facilitator", () => sitting.agree());
       await withTrap({ request: "query", fault: "cut" }, "hall", () => sitting.openVote("text"));
     });
     await burst("a script without an answer when a presentation begins", async () => {

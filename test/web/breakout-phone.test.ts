@@ -163,7 +163,6 @@ describeInBrowser("a breakout on the delegate page", () => {
     await page.evaluate("scrollTo(0, document.body.scrollHeight)");
     expect(await page.evaluate("scrollY")).toBeGreaterThan(200);
     expect((await page.getByRole("timer").boundingBox())!.y).toBeGreaterThan(100);
-    if (process.env.SHOT) await page.screenshot({ path: "/tmp/shots/timer.png" });
     await table.asChair("openRanking", { breakoutId: table.breakoutId, priorityCount: 1 });
     await page.locator(".open-bar").click();
     await button(page, "Choose your priorities").click();
@@ -236,7 +235,7 @@ describeInBrowser("a breakout on the delegate page", () => {
     await button(page, "Draft a text from this topic: Money").tap();
     await page.getByRole("textbox", { name: "Text" }).fill("Recommends a common fund.");
     await page.locator("form [type=submit]").tap();
-    await page.getByRole("heading", { name: "Money" }).waitFor();
+    await page.locator("#text-title", { hasText: "Money" }).waitFor();
     expect((await table.read("topics { recommendations { title } }")).topics[2]).toEqual({
       recommendations: [{ title: "Money" }],
     });

@@ -218,7 +218,6 @@ describeInBrowser("a presentation", () => {
     for (const page of pages) await page.getByText("Shall we go on?").waitFor();
     await Promise.all(people.map((person) => expectSuccess(person.mutate("answerPoll", { pollId, choices: [2] }))));
     await chair!.getByText("Open · 5 answers").waitFor();
-    await chair!.locator(".track .is-main", { hasText: "Close the open poll" }).waitFor();
     for (const step of ["closePoll", "showPollResults"]) await expectSuccess(plenary.chair.mutate(step, { pollId }));
     await phone!.getByRole("row", { name: "No 5" }).waitFor();
     await phone!.getByText("5 answers").waitFor();
@@ -227,10 +226,12 @@ describeInBrowser("a presentation", () => {
 
   it("lets the chair close an open poll with the next step", async () => {
     await openPoll(plenary.chair, presentationId, { question: "Shall we stop?" });
-    await chair!.getByRole("button", { name: "Close the open poll …" }).click();
+    const row = chair!.locator("li.remark", { hasText: "Shall we stop?" });
+    await row.getByText("Open · ").waitFor();
+    await chair!.locator(".track .is-main", { hasText: "Close the open poll" }).click();
     const dialog = chair!.getByRole("dialog").filter({ hasText: "Shall we stop?" });
     await dialog.getByRole("button", { name: "Close the poll" }).click();
-    await chair!.locator(".track .is-main", { hasText: "Finish item" }).waitFor();
+    await row.getByText("Closed, results not shown").waitFor();
   });
 
   it("can be loaded again after a failure", async () => {

@@ -47,9 +47,10 @@ export function* assistance(scene: Scene): Steps {
   const { state, item, agendaItems, story } = scene;
   if (state !== "OPEN") return;
   const breakout = item?.breakout;
-  if (breakout?.isOpen && breakout.topics.length === 0) {
+  if (breakout?.isOpen && breakout.topics.length < 2) {
+    const missing = story.topics.filter(({ title }) => breakout.topics.every((topic) => topic.title !== title.en));
     const run = async (): Promise<boolean> => {
-      for (const { title } of story.topics) await createTopic(scene, breakout.id, title);
+      for (const { title } of missing) await createTopic(scene, breakout.id, title);
       return true;
     };
     yield { name: "CreateIdeaTopic", key: `topics ${breakout.id}`, run, after: 0, isUrgent: true };

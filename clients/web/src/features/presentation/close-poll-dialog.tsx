@@ -8,18 +8,18 @@ import { warningOf } from "./too-few-answers.js";
 import { usePolls } from "./use-polls.js";
 import { type Presentation, usePresentation } from "./use-presentation.js";
 
-/** Asks before the chair's next step closes the open poll of a presentation. */
+/** Asks before the chair's next step closes the last open poll of a presentation. */
 export default function ClosePollDialog({ id, onClose }: Closable & { readonly id: string }) {
   const { presentation } = usePresentation(id, 0, useFeed());
   return presentation && <Question presentation={presentation} onClose={onClose} />;
 }
 
 function Question({ presentation, onClose }: Closable & { readonly presentation: Presentation }) {
-  const open = usePolls(presentation).find(({ state }) => state === "OPEN");
+  const open = usePolls(presentation).filter(({ state }) => state === "OPEN");
   const close = useAction(FacilitatorClosePollDocument);
   // A poll that a speaker opens meanwhile is not the one that the chair means.
-  const [pollId] = useState(open?.id);
-  const poll = open?.id === pollId ? open : undefined;
+  const [pollId] = useState(open.at(-1)?.id);
+  const poll = open.find(({ id }) => id === pollId);
   useEffect(() => void (poll || onClose()), [poll, onClose]);
   if (!poll) return null;
   const title = t("presentation.polls.close");
