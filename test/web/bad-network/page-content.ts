@@ -3,10 +3,10 @@ import type { Page } from "playwright-core";
 /**
  * What depends on when a page was opened: clocks, what was last said to screen readers, and the marks of what is new. A page
  * that opens counts what it shows as read, and one that lies on a desk does not. On "Now", the delegate's banner depends on
- * how far the page has scrolled.
+ * how far the page has scrolled. Only a page that was open says that priorities came from another device; the ticks are compared.
  */
 const NOT_COMPARED =
-  "[role=timer], [id^=say-], .news, .unread, .all-read, .drafting-lead-margin > button, .idea-new, .open-bar";
+  "[role=timer], [id^=say-], .news, .unread, .all-read, .drafting-lead-margin > button, .idea-new, .open-bar, .priorities [role=status]";
 
 /** Returns the visible words of a page and the states of its controls, one line for each block. */
 export function contentOf(page: Page): Promise<string> {
