@@ -389,6 +389,7 @@ describe("a round table that does not admit the viewer", () => {
       "conferenceId",
       "id",
       "roundTableId",
+      "roundTableId",
       "presentationId",
       "presentationId",
       "roundTableId",
