@@ -33,7 +33,7 @@ export function BureauAnswer({ consultation, ownFunction, reload }: BureauAnswer
         {questions.map((question) => (
           <li key={question.number} className="consultation-question">
             <h3 dir="auto">
-              <bdi className="number">{question.number}.</bdi> {question.text}
+              <span className="number">{question.number}.</span> {question.text}
             </h3>
             {canWrite ? (
               <PartForm

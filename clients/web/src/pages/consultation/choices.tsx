@@ -37,7 +37,7 @@ export function Choices({ question: { kind, text, options }, chosen, onChange }:
               aria-pressed={place >= 0}
               onClick={() => press(index + 1)}
             >
-              {kind === "RANK" && place >= 0 && <bdi className="number">{place + 1}.</bdi>}
+              {kind === "RANK" && place >= 0 && <span className="number">{place + 1}.</span>}
               <span dir="auto">{label}</span>
             </button>
           );

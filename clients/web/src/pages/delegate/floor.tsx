@@ -56,7 +56,7 @@ export function FloorPanel({ viewer, item }: { readonly viewer: Viewer; readonly
       {item && (
         <>
           <p>
-            <bdi className="number">{item.position}.</bdi> <span dir="auto">{item.title}</span>
+            <span className="number">{item.position}.</span> <span dir="auto">{item.title}</span>
           </p>
           <OwnRequests viewer={viewer} item={item} />
           <FloorRequest viewer={viewer} item={item} />
@@ -64,7 +64,7 @@ export function FloorPanel({ viewer, item }: { readonly viewer: Viewer; readonly
           <ol className="queue">
             {item.speakersList.queue.map((one) => (
               <li key={one.id} aria-current={one.delegation.id === delegation.id ? "true" : undefined}>
-                <bdi className="number">{one.position}.</bdi> <bdi>{nameOf(one.delegation)}</bdi>{" "}
+                <span className="number">{one.position}.</span> <bdi>{nameOf(one.delegation)}</bdi>{" "}
                 <Absent
                   isPresent={roundTable.seats.find((seat) => seat.delegation.id === one.delegation.id)?.isPresent}
                 />{" "}

@@ -109,7 +109,7 @@ function Steps({ conference, consultation, onEdit, reload }: StepsProps) {
       <ol>
         {questions.map(({ number, text }) => (
           <li key={number} dir="auto">
-            <bdi className="number">{number}.</bdi> {text}
+            <span className="number">{number}.</span> {text}
           </li>
         ))}
       </ol>
