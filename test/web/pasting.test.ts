@@ -138,7 +138,6 @@ describeInBrowser("pasting a text", () => {
     await field().press("Control+Home");
     await page.keyboard.type("We meet.\n\n");
     await page.reload();
-    await openForm();
     const expected = ["P We meet.", "P It rains.", "O I. Money", "O 1. Pays the bills:", "O (a) For water. And gas."];
     await expectRows(expected);
     const { id, rows } = await propose();
@@ -205,7 +204,6 @@ describeInBrowser("pasting a text", () => {
     await page.locator(".read-row").last().click();
     await page.locator(".read-choices select").last().selectOption("SUBPARAGRAPH");
     await page.reload();
-    await openForm();
     // A row outside of the window has no layout, and so no `innerText`.
     await expectCount(page.locator(".read-row", { hasText: /^\(أ\) يحث 999 / }), 1);
     const { rows } = await propose();

@@ -66,8 +66,6 @@ describeInBrowser("an amendment with several changes", () => {
       await phone.getByRole("region", { name: "Change paragraph 2" }).getByLabel("Your wording").fill(split);
       await expectAccessible(phone);
       await phone.reload();
-      await click(phone, "Propose a change");
-      await phone.getByRole("button", { name: "Change this paragraph" }).first().click();
       await expectCount(phone.locator(".amendment-part"), 3);
       await click(phone, "Propose the change");
       await expectText(phone.locator(".amendment"), "changes the title, deletes paragraph 1");

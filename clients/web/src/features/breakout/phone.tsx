@@ -26,18 +26,32 @@ interface PhoneProps {
   readonly onClose?: () => void;
 }
 
+/** The topic from which the user drafts a text, and the private draft once it is saved. */
+interface DraftedTopic {
+  readonly id: string;
+  readonly title: string;
+  readonly draftId?: string;
+}
+
 /** The breakout on the delegate page. */
 export default function Phone({ viewer, item, maySpeak, isSittingOver, isWide = false, onSent, onClose }: PhoneProps) {
   const { roundTable, delegation } = viewer;
   const { breakout, error, reload, change, sendAnswer } = useBreakout(item, delegation.id);
   useMarkIdeasRead(item.id, breakout?.ideas);
-  /** The topic from which the user drafts a text. */
   const drafting = useView(`topic ${item.id}`);
-  const source = drafting.value && (JSON.parse(drafting.value) as { readonly id: string; readonly title: string });
+  const source = drafting.value && (JSON.parse(drafting.value) as DraftedTopic);
   if (source)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
-        <NewText roundTable={roundTable} item={item} topic={source} onClose={drafting.close} onSent={onSent} />
+        <NewText
+          roundTable={roundTable}
+          item={item}
+          topic={source}
+          draftId={source.draftId}
+          onSaved={(draftId) => drafting.replace(JSON.stringify({ ...source, draftId }))}
+          onClose={drafting.close}
+          onSent={onSent}
+        />
       </Suspense>
     );
   const isItemOver = isSittingOver || item.state === "CLOSED" || item.state === "DEFERRED";

@@ -28,6 +28,8 @@ export interface View {
   readonly close: () => void;
 }
 
+export const openViews = ({ views = {} }: Place): string[] => Object.keys(views).filter((name) => views[name]);
+
 export function useView(name: string): View {
   const places = placesAt(useFeed().roundTableId);
   const value = useSyncExternalStore(places.subscribe, () => places.current.views?.[name] ?? null);
@@ -61,10 +63,14 @@ class Places {
 
   constructor(private readonly id: string) {}
 
-  /** Must be called before the page is drawn. `first` counts after a load of the app, and for a new `link` to a text. */
+  /**
+   * Must be called before the page is drawn. `first` counts for a new `link` to a text, and after a load of the app unless a
+   * view was open.
+   */
   enter(first: Place, link: string | undefined): void {
     const last = link && link !== this.link ? first : { ...this.current, views: undefined, opened: undefined };
-    this.current = this.link === null ? first : (this.stored() ?? last);
+    const stored = this.stored();
+    this.current = this.link !== null ? (stored ?? last) : stored && openViews(stored).length > 0 ? stored : first;
     this.link = link;
     this.waiting = null;
   }

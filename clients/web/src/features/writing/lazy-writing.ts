@@ -5,6 +5,5 @@ import { withMessages } from "../../messages/messages.js";
 const load = () => withMessages("writing", import("./text-form.js"));
 
 export const NewText = lazy(async () => ({ default: (await load()).NewText }));
-export const OwnDraft = lazy(async () => ({ default: (await load()).OwnDraft }));
 export const RevisedText = lazy(async () => ({ default: (await load()).RevisedText }));
 export const EnteredText = lazy(async () => ({ default: (await load()).EnteredText }));

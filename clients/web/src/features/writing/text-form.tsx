@@ -27,6 +27,9 @@ interface NewTextProps {
   readonly item: Item;
   /** The topic of the breakout from which the text starts. */
   readonly topic?: SourceTopic;
+  /** The private draft, once the text is saved as one. */
+  readonly draftId: string | undefined;
+  readonly onSaved: (draftId: string) => void;
   readonly onClose: () => void;
   /** Called with the id of the new text. */
   readonly onSent: (id: string) => void;
@@ -34,11 +37,10 @@ interface NewTextProps {
 
 /** Proposes a text under an agenda item, or saves it as a private draft, which then takes the place of this form. */
 export function NewText(props: NewTextProps) {
-  const [draftId, setDraftId] = useState<string | null>(null);
-  return draftId ? <OwnDraft {...props} id={draftId} /> : <FirstWording {...props} onSaved={setDraftId} />;
+  return props.draftId ? <OwnDraft {...props} id={props.draftId} /> : <FirstWording {...props} />;
 }
 
-function FirstWording(props: NewTextProps & { readonly onSaved: (draftId: string) => void }) {
+function FirstWording(props: NewTextProps) {
   const { item } = props;
   const { title, text, source, remove } = useNewText(item, props.topic);
   const propose = useAction(WritingProposeTextDocument);
@@ -92,7 +94,7 @@ function FirstWording(props: NewTextProps & { readonly onSaved: (draftId: string
 }
 
 /** A private draft of the delegation. While the round table is not open, it can be shared, so that others can sponsor it. */
-export function OwnDraft({ id, roundTable, item, onClose, onSent }: NewTextProps & { readonly id: string }) {
+function OwnDraft({ id, roundTable, item, onClose, onSent }: NewTextProps & { readonly id: string }) {
   const isOpen = roundTable.state === "OPEN";
   return (
     <DraftEditor

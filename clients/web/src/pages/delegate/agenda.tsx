@@ -9,7 +9,7 @@ import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { Breakout } from "./lazy-breakout.js";
 import { useView } from "../../features/delegation/place.js";
-import { NewText, OwnDraft } from "../../features/writing/lazy-writing.js";
+import { NewText } from "../../features/writing/lazy-writing.js";
 import {
   breakoutItem,
   isOver,
@@ -45,14 +45,19 @@ export default function Agenda({ viewer, read, onSent }: AgendaProps) {
   const readable = roundTable.agendaItems.filter((item) => item.breakout && item !== breakoutItem(roundTable));
   const opened = readable.find(({ breakout }) => breakout!.id === reading.value);
   if (opened) return <Breakout viewer={viewer} item={opened} onSent={onSent} onClose={reading.close} />;
-  if (written) {
-    const form = { roundTable, item: written, onClose: writing.close, onSent };
+  if (written)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
-        {draftId ? <OwnDraft {...form} id={draftId} /> : <NewText {...form} />}
+        <NewText
+          roundTable={roundTable}
+          item={written}
+          draftId={draftId}
+          onSaved={(id) => writing.replace(`${itemId} ${id}`)}
+          onClose={writing.close}
+          onSent={onSent}
+        />
       </Suspense>
     );
-  }
   return (
     <section className="panel stack" aria-labelledby="agenda">
       <h2 id="agenda">{t("delegate.tab.agenda")}</h2>
@@ -89,7 +94,7 @@ function Entry({ item, origin, read, readBreakout, drafts, write }: EntryProps) 
   return (
     <li aria-current={item.state === "UNDER_DISCUSSION" ? "true" : undefined}>
       <p className="numbered">
-        <bdi className="number">{item.position}.</bdi>
+        <span className="number">{item.position}.</span>
         <strong dir="auto">{item.title}</strong>
       </p>
       <p>

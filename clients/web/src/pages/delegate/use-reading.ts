@@ -3,7 +3,7 @@ import { commentDraft } from "../../features/comments/comment-draft.js";
 import { focusedText } from "../../parts/text/focus.js";
 import { useTextLink } from "../../parts/use-text-link.js";
 import { useIsWriting } from "../../parts/use-draft.js";
-import { type Place, placesAt, type Tab } from "../../features/delegation/place.js";
+import { openViews, type Place, placesAt, type Tab } from "../../features/delegation/place.js";
 import { breakoutItem, currentItem, type RoundTable, votedTexts } from "../../features/delegation/viewer.js";
 
 /** `phone`: one tab. `split`: "Now" beside another tab. `whole`: one tab on a laptop, because the room's work needs the width. */
@@ -23,7 +23,7 @@ export function useReading(roundTable: RoundTable, linkedText: string | undefine
   /** The speech during which the user has opened a tab, for example to read the text aloud. */
   const [readingDuring, setReadingDuring] = useState<string | null>(null);
   const isWriting = useIsWriting();
-  const views = Object.keys(place.views ?? {}).filter((name) => place.views![name]);
+  const views = openViews(place);
   const show = (next: Place, isInPlace: boolean): void => {
     setReadingDuring(roundTable.speaker?.id ?? null);
     places[isInPlace ? "replace" : "push"]({ ...next, itemId });
