@@ -159,7 +159,11 @@ describeInBrowser("a breakout on the delegate page", () => {
       await table.createTopic(`Topic ${number}`, [await table.post("ke", "Long ".repeat(90))]);
     await page.locator(".room-bar").hover();
     await page.getByRole("group", { name: "Topic 4" }).waitFor();
-    await field(page).fill("Half an idea");
+    // `fill` would scroll by itself.
+    await page.evaluate(`document.querySelector("main textarea").focus({ preventScroll: true }), scrollTo(0, 0)`);
+    await page.keyboard.type("Half an idea");
+    await page.keyboard.press("Tab");
+    expect(await page.evaluate("scrollY")).toBe(0);
     await page.evaluate("scrollTo(0, document.body.scrollHeight)");
     expect(await page.evaluate("scrollY")).toBeGreaterThan(200);
     expect((await page.getByRole("timer").boundingBox())!.y).toBeGreaterThan(100);
@@ -292,6 +296,7 @@ describeInBrowser("a breakout on the delegate page", () => {
     await page.getByRole("textbox", { name: "Text" }).fill("Recommends common posts.");
     await table.asChair("mergeIdeaTopics", { topicId, intoTopicId });
     await page.reload();
+    await expectValue(() => page.getByRole("textbox", { name: "Text" }).inputValue(), "Recommends common posts.");
     await button(page, "Agenda").tap();
     await button(page.locator(".agenda > [aria-current]"), "Propose a text").tap();
     await expectValue(() => page.getByRole("textbox", { name: "Text" }).inputValue(), "Recommends common posts.");

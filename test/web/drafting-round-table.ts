@@ -47,9 +47,9 @@ export class DraftingRoundTable {
   }
 
   /** Takes up a new item, under which Kenya proposes a text. */
-  async nextText(paragraphs: readonly string[] = PARAGRAPHS): Promise<void> {
+  async nextText(paragraphs: readonly string[] = PARAGRAPHS, title = TITLE): Promise<void> {
     await this.table.nextItem();
-    const input = { agendaItemId: this.table.itemId, title: TITLE, text: paragraphs.join("\n\n") };
+    const input = { agendaItemId: this.table.itemId, title, text: paragraphs.join("\n\n") };
     const kenya = await this.table.demo.delegate("ke");
     this.textId = (await kenya.mutate("proposeRecommendation", input, "recommendation { id }")).recommendation.id;
   }

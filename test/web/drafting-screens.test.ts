@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
-import { expectSuccess } from "../support/presentation.js";
+import { expectSuccess, openPoll, openPresentation } from "../support/presentation.js";
 import { messagesOf } from "../support/web-catalogues.js";
 import { expectUsable } from "./breakout-round-table.js";
 import {
@@ -260,7 +260,7 @@ describeInBrowser("the drafting screens", () => {
     await expectCount(laptop.locator(".brackets"), 0);
   });
 
-  it("carry a straw poll about the paragraph in focus", async () => {
+  it("carry a straw poll about the paragraph in focus, and close any poll before a change is agreed", async () => {
     await room.nextText();
     await room.focus(6);
     const [chair, phone] = [await openChair(), await open("demo-delegate-zm", PHONE)];
@@ -284,6 +284,28 @@ describeInBrowser("the drafting screens", () => {
     await takeStep(chair, "Close the straw poll");
     await button(chair, "Close it now").click();
     await expectText(nextStep(chair), "Agree on “Invites”");
+
+    const { chair: client } = room.table.demo;
+    await openPoll(client, await openPresentation(client, room.table.itemId));
+    await expectText(nextStep(chair), "Close the open poll");
+    await expectCount(chair.locator("button", { hasText: /^Agree/ }), 0);
+    await takeStep(chair, /^Close the open poll/);
+    await button(chair.getByRole("dialog"), "Close the poll").click();
+    await expectText(nextStep(chair), "Agree on “Invites”");
+  });
+
+  it("keep the paragraph in focus below a title of several lines", async () => {
+    await room.nextText(PARAGRAPHS, `${TITLE}, `.repeat(8));
+    await room.replace("ml", 6, "Urges", "Invites");
+    await room.replace("bi", 6, "six", "three");
+    await room.focus(6);
+    const chair = await openChair();
+    await expectText(nextStep(chair), "Agree on");
+    await button(chair, /^Paragraph 6/).click();
+    await chair.locator(".drafted-passage:focus").waitFor();
+    const [title, paragraph] = [chair.locator(".drafting-lead"), chair.locator(".in-focus")];
+    const { y, height } = (await title.boundingBox())!;
+    expect((await paragraph.boundingBox())!.y).toBeGreaterThan(y + height);
   });
 
   it("show brackets of all kinds, also in Arabic", async () => {

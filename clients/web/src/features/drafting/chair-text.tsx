@@ -9,6 +9,7 @@ import { CorrectButton } from "../corrections/lazy-corrections.js";
 import { DraftingGroups } from "../drafting-group/lazy-groups.js";
 import type { WithPageParts } from "../chair/page-parts.js";
 import { useRoundTable } from "../chair/round-table-context.js";
+import { currentItem } from "../chair/shown.js";
 import { useText } from "../chair/text-query.js";
 import { AskAboutParagraph } from "../straw-poll/ask-about-paragraph.js";
 import { AloudDialog } from "./aloud-dialog.js";
@@ -27,7 +28,7 @@ export function ChairText({ page }: WithPageParts) {
   const { text, focus } = useDesk().outline;
   const { roundTable, mayPreside } = useRoundTable();
   const { text: details } = useText(text.id);
-  const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
+  const item = currentItem(roundTable);
   const own = roundTable.myAdmission.delegation;
   const user = {
     participationId: roundTable.conference.myParticipation?.id,
@@ -41,7 +42,7 @@ export function ChairText({ page }: WithPageParts) {
   }, [focusId]);
   return (
     <TextDiscussion text={text} roundTable={roundTable} user={user}>
-      <header className="drafting-lead">
+      <header className="drafting-lead" ref={measureLead}>
         <div>
           {item && <p className="quiet small">{t("drafting.item", { number: item.position, title: item.title })}</p>}
           <h1 dir="auto">{wordingOf(text.negotiatingText.title)}</h1>
@@ -63,6 +64,15 @@ export function ChairText({ page }: WithPageParts) {
       <TextComments className="stack" />
     </TextDiscussion>
   );
+}
+
+/** The title stays on top and can have several lines. Its height keeps a paragraph that is scrolled to below it. */
+function measureLead(lead: HTMLElement): () => void {
+  const measure = (): void => lead.closest("main")?.style.setProperty("--lead", `${lead.offsetHeight}px`);
+  const observer = new ResizeObserver(measure);
+  observer.observe(lead);
+  measure();
+  return () => observer.disconnect();
 }
 
 /** Scrolls to a paragraph and returns its element. */
