@@ -21,8 +21,14 @@ const STRICT = rulesWith({
 
 it.each([
   ["a region", "africa", USUAL, 1, ["goThrough", "drafting: agree", "closeStrawPoll", "reportPriorities", "POSITION"]],
-  ["a region with strict rules", "africa", STRICT, 2, ["quorum", "sponsors", "VOTE", "STRAW_POLL", "PRIORITIES"]],
-  ["the plenary", "plenary", USUAL, 3, ["languages", "hidePriorities", "closeRanking"]],
+  [
+    "a region with strict rules",
+    "africa",
+    STRICT,
+    2,
+    ["quorum", "sponsors", "VOTE", "STRAW_POLL", "POLL", "PRIORITIES"],
+  ],
+  ["the plenary", "plenary", USUAL, 3, ["languages", "hidePriorities", "closeRanking", "closePoll", "showText"]],
 ])(
   "in random states of %s, the server accepts each offered step, and each delegation is shown what is asked of it",
   async (_, name, rules, offset, expected) => {
@@ -33,6 +39,7 @@ it.each([
       chair: await conference.as(`facilitator-${name}`),
       heads: await Promise.all(refs.map((ref) => conference.as(ref))),
       random: new SeededRandom(readSeed() + offset),
+      draftId: null,
       log: [],
     };
     const seen = new Set<string>();
@@ -44,9 +51,11 @@ it.each([
       const step = answered ? null : chooseStep(walk, page);
       if (step) await take(walk, step);
       seen.add(answered || (step!.obstacle ?? step!.name));
-      if (step?.chooses !== undefined && !step.obstacle) chosen = step.chooses;
+      if (step?.chooses !== undefined && !step.obstacle) [chosen, walk.draftId] = [step.chooses, null];
+      if (step?.opens) [chosen, walk.draftId] = [null, step.opens];
       for (let count = walk.random.int(0, 2); count > 0; count -= 1) await happen(walk, page);
-      if (walk.random.maybe(0.02)) chosen = walk.random.pick<any>(page.roundTable.agendaItems).id;
+      if (walk.random.maybe(0.02))
+        [chosen, walk.draftId] = [walk.random.pick<any>(page.roundTable.agendaItems).id, null];
     }
     // Another seed need not reach them.
     if (!process.env.TEST_SEED) expect([...seen]).toEqual(expect.arrayContaining(expected));
@@ -58,7 +67,8 @@ it.each([
 function chooseStep(walk: Walk, page: ChairsPage): Offered {
   const [next, ...beside] = nextSteps(page);
   if (!next) fail(walk, "The chair has no next step.");
-  if (page.roundTable.openStrawPoll && !page.ballot) expect(next.name).toBe("closeStrawPoll");
+  const cover = page.roundTable.openStrawPoll ? "closeStrawPoll" : page.openPoll && "closePoll";
+  if (cover && !page.ballot && page.roundTable.state === "OPEN") expect(next.name).toBe(cover);
   const others = [...beside, ...otherSteps(page)].filter(
     ({ name }) => !name.startsWith("end") || walk.random.maybe(0.2),
   );
@@ -68,12 +78,9 @@ function chooseStep(walk: Walk, page: ChairsPage): Offered {
 
 /** The server accepts a step exactly if the page names no obstacle. */
 async function take(walk: Walk, { name, moves, obstacle }: Offered): Promise<void> {
-  for (const move of moves) {
-    const refusal = await attempt(walk, walk.chair, move);
-    if (refusal && obstacle) return;
-    if (refusal) fail(walk, `The chair was offered "${name}", but the server refuses it: ${refusal}.`);
-    if (obstacle) fail(walk, `"${name}" was held back because of "${obstacle}", but the server accepts it.`);
-  }
+  const refusal = await attempt(walk, walk.chair, ...moves);
+  if (refusal && !obstacle) fail(walk, `The chair was offered "${name}", but the server refuses it: ${refusal}.`);
+  if (obstacle && !refusal) fail(walk, `"${name}" was held back because of "${obstacle}", but the server accepts it.`);
 }
 
 /** One delegation is called for all that the chair waits for, can answer the first of it, and is then no longer called for that. */

@@ -107,6 +107,23 @@ describeInBrowser("writing a text", () => {
     await nextStep(page, "Draft from the first priority").waitFor();
   });
 
+  it("does not offer to show the open draft of an item that is no longer under discussion", async () => {
+    await table.asChair("createPrivateDraft", {
+      agendaItemId: table.itemId,
+      title: "Early",
+      text: FIRST,
+      isChairsText: true,
+    });
+    const { page } = await table.visit("demo-facilitator-africa", DESK);
+    await chooseOther(page, "Open the draft “Early”");
+    await nextStep(page, "Show the text to the room").waitFor();
+    const { agendaItems } = await readNode(table.demo.chair, table.demo.id, "RoundTable", "agendaItems { id }");
+    await table.asChair("closeAgendaItem", { agendaItemId: table.itemId });
+    await table.asChair("takeUpAgendaItem", { agendaItemId: agendaItems.at(-1).id });
+    await expectText(page.locator(".track .is-main"), `Back to item ${agendaItems.length}`);
+    expect(await field(page).inputValue()).toBe(FIRST);
+  });
+
   it("offers the ideas on a phone, without hidden names, also after their topic was merged", async () => {
     const [topicId] = await rank(false, { hidesNames: true });
     const input = { agendaItemId: table.itemId, topicId, title: "Ours" };
@@ -212,7 +229,8 @@ describeInBrowser("writing a text", () => {
     await page.getByText("Last saved by").waitFor();
     expect(await texts("id")).toEqual([]);
     await page.reload();
-    await button(page, "Agenda").click();
+    await expectValue(() => field(page).inputValue(), FIRST);
+    await page.goBack();
     await item.getByRole("button", { name: /Ours.*Private draft/ }).click();
     await field(page).fill(`${FIRST}\n\n${SECOND}`);
     await expectUsable(page, "a private draft on a phone");

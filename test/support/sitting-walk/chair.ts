@@ -1,6 +1,8 @@
-import { nextItem } from "../../../clients/web/src/features/chair/next-step.js";
+import { boardSituation, firstPriorities } from "../../../clients/web/src/features/breakout/board-situation.js";
+import { breakoutOf } from "../../../clients/web/src/features/breakout/breakout-state.js";
+import { nextItem, type Situation } from "../../../clients/web/src/features/chair/next-step.js";
 import { possibleSteps, possibleWriting } from "../../../clients/web/src/features/chair/possible-steps.js";
-import { currentItem, whatIsShown } from "../../../clients/web/src/features/chair/shown.js";
+import { currentItem, itemDraft, shownWithDraft, whatIsShown } from "../../../clients/web/src/features/chair/shown.js";
 import { nextText, offerIn, situationOf } from "../../../clients/web/src/features/chair/situation.js";
 import { draftingOf } from "../../../clients/web/src/features/drafting/drafting-state.js";
 import * as drafting from "../../../clients/web/src/features/drafting/drafting-step.js";
@@ -16,20 +18,27 @@ export interface Offered {
   readonly name: string;
   readonly moves: readonly Move[];
   readonly chooses?: string | null;
+  /** The private draft that it opens. Choosing anything else closes it. */
+  readonly opens?: string;
   readonly obstacle?: string | null;
 }
 
 /** Loads what the facilitator page loads. `chosen` is the item or text that the chair has clicked. */
-export async function readChairsPage({ chair, id }: Walk, chosen: string | null) {
+export async function readChairsPage({ chair, id, draftId }: Walk, chosen: string | null) {
   const { roundTable } = await pageQuery(chair, "FacilitatorRoundTable", id);
-  const shown = whatIsShown(roundTable, chosen);
+  const drafts: any[] = (await pageQuery(chair, "PrivateDrafts", id)).privateDrafts;
+  const open = drafts.find((one) => one.id === draftId);
+  const shown = open
+    ? { ...whatIsShown(roundTable, null), ...shownWithDraft(roundTable, open) }
+    : whatIsShown(roundTable, chosen);
   const item = currentItem(roundTable);
   const read = (name: string, of: string | null | undefined) => (of ? pageQuery(chair, name, of) : null);
-  const [text, ballot, breakout, live] = await Promise.all([
+  const [text, ballot, breakout, live, talk] = await Promise.all([
     read("FacilitatorText", shown.currentTextId),
     read("FacilitatorBallot", shown.liveBallotId),
     read("Breakout", item?.breakout?.isOpen ? item.breakout.id : null),
     read("LiveText", shown.draftedId),
+    read("Presentation", item?.presentation?.id),
   ]);
   return {
     roundTable,
@@ -38,19 +47,30 @@ export async function readChairsPage({ chair, id }: Walk, chosen: string | null)
     text: text?.recommendation ?? null,
     ballot: ballot?.ballot ?? null,
     breakout: breakout?.node ?? null,
+    board:
+      breakout &&
+      breakoutOf(
+        breakout.node,
+        breakout.node.ideas.edges.map(({ node }: any) => node),
+      ),
+    drafts,
+    openDraft: open,
+    draftId: itemDraft(roundTable, drafts, open?.id ?? null),
+    openPoll: talk?.presentation.polls.findLast(({ state }: any) => state === "OPEN"),
     outline: live ? outlineOf(draftingOf(live.text)) : null,
   };
 }
 
 /** Returns the filled button, and the one beside it. */
 export function nextSteps(page: ChairsPage): Offered[] {
-  const { roundTable, shown, item, text, ballot, breakout, outline } = page;
-  if (outline && !drafting.isInterrupted(roundTable, false))
+  const { roundTable, shown, item, text, ballot, board, outline, openPoll, openDraft, draftId } = page;
+  if (outline && !drafting.isInterrupted(roundTable, !!openPoll))
     return [draftingButton(page, drafting.draftingStep(outline))];
-  const board = breakout && { ...breakout, ideaCount: breakout.ideas.edges.length, topicCount: breakout.topics.length };
-  const situation = {
+  const situation: Situation = {
     ...situationOf(roundTable, ballot, text, shown.otherItem),
-    breakout: board ? (shown.boardItem === item ? board : "HIDDEN") : undefined,
+    hasPoll: !!openPoll,
+    draft: draftId ? (openDraft ? "OPEN" : "WAITING") : undefined,
+    breakout: board ? (shown.boardItem === item ? boardSituation(board, item!) : "HIDDEN") : undefined,
   };
   const { step, obstacle, alternative } = offerIn(situation, roundTable, text);
   const button = (name: string): Offered => ({ name, moves: [], ...BUTTONS[name]!(page) });
@@ -59,17 +79,18 @@ export function nextSteps(page: ChairsPage): Offered[] {
 
 /** Returns the entries of "Other steps", and the buttons on the rows of changes. */
 export function otherSteps(page: ChairsPage): Offered[] {
-  const { roundTable, ballot, text, outline } = page;
+  const { roundTable, ballot, text, outline, openPoll, drafts } = page;
   const may = { ...possibleSteps(roundTable, ballot, text), ...(!ballot && possibleWriting(text)) };
   const entries = Object.entries(may).flatMap(([name, isPossible]) =>
     isPossible && BUTTONS[name] ? { name, moves: [], ...BUTTONS[name](page) } : [],
   );
-  const changes = drafting.isInterrupted(roundTable, false) ? [] : (outline?.focus?.changes ?? []);
+  const changes = drafting.isInterrupted(roundTable, !!openPoll) ? [] : (outline?.focus?.changes ?? []);
   const onRows = changes.flatMap((change) => [
     ...(drafting.mayAgree(change) ? [draftingButton(page, { kind: "agree", change })] : []),
     draftingButton(page, { kind: "vote", change }),
   ]);
-  return [...entries, ...onRows.filter(({ obstacle }) => !obstacle)];
+  const ofDrafts = ballot ? [] : drafts.map(({ id }) => ({ name: "openDraft", moves: [], opens: id }));
+  return [...entries, ...ofDrafts, ...onRows.filter(({ obstacle }) => !obstacle)];
 }
 
 function draftingButton({ roundTable, text }: ChairsPage, step: drafting.DraftingStep): Offered {
@@ -87,6 +108,9 @@ function draftingButton({ roundTable, text }: ChairsPage, step: drafting.Draftin
   const obstacle = drafting.obstacleToDrafting(step, roundTable, text);
   return { name: `drafting: ${step.kind}`, moves: [moves[step.kind]], obstacle };
 }
+
+/** A private draft of the staff, with the words that they would type. */
+export const DRAFT = { title: "Access", isChairsText: true, paragraphs: PARAGRAPHS };
 
 type Button = (page: ChairsPage) => Partial<Offered>;
 
@@ -127,6 +151,22 @@ const BUTTONS: Record<string, Button> = {
   }),
   forward: sends("forwardRecommendation", (page) => ({ ...ofText(page), ...page.text.forwardingTargets[0] })),
   closeStrawPoll: sends("closeStrawPoll", ({ roundTable }) => ({ strawPollId: roundTable.openStrawPoll.id })),
+  closePoll: sends("closePoll", ({ openPoll }) => ({ pollId: openPoll.id })),
+  showText: ({ draftId, item, breakout }) => ({
+    moves: [
+      ["proposePrivateDraft", { draftId, expectedVersion: 1 }, "recommendation { id }"],
+      ["focusParagraph", ({ recommendation }) => ({ recommendationId: recommendation.id })],
+      ...(breakout && !breakout.ranking?.isOpen
+        ? [["closeBreakout", { breakoutId: item!.breakout!.id }] as const]
+        : []),
+    ],
+    chooses: null,
+  }),
+  draftFromPriority: sends("createPrivateDraft", (page) => ({
+    ...ofItem(page),
+    ...DRAFT,
+    topicId: firstPriorities(page.board)[0]!.id,
+  })),
   hidePriorities: sends("showPriorityTable", (page) => ({ ...ofItem(page), isShown: false })),
   waitForIdeas: () => ({}),
   newTopic: sends("createIdeaTopic", ({ breakout }) => ({ breakoutId: breakout.id, title: "Topic", locale: "EN" })),

@@ -18,11 +18,12 @@ export async function readAsked(
   const { roundTable, delegation } = viewer;
   const seat = facts.seatFacts(viewer);
   const read = (name: string, of: string | undefined) => (of ? pageQuery(head, name, of) : undefined);
-  const [ballot, poll, breakout, live] = await Promise.all([
+  const [ballot, poll, breakout, live, talk] = await Promise.all([
     read("DelegateBallot", currentBallots(roundTable)[0]),
     read("StrawPoll", roundTable.openStrawPoll?.id),
     read("Breakout", currentItem(roundTable)?.breakout?.id),
     read("LiveText", seat.draftedId),
+    read("Presentation", currentItem(roundTable)?.presentation?.id),
   ]);
   const answers = new Map<string, number>(poll?.node.answers.map((one: any) => [one.delegation.id, one.option]));
   const ideas = breakout?.node.ideas.edges.map(({ node }: any) => node);
@@ -31,6 +32,7 @@ export async function readAsked(
     ...seat,
     ballots: ballot && [facts.ballotFacts(viewer, ballot.ballot)],
     strawPoll: poll && facts.strawPollFacts({ ...poll.node, answers, isOpen: true }, delegation.id),
+    pollIds: talk && facts.unansweredPollIds(talk.presentation),
     breakout: breakout && facts.breakoutFacts(breakoutOf(breakout.node, ideas)),
     changeIds: changes && facts.unansweredChangeIds(changes, delegation.id),
   });
@@ -63,6 +65,7 @@ export function answerTo({ random }: Walk, { breakout }: ChairsPage, { kind, id 
   if (kind === "VOTE") return ["castVote", { ballotId: id, choice: random.pick(["FOR", "FOR", "AGAINST"]) }];
   if (kind === "CONSENSUS") return ["objectToConsensus", { ballotId: id }];
   if (kind === "STRAW_POLL") return ["answerStrawPoll", { strawPollId: id, option: random.int(1, 3) }];
+  if (kind === "POLL") return ["answerPoll", { pollId: id, choices: [random.int(1, 5)] }];
   if (kind === "POSITION") return ["takePosition", { amendmentId: id, stance: random.pick(["SUPPORT", "OPPOSE"]) }];
   if (kind === "PRIORITIES")
     return ["namePriorities", { rankingId: id, topicIds: [random.pick<any>(breakout.topics).id] }];

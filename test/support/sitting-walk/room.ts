@@ -1,18 +1,18 @@
 import type { Client } from "../client.js";
 import { PARAGRAPHS } from "../texts.js";
-import type { ChairsPage } from "./chair.js";
+import { type ChairsPage, DRAFT } from "./chair.js";
 import { attempt, type Move, type Walk } from "./walk.js";
 
 /** Lets somebody do what no step of the chair asks for. The server may refuse it. */
 export async function happen(walk: Walk, page: ChairsPage): Promise<void> {
-  const [client, move] = walk.random.pick(possibilities(walk, page));
-  await attempt(walk, client, move);
+  const [client, ...moves] = walk.random.pick(possibilities(walk, page));
+  await attempt(walk, client, ...moves);
 }
 
-function possibilities({ id: roundTableId, chair, heads, random }: Walk, page: ChairsPage): [Client, Move][] {
-  const { item, text, ballot } = page;
+function possibilities({ id: roundTableId, chair, heads, random }: Walk, page: ChairsPage): [Client, ...Move[]][] {
+  const { roundTable, item, text, ballot, drafts } = page;
   const head = random.pick(heads);
-  const all: [Client, Move][] = [[head, [random.maybe(0.4) ? "checkIn" : "checkOut", { roundTableId }]]];
+  const all: [Client, ...Move[]][] = [[head, [random.maybe(0.4) ? "checkIn" : "checkOut", { roundTableId }]]];
   // Ties and close votes need most of the room.
   if (ballot)
     for (const one of heads) all.push([one, ["castVote", { ballotId: ballot.id, choice: random.pick(CHOICES) }]]);
@@ -20,6 +20,11 @@ function possibilities({ id: roundTableId, chair, heads, random }: Walk, page: C
   if (!item) return all;
   const agendaItemId = item.id;
   if (random.maybe(0.25)) all.push([chair, ["openStrawPoll", { agendaItemId }]]);
+  if (random.maybe(0.2)) all.push([chair, ...openingPoll(item)]);
+  if (drafts.length < 2 && random.maybe(0.2)) {
+    const { id } = random.maybe(0.5) ? item : random.pick<any>(roundTable.agendaItems);
+    all.push([chair, ["createPrivateDraft", { ...DRAFT, agendaItemId: id }]]);
+  }
   if (random.maybe(0.3)) all.push([head, ["requestFloor", { agendaItemId, kind: "POINT_OF_ORDER" }]]);
   if (item.recommendations.length < 2) {
     const proposal = {
@@ -45,6 +50,17 @@ function possibilities({ id: roundTableId, chair, heads, random }: Walk, page: C
   if (text.amendments.length < 5)
     all.push([head, ["proposeAmendment", amendment]], [head, ["proposeAmendment", amendment]]);
   return all;
+}
+
+/** Gives the item a presentation if it has none. */
+function openingPoll({ id, presentation }: NonNullable<ChairsPage["item"]>): Move[] {
+  const talk = { agendaItemId: id, expectedVersion: 0, form: "PANEL", speakers: [] };
+  const poll = { kind: "SCALE", question: "Is it needed?", options: ["No", "Yes"] };
+  return [
+    ...(presentation ? [] : [["setPresentation", talk, "presentation { id }"] as const]),
+    ["preparePoll", (before) => ({ ...poll, presentationId: (presentation ?? before.presentation).id }), "poll { id }"],
+    ["openPoll", (before) => ({ pollId: before.poll.id })],
+  ];
 }
 
 const CHOICES = ["FOR", "FOR", "AGAINST"];

@@ -8,12 +8,14 @@ export interface Walk {
   readonly chair: Client;
   readonly heads: readonly Client[];
   readonly random: SeededRandom;
+  /** The id of the private draft that is open on the chair's page. */
+  draftId: string | null;
   /** What has happened so far, for the message of a failure. */
   readonly log: string[];
 }
 
-/** A mutation with its input. */
-export type Move = readonly [name: string, input: object];
+/** A mutation with its input, and what to select of its success. An input can depend on the success of the move before. */
+export type Move = readonly [name: string, input: object | ((before: any) => object), selection?: string];
 
 /** Sends a query of the web app, or its live text as a query. */
 export async function pageQuery(client: Client, name: string, id: string): Promise<any> {
@@ -26,12 +28,16 @@ export async function pageQuery(client: Client, name: string, id: string): Promi
   return data;
 }
 
-/** Returns why the server has refused a move; null if it has accepted it. */
-export async function attempt({ log }: Walk, client: Client, [name, input]: Move): Promise<string | null> {
-  const { code, reason } = await client.mutate(name, input);
-  const refusal = code ? (reason ?? code) : null;
-  log.push(refusal ? `${name} (${refusal})` : name);
-  return refusal;
+/** Sends the moves one after the other. Returns why the server has refused one; null if it has accepted all. */
+export async function attempt({ log }: Walk, client: Client, ...moves: readonly Move[]): Promise<string | null> {
+  let result: any;
+  for (const [name, input, selection] of moves) {
+    result = await client.mutate(name, typeof input === "function" ? input(result) : input, selection);
+    const refusal = result.code ? (result.reason ?? result.code) : null;
+    log.push(refusal ? `${name} (${refusal})` : name);
+    if (refusal) return refusal;
+  }
+  return null;
 }
 
 export function fail({ log }: Walk, message: string): never {

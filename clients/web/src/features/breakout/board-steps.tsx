@@ -15,8 +15,9 @@ import type { WithPageParts } from "../chair/page-parts.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { useBoard } from "./board-context.js";
+import { boardSituation } from "./board-situation.js";
 import { expectedAnswers } from "./breakout-state.js";
-import { firstPriorities, useDraftFromPriority } from "./first-priority.js";
+import { useDraftFromPriority } from "./first-priority.js";
 import type { Closable } from "../../parts/form-dialog.js";
 import { CloseRankingDialog, EndDialog, OpenRankingDialog, QuestionDialog, ReportDialog } from "./step-dialogs.js";
 import { useGrouping } from "./use-grouping.js";
@@ -26,14 +27,11 @@ import { useSend } from "../../parts/use-send.js";
 export function BoardSteps({ page }: WithPageParts) {
   const { breakout, item } = useBoard();
   const { roundTable } = useRoundTable();
-  const { ideas, topics, ranking } = breakout;
-  const needsText =
-    firstPriorities(breakout).length > 0 && item.recommendations.every(({ state }) => state === "WITHDRAWN");
   return (
     <page.Steps
       roundTable={roundTable}
       breakout={{
-        situation: { ideaCount: ideas.size, topicCount: topics.length, ranking, needsText },
+        situation: boardSituation(breakout, item),
         track: (step, place) => <Track page={page} step={step} place={place} key={step} />,
         otherSteps: useOtherSteps(),
       }}

@@ -9,6 +9,7 @@ import { Loading } from "../../parts/loading.js";
 import { useMarkIdeasRead } from "../unread/use-mark-read.js";
 import type { WithPageParts } from "../chair/page-parts.js";
 import { type Item, useRoundTable } from "../chair/round-table-context.js";
+import { currentItem } from "../chair/shown.js";
 import { BreakoutDownloads } from "../files/lazy-downloads.js";
 import { BoardContext, type BoardState } from "./board-context.js";
 import { Topics, Ungrouped } from "./board-main.js";
@@ -33,7 +34,7 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
   useCurrentReport(live);
   const board = useBoardState(item, live);
   const [part, show] = useState<Part>("topics");
-  const current = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
+  const current = currentItem(roundTable);
   const isUnderWay = item.id === current?.id && item.breakout!.isOpen;
   return (
     <BoardContext value={board}>

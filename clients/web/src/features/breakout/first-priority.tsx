@@ -6,14 +6,11 @@ import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useNewDraft } from "../writing/use-new-draft.js";
 import { useBoard } from "./board-context.js";
-import type { Breakout, Topic } from "./breakout-state.js";
+import { firstPriorities } from "./board-situation.js";
+import type { Topic } from "./breakout-state.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { titleOf } from "../../parts/topic-title.js";
 import { TopicTitle } from "./idea-parts.js";
-
-/** The topics with the first rank; none if no delegation has named any. */
-export const firstPriorities = ({ ranking }: Breakout): Topic[] =>
-  ranking?.result?.flatMap(({ rank, count, topic }) => (rank === 1 && count > 0 ? [topic] : [])) ?? [];
 
 /** Begins a chair's text from the first priority. If topics share the rank, the chair chooses one. */
 export function useDraftFromPriority(isNext: boolean) {

@@ -9,7 +9,7 @@ import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { useTextLink } from "../../parts/use-text-link.js";
 import { LazyMissingPage } from "../frame/lazy-missing-page.js";
 import { LoadingPage } from "../../parts/page-loading.js";
-import { type Shown, whatIsShown } from "./shown.js";
+import { type Shown, shownWithDraft, whatIsShown } from "./shown.js";
 import type { RoundTable, Seat, Text } from "./types.js";
 
 export type { Item, RoundTable, Seat, Text } from "./types.js";
@@ -103,11 +103,8 @@ function useWithDrafts(shown: RoundTableContextValue | null, chosen: string | nu
       reload();
     };
     const own = drafts?.filter(({ isChairsText }) => isChairsText) ?? [];
-    const itemId = own.find(({ id }) => id === draftId)?.agendaItemId;
-    const otherItem = shown.roundTable.agendaItems.find(
-      ({ id, state }) => id === itemId && state !== "UNDER_DISCUSSION",
-    );
-    const hidden = draftId ? { boardItem: undefined, draftedId: undefined, otherItem } : {};
+    const open = own.find(({ id }) => id === draftId);
+    const hidden = draftId ? shownWithDraft(shown.roundTable, open) : {};
     return { ...shown, ...hidden, drafts: own, draftId, chooseDraft, reloadDrafts: reload };
   }, [shown, chosen, drafts, reload]);
 }

@@ -54,6 +54,27 @@ export function whatIsShown(roundTable: RoundTable, chosen: string | null): Show
   };
 }
 
+interface StaffDraft {
+  readonly id: string;
+  readonly agendaItemId: string;
+}
+
+/** Returns what changes while a private draft is open: it replaces the board and the drafting screen. */
+export function shownWithDraft({ agendaItems }: RoundTable, draft: StaffDraft | undefined): Partial<Shown> {
+  const otherItem = agendaItems.find(({ id, state }) => id === draft?.agendaItemId && state !== "UNDER_DISCUSSION");
+  return { boardItem: undefined, draftedId: undefined, otherItem };
+}
+
+/** Returns the id of the staff's draft for the item under discussion: the one that is open, or else the oldest. */
+export function itemDraft(
+  roundTable: RoundTable,
+  drafts: readonly StaffDraft[],
+  openId: string | null,
+): string | undefined {
+  const itemId = currentItem(roundTable)?.id;
+  return drafts.find(({ id, agendaItemId }) => agendaItemId === itemId && (!openId || id === openId))?.id;
+}
+
 export const currentItem = ({ agendaItems }: RoundTable): Item | undefined =>
   agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
 

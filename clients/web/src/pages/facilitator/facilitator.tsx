@@ -22,6 +22,7 @@ import { OpenPollProvider } from "./open-poll.js";
 import { ElsewhereNotice, OtherItem } from "./other-item.js";
 import { PAGE_PARTS } from "./page-parts.js";
 import { type RoundTable, RoundTableProvider, useRoundTable } from "../../features/chair/round-table-context.js";
+import { currentItem } from "../../features/chair/shown.js";
 import { Speakers } from "./speakers.js";
 import { Steps } from "./steps.js";
 import { UndoProvider } from "../../features/chair/undo.js";
@@ -73,7 +74,6 @@ function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
       <Announcements />
       <JoiningProvider>
         <OpenPollProvider>
-          {" "}
           <Dialogs>
             {(boardItem && board !== null) || (draftedId && drafting !== null) ? (
               <ErrorBoundary>
@@ -188,7 +188,7 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
         <StaffDraft id={draftId} key={draftId} />
       </Suspense>
     );
-  const current = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
+  const current = currentItem(roundTable);
   const arrangeIn = roundTable.conference.myParticipation?.isSecretariat ? roundTable.conference.id : undefined;
   const table = current?.showsPriorityTable && <PriorityTable heading="h1" arrangeIn={arrangeIn} />;
   if (otherItem && !textId && roundTable.state !== "SCHEDULED") return <OtherItem item={otherItem} />;

@@ -21,6 +21,7 @@ import { ReasonDialog } from "../../parts/reason-dialog.js";
 import { minutes } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { type Item, type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
+import { currentItem } from "../../features/chair/shown.js";
 import { useReportChange } from "../../features/chair/undo.js";
 import { Problem } from "../../parts/problem.js";
 import { useSettled } from "../../parts/step-button.js";
@@ -29,7 +30,7 @@ type Speaker = NonNullable<RoundTable["speaker"]>;
 
 /** The current speaker with the remaining time, and the queue. */
 export function Speakers({ roundTable }: { readonly roundTable: RoundTable }) {
-  const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
+  const item = currentItem(roundTable);
   return (
     <section className="speakers" data-part="speakers" aria-labelledby="speakers-title">
       <div className="top">

@@ -1,5 +1,6 @@
 import { lazy } from "react";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { itemDraft } from "../../features/chair/shown.js";
 import { withMessages } from "../../messages/messages.js";
 
 const load = () => withMessages("writing", import("../../features/writing/staff-dialogs.js"));
@@ -12,10 +13,7 @@ export const SaidAloudDialog = lazy(async () => ({ default: (await load()).SaidA
 export const ReviseDialog = lazy(async () => ({ default: (await load()).ReviseDialog }));
 export const WithdrawDialog = lazy(async () => ({ default: (await load()).WithdrawDialog }));
 
-/** Returns the id of the staff's draft for the item under discussion: the one that is open, or else the oldest. */
 export function useItemDraft(): string | undefined {
   const { roundTable, drafts, draftId } = useRoundTable();
-  const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
-  const own = drafts.filter(({ agendaItemId }) => agendaItemId === item?.id);
-  return (draftId ? own.find(({ id }) => id === draftId) : own[0])?.id;
+  return itemDraft(roundTable, drafts, draftId);
 }
