@@ -37,7 +37,8 @@ describe.each(RELEASES)("the database of release %s", (version) => {
       "{ conferences { nodes { roundTables { summaryRecord { sections { sentences { text } } } } } } }",
     );
     expect(records.errors).toBeUndefined();
-    expect(JSON.stringify(records.data)).toMatch(/ proposed to \w+ /);
+    const changes = JSON.stringify(records.data).match(/ proposed to (replace|insert) “/g) ?? [];
+    expect(changes).toHaveLength((await query(database.url, "SELECT FROM amendment")).length);
     const { erasableTexts } = data.conferences.nodes[0];
     expect(erasableTexts).toContainEqual({ textId: expect.any(String), kind: "COMMENT" });
     for (const { textId } of erasableTexts) await expectSuccess(secretariat.mutate("eraseText", { textId }));
