@@ -132,7 +132,7 @@ describeInBrowser("priorities on the hall screen, in the plenary and at the secr
     }, ["Topic F"]);
   });
 
-  it("shows long titles and their translations whole, on as many pages as they need", async () => {
+  it("shows long titles and their translations whole, on as many pages as they need, and cuts no row of an idea", async () => {
     await africa.nextItem();
     await africa.openBreakout();
     for (const letter of "ABCDEF") {
@@ -152,6 +152,24 @@ describeInBrowser("priorities on the hall screen, in the plenary and at the secr
       expect([list, cut]).toEqual([list, 0]);
     };
     await expectWhole(".hall-gathering .hall-topics");
+    // Beside the topics and the code, the line above an idea can need two lines.
+    const body = "We ask for a course on mobile money, held in the region, for the officers of all border posts.";
+    for (const country of ["ke", "cf", "gh", "cd"]) {
+      const ideaId = await africa.post(country, body, { kind: "GOOD_PRACTICE" });
+      await africa.asDelegate("ao", "supportIdea", { ideaId, isSupported: true });
+    }
+    await expectCount(page.locator(".hall-ideas > li", { hasText: "1 has this too" }), 4);
+    const ideas = await page.evaluate(`[...document.querySelectorAll(".hall-ideas > li")].map((row) => {
+      const [own, box] = [row, row.parentElement].map((one) => one.getBoundingClientRect());
+      const isCut = [row, ...row.children].some((one) => one.scrollWidth > own.width + 1 || one.scrollHeight > one.clientHeight + 5);
+      return own.left >= box.right - 1 ? "left out" : isCut || own.bottom > box.bottom + 1 ? "cut" : "whole";
+    })`);
+    expect(ideas).toEqual([
+      "whole",
+      "whole",
+      expect.stringMatching(/whole|left out/),
+      expect.stringMatching(/whole|left out/),
+    ]);
     const rankingId = await openRanking(africa.demo.chair, africa.breakoutId);
     await expectWhole(".is-choice");
     await africa.asChair("closeRanking", { rankingId });
