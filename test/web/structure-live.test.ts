@@ -211,7 +211,12 @@ describeInBrowser("open pages while the structure changes", () => {
     await send("changeSeats", { roundTableId, unseatDelegationIds: [delegationId] });
     await expectText(pages.chair.locator("main"), "answered: 0 of 1");
     await send("closeStrawPoll", { strawPollId: strawPoll.id });
-    await expectText(pages.kenya.getByRole("listitem").filter({ hasText: "Few boats." }), "Tanzania");
+    const row = pages.kenya.getByRole("listitem").filter({ hasText: "Few boats." });
+    await expectText(row, "Tanzania");
+    // The list is drawn anew, so it has to ask for the former seats.
+    for (const name of ["Agenda", "Now"])
+      await pages.kenya.getByRole("button", { name: new RegExp(`^${name}`) }).click();
+    await expectText(row, "Tanzania");
     await send("closeBreakout", { breakoutId: breakout.id });
   });
 

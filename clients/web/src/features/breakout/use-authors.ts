@@ -1,4 +1,4 @@
-import { useMemo } from "react";
+import { useMemo, useState } from "react";
 import { BreakoutFormerSeatsDocument } from "../../api/generated/breakout.js";
 import { locale } from "../../messages/messages.js";
 import { useFeed } from "../../parts/app-context.js";
@@ -22,9 +22,11 @@ export function useAuthors(
     variables: { id, locale: locale() },
     pause: areSeated,
   });
+  // A name stays when its seat ends, so that it does not vanish while the former seats load.
+  const [names] = useState(() => new Map<string, string>());
   return useMemo(() => {
     const all = [...(data?.roundTable?.attendanceRecord.seats ?? []), ...seats];
-    const names = new Map(all.map(({ delegation }) => [delegation.id, nameOf(delegation)]));
+    for (const { delegation } of all) names.set(delegation.id, nameOf(delegation));
     return ({ delegation }) => names.get(delegation?.id ?? "");
-  }, [seats, data]);
+  }, [seats, data, names]);
 }
