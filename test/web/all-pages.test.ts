@@ -239,11 +239,12 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
         await chair.page.getByRole("button", { name: "Close the vote …" }).click();
         await chair.page.getByRole("dialog").getByRole("button", { name: "Close the vote" }).click();
         await chair.page.locator(".verdict").waitFor();
-        await sleep(1_000);
+        for (const { frames } of [delegate, hallScreen])
+          await eventually("the ballot is closed", async () => frames.join().includes("BallotClosedEvent"));
+        await sleep(1_000); // for whatever follows that event
         for (const { frames, page } of [delegate, hallScreen]) {
           const received = frames.join("\n");
           expect(received).toContain("BallotOpenedEvent");
-          expect(received).toContain("BallotClosedEvent");
           expect(received.match(/"tally":\{|"outcome":"|"choice":"/g)).toBeNull();
           expect(await page.locator("main").innerText()).not.toMatch(/Adopted|9 for/);
         }

@@ -51,7 +51,8 @@ describeInBrowser("a breakout on the delegate page", () => {
     await table.asDelegate("ke", "supportIdea", { ideaId, isSupported: true });
     await button(page, "We have this too").tap();
     await page.getByText("You and 1 other").waitFor();
-    await page.getByRole("button", { name: "We have this too", pressed: true }).tap();
+    // A second tap so soon can count as a double tap, which takes nothing back.
+    await page.getByRole("button", { name: "We have this too", pressed: true }).click();
     await page.getByText("1 has this too").waitFor();
 
     await button(page, "Edit").tap();
@@ -297,6 +298,7 @@ describeInBrowser("a breakout on the delegate page", () => {
     await table.asChair("mergeIdeaTopics", { topicId, intoTopicId });
     await page.reload();
     await expectValue(() => page.getByRole("textbox", { name: "Text" }).inputValue(), "Recommends common posts.");
+    await page.goBack();
     await button(page, "Agenda").tap();
     await button(page.locator(".agenda > [aria-current]"), "Propose a text").tap();
     await expectValue(() => page.getByRole("textbox", { name: "Text" }).inputValue(), "Recommends common posts.");

@@ -109,6 +109,7 @@ describeInBrowser("the hall screen", () => {
     const { page } = hall;
     await plenary.mutateAsChair("takeUpAgendaItem", { agendaItemId: plenary.items[2]!.id });
     await expectText(page, new RegExp(plenary.items[2]!.title));
+    await page.locator(".hall-text-columns").waitFor();
     const watched = (await page.evaluateHandle(`(() => {
       const seen = { blanks: 0, shifts: 0 };
       new PerformanceObserver((list) => { for (const entry of list.getEntries()) seen.shifts += entry.value; }).observe({ type: "layout-shift" });

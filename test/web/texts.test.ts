@@ -141,8 +141,6 @@ describeInBrowser("texts on the delegate page", () => {
       await revise(3, `${first.replace("desk", "large desk")}\n\n${second}`);
       await notice(ghana).waitFor();
       await ghana.reload();
-      await ghana.getByRole("button", { name: "Propose a change" }).click();
-      await ghana.getByRole("button", { name: "Change this paragraph" }).first().click();
       await expectTexts(notice(ghana).locator("ins"), ["large"]);
       await expectValue(() => wording.inputValue(), expect.stringContaining("and a telephone."));
       await ghana.getByRole("button", { name: "Continue with my wording" }).click();
