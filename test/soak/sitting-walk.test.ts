@@ -67,8 +67,10 @@ it.each([
 function chooseStep(walk: Walk, page: ChairsPage): Offered {
   const [next, ...beside] = nextSteps(page);
   if (!next) fail(walk, "The chair has no next step.");
-  const cover = page.roundTable.openStrawPoll ? "closeStrawPoll" : page.openPoll && "closePoll";
-  if (cover && !page.ballot && page.roundTable.state === "OPEN") expect(next.name).toBe(cover);
+  const { roundTable, ballot, openPoll } = page;
+  if (roundTable.openStrawPoll && !ballot) expect(next.name).toBe("closeStrawPoll");
+  // The poll of a presentation can be open while the sitting is suspended.
+  else if (openPoll && !ballot && roundTable.state === "OPEN") expect(next.name).toBe("closePoll");
   const others = [...beside, ...otherSteps(page)].filter(
     ({ name }) => !name.startsWith("end") || walk.random.maybe(0.2),
   );
