@@ -156,6 +156,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "clients/web/src/pages/files/": "web/files",
   "clients/web/src/pages/follow-up/": "follow-up",
   "clients/web/src/pages/hall/": "bad-network hall ballot-deadline",
+  "clients/web/src/pages/hall/breakout-": "priority-table breakout-board",
   "clients/web/src/pages/hall/taking-part": "web/joining web/meeting",
   "clients/web/src/pages/join/": "web/joining web/meeting",
   "clients/web/src/pages/lobby/": "sign-in web/notices structure-live",
