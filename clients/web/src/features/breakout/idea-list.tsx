@@ -107,6 +107,7 @@ export const IdeaRow = memo(function IdeaRow(props: IdeaRowProps) {
             type="button"
             className="button"
             aria-pressed={takeBackLabel ? undefined : isSupported}
+            // The second half of a double click would take the support back.
             onClick={({ detail }) => detail !== 2 && void toggle()}
           >
             {isSupported ? !takeBackLabel && <Icon name="check" /> : <BreakoutIcon name="plus" />}
