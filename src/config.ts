@@ -2,6 +2,12 @@ import { resolve } from "node:path";
 import { z } from "zod";
 import { type MailSettings, readSender, readSmtpUrl } from "./domain/mail/mail-settings.rules.js";
 import { checkMailVariables, mailSettings } from "./domain/mail/mail-variables.rules.js";
+import {
+  checkEngineVariables,
+  type EngineSettings,
+  engineSettings,
+  readEngineUrl,
+} from "./domain/translation/engine/engine-settings.rules.js";
 import { FORMER_VARIABLES } from "./former-names/table.js";
 import {
   checkMeetingVariables,
@@ -30,6 +36,8 @@ const MAILBOX = "must be one address, such as Secretariat <conference@example.or
 const HOST_NAME = "must be a host name or an IPv4 address without http:// and port, such as --address 192.168.1.20";
 const SMTP_URL =
   "must be a URL such as smtp://user:password@host:587 or smtps://host, with special characters of the password percent-encoded; smtp:// may end with ?tls=off";
+const ENGINE_URL =
+  "must be a URL such as http://127.0.0.1:11434 or https://host/v1, without ? or #, and with special characters of a password percent-encoded";
 
 /** All environment variables of the server with their defaults. `.env.example` explains them. */
 export const Environment = z.object({
@@ -98,6 +106,14 @@ export const Environment = z.object({
   SMTP_OAUTH_REFRESH_TOKEN: z.string().optional(),
   SMTP_OAUTH_REFRESH_TOKEN_FILE: z.string().optional(),
   PUBLIC_URL: z.string().refine(isSecureUrl, SECURE_URL).optional(),
+  TRANSLATION_URL: z.string().refine(readEngineUrl, ENGINE_URL).optional(),
+  TRANSLATION_MODEL: z.string().trim().optional(),
+  TRANSLATION_KEY: z
+    .string()
+    .regex(/^[!-~]+$/, "must be the key alone, in ASCII and without spaces")
+    .optional(),
+  TRANSLATION_KEY_FILE: z.string().optional(),
+  TRANSLATION_CONCURRENCY: wholeNumber("a number of requests from 1 to 64", 1, 64).default(2),
   MAX_SOCKETS: wholeNumber("a number of sockets from 1 to 100000", 1, 100_000).default(2_000),
   COMMENT_RATE: wholeNumber("a number of comments from 1 to 1000000", 1, 1_000_000).default(300),
   TEXT_QUOTA: wholeNumber("a number of texts from 1 to 500", 1, 500).default(QUOTAS.textsOfDelegation),
@@ -161,6 +177,8 @@ export interface Config {
   readonly webhookAllowedNetworks: readonly string[];
   /** Null while e-mail is off. */
   readonly mail: MailSettings | null;
+  /** Null unless TRANSLATION_URL is set. */
+  readonly translationEngine: EngineSettings | null;
   /** The origin of PUBLIC_URL; null if it is not set. */
   readonly publicOrigin: string | null;
   readonly maxSockets: number;
@@ -253,6 +271,7 @@ function conflictsIn(env: Variables): ConfigProblem[] {
   if (redirect && env.WEB === "on" && redirect.pathname !== "/")
     report("OIDC_REDIRECT_URI", `must be the address of the web app without a path: ${redirect.origin}/`);
   if (env.SMTP_URL) checkMailVariables(readSmtpUrl(env.SMTP_URL, isLoopback)!, env, report);
+  checkEngineVariables(env, report);
   if (env.PUBLIC_URL && new URL(env.PUBLIC_URL).pathname !== "/")
     report("PUBLIC_URL", "must be the address of the web app without a path");
   return problems;
@@ -295,6 +314,7 @@ function configOf(env: Variables): Config {
     webhooks: env.WEBHOOKS === "on",
     webhookAllowedNetworks: env.WEBHOOK_ALLOWED_NETWORKS,
     mail: env.SMTP_URL ? mailSettings(readSmtpUrl(env.SMTP_URL, isLoopback)!, env) : null,
+    translationEngine: engineSettings(env),
     playground: env.PLAYGROUND ? env.PLAYGROUND === "on" : isForDevelopers,
     publicOrigin,
     maxSockets: env.MAX_SOCKETS,

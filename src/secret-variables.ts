@@ -9,6 +9,7 @@ export const SECRET_NAMES = [
   "SMTP_URL",
   "SMTP_OAUTH_CLIENT_SECRET",
   "SMTP_OAUTH_REFRESH_TOKEN",
+  "TRANSLATION_KEY",
 ] as const;
 
 /** Adds the contents of the files to `given`. The problems never quote a file, because it contains a secret. */

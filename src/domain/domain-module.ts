@@ -17,6 +17,7 @@ import type { ProgrammeService } from "./programme/programme.service.js";
 import type { RehearsalRunner } from "./rehearsal/rehearsal.service.js";
 import type { AgendaItemHook } from "./round-table/agenda.service.js";
 import type { SittingEndHook } from "./round-table/sitting.service.js";
+import type { EngineSettings } from "./translation/engine/engine-settings.rules.js";
 import type { Destinations } from "./webhooks/destinations.js";
 
 /** What a folder of the domain adds to the server. Its `module.ts` exports it, and modules.ts lists it. */
@@ -88,6 +89,8 @@ export interface Resources {
   readonly webhookDestinations: Destinations | null;
   /** Null unless SMTP_URL is set. */
   readonly mailSettings: MailSettings | null;
+  /** Null unless TRANSLATION_URL is set. */
+  readonly translationEngine: EngineSettings | null;
   /** Returns the origin at which phones reach the web app, without a final slash; null if the server does not know it. */
   readonly publicOrigin: () => string | null;
   /** True if the server itself offers plain HTTP to a network, so that others there can read every request. */

@@ -106,7 +106,14 @@ export async function openInfrastructure(config: Config, options: Infrastructure
 }
 
 type Setting =
-  "isDurable" | "commentRate" | "textQuota" | "webhookDestinations" | "mailSettings" | "publicOrigin" | "isUnencrypted";
+  | "isDurable"
+  | "commentRate"
+  | "textQuota"
+  | "webhookDestinations"
+  | "mailSettings"
+  | "translationEngine"
+  | "publicOrigin"
+  | "isUnencrypted";
 
 function settingsOf(config: Config, options: InfrastructureOptions): Pick<Resources, Setting> {
   return {
@@ -115,6 +122,7 @@ function settingsOf(config: Config, options: InfrastructureOptions): Pick<Resour
     textQuota: config.textQuota,
     webhookDestinations: config.webhooks ? new Destinations(config.webhookAllowedNetworks) : null,
     mailSettings: config.mail,
+    translationEngine: config.translationEngine,
     publicOrigin: options.publicOrigin ?? (() => config.publicOrigin),
     isUnencrypted: config.isUnencrypted,
   };

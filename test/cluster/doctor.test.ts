@@ -10,6 +10,7 @@ import { runCommand } from "../support/command.js";
 import { emptyDatabase } from "../support/database.mjs";
 import { query } from "../support/embedded-servers.js";
 import { useServer } from "../support/server.js";
+import { TranslationEngine } from "../support/translation-engine.js";
 
 const server = useServer({ DEMO: "on" });
 const folder = mkdtempSync(join(tmpdir(), "rotunda-doctor-"));
@@ -43,6 +44,21 @@ const withSettings = (settings: string): string => `${server.databaseUrl}?option
 describe("rotunda doctor", () => {
   it("finds nothing next to a healthy server", async () => {
     expect(await doctor({ PORT: new URL(server.url).port })).toEqual({ code: 0, problems: [] });
+  });
+
+  it("translates a sample sentence, and only warns if the engine is dead", async () => {
+    const engine = await TranslationEngine.start();
+    try {
+      engine.key = "hidden-word";
+      engine.teach("The delegations will meet again in three months.", { FR: "À dans trois mois." });
+      const { out } = await runCommand(server, "doctor", [], { PORT: "0", ...engine.environment });
+      expect(out).toMatch(/^ok +TRANSLATION_URL: In [\d.]+ s, .* as "À dans trois mois\."$/m);
+      engine.state = "dead";
+      const problems = [expect.stringMatching(/^warning TRANSLATION_URL: No engine answers/)];
+      expect(await doctor(engine.environment)).toEqual({ code: 0, problems });
+    } finally {
+      await engine.close();
+    }
   });
 
   it("creates no tables, keys or folders before the first start", async () => {

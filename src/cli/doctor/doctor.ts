@@ -8,6 +8,7 @@ import { checkKeys } from "./keys.js";
 import { checkMeeting } from "./meeting.js";
 import { checkIdentityProvider, checkMailServer, checkPort, checkRedis } from "./network.js";
 import { checkInstallation, checkSettings } from "./settings.js";
+import { checkTranslationEngine } from "./translation.js";
 
 export async function doctor(): Promise<void> {
   const { config, problems } = checkConfig(process.env);
@@ -20,6 +21,7 @@ export async function doctor(): Promise<void> {
     REDIS_URL: () => checkRedis(config),
     OIDC_ISSUER: () => checkIdentityProvider(config),
     SMTP_URL: () => checkMailServer(config),
+    TRANSLATION: () => checkTranslationEngine(config),
     MEETING: () => checkMeeting(config),
     PORT: () => checkPort(config),
   };

@@ -1,0 +1,63 @@
+import { type Config, isLoopback } from "../../config.js";
+import type { EngineFailure } from "../../domain/translation/engine/engine-failure.rules.js";
+import type { EngineSettings } from "../../domain/translation/engine/engine-settings.rules.js";
+import { translate } from "../../domain/translation/engine/translate.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import { type AsyncFindings, ok, warning } from "./finding.js";
+
+const SAMPLE = "The delegations will meet again in three months.";
+
+/** A failure is only a warning: the server starts and the conference goes on without the engine. */
+export async function* checkTranslationEngine({ translationEngine: engine }: Config): AsyncFindings {
+  if (engine === null) return;
+  const { protocol, hostname } = new URL(engine.destination);
+  if (protocol === "http:" && !isLoopback(hostname.replaceAll(/[[\]]/g, "")))
+    yield warning(
+      "TRANSLATION_URL",
+      `The words of delegates travel unencrypted to ${engine.destination}. Use https, unless nobody else can read that network.`,
+    );
+  const start = performance.now();
+  const result = await translate(engine, { text: SAMPLE, from: Locale.EN, to: Locale.FR });
+  const seconds = ((performance.now() - start) / 1000).toFixed(1);
+  if ("failure" in result) yield warning(...adviceFor(engine)[result.failure]);
+  else yield ok("TRANSLATION_URL", `In ${seconds} s, ${engine.destination} translated "${SAMPLE}" as "${result.text}"`);
+}
+
+function adviceFor(engine: EngineSettings): Record<EngineFailure, [subject: string, message: string]> {
+  const { destination, endpoint, model, authorization, timeoutMs } = engine;
+  const ofUrl = (message: string): [string, string] => ["TRANSLATION_URL", message];
+  return {
+    UNREACHABLE: ofUrl(`No engine answers at ${destination}. Start it, and check the host and the port.`),
+    TLS_FAILED: ofUrl(
+      `TLS with ${destination} fails. Check that it speaks https. For a certificate of your own authority, set NODE_EXTRA_CA_CERTS.`,
+    ),
+    TIMEOUT: ofUrl(
+      `The engine gave no answer in time (at most ${timeoutMs / 1000} s). Use a smaller model or a faster machine.`,
+    ),
+    BUSY: ofUrl("The engine is loading its model, or has too many requests. Try again in a minute."),
+    KEY_REFUSED: [
+      "TRANSLATION_KEY",
+      authorization
+        ? "The engine refuses the key, or the password in TRANSLATION_URL. Set the one that it was started with."
+        : "The engine refuses requests without a key. Set the one that it was started with.",
+    ],
+    UNKNOWN_MODEL: [
+      "TRANSLATION_MODEL",
+      `The engine ${model ? `has no model "${model}"` : "needs the name of a model"}. Set one that ${endpoint.replace(/chat\/completions$/, "models")} lists. Ollama gets one with \`ollama pull\`.`,
+    ],
+    WRONG_ADDRESS: ofUrl(
+      `${endpoint} answers, but not with chat completions. Check the port and the path. Redirects are not followed.`,
+    ),
+    SERVER_ERROR: ofUrl("The engine reports an error of its own. Read its log; the model may not fit in its memory."),
+    CANCELLED: ofUrl("The request was cancelled. Try again."),
+    TOO_LONG: ofUrl("The context of the engine is too small for one sentence. Give it 8192 tokens or more."),
+    REQUEST_REFUSED: [
+      "TRANSLATION_MODEL",
+      "The engine refuses the request. Read its log, and use a chat model that takes a system message.",
+    ],
+    UNUSABLE_ANSWER: [
+      "TRANSLATION_MODEL",
+      "The answer is no usable translation. Use a multilingual model that follows instructions, and turn its thinking off.",
+    ],
+  };
+}

@@ -1,0 +1,181 @@
+import { afterEach, describe, expect, it } from "@jest/globals";
+import { checkTranslationEngine } from "../../src/cli/doctor/translation.js";
+import { checkConfig, readConfig } from "../../src/config.js";
+import { concernsWholeEngine, type EngineFailure } from "../../src/domain/translation/engine/engine-failure.rules.js";
+import { MAX_TEXT_LENGTH, translate } from "../../src/domain/translation/engine/translate.js";
+import { Locale } from "../../src/platform/graphql/locale.js";
+import { eventually } from "../support/eventually.js";
+import { completion, type Program, pseudoTranslation, TranslationEngine } from "../support/translation-engine.js";
+
+const REQUEST = { text: "We need more training at the borders.", from: Locale.EN, to: Locale.FR };
+const FRENCH = "Il nous faut plus de formation aux frontières.";
+
+const engines: TranslationEngine[] = [];
+afterEach(() => Promise.all(engines.splice(0).map((engine) => engine.close())));
+
+async function start(program?: Program): Promise<TranslationEngine> {
+  const engine = await TranslationEngine.start(program);
+  engine.teach(REQUEST.text, { FR: FRENCH });
+  engines.push(engine);
+  return engine;
+}
+
+const configOf = (engine: TranslationEngine, variables = {}) => readConfig({ ...engine.environment, ...variables });
+const settingsOf = (engine: TranslationEngine, variables = {}) => configOf(engine, variables).translationEngine!;
+
+describe("the settings of the engine", () => {
+  it("are null without TRANSLATION_URL", () => {
+    expect(readConfig({ TRANSLATION_MODEL: "a", TRANSLATION_KEY: "b" }).translationEngine).toBeNull();
+  });
+
+  it.each([
+    ["", "/v1"],
+    ["/", "/v1"],
+    ["/v1", "/v1"],
+    ["/v1/ ", "/v1"],
+    ["/v1/chat/completions/", "/v1"],
+    ["/engine", "/engine/v1"],
+    ["/v1/engine", "/v1/engine"],
+    ["/api/chat/completions", "/api"],
+  ])("complete the path '%s'", (path, base) => {
+    expect(readConfig({ TRANSLATION_URL: `http://localhost:8080${path}` }).translationEngine).toMatchObject({
+      endpoint: `http://localhost:8080${base}/chat/completions`,
+      destination: "http://localhost:8080",
+    });
+  });
+
+  it("keep a password out of the addresses", () => {
+    expect(readConfig({ TRANSLATION_URL: "https://me:p%40ss@mt.example.org" }).translationEngine).toMatchObject({
+      endpoint: "https://mt.example.org/v1/chat/completions",
+      destination: "https://mt.example.org",
+      authorization: `Basic ${btoa("me:p@ss")}`,
+    });
+  });
+
+  it.each([
+    ["TRANSLATION_URL", "localhost:11434"],
+    ["TRANSLATION_URL", "https://mt.example.org/v1?key=hidden"],
+    ["TRANSLATION_URL", "https://me:hidden%@mt.example.org"],
+    ["TRANSLATION_URL", "https://me:12/hidden@mt.example.org"],
+    ["TRANSLATION_KEY", "hidden\nword"],
+    ["TRANSLATION_KEY", "hidden"],
+    ["TRANSLATION_KEY_FILE", "hidden"],
+    ["TRANSLATION_CONCURRENCY", "0"],
+  ])("refuse %s=%j without quoting it", (variable, value) => {
+    const { problems } = checkConfig({ TRANSLATION_URL: "https://me:hidden@mt.example.org", [variable]: value });
+    expect(problems.map((problem) => problem.variable)).toEqual([variable]);
+    expect(problems[0]!.message).not.toContain("hidden");
+  });
+});
+
+describe("translate", () => {
+  it.each(["llama.cpp", "vLLM", "Ollama"] as const)("sends %s the text and nothing else", async (program) => {
+    const engine = await start(program);
+    engine.key = "secret";
+    expect(await translate(settingsOf(engine), REQUEST)).toEqual({ text: FRENCH });
+    expect(engine.requests).toEqual([REQUEST]);
+    const messages = [expect.objectContaining({ role: "system" }), { role: "user", content: REQUEST.text }];
+    expect(engine.bodies).toEqual([{ model: "test-model", messages, temperature: 0, max_tokens: 549, stream: false }]);
+  });
+
+  it("accepts the pseudo-translations of the test engine between all languages", async () => {
+    const settings = settingsOf(await start());
+    const texts = { EN: "@Kenya: I-24/7 in 60 days", FR: FRENCH, ES: "Sí", AR: "نحتاج إلى مزيدٍ من التدريب" };
+    for (const from of Object.values(Locale))
+      for (const to of Object.values(Locale).filter((other) => other !== from)) {
+        const request = { text: texts[from], from, to };
+        expect(await translate(settings, request)).toEqual({ text: pseudoTranslation(request) });
+      }
+  });
+
+  it("sends no text without letters, and none that is too long", async () => {
+    const engine = await start();
+    expect(await translate(settingsOf(engine), { ...REQUEST, text: "+1 👍" })).toEqual({ text: "+1 👍" });
+    const text = "a".repeat(MAX_TEXT_LENGTH + 1);
+    expect(await translate(settingsOf(engine), { ...REQUEST, text })).toEqual({ failure: "TOO_LONG" });
+    expect(engine.requests).toEqual([]);
+  });
+
+  it.each<[Program, Partial<TranslationEngine>, Record<string, string>, string, boolean]>([
+    ["llama.cpp", { state: "dead" }, {}, "UNREACHABLE", true],
+    ["llama.cpp", { state: "busy" }, {}, "BUSY", true],
+    ["Ollama", { state: "busy" }, {}, "BUSY", true],
+    ["llama.cpp", { key: "a" }, { TRANSLATION_KEY: "b" }, "KEY_REFUSED", true],
+    ["vLLM", { key: "a" }, { TRANSLATION_KEY: "" }, "KEY_REFUSED", true],
+    ["vLLM", {}, { TRANSLATION_MODEL: "other" }, "UNKNOWN_MODEL", true],
+    ["Ollama", {}, { TRANSLATION_MODEL: "other" }, "UNKNOWN_MODEL", true],
+    ["Ollama", {}, { TRANSLATION_MODEL: "" }, "UNKNOWN_MODEL", true],
+    ["llama.cpp", { contextLength: 5 }, {}, "TOO_LONG", false],
+    ["vLLM", { contextLength: 5 }, {}, "TOO_LONG", false],
+    ["Ollama", { state: "babbling" }, {}, "UNUSABLE_ANSWER", false],
+  ])("reads %s with %j and %j as %s", async (program, state, variables, failure, isOfEngine) => {
+    const engine = Object.assign(await start(program), state);
+    expect(await translate(settingsOf(engine, variables), REQUEST)).toEqual({ failure });
+    expect(concernsWholeEngine(failure as EngineFailure)).toBe(isOfEngine);
+  });
+
+  it.each([
+    ["TOO_LONG", { status: 500, body: { error: { message: "Context size has been exceeded." } } }],
+    ["UNKNOWN_MODEL", { status: 404, body: { object: "error", message: "The model `a` does not exist." } }],
+    ["SERVER_ERROR", { status: 500, body: "" }],
+    ["REQUEST_REFUSED", { status: 400, body: { error: { message: "System role not supported" } } }],
+    ["WRONG_ADDRESS", { status: 200, body: "<h1>Welcome</h1>" }],
+    ["UNUSABLE_ANSWER", completion(null)],
+    ["UNUSABLE_ANSWER", completion(FRENCH + " ".repeat(300_000))],
+  ])("gives %s for another reply (%#)", async (failure, reply) => {
+    const engine = await start();
+    engine.replyWith = () => reply;
+    expect(await translate(settingsOf(engine), REQUEST)).toEqual({ failure });
+  });
+
+  it("follows no redirect", async () => {
+    const [engine, other] = [await start(), await start()];
+    engine.replyWith = () => ({ status: 307, body: "", headers: { location: `${other.url}/v1/chat/completions` } });
+    expect(await translate(settingsOf(engine), REQUEST)).toEqual({ failure: "WRONG_ADDRESS" });
+    expect(other.requests).toEqual([]);
+  });
+
+  it("waits for a held answer until its signal or its time limit", async () => {
+    const engine = await start();
+    engine.hold();
+    const controller = new AbortController();
+    const cancelled = translate(settingsOf(engine), REQUEST, controller.signal);
+    const patient = translate(settingsOf(engine), REQUEST);
+    await eventually(() => engine.requests.length === 2);
+    controller.abort();
+    expect(await cancelled).toEqual({ failure: "CANCELLED" });
+    expect(await translate({ ...settingsOf(engine), timeoutMs: 20 }, REQUEST)).toEqual({ failure: "TIMEOUT" });
+    engine.release();
+    expect(await patient).toEqual({ text: FRENCH });
+  });
+});
+
+describe("doctor", () => {
+  async function findings(engine: TranslationEngine, variables = {}): Promise<string[]> {
+    const lines = [];
+    for await (const { level, subject, message } of checkTranslationEngine(configOf(engine, variables)))
+      lines.push(`${level} ${subject}: ${message}`);
+    return lines;
+  }
+
+  it("names the variable to change", async () => {
+    const engine = await start("vLLM");
+    engine.key = "hidden";
+    for (const [variables, line] of [
+      [{ TRANSLATION_KEY: "wrong" }, /^warning TRANSLATION_KEY: The engine refuses the key/],
+      [{ TRANSLATION_MODEL: "other" }, /^warning TRANSLATION_MODEL: .* no model "other".*\/v1\/models lists/],
+      [{ TRANSLATION_URL: `${engine.url}/api` }, /^warning TRANSLATION_URL: .*\/api\/v1\/chat.* not with chat/],
+      [{ TRANSLATION_URL: engine.url.replace("http", "https") }, /^warning TRANSLATION_URL: TLS with/],
+    ] as const)
+      expect(await findings(engine, variables)).toEqual([expect.stringMatching(line)]);
+  });
+
+  it("warns about plain HTTP to another machine before it sends anything", async () => {
+    const engine = await start();
+    const config = configOf(engine);
+    const translationEngine = { ...settingsOf(engine), destination: "http://mt.example.org" };
+    const { value } = await checkTranslationEngine({ ...config, translationEngine }).next();
+    expect(value).toMatchObject({ level: "warning", message: expect.stringContaining("unencrypted") });
+    expect(engine.requests).toEqual([]);
+  });
+});
