@@ -38,6 +38,7 @@ import type references from "../../messages/references/en.json";
 import type strawPoll from "../../messages/strawPoll/en.json";
 import type structure from "../../messages/structure/en.json";
 import type texts from "../../messages/texts/en.json";
+import type translation from "../../messages/translation/en.json";
 import type webhooks from "../../messages/webhooks/en.json";
 import type writing from "../../messages/writing/en.json";
 import { loadCatalogue } from "./catalogues.js";
@@ -69,6 +70,7 @@ export type Part =
   | "strawPoll"
   | "structure"
   | "texts"
+  | "translation"
   | "privacy"
   | "tokens"
   | "webhooks"
@@ -111,6 +113,7 @@ export type Key = keyof (typeof shell &
   typeof strawPoll &
   typeof structure &
   typeof texts &
+  typeof translation &
   typeof privacy &
   typeof tokens &
   typeof webhooks &
