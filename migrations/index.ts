@@ -98,6 +98,7 @@ import { MoveRecommendations1764000312000 } from "./1764000312000-MoveRecommenda
 import { RestoreInterventions1764000312100 } from "./1764000312100-RestoreInterventions.js";
 import { CreateCorrigendum1764000313000 } from "./1764000313000-CreateCorrigendum.js";
 import { LeadDiscussion1764000320000 } from "./1764000320000-LeadDiscussion.js";
+import { KeepOutdatedTitles1764000332000 } from "./1764000332000-KeepOutdatedTitles.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -201,4 +202,5 @@ export const MIGRATIONS = [
   RestoreInterventions1764000312100,
   CreateCorrigendum1764000313000,
   LeadDiscussion1764000320000,
+  KeepOutdatedTitles1764000332000,
 ];

@@ -100,6 +100,13 @@ describe("a translation", () => {
     expect(row).toMatchObject({ translation: "Un", isDone: false, changes: pieces, translatedFrom: "Recommend one" });
   });
 
+  it("offers the translation of an earlier title, which is not done", () => {
+    const outdatedTitle = { text: "Ordre du jour", pieces: [{ op: "DELETE", text: "Agenda" }] };
+    const languages = [{ locale: "FR", conformity: null, title: null, outdated: [], outdatedTitle }];
+    const [row] = rowsOf(textWith("Recommend", languages), "EN", "FR", {});
+    expect(row).toMatchObject({ translation: "Ordre du jour", filed: "", isDone: false, translatedFrom: "Agenda" });
+  });
+
   it("keeps what was typed for a paragraph that a revision has removed", () => {
     const typed: TypedTranslation = { gone: { text: "Parti", original: "Gone", seen: "", isDone: true } };
     const rows = rowsOf(textWith(), "EN", "FR", typed);

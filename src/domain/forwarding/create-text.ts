@@ -5,6 +5,7 @@ import { uuidv4 } from "../../platform/kernel/ids.js";
 import { inForce, readCorrigenda } from "../corrigenda/corrigendum.loaders.js";
 import { correctedTitles, correctedWords } from "../corrigenda/corrigendum.rules.js";
 import { QUOTAS } from "../quotas.rules.js";
+import { carryTitles, type OutdatedTitles } from "../recommendation/outdated-titles.rules.js";
 import type { ParagraphKind, ParagraphLevel } from "../recommendation/paragraph.enums.js";
 import { joinText } from "../recommendation/paragraphs.rules.js";
 import { reserveSymbol } from "../recommendation/insert-text.js";
@@ -25,6 +26,7 @@ export interface TextFromSources {
   readonly agendaItemId: string;
   readonly title: string;
   readonly titleTranslations: Translations;
+  readonly outdatedTitles: OutdatedTitles;
   readonly locale: Locale;
   readonly text: AssembledText;
   readonly proposedById: string;
@@ -83,6 +85,7 @@ export async function createText(tx: Transaction, newText: TextFromSources): Pro
     ...(await reserveSymbol(tx, roundTable)),
     title,
     titleTranslations,
+    outdatedTitles: carryTitles(newText.outdatedTitles),
     state: RecommendationState.PROPOSED,
     proposedById,
     submittedById: by,

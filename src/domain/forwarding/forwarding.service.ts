@@ -72,6 +72,7 @@ export class ForwardingService {
         agendaItemId: item.id,
         title: source.title,
         titleTranslations: source.titleTranslations,
+        outdatedTitles: recommendation.outdatedTitles,
         locale: source.locale as Locale,
         text: assemble(
           allParagraphs([source]).map((paragraph) => [paragraph]),

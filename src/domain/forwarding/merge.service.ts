@@ -84,6 +84,7 @@ export class MergeService {
         by: admission.participationId,
         relation: LineageRelation.MERGED,
         titleTranslations: translationsOf(title, locale, recommendations, sources),
+        outdatedTitles: recommendations.find((one) => one.title === title)?.outdatedTitles ?? {},
       });
       await tx.update(Recommendation, { id: In(ids) }, { state: RecommendationState.MERGED });
       const payload = { recommendationId: id, sourceIds: ids };

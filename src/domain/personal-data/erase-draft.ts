@@ -49,7 +49,7 @@ export async function eraseDraft(
 
 /** `is_erasure()` in the database accepts exactly these values. */
 const ERASE = [
-  "UPDATE recommendation SET title = $2, title_translations = '{}' WHERE id = $1",
+  "UPDATE recommendation SET title = $2, title_translations = '{}', outdated_titles = '{}' WHERE id = $1",
   "UPDATE recommendation_version SET title = $2, corrections = NULL WHERE recommendation_id = $1",
   `UPDATE amendment SET text = CASE WHEN text IS NOT NULL THEN $2 END, amended_text = NULL, edits = NULL, changes = NULL, cited = NULL,
      before_adoption = NULL WHERE recommendation_id = $1`,

@@ -22,6 +22,7 @@ import {
   recommendationById,
   sponsorshipsOf,
   textsOf,
+  versionById,
   versionsOf,
 } from "./recommendation.loaders.js";
 import { Conformity, RecommendationVersion } from "./recommendation-version.entity.js";
@@ -165,13 +166,28 @@ export class VersionLanguageResolver {
   @shareable
   @FieldResolver(() => [OutdatedTranslation], {
     description:
-      "The earlier translations of those `missingParagraphs` whose original has changed since. A client can show them, marked as outdated.",
+      "The earlier translations of those `missingParagraphs` whose original has changed since, also before the text came to this round table. A client can show them, marked as outdated.",
   })
   async outdated(
     @Root() { versionId, locale }: VersionLanguage,
     @Ctx() context: Context,
   ): Promise<OutdatedTranslation[]> {
-    return (await context.load(outdatedTextsOf, versionId)).filter((one) => one.locale === locale);
+    return (await context.load(outdatedTextsOf, versionId)).filter(
+      (one) => one.locale === locale && one.index !== null,
+    );
+  }
+
+  @shareable
+  @FieldResolver(() => OutdatedTranslation, {
+    nullable: true,
+    description: "The translation of an earlier title; null if there is none, or if `title` is translated.",
+  })
+  async outdatedTitle(
+    @Root() { versionId, locale }: VersionLanguage,
+    @Ctx() context: Context,
+  ): Promise<OutdatedTranslation | null> {
+    const outdated = await context.load(outdatedTextsOf, versionId);
+    return outdated.find((one) => one.locale === locale && one.index === null) ?? null;
   }
 }
 
@@ -187,6 +203,10 @@ export class OutdatedTranslationResolver {
     @Ctx() context: Context,
     @Info() info: GraphQLResolveInfo,
   ): Promise<TextPiece[]> {
+    if (outdated.index === null) {
+      context.rows.charge(1, info);
+      return toPieces(diffWords(outdated.original, (await context.load(versionById, outdated.versionId))!.title));
+    }
     const paragraphs = await context.load(paragraphsOf, outdated.versionId);
     const { texts } = paragraphs[outdated.index]!;
     const known = comparisons.get(texts) ?? new Map<string, TextPiece[]>();

@@ -59,23 +59,29 @@ export class TextPiece {
   text!: string;
 }
 
-@ObjectType({ description: "The translation of a paragraph whose original has changed since." })
+@ObjectType({ description: "The translation of a paragraph or a title whose original has changed since." })
 @guard(inherited)
 @smallRows
 @shareable
 export class OutdatedTranslation {
-  @Field(() => ID, { description: "The paragraph: `Paragraph.paragraphId`." })
+  @Field(() => ID, {
+    description: "The paragraph: `Paragraph.paragraphId`. For the title, the id of the recommendation.",
+  })
   paragraphId!: string;
-  @Field(() => Int, { description: "The number of the version to which the translation belongs." })
+  @Field(() => Int, {
+    description:
+      "The number of the version to which the translation belongs; 0 if it was already outdated when the text was forwarded, merged or copied for a drafting group. For one that a drafting group gave back, the version that the group took.",
+  })
   version!: number;
   @Field(() => String, { description: "The outdated translation." })
   text!: string;
+  locale!: Locale;
   /** The paragraph in that version, in the original language. */
   original!: string;
   originalLocale!: Locale;
-  /** The version that lacks a newer translation, and the index of the paragraph in it. */
+  /** The version that lacks a newer translation, and the index of the paragraph in it; null for the title. */
   versionId!: string;
-  index!: number;
+  index!: number | null;
 }
 
 @ObjectType({ description: "The state of the translation of one version into one working language." })

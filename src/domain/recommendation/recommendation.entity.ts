@@ -8,6 +8,7 @@ import { IdeaTopic } from "../breakout/idea-topic.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import type { OutdatedTitles } from "./outdated-titles.rules.js";
 
 export enum RecommendationState {
   DRAFT = "DRAFT",
@@ -87,6 +88,9 @@ export class Recommendation {
   /** Translations of `title`. A new title has none. */
   @Column({ type: "jsonb", default: () => "'{}'" })
   titleTranslations!: Translations;
+
+  @Column({ type: "jsonb", default: () => "'{}'" })
+  outdatedTitles!: OutdatedTitles;
 
   /** The API returns ENDORSED for what the plenary adopted. This column stores ADOPTED in both cases. */
   @Column({ type: "text" })

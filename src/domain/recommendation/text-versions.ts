@@ -2,6 +2,7 @@ import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { languageTag, type Locale, type Translations } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
+import { type OutdatedTitles, outdateTitles } from "./outdated-titles.rules.js";
 import { joinText, type Paragraph } from "./paragraphs.rules.js";
 import { auditVersion, TEXT_CONTENT } from "./recommendation.audit.js";
 import type { Recommendation } from "./recommendation.entity.js";
@@ -131,6 +132,8 @@ export interface TextChange extends Pick<NewVersion, "paragraphs" | "by" | "mean
   readonly title?: string;
   /** Used only if the title changes. */
   readonly titleTranslations?: Translations;
+  /** Used only if the title changes. They are newer than the translations of the title before. */
+  readonly outdatedTitles?: OutdatedTitles;
   /** Those with the id of the recommendation translate a new title. */
   readonly translations?: readonly MergedTranslation[];
   /** What the references mean that the change adds. */
@@ -166,12 +169,14 @@ export async function replaceText(
   await tx.auditChange(TEXT_CONTENT, recommendationId);
   await tx.query(
     `UPDATE recommendation SET title = $2, current_version = $3,
-       title_translations = CASE WHEN title = $2 THEN title_translations ELSE $4 END WHERE id = $1`,
+       title_translations = CASE WHEN title = $2 THEN title_translations ELSE $4 END,
+       outdated_titles = CASE WHEN title = $2 THEN outdated_titles ELSE $5 END WHERE id = $1`,
     [
       recommendationId,
       title,
       number,
       change.titleTranslations ?? Object.fromEntries(titles.map((one) => [languageTag(one.locale), one.text])),
+      { ...outdateTitles(recommendation), ...change.outdatedTitles },
     ],
   );
   return number;

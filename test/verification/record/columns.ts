@@ -24,7 +24,8 @@ export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
   },
   recommendation: {
     proved: "id round_table_id symbol title title_translations current_version entered_for_id",
-    unread: "agenda_item_id number state proposed_by_id submitted_by_id proposed_at removed_at topic_id disowned_at",
+    unread:
+      "agenda_item_id number state proposed_by_id submitted_by_id proposed_at removed_at topic_id disowned_at outdated_titles",
   },
   recommendation_origin: { proved: "recommendation_id origin_id position", unread: "relation at by_id" },
   recommendation_version: {

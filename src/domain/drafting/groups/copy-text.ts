@@ -6,6 +6,7 @@ import { AmendmentProposedEvent, idsOf } from "../../recommendation/amendments/a
 import { isInText } from "../../recommendation/amendments/amendment.rules.js";
 import { endByWithdrawal } from "../../recommendation/amendments/amendment.service.js";
 import * as settling from "../../recommendation/amendments/settle-amendments.js";
+import { carryTitles } from "../../recommendation/outdated-titles.rules.js";
 import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
 import { reserveSymbol } from "../../recommendation/insert-text.js";
 import { auditVersion, TEXT_CONTENT } from "../../recommendation/recommendation.audit.js";
@@ -39,6 +40,7 @@ export async function copyText(
     ...(await reserveSymbol(tx, roundTable)),
     title,
     titleTranslations,
+    outdatedTitles: carryTitles(origin.outdatedTitles),
     state: RecommendationState.PROPOSED,
     proposedById,
     submittedById: by,
@@ -114,12 +116,15 @@ async function replaceWording(
   const kept = new Map(before.paragraphs.map(({ id, text }) => [id, text]));
   const changedIds = paragraphs.flatMap(({ id, text }) => (kept.get(id) === text ? [] : id));
   const translations: versions.MergedTranslation[] = await tx.query(
-    "SELECT paragraph_id AS id, locale, text FROM paragraph_text WHERE version_id = $1 AND locale <> $2 AND paragraph_id = ANY($3)",
-    [theirs.version.id, theirs.version.originalLocale, changedIds],
+    `SELECT paragraph_id AS id, locale, text FROM paragraph_text t WHERE version_id = $1 AND locale <> $2
+     AND (paragraph_id = ANY($3)
+       OR NOT EXISTS (SELECT FROM paragraph_text WHERE version_id = $4 AND paragraph_id = t.paragraph_id AND locale = t.locale))`,
+    [theirs.version.id, theirs.version.originalLocale, changedIds, before.version.id],
   );
   const { title, titleTranslations } = copy;
   const meantTargets = theirs.version.meantTargets ?? [];
-  const change = { title, titleTranslations, paragraphs, translations, meantTargets, by };
+  const outdatedTitles = carryTitles(copy.outdatedTitles, origin.currentVersion);
+  const change = { title, titleTranslations, outdatedTitles, paragraphs, translations, meantTargets, by };
   const version = await versions.replaceText(tx, origin, before, change);
   tx.publish(RecommendationRevisedEvent, origin.roundTableId, { recommendationId: origin.id, version });
   await settling.adaptAmendmentsToRevision(tx, origin, before.paragraphs, paragraphs);

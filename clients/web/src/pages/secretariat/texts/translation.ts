@@ -73,12 +73,11 @@ export function rowsOf(
   isEditable: (key: string) => boolean,
 ): Row[] {
   const { title, originalLocale, paragraphs, languages } = text.currentVersion;
-  const filedTitle = languages.find(({ locale }) => locale === to)?.title ?? "";
-  const outdated = new Map(
-    languages.find(({ locale }) => locale === to)?.outdated.map((one) => [one.paragraphId, one]) ?? [],
-  );
+  const target = languages.find(({ locale }) => locale === to);
+  const filedTitle = target?.title ?? "";
+  const outdated = new Map(target?.outdated.map((one) => [one.paragraphId, one]));
   const rowOf = (key: string, place: Place, original: string, source: string, filed: string): Row => {
-    const earlier = outdated.get(key);
+    const earlier = key === TITLE ? target?.outdatedTitle : outdated.get(key);
     const mine = isEditable(key) ? typed[key] : undefined;
     const base = { key, ...place, original, source, filed, seen: mine?.seen ?? filed, other: null };
     if (mine) {
