@@ -143,6 +143,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "clients/web/src/features/reading/": "pasting texts",
   "clients/web/src/features/straw-poll/": "straw-polls breakout-corrections",
   "clients/web/src/features/structure/": "web/structure.test structure-page",
+  "clients/web/src/features/translation/figures.ts": "secretariat-texts",
   "clients/web/src/features/unread/": "comments web/notices",
   "clients/web/src/features/writing/": "writing pasting",
   "clients/web/src/pages/agenda/": "agenda-editor",
