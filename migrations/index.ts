@@ -98,6 +98,7 @@ import { MoveRecommendations1764000312000 } from "./1764000312000-MoveRecommenda
 import { RestoreInterventions1764000312100 } from "./1764000312100-RestoreInterventions.js";
 import { CreateCorrigendum1764000313000 } from "./1764000313000-CreateCorrigendum.js";
 import { LeadDiscussion1764000320000 } from "./1764000320000-LeadDiscussion.js";
+import { CreateTranslation1764000330000 } from "./1764000330000-CreateTranslation.js";
 import { KeepOutdatedTitles1764000332000 } from "./1764000332000-KeepOutdatedTitles.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
@@ -202,5 +203,6 @@ export const MIGRATIONS = [
   RestoreInterventions1764000312100,
   CreateCorrigendum1764000313000,
   LeadDiscussion1764000320000,
+  CreateTranslation1764000330000,
   KeepOutdatedTitles1764000332000,
 ];

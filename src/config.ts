@@ -7,7 +7,7 @@ import {
   type EngineSettings,
   engineSettings,
   readEngineUrl,
-} from "./domain/translation/engine/engine-settings.rules.js";
+} from "./domain/translation-desk/engine/engine-settings.rules.js";
 import { FORMER_VARIABLES } from "./former-names/table.js";
 import {
   checkMeetingVariables,

@@ -21,6 +21,11 @@ const TITLES = {
   "straw-polls": ["Straw polls", "Questions of the chair to the room, which are neither secret nor binding."],
   ballot: ["Ballots and votes", "Opening a ballot, voting in every mode, the decision and its recount."],
   drafting: ["Drafting", "Going through a text paragraph by paragraph, agreeing changes, and drafting groups."],
+  translation: ["Translations", "Ideas, topics, questions, comments and polls in the reader's language."],
+  "translation-desk": [
+    "Translation desk",
+    "The queue of what is to be translated, its translators, and machine translation.",
+  ],
   feed: ["Live events", "Subscriptions to what happens at a round table."],
   notices: ["Notices", "What is new for each person, and announcements of the secretariat."],
   "personal-data": ["Personal data", "Correcting names, anonymising people and erasing texts."],

@@ -98,7 +98,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "src/domain/speakers-list/": "speakers-list-model",
   "src/domain/straw-polls/": "straw-polls breakout-corrections",
   "src/domain/structure/": "random-structure closed-conference released-databases private-round-table",
-  "src/domain/translation/engine/": "doctor",
+  "src/domain/translation-desk/engine/": "doctor",
   "src/domain/webhooks/": "webhook",
 
   "clients/examples/": "example-app integrators-guide python-client",

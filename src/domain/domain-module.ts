@@ -17,7 +17,7 @@ import type { ProgrammeService } from "./programme/programme.service.js";
 import type { RehearsalRunner } from "./rehearsal/rehearsal.service.js";
 import type { AgendaItemHook } from "./round-table/agenda.service.js";
 import type { SittingEndHook } from "./round-table/sitting.service.js";
-import type { EngineSettings } from "./translation/engine/engine-settings.rules.js";
+import type { EngineSettings } from "./translation-desk/engine/engine-settings.rules.js";
 import type { Destinations } from "./webhooks/destinations.js";
 
 /** What a folder of the domain adds to the server. Its `module.ts` exports it, and modules.ts lists it. */

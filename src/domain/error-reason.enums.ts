@@ -31,6 +31,7 @@ export const REASONS = {
   SPONSORS_EXCLUDED: "Sponsors cannot explain their vote on their own text.",
   SPONSORS_ONLY: "Only sponsors of the text may do this.",
   STAFF_ONLY: "Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
+  TRANSLATORS_ONLY: "Only the translators and the staff of the round table may do this.",
   WOULD_ADMIT_PEOPLE: "An API token cannot make a change that admits existing people somewhere new.",
 
   // What the rules of the conference allow
@@ -155,6 +156,12 @@ export const REASONS = {
   TOO_MANY_TEXTS: "The round table has the maximum number of texts.",
   TOO_MANY_VERSIONS: "The recommendation has the maximum number of versions.",
   TRANSLATION_CONFORMED: "The original cannot be replaced, and a conformed translation only with `replacesConformed`.",
+
+  // The translation desk
+  NO_TRANSLATION_ENGINE: "The operator has connected no translation engine to this server.",
+  ORIGINAL_CHANGED: "The original has changed since the translator read it.",
+  OTHER_TRANSLATION_ENGINE: "The translation engine is at another address than the one that was agreed to.",
+  TRANSLATED_MEANWHILE: "A colleague has saved another translation meanwhile.",
 
   // Comments
   COMMENT_EDITED: "The comment was edited since the viewer saw it.",

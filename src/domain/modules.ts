@@ -32,6 +32,8 @@ import { singleSignOnModule } from "./single-sign-on/module.js";
 import { speakersListModule } from "./speakers-list/module.js";
 import { strawPollsModule } from "./straw-polls/module.js";
 import { structureModule } from "./structure/module.js";
+import { translationModule } from "./translation/module.js";
+import { translationDeskModule } from "./translation-desk/module.js";
 import { webhooksModule } from "./webhooks/module.js";
 
 /**
@@ -44,6 +46,7 @@ export const MODULES: readonly DomainModule[] = [
   conferenceModule,
   roundTableModule,
   noticesModule,
+  translationModule,
 
   // Preparation
   programmeModule,
@@ -67,6 +70,7 @@ export const MODULES: readonly DomainModule[] = [
   ballotModule,
   draftingModule,
   speakersListModule,
+  translationDeskModule,
 
   // Results
   followUpModule,

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { usableTranslation } from "../../src/domain/translation/engine/usable-answer.rules.js";
+import { usableTranslation } from "../../src/domain/translation-desk/engine/usable-answer.rules.js";
 import { Locale } from "../../src/platform/graphql/locale.js";
 
 const { AR, EN, FR } = Locale;

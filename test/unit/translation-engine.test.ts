@@ -1,8 +1,11 @@
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { checkTranslationEngine } from "../../src/cli/doctor/translation.js";
 import { checkConfig, readConfig } from "../../src/config.js";
-import { concernsWholeEngine, type EngineFailure } from "../../src/domain/translation/engine/engine-failure.rules.js";
-import { MAX_TEXT_LENGTH, translate } from "../../src/domain/translation/engine/translate.js";
+import {
+  concernsWholeEngine,
+  type EngineFailure,
+} from "../../src/domain/translation-desk/engine/engine-failure.rules.js";
+import { MAX_TEXT_LENGTH, translate } from "../../src/domain/translation-desk/engine/translate.js";
 import { Locale } from "../../src/platform/graphql/locale.js";
 import { eventually } from "../support/eventually.js";
 import { completion, type Program, pseudoTranslation, TranslationEngine } from "../support/translation-engine.js";

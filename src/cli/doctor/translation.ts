@@ -1,7 +1,7 @@
 import { type Config, isLoopback } from "../../config.js";
-import type { EngineFailure } from "../../domain/translation/engine/engine-failure.rules.js";
-import type { EngineSettings } from "../../domain/translation/engine/engine-settings.rules.js";
-import { translate } from "../../domain/translation/engine/translate.js";
+import type { EngineFailure } from "../../domain/translation-desk/engine/engine-failure.rules.js";
+import type { EngineSettings } from "../../domain/translation-desk/engine/engine-settings.rules.js";
+import { translate } from "../../domain/translation-desk/engine/translate.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { type AsyncFindings, ok, warning } from "./finding.js";
 

@@ -6,6 +6,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
 import { lockRow, requireChair, requireItemNotOver, requireNotOver } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { noteTypedTitle } from "../translation/stored-translations.js";
 import { Breakout } from "./breakout.entity.js";
 import { BreakoutChangedEvent, BreakoutClosedEvent, BreakoutOpenedEvent } from "./breakout.events.js";
 import type { BreakoutSettingsInput, ChangeBreakoutInput, OpenBreakoutInput } from "./breakout.inputs.js";
@@ -73,6 +74,7 @@ export async function resumeBreakoutOf(tx: Transaction, agendaItemId: string): P
 
 async function openBreakout(tx: Transaction, breakout: Breakout, input: BreakoutSettingsInput): Promise<Breakout> {
   const { changes, settings } = readSettings(breakout, input);
+  if (changes.title ?? changes.titleTranslations) await noteTypedTitle(tx, breakout, settings.locale);
   await tx.update(Breakout, { id: breakout.id }, { ...changes, isOpen: true, resumesWithItem: false });
   tx.publish(BreakoutOpenedEvent, breakout.roundTableId, { ...keysOf(breakout), ...settings });
   return tx.findOneByOrFail(Breakout, { id: breakout.id });
@@ -94,6 +96,7 @@ async function createBreakout(tx: Transaction, { id: agendaItemId, roundTableId 
 async function changeSettings(tx: Transaction, breakout: Breakout, input: BreakoutSettingsInput): Promise<Breakout> {
   const { changes, settings } = readSettings(breakout, input);
   if (Object.keys(changes).length === 0) return breakout;
+  if (changes.title ?? changes.titleTranslations) await noteTypedTitle(tx, breakout, settings.locale);
   await tx.update(Breakout, { id: breakout.id }, changes);
   tx.publish(BreakoutChangedEvent, breakout.roundTableId, { ...keysOf(breakout), ...settings });
   return tx.findOneByOrFail(Breakout, { id: breakout.id });

@@ -10,6 +10,7 @@ import { QUOTAS, RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, requireRoom } from "../refusals.js";
 import { requireNotOver } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
+import { noteTypedTitle } from "../translation/stored-translations.js";
 import type { Breakout } from "./breakout.entity.js";
 import * as events from "./breakout.events.js";
 import { shownIdeaById, topicById } from "./breakout.loaders.js";
@@ -65,6 +66,7 @@ export class IdeaTopicService {
       requireNotRemoved(topic); // the title was meant for this topic, not for the one that it has become
       if (writtenTitle(topic, locale) === title) return topic;
 
+      await noteTypedTitle(tx, topic, locale);
       await tx.update(IdeaTopic, { id: topic.id }, withTitle(topic, locale, title));
       const payload = { ...keysOf(access.breakout), topicId: topic.id, title, locale };
       tx.publish(events.IdeaTopicRenamedEvent, topic.roundTableId, payload);

@@ -17,6 +17,7 @@ import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals
 import { type Admission, mayPreside } from "../round-table/admission.policy.js";
 import { requireNotOver } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
+import { copyTranslationsTo, forgetTranslations } from "../translation/stored-translations.js";
 import { IDEA_ROWS, IDEA_WORDING_ROWS } from "./breakout.audit.js";
 import type { Breakout } from "./breakout.entity.js";
 import {
@@ -126,6 +127,7 @@ export class IdeaService {
 export async function withdrawIdea(tx: Transaction, breakout: Breakout, ideaId: string): Promise<void> {
   if (breakout.shownIdeaId === ideaId) await show(tx, breakout, {});
   await tx.query("UPDATE idea SET withdrawn_at = clock_timestamp(), topic_id = NULL WHERE id = $1", [ideaId]);
+  await forgetTranslations(tx, breakout.roundTableId, [ideaId]);
   tx.publish(IdeaWithdrawnEvent, breakout.roundTableId, { ...keysOf(breakout), ideaId });
 }
 
@@ -140,6 +142,7 @@ async function replaceIdea(tx: Transaction, breakout: Breakout, idea: Idea, dele
   const { roundTableId, breakoutId, topicId } = idea;
   const [id, originalId] = [uuidv7(), idea.originalId ?? idea.id];
   await takeRoom(tx, breakout, delegationId);
+  await copyTranslationsTo(tx, { ...idea, agendaItemId: breakout.agendaItemId }, id);
   await withdrawIdea(tx, breakout, idea.id);
   await tx.insert(Idea, { id, roundTableId, breakoutId, delegationId, isEnteredByStaff: true, topicId, originalId });
   await tx.audit(IDEA_ROWS, { id });

@@ -16,6 +16,7 @@ import { shownRecommendationById } from "../recommendation/recommendation.loader
 import { viewerRoleOf } from "../round-table/admission.policy.js";
 import { lockRoundTable, requireNotOver } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
+import { forgetTranslations } from "../translation/stored-translations.js";
 import { Comment, CommentAudience } from "./comment.entity.js";
 import { aboutComment, CommentEditedEvent, CommentPostedEvent, CommentWithdrawnEvent } from "./comment.events.js";
 import { latestEditOf } from "./comment.loaders.js";
@@ -148,6 +149,7 @@ export class CommentService {
 
 export async function withdrawComment(tx: Transaction, comment: Comment): Promise<void> {
   await tx.query("UPDATE comment SET withdrawn_at = clock_timestamp() WHERE id = $1", [comment.id]);
+  await forgetTranslations(tx, comment.roundTableId, [comment.id]);
   tx.publish(CommentWithdrawnEvent, comment.roundTableId, aboutComment(comment));
 }
 

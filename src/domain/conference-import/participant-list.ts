@@ -23,8 +23,9 @@ interface Row {
 const PARTICIPANTS = `
   SELECT p.id, p.display_name, p.is_secretariat, p.is_credentials_officer, d.function, coalesce(o.country_names ->> 'en', o.organisation) AS represented,
          (SELECT jsonb_agg(jsonb_build_object('role', a.role, 'code', t.code) ORDER BY t.position)
-          FROM appointment a JOIN round_table t ON t.id = a.round_table_id
-          WHERE a.participation_id = p.id AND a.ended_at IS NULL) AS appointments
+          FROM (SELECT round_table_id, role FROM appointment WHERE participation_id = p.id AND ended_at IS NULL
+                UNION ALL SELECT round_table_id, 'TRANSLATOR' FROM translator WHERE participation_id = p.id) a
+          JOIN round_table t ON t.id = a.round_table_id) AS appointments
   FROM participation p
   LEFT JOIN delegate d ON d.participation_id = p.id AND d.withdrawn_at IS NULL
   LEFT JOIN delegation o ON o.id = d.delegation_id

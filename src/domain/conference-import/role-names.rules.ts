@@ -10,6 +10,7 @@ const APPOINTMENTS: Readonly<Record<string, string>> = {
   VICE_CHAIR: "Vice-chair",
   RAPPORTEUR: "Rapporteur",
   OBSERVER: "Observer",
+  TRANSLATOR: "Translator",
 };
 
 /** Names of roles that apply to the whole conference. */

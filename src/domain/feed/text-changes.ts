@@ -25,6 +25,7 @@ const FREQUENT_EVENTS: readonly { readonly kinds: readonly string[]; readonly fi
     ],
     fields: [],
   },
+  { kinds: ["TRANSLATIONS_CHANGED"], fields: ["Comment.translations"] },
 ];
 
 /** These change only the text that they name. */

@@ -26,7 +26,7 @@ export const MUTATIONS_BY_SCOPE: Readonly<Record<ApiTokenScope, readonly string[
     "mergeIdeaTopics",
     "deleteIdeaTopic",
   ],
-  TRANSLATIONS: ["fileTranslation", "fileAmendmentTranslation"],
+  TRANSLATIONS: ["fileTranslation", "fileAmendmentTranslation", "saveTranslation"],
   PROGRAMME: [
     "changeProgramme",
     "changeAgenda",

@@ -6,6 +6,7 @@ import type { MailPause, MailRecipient, RecipientCount } from "./mail.types.js";
 
 const HAS_LEFT = `a.suspended_at IS NOT NULL OR NOT p.is_secretariat AND NOT p.is_credentials_officer
   AND (SELECT bool_and(withdrawn_at IS NOT NULL) FROM delegate WHERE participation_id = p.id)
+  AND NOT EXISTS (SELECT FROM translator WHERE participation_id = p.id)
   AND NOT EXISTS (SELECT FROM appointment WHERE participation_id = p.id AND ended_at IS NULL)`;
 /** An invitation to everybody must not give access back to somebody from whom the secretariat has taken it. */
 const HAS_ONLY_REVOKED_CODES = `(SELECT bool_or(revoked_at IS NOT NULL) AND NOT bool_or(revoked_at IS NULL AND expires_at > now())

@@ -12,6 +12,7 @@ import { AmendmentErasedEvent, idsOf } from "../recommendation/amendments/amendm
 import { endByWithdrawal } from "../recommendation/amendments/amendment.service.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { refuseState } from "../refusals.js";
+import { forgetTranslations } from "../translation/stored-translations.js";
 import { EarlyRows } from "./early-rows.js";
 import { lockWithCopies } from "./erase-draft.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
@@ -58,6 +59,7 @@ export async function eraseAmendment(
     await tx.query(ERASE, [subjectId, ERASED]);
     await tx.query("DELETE FROM amendment_text WHERE amendment_id = $1", [subjectId]);
     await tx.query(ERASE_SAVED_COPIES, [amendment.recommendationId, { amendments: [{ id: subjectId }] }]);
+    await forgetTranslations(tx, amendment.roundTableId, [subjectId]);
     tx.publish(AmendmentErasedEvent, amendment.roundTableId, idsOf(amendment));
   }
   return tx.findOneByOrFail(PersonalDataRecord, { subjectId: id });

@@ -8,6 +8,7 @@ import { RecommendationVersion } from "../recommendation/recommendation-version.
 import { removeText, requireRemovable } from "../recommendation/recommendation.service.js";
 import { requireNotWithGroup } from "../recommendation/require-not-with-group.js";
 import { acquireRoundTableLock, requireNoOpenBallot } from "../round-table/access.js";
+import { forgetTranslations } from "../translation/stored-translations.js";
 import { EarlyRows } from "./early-rows.js";
 import { eraseComments } from "./erase-comments.js";
 import { type PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
@@ -43,9 +44,14 @@ export async function eraseDraft(
       for (const table of ["recommendation_text", "paragraph_text"])
         await tx.query(`UPDATE ${table} SET text = $2 WHERE version_id = $1`, [version.id, ERASED]);
     await eraseComments(tx, "recommendation_id", draft.id);
+    const parts: { id: string }[] = await tx.query(PARTS, [draft.id]);
+    await forgetTranslations(tx, draft.roundTableId, [draft.id, ...parts.map((part) => part.id)]);
   }
   return records.find(({ subjectId }) => subjectId === id)!;
 }
+
+const PARTS =
+  "SELECT id FROM amendment WHERE recommendation_id = $1 UNION ALL SELECT id FROM comment WHERE recommendation_id = $1";
 
 /** `is_erasure()` in the database accepts exactly these values. */
 const ERASE = [

@@ -38,4 +38,7 @@ const OF_PARTICIPATION = [
   "DELETE FROM join_request WHERE participation_id = $1",
   "DELETE FROM notice WHERE participation_id = $1",
   "DELETE FROM read_mark WHERE participation_id = $1",
+  "DELETE FROM reading_language WHERE participation_id = $1",
+  "DELETE FROM translation_claim WHERE participation_id = $1",
+  "DELETE FROM translation_request WHERE participation_id = $1",
 ];

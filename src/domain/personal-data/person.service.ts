@@ -20,6 +20,8 @@ import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { revokeHallScreens } from "../round-table/hall-screen.service.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
+import { Translator } from "../translation-desk/desk.entity.js";
+import { dismissTranslator } from "../translation-desk/translators.js";
 import { forgetPerson } from "./forget-person.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import { lockAsSecretariat } from "./record-step.js";
@@ -79,11 +81,16 @@ export class PersonService {
   }
 
   /** Otherwise a person who can no longer sign in could still count for the quorum, or preside. */
-  private async endFunctions(tx: Transaction, viewer: Viewer, { id: participationId }: Participation): Promise<void> {
+  private async endFunctions(
+    tx: Transaction,
+    viewer: Viewer,
+    { id: participationId, conferenceId }: Participation,
+  ): Promise<void> {
     const delegate = await tx.findOneBy(Delegate, { participationId, withdrawnAt: IsNull() });
     const seats = delegate ? await tx.findBy(Seat, { delegationId: delegate.delegationId }) : [];
     const appointments = await tx.findBy(Appointment, { participationId, endedAt: IsNull() });
-    for (const roundTableId of [...seats, ...appointments].map((one) => one.roundTableId).sort())
+    const desks = await tx.findBy(Translator, { participationId });
+    for (const roundTableId of [...seats, ...appointments, ...desks].map((one) => one.roundTableId).sort())
       await acquireRoundTableLock(tx, roundTableId, "write");
     for (const { id, roundTableId } of appointments) {
       const access = await lockRoundTable(tx, viewer, roundTableId, "write");
@@ -92,6 +99,7 @@ export class PersonService {
         await revokeHallScreens(tx, this.codes, access.roundTable, participationId);
       else await endAppointment(tx, this.codes, access, await tx.findOneByOrFail(Appointment, { id }));
     }
+    await dismissTranslator(tx, conferenceId, { participationId });
     if (delegate) await withdrawDelegate(tx, viewer, delegate);
   }
 }

@@ -1,5 +1,6 @@
 import { Field, ID, ObjectType, registerEnumType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
+import { Locale } from "../../platform/graphql/locale.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
@@ -62,6 +63,10 @@ export class AudienceQuestion {
   @Field(() => String, { description: "The question." })
   @Column({ type: "text" })
   text!: string;
+
+  @Field(() => Locale, { nullable: true, description: "The language of the text; null if the author did not name it." })
+  @Column({ type: "text", nullable: true })
+  locale!: Locale | null;
 
   @Field(() => AudienceQuestionState, { description: "What became of the question." })
   @Column({ type: "text" })

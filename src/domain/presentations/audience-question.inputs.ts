@@ -1,4 +1,5 @@
 import { Field, ID, InputType } from "type-graphql";
+import { Locale } from "../../platform/graphql/locale.js";
 import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for asking a question." })
@@ -8,6 +9,9 @@ export class AskQuestionInput extends RetryableInput {
 
   @Field(() => String, { description: "The question, up to 500 characters." })
   text!: string;
+
+  @Field(() => Locale, { nullable: true, description: "The language of the text, from which it is translated." })
+  locale?: Locale | null;
 
   @Field(() => Boolean, {
     description:

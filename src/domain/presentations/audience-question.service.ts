@@ -11,6 +11,7 @@ import { refuseState, refuseViewer } from "../refusals.js";
 import { lockRoundTable, lockRow, requireNotOver } from "../round-table/access.js";
 import type { Admission } from "../round-table/admission.policy.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
+import { forgetTranslations } from "../translation/stored-translations.js";
 import { AUDIENCE_QUESTION_ROWS } from "./audience-question.audit.js";
 import { AudienceQuestion, AudienceQuestionState, QuestionSupport } from "./audience-question.entity.js";
 import type { AskQuestionInput } from "./audience-question.inputs.js";
@@ -54,6 +55,7 @@ export class AudienceQuestionService {
     const key = requireIdempotencyKey(input.idempotencyKey);
     const text = requireText("text", input.text, 500);
     const { isNamed } = input;
+    const locale = input.locale ?? null;
     return this.transactions.run(isNamed ? viewer : null, async (tx) => {
       const presentation = await tx.findOneBy(Presentation, { id: presentationId });
       if (!presentation) return refuse(new NotFound());
@@ -64,7 +66,7 @@ export class AudienceQuestionService {
         viewer,
         "askQuestion",
         key,
-        { presentationId, text, isNamed },
+        { presentationId, text, isNamed, ...(locale && { locale }) },
         id,
       );
       if (earlierId) return tx.findOneByOrFail(AudienceQuestion, { id: earlierId });
@@ -73,7 +75,7 @@ export class AudienceQuestionService {
 
       const { participationId: authorId } = admission;
       const state = OPEN;
-      const row = { id, presentationId, roundTableId: roundTable.id, authorId, isNamed, text, state };
+      const row = { id, presentationId, roundTableId: roundTable.id, authorId, isNamed, text, locale, state };
       await tx.insert(AudienceQuestion, row);
       await tx.insert(QuestionSupport, { questionId: id, participationId: authorId });
       await tx.audit(AUDIENCE_QUESTION_ROWS, { id });
@@ -113,6 +115,7 @@ export async function withdrawQuestion(tx: Transaction, question: AudienceQuesti
   const split = await tx.findBy(AudienceQuestion, { mergedIntoId: id });
   await tx.update(AudienceQuestion, { mergedIntoId: id }, { state: OPEN, mergedIntoId: null });
   await tx.update(AudienceQuestion, { id }, { state: WITHDRAWN, mergedIntoId: null, isShown: false, reason: null });
+  await forgetTranslations(tx, question.roundTableId, [id]);
   for (const one of [question, ...split]) publishQuestion(tx, one, AudienceQuestionChangedEvent);
 }
 

@@ -1,5 +1,6 @@
 import { Field, ID, ObjectType, registerEnumType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
+import { Locale } from "../../platform/graphql/locale.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
@@ -84,6 +85,13 @@ export class Poll {
   })
   @Column({ type: "text", array: true })
   options!: string[];
+
+  @Field(() => Locale, {
+    nullable: true,
+    description: "The language of the question and the options; null if the author did not name it.",
+  })
+  @Column({ type: "text", nullable: true })
+  locale!: Locale | null;
 
   @Field(() => Boolean, { description: "Whether an answer can contain several options. Only for CHOICE." })
   @Column({ type: "boolean" })

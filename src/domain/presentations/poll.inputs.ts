@@ -1,4 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
+import { Locale } from "../../platform/graphql/locale.js";
 import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { PollKind } from "./poll.entity.js";
 
@@ -25,6 +26,12 @@ export class PreparePollInput extends RetryableInput {
     description: "For CHOICE: whether an answer can contain several options; false if omitted.",
   })
   allowsSeveral?: boolean | null;
+
+  @Field(() => Locale, {
+    nullable: true,
+    description: "The language of the question and the options, from which they are translated.",
+  })
+  locale?: Locale | null;
 }
 
 @InputType({ description: "Input for deleting a prepared poll." })

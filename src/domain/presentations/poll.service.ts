@@ -35,7 +35,14 @@ export class PollService {
       const options = requireOptions(input);
       const allowsSeveral = kind === PollKind.CHOICE && input.allowsSeveral === true;
       const id = uuidv7();
-      const content = { presentationId, kind, question, options, allowsSeveral };
+      const content = {
+        presentationId,
+        kind,
+        question,
+        options,
+        allowsSeveral,
+        ...(input.locale && { locale: input.locale }),
+      };
       const earlierId = await claimIdempotencyKey(tx, viewer, "preparePoll", key, content, id);
       if (earlierId) return (await tx.findOneBy(Poll, { id: earlierId })) ?? refuse(new NotFound());
       requireNotOver(roundTable);

@@ -12,8 +12,9 @@ import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/a
 import { requireAmendable } from "./amendments/amendment-checks.js";
 import { replaceWords } from "./amendments/replace-words.js";
 import { adaptAmendmentsToTranslation } from "./amendments/settle-amendments.js";
+import { readConformity, readFiledParagraphs, requireDraft, saveTitle, saveTranslation } from "./filed-translations.js";
 import { joinText } from "./paragraphs.rules.js";
-import { TEXT_ROWS, PARAGRAPHS_CONTENT, TEXT_CONTENT } from "./recommendation.audit.js";
+import { TEXT_ROWS, PARAGRAPHS_CONTENT } from "./recommendation.audit.js";
 import { Recommendation } from "./recommendation.entity.js";
 import { TranslationFiledEvent } from "./recommendation.events.js";
 import { isVotable } from "./recommendation.rules.js";
@@ -181,63 +182,4 @@ function requireSeen(
   for (const { now, expected, sent } of changes)
     if (expected != null && (now ?? "") !== expected && now !== normalizeText(sent ?? ""))
       refuse(new StaleVersion(currentVersion));
-}
-
-async function readConformity(tx: EntityManager, versionId: string, locale: Locale): Promise<Conformity | null> {
-  const [row]: { conformity: Conformity }[] = await tx.query(
-    "SELECT conformity FROM recommendation_text WHERE version_id = $1 AND locale = $2",
-    [versionId, locale],
-  );
-  return row?.conformity ?? null;
-}
-
-function requireDraft(conformity: Conformity | null): void {
-  if (conformity !== null && conformity !== Conformity.DRAFT)
-    refuseState(
-      "TRANSLATION_CONFORMED",
-      Conformity.CONFORMED,
-      conformity === Conformity.ORIGINAL
-        ? "This language has the original, which no translation can replace. Revise the recommendation instead."
-        : "This language has a conformed translation. To replace it in a new version, send replacesConformed.",
-    );
-}
-
-function readFiledParagraphs(tx: EntityManager, versionId: string, locale: Locale): Promise<FiledParagraph[]> {
-  return tx.query(
-    `SELECT p.paragraph_id AS id, p.kind, p.level, t.text FROM recommendation_paragraph p
-     LEFT JOIN paragraph_text t ON t.version_id = p.version_id AND t.paragraph_id = p.paragraph_id AND t.locale = $2
-     WHERE p.version_id = $1 ORDER BY p.position`,
-    [versionId, locale],
-  );
-}
-
-async function saveTitle(tx: Transaction, recommendation: Recommendation, locale: Locale, title: string) {
-  recommendation.titleTranslations = { ...recommendation.titleTranslations, [languageTag(locale)]: title };
-  const { id, titleTranslations } = recommendation;
-  await tx.auditChange(TEXT_CONTENT, id);
-  await tx.update(Recommendation, { id }, { titleTranslations });
-}
-
-async function saveTranslation(
-  tx: EntityManager,
-  versionId: string,
-  locale: Locale,
-  paragraphs: readonly { readonly id: string; readonly text: string }[],
-  isConformed: boolean,
-  by: string,
-): Promise<void> {
-  await tx.query(
-    `INSERT INTO paragraph_text (version_id, paragraph_id, locale, text)
-     SELECT $1, p.id, $2, p.text FROM json_to_recordset($3::json) AS p(id uuid, text text)
-     ON CONFLICT (version_id, paragraph_id, locale) DO UPDATE SET text = excluded.text`,
-    [versionId, locale, JSON.stringify(paragraphs)],
-  );
-  await tx.query(
-    `INSERT INTO recommendation_text (version_id, locale, text, conformity, filed_by_id) VALUES ($1, $2, $3, $4, $5)
-     ON CONFLICT (version_id, locale) DO UPDATE SET text = excluded.text, conformity = excluded.conformity, filed_by_id = excluded.filed_by_id`,
-    [
-      ...[versionId, locale, joinText(paragraphs.map(({ text }) => text))],
-      ...[isConformed ? Conformity.CONFORMED : Conformity.DRAFT, by],
-    ],
-  );
 }

@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { refuseViewer } from "../refusals.js";
 
-/** Throws `NotEntitled` if one of these people belongs to the secretariat, is a credentials officer or has an appointment. */
+/** Throws `NotEntitled` if one of these people belongs to the secretariat, is a credentials officer or a translator, or has an appointment. */
 export async function requireNoStaff(
   tx: EntityManager,
   participationIds: readonly string[],
@@ -10,6 +10,7 @@ export async function requireNoStaff(
   if (participationIds.length === 0) return;
   const [person]: { id: string; name: string }[] = await tx.query(
     `SELECT id, display_name AS name FROM participation p WHERE id = ANY($1) AND (is_secretariat OR is_credentials_officer
+       OR EXISTS (SELECT FROM translator WHERE participation_id = p.id)
        OR EXISTS (SELECT FROM appointment WHERE participation_id = p.id AND ended_at IS NULL)) ORDER BY id LIMIT 1`,
     [participationIds],
   );

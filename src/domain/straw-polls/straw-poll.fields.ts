@@ -94,13 +94,17 @@ export class StrawPollResolver {
   }
 
   @shareable
-  @FieldResolver(() => String, { description: "The question. Words that the chair has typed are not translated." })
+  @FieldResolver(() => String, {
+    description: "The question. Words that the chair has typed stay as they are; see `translations`.",
+  })
   question(@Root() poll: StrawPoll, @Arg("locale", () => Locale, LANGUAGE) locale: Locale): string {
     return questionOf(poll, locale);
   }
 
   @shareable
-  @FieldResolver(() => [String], { description: "The options. Words that the chair has typed are not translated." })
+  @FieldResolver(() => [String], {
+    description: "The options. Words that the chair has typed stay as they are; see `translations`.",
+  })
   options(@Root() poll: StrawPoll, @Arg("locale", () => Locale, LANGUAGE) locale: Locale): readonly string[] {
     return optionsOf(poll, locale);
   }

@@ -20,6 +20,7 @@ import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { isRespelling } from "./spelling.rules.js";
+import { copyTranslationsTo } from "../translation/stored-translations.js";
 import { StrawPoll, StrawPollAnswer } from "./straw-poll.entity.js";
 import {
   StrawPollAnsweredEvent,
@@ -114,7 +115,9 @@ export class StrawPollService {
       await discardStrawPoll(tx, poll);
       const { roundTableId, agendaItemId, versionId, paragraphId } = poll;
       const subject = { roundTableId, agendaItemId, versionId, paragraphId };
-      return ask(tx, { id: uuidv7(), ...subject, ...words, locale, replacesId: id });
+      const corrected = await ask(tx, { id: uuidv7(), ...subject, ...words, locale, replacesId: id });
+      await copyTranslationsTo(tx, poll, corrected.id);
+      return corrected;
     });
   }
 

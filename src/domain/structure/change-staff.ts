@@ -17,6 +17,7 @@ import { isChairOf } from "../round-table/chair.service.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { revokeHallScreens } from "../round-table/hall-screen.service.js";
 import { AdmissionEndedEvent, AdmissionGrantedEvent } from "../round-table/round-table.events.js";
+import { assignTranslator } from "../translation-desk/translators.js";
 import { endAccess, endFunctions } from "./end-access.js";
 import { notifySecondPeople } from "./notify-second-people.js";
 import { requireLength, requireLine } from "./require-values.js";
@@ -28,12 +29,17 @@ import { StaffAddedEvent, StaffChangedEvent, StaffRemovedEvent } from "./structu
 export async function addStaff(change: StructureChange, input: AddStaffInput): Promise<Participation> {
   const { tx, viewer, conference, roundTables } = change;
   const { isSecretariat, isCredentialsOfficer, appointments } = input;
+  const desks = input.translatedRoundTableIds ?? [];
   const id = uuidv7();
   const earlierId = await claimKey(change, "addStaff", input, id);
   if (earlierId) return findOwn(change, Participation, earlierId);
   const displayName = requireLine("name", input.name, LENGTHS.name);
-  if (!isSecretariat && !isCredentialsOfficer && appointments.length === 0)
-    refuseInput("VALUE_MISSING", "appointments", "Send isSecretariat, isCredentialsOfficer or an appointment.");
+  if (!isSecretariat && !isCredentialsOfficer && appointments.length === 0 && desks.length === 0)
+    refuseInput(
+      "VALUE_MISSING",
+      "appointments",
+      "Send isSecretariat, isCredentialsOfficer, an appointment or translatedRoundTableIds.",
+    );
   if (appointments.length > 0) requireLength("appointments", appointments, QUOTAS.appointmentsOfPerson);
   const [{ count }]: [{ count: number }] = await tx.query(
     `SELECT count(*)::int AS count FROM participation p WHERE conference_id = $1 AND api_token_id IS NULL
@@ -44,16 +50,17 @@ export async function addStaff(change: StructureChange, input: AddStaffInput): P
   requireRoom("QUOTA_REACHED", count, MOST.staff, "The staff can have {quota} people, with those who have left.");
   const row = { id, accountId: uuidv7(), displayName, isSecretariat, isCredentialsOfficer };
   await insertPeople(tx, conference.id, [{ path: [], row }]);
-  for (const [index, { roundTableId, role }] of appointments.entries()) {
-    const roundTable =
-      roundTables.find((one) => one.id === roundTableId.toLowerCase()) ??
-      refuseInput(
-        "VALUE_UNKNOWN",
-        `appointments.${index}.roundTableId`,
-        "This is not a round table of the conference.",
-      );
-    await appoint(tx, await lockRoundTable(tx, viewer, roundTable.id, "write"), id, role);
+  const requireRoundTable = (field: string, given: string): string =>
+    roundTables.find((one) => one.id === given.toLowerCase())?.id ??
+    refuseInput("VALUE_UNKNOWN", field, "This is not a round table of the conference.");
+  for (const [index, appointment] of appointments.entries()) {
+    const roundTableId = requireRoundTable(`appointments.${index}.roundTableId`, appointment.roundTableId);
+    await appoint(tx, await lockRoundTable(tx, viewer, roundTableId, "write"), id, appointment.role);
   }
+  for (const roundTableId of new Set(
+    desks.map((given, index) => requireRoundTable(`translatedRoundTableIds.${index}`, given)),
+  ))
+    await assignTranslator(tx, conference.id, { roundTableId, participationId: id });
   await notifySecondPeople(tx, conference.id);
   publishToAll(change, StaffAddedEvent, { participationId: id, isSecretariat });
   return tx.findOneByOrFail(Participation, { id });

@@ -6,16 +6,18 @@ import { lockAccounts } from "../identity/lock-accounts.js";
 import { lockRoundTable } from "../round-table/access.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { endAppointment } from "../round-table/appointment.service.js";
+import { dismissTranslator } from "../translation-desk/translators.js";
 import type { StructureChange } from "./structure-change.js";
 
-/** Ends the appointments of a person, and the function of a credentials officer. Returns whether there was one. */
+/** Ends the appointments of a person, and the functions of a translator and a credentials officer. Returns whether there was one. */
 export async function endFunctions(change: StructureChange, person: Participation): Promise<boolean> {
   const { tx, viewer, conference, roundTables, consequences, codes } = change;
   const appointments = await tx.findBy(Appointment, { participationId: person.id, endedAt: IsNull() });
   for (const appointment of appointments)
     await endAppointment(tx, codes, await lockRoundTable(tx, viewer, appointment.roundTableId, "write"), appointment);
   consequences.endedAppointmentCount += appointments.length;
-  if (!person.isCredentialsOfficer) return appointments.length > 0;
+  const wasTranslator = await dismissTranslator(tx, conference.id, { participationId: person.id });
+  if (!person.isCredentialsOfficer) return appointments.length > 0 || wasTranslator;
   await tx.update(Participation, { id: person.id }, { isCredentialsOfficer: false });
   const topicIds = [conference.id, ...roundTables.map(({ id }) => id)];
   tx.publish(CredentialsOfficerDismissedEvent, topicIds, { participationId: person.id });

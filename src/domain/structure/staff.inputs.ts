@@ -28,6 +28,12 @@ export class AddStaffInput extends RetryableInput {
 
   @Field(() => [StaffAppointmentInput], { defaultValue: [], description: "The person's functions at round tables." })
   appointments!: StaffAppointmentInput[];
+
+  @Field(() => [ID], {
+    nullable: true,
+    description: "The round tables at which the person is a translator; see `assignTranslator`.",
+  })
+  translatedRoundTableIds?: string[] | null;
 }
 
 @InputType({

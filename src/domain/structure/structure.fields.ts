@@ -23,7 +23,7 @@ const delegationsOfRegion = rowsBy(Delegation, "regionId", { where: "withdrawn_a
 const staffOf = rowsBy(Participation, "conferenceId", {
   where: `api_token_id IS NULL AND NOT EXISTS (SELECT FROM hall_screen WHERE participation_id = participation.id)
     AND NOT EXISTS (SELECT FROM personal_data_record WHERE subject_id = participation.id AND kind = 'PERSON_ANONYMISED')
-    AND (is_secretariat OR is_credentials_officer
+    AND (is_secretariat OR is_credentials_officer OR EXISTS (SELECT FROM translator WHERE participation_id = participation.id)
       OR EXISTS (SELECT FROM appointment WHERE participation_id = participation.id AND ended_at IS NULL))`,
   orderBy: "id",
 });
@@ -72,7 +72,7 @@ export class ConferenceStructureResolver {
   @FieldResolver(() => [Participation], {
     nullable: true,
     description:
-      "The secretariat, the credentials officers and everybody with an appointment, in the order of their enrolment. Null unless the viewer belongs to the secretariat.",
+      "The secretariat, the credentials officers, the translators and everybody with an appointment, in the order of their enrolment. Null unless the viewer belongs to the secretariat.",
   })
   async staff(@Root() { id }: Conference, @Ctx() context: Context): Promise<Participation[] | null> {
     return mayManage(await participationIn(context, id)) ? context.load(staffOf, id) : null;

@@ -62,6 +62,7 @@ async function peopleOf(tx: EntityManager, delegationId: string): Promise<Partic
     `SELECT p.id FROM delegate d JOIN participation p ON p.id = d.participation_id
      WHERE d.delegation_id = $1 AND NOT p.is_secretariat AND (d.withdrawn_at IS NULL OR NOT p.is_credentials_officer
        AND NOT EXISTS (SELECT FROM delegate WHERE participation_id = p.id AND withdrawn_at IS NULL)
+       AND NOT EXISTS (SELECT FROM translator WHERE participation_id = p.id)
        AND NOT EXISTS (SELECT FROM appointment WHERE participation_id = p.id AND ended_at IS NULL))`,
     [delegationId],
   );

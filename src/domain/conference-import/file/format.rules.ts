@@ -67,7 +67,10 @@ const conference = z.strictObject({
 
 const role = z.discriminatedUnion("role", [
   z.strictObject({ role: z.enum(["SECRETARIAT", "CREDENTIALS_OFFICER"]) }),
-  z.strictObject({ role: z.enum(["FACILITATOR", "VICE_CHAIR", "RAPPORTEUR", "OBSERVER"]), roundTable: ref }),
+  z.strictObject({
+    role: z.enum(["FACILITATOR", "VICE_CHAIR", "RAPPORTEUR", "OBSERVER", "TRANSLATOR"]),
+    roundTable: ref,
+  }),
 ]);
 
 /** The appointments of a person, and the two roles in the conference. */

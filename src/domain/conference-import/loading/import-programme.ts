@@ -8,6 +8,7 @@ import { insertRoundTables, newSeat } from "../../round-table/insert-round-table
 import { RoundTableKind, RoundTableState } from "../../round-table/round-table.entity.js";
 import { Sitting, SittingKind } from "../../programme/sitting.entity.js";
 import { Seat } from "../../round-table/seat.entity.js";
+import { Translator } from "../../translation-desk/desk.entity.js";
 import { type ConferenceFile, seatedDelegations } from "../file/conference-file.rules.js";
 import { type ImportedConference, localeOf } from "./import-conference.js";
 import type { ImportedParticipants } from "./import-participants.js";
@@ -33,6 +34,7 @@ export async function importProgramme(
   await tx.createTopic(imported.conferenceId, imported.conferenceId);
   await insertInBatches(tx, Seat, seatRows(imported, participants, roundTables));
   await insertInBatches(tx, Appointment, appointmentRows(imported, participants, roundTables));
+  await insertInBatches(tx, Translator, translatorRows(participants, roundTables));
   const sittings = sittingsToImport(imported, roundTables);
   await insertInBatches(tx, Sitting, sittings);
   const { items, presentations, toImport } = agendaRows(imported, roundTables, sittings);
@@ -88,11 +90,25 @@ function appointmentRows(
   const idsByRef = new Map(roundTables.map(({ id, roundTable }) => [roundTable.ref, id]));
   return people.flatMap(({ path, participationId, roles }) =>
     roles.flatMap((place, index) => {
-      if (!("roundTable" in place)) return [];
+      if (!("roundTable" in place) || place.role === "TRANSLATOR") return [];
       const [id, roundTableId] = [uuidv7(), idsByRef.get(place.roundTable)!];
       const row = { id, roundTableId, participationId, conferenceId, role: AppointmentRole[place.role] };
       return { path: [...path, "roles", index], row };
     }),
+  );
+}
+
+function translatorRows(
+  { people }: ImportedParticipants,
+  roundTables: readonly RoundTableToImport[],
+): SourcedRow<Translator>[] {
+  const idsByRef = new Map(roundTables.map(({ id, roundTable }) => [roundTable.ref, id]));
+  return people.flatMap(({ path, participationId, roles }) =>
+    roles.flatMap((place, index) =>
+      place.role === "TRANSLATOR"
+        ? { path: [...path, "roles", index], row: { roundTableId: idsByRef.get(place.roundTable)!, participationId } }
+        : [],
+    ),
   );
 }
 

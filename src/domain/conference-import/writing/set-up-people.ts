@@ -3,6 +3,7 @@ import { groupBy } from "../../../platform/kernel/group-by.js";
 import type { DelegateFunction } from "../../conference/delegations/delegate.entity.js";
 import { LENGTHS, MOST } from "../../conference/structure.rules.js";
 import { Appointment } from "../../round-table/appointment.entity.js";
+import { Translator } from "../../translation-desk/desk.entity.js";
 import { refOfRoundTable, type Structure } from "./file-parts.js";
 import { toLine } from "./lines.rules.js";
 
@@ -38,8 +39,15 @@ export async function readPeople(tx: EntityManager, structure: Structure): Promi
   const rows: PersonRow[] = await tx.query(PEOPLE, [structure.conference.id]);
   const roundTables = new Map(structure.roundTables.map((one) => [one.id, refOfRoundTable(one)]));
   const where = { roundTableId: In([...roundTables.keys()]), endedAt: IsNull() };
+  const translators = await tx.find(Translator, {
+    where: { roundTableId: where.roundTableId },
+    order: { roundTableId: "ASC" },
+  });
   const appointments = groupBy(
-    await tx.find(Appointment, { where, order: { id: "ASC" } }),
+    [
+      ...(await tx.find(Appointment, { where, order: { id: "ASC" } })),
+      ...translators.map((one) => ({ ...one, role: "TRANSLATOR" })),
+    ],
     (one) => one.participationId,
   );
   const all = rows.map((row) => ({

@@ -13,6 +13,7 @@ import { insertRoundTables, newSeat } from "../../round-table/insert-round-table
 import { ROUND_TABLE_CONTENT } from "../../round-table/round-table.audit.js";
 import { RoundTable, RoundTableKind, RoundTableState } from "../../round-table/round-table.entity.js";
 import { Seat } from "../../round-table/seat.entity.js";
+import { Translator } from "../../translation-desk/desk.entity.js";
 import { DraftingGroup } from "./drafting-group.entity.js";
 
 interface NewGroup {
@@ -22,7 +23,7 @@ interface NewGroup {
   readonly chairId: string | null;
 }
 
-/** Creates the round table of a drafting group with its seats, its officers and one agenda item. `parent` must be locked. */
+/** Creates the round table of a drafting group with its seats, officers, translators and one agenda item. `parent` must be locked. */
 export async function createGroupTable(
   tx: Transaction,
   parent: RoundTable,
@@ -51,6 +52,8 @@ export async function createGroupTable(
   tx.auditNew(ROUND_TABLE_CONTENT, roundTableId);
   for (const officer of officers)
     await tx.insert(Appointment, { id: uuidv7(), roundTableId, conferenceId, ...officer });
+  for (const { participationId } of await tx.findBy(Translator, { roundTableId: parent.id }))
+    await tx.insert(Translator, { roundTableId, participationId });
   const agendaItemId = uuidv7();
   await tx.insert(AgendaItem, {
     id: agendaItemId,

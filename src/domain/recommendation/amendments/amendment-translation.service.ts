@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import type { Transactions } from "../../../event-log/transactions.js";
+import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../../platform/graphql/input.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
@@ -38,20 +38,45 @@ export class AmendmentTranslationService {
       if (!admission.isSecretariat) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can file translations.");
       const text = requireText("text", submitted, MAX_TEXT_LENGTH);
       await requireTranslatable(tx, recommendation, amendment, locale, roundTable.conferenceId);
-      const changes = changesOf(amendment).filter((change) => change.text !== null);
-      const targets = await readTargets(tx, recommendation, amendment, changes, locale);
-      const translation = { locale, ...textColumnsFor(id, translate(recommendation, changes, targets, text)) };
-      const existing = await tx.findOneBy(AmendmentText, { amendmentId: id, locale });
-      if (existing?.text === translation.text) return amendment;
-      if (expectedText != null && expectedText !== (existing?.text ?? ""))
-        refuse(new StaleVersion(recommendation.currentVersion));
-      // Translations of the amendments to this one refer to the old text.
-      await deleteTexts(tx, id, locale);
-      await tx.insert(AmendmentText, { amendmentId: id, ...translation, filedById: admission.participationId });
-      tx.publish(AmendmentTranslatedEvent, amendment.roundTableId, { ...idsOf(amendment), locale });
+      await fileAmendmentText(tx, recommendation, amendment, {
+        locale,
+        text,
+        expectedText,
+        by: admission.participationId,
+      });
       return amendment;
     });
   }
+}
+
+interface FiledText {
+  readonly locale: Locale;
+  readonly text: string;
+  readonly expectedText?: string | null | undefined;
+  /** The participation. */
+  readonly by: string;
+}
+
+/** Returns the translation as it is stored. The amendment must be unsettled and have a text, and its recommendation be locked. */
+export async function fileAmendmentText(
+  tx: Transaction,
+  recommendation: Recommendation,
+  amendment: Amendment,
+  { locale, text, expectedText, by }: FiledText,
+): Promise<string> {
+  const { id } = amendment;
+  const changes = changesOf(amendment).filter((change) => change.text !== null);
+  const targets = await readTargets(tx, recommendation, amendment, changes, locale);
+  const translation = { locale, ...textColumnsFor(id, translate(recommendation, changes, targets, text)) };
+  const existing = await tx.findOneBy(AmendmentText, { amendmentId: id, locale });
+  if (existing?.text === translation.text) return translation.text;
+  if (expectedText != null && expectedText !== (existing?.text ?? ""))
+    refuse(new StaleVersion(recommendation.currentVersion));
+  // Translations of the amendments to this one refer to the old text.
+  await deleteTexts(tx, id, locale);
+  await tx.insert(AmendmentText, { amendmentId: id, ...translation, filedById: by });
+  tx.publish(AmendmentTranslatedEvent, amendment.roundTableId, { ...idsOf(amendment), locale });
+  return translation.text;
 }
 
 async function requireTranslatable(

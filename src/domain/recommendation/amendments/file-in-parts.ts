@@ -1,0 +1,84 @@
+/** Files a translation part by part, so that readers get each paragraph at once. The recommendation must be locked and votable. */
+import type { Transaction } from "../../../event-log/transactions.js";
+import { languageTag, type Locale } from "../../../platform/graphql/locale.js";
+import {
+  readConformity,
+  readFiledParagraphs,
+  requireDraft,
+  saveParagraphs,
+  saveTitle,
+  saveTranslation,
+} from "../filed-translations.js";
+import { joinText } from "../paragraphs.rules.js";
+import { withoutTypedNumbers } from "../reading/read-paragraphs.rules.js";
+import { Conformity, RecommendationVersion } from "../recommendation-version.entity.js";
+import { PARAGRAPHS_CONTENT, TEXT_ROWS } from "../recommendation.audit.js";
+import type { Recommendation } from "../recommendation.entity.js";
+import { TranslationFiledEvent } from "../recommendation.events.js";
+import { MAX_STORED_TEXT_LENGTH, refuseTooLong, requireParagraphText } from "../text-input.js";
+import { adaptAmendmentsToTranslation } from "./settle-amendments.js";
+
+interface TranslatedParagraph {
+  readonly paragraphId: string;
+  readonly locale: Locale;
+  readonly text: string;
+  /** The participation. */
+  readonly by: string;
+}
+
+/** Returns the paragraph as it is stored. With its last paragraph, the language becomes a draft translation of the whole text. */
+export async function fileParagraph(
+  tx: Transaction,
+  recommendation: Recommendation,
+  translated: TranslatedParagraph,
+): Promise<string> {
+  const { paragraphId: id, locale, by } = translated;
+  const versionId = await currentVersionId(tx, recommendation);
+  requireDraft(await readConformity(tx, versionId, locale));
+  const filed = await readFiledParagraphs(tx, versionId, locale);
+  const sent = requireParagraphText("text", translated.text);
+  const typed = filed.map((one) => (one.id === id ? sent : ""));
+  const text = withoutTypedNumbers(typed, filed)[filed.findIndex((one) => one.id === id)]!;
+  const paragraphs = filed.flatMap((one) =>
+    one.id === id ? { id, text } : one.text === null ? [] : { id: one.id, text: one.text },
+  );
+  if (joinText(paragraphs.map((one) => one.text)).length > MAX_STORED_TEXT_LENGTH)
+    refuseTooLong("text", MAX_STORED_TEXT_LENGTH);
+
+  await adaptAmendmentsToTranslation(tx, recommendation, { locale, texts: new Map([[id, text]]) });
+  await tx.auditChange(PARAGRAPHS_CONTENT, versionId);
+  if (paragraphs.length < filed.length) await saveParagraphs(tx, versionId, locale, [{ id, text }]);
+  else {
+    await saveTranslation(tx, versionId, locale, paragraphs, false, by);
+    await tx.audit(TEXT_ROWS, { version_id: versionId, locale });
+  }
+  announce(tx, recommendation, locale, false);
+  return text;
+}
+
+/** A conformed translation can get a title only if it has none. */
+export async function fileTitle(
+  tx: Transaction,
+  recommendation: Recommendation,
+  locale: Locale,
+  title: string,
+): Promise<string> {
+  const conformity = await readConformity(tx, await currentVersionId(tx, recommendation), locale);
+  if (recommendation.titleTranslations[languageTag(locale)] !== undefined) requireDraft(conformity);
+  await saveTitle(tx, recommendation, locale, title);
+  announce(tx, recommendation, locale, conformity === Conformity.CONFORMED);
+  return title;
+}
+
+async function currentVersionId(tx: Transaction, { id, currentVersion }: Recommendation): Promise<string> {
+  return (await tx.findOneByOrFail(RecommendationVersion, { recommendationId: id, number: currentVersion })).id;
+}
+
+function announce(
+  tx: Transaction,
+  { id, roundTableId, currentVersion }: Recommendation,
+  locale: Locale,
+  conformed: boolean,
+): void {
+  tx.publish(TranslationFiledEvent, roundTableId, { recommendationId: id, version: currentVersion, locale, conformed });
+}

@@ -1,0 +1,70 @@
+import type { Transaction } from "../../event-log/transactions.js";
+import { requireText } from "../../platform/graphql/input.js";
+import { languageTag, type Locale } from "../../platform/graphql/locale.js";
+import { Breakout } from "../breakout/breakout.entity.js";
+import { BreakoutChangedEvent, IdeaTopicRenamedEvent } from "../breakout/breakout.events.js";
+import { IdeaTopic } from "../breakout/idea-topic.entity.js";
+import { keysOf, lockBreakoutRow } from "../breakout/lock-breakout.js";
+import { fileAmendmentText } from "../recommendation/amendments/amendment-translation.service.js";
+import { Amendment } from "../recommendation/amendments/amendment.entity.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { MAX_TITLE_LENGTH } from "../recommendation/text-input.js";
+import { fileParagraph, fileTitle } from "../recommendation/amendments/file-in-parts.js";
+import { PassageKind } from "../translation/translation.enums.js";
+import type { DeskPassage } from "./tasks.rules.js";
+
+/** Takes the lock that edits of a passage take, if it has a translation of its own which `fileTranslation` changes. */
+export async function lockOwner(
+  tx: Transaction,
+  { kind, subjectId, recommendationId, inText }: DeskPassage,
+): Promise<void> {
+  if (inText)
+    await tx.findOne(Recommendation, { where: { id: recommendationId! }, lock: { mode: "pessimistic_write" } });
+  if (kind === PassageKind.BREAKOUT_QUESTION) await lockBreakoutRow(tx, subjectId);
+  if (kind === PassageKind.TOPIC)
+    await lockBreakoutRow(tx, (await tx.findOneByOrFail(IdeaTopic, { id: subjectId })).breakoutId);
+}
+
+interface Filed {
+  readonly locale: Locale;
+  readonly text: string;
+  /** The participation. */
+  readonly by: string;
+}
+
+/**
+ * Texts, amendments, topics and questions of breakouts hold their own translations, which go into ballots, reports and
+ * files. Writes a person's translation there, and returns it as it was stored.
+ */
+export async function fileTranslation(tx: Transaction, passage: DeskPassage, filed: Filed): Promise<string> {
+  const { kind, subjectId, part, roundTableId, typed } = passage;
+  const { locale, text, by } = filed;
+  if (passage.inText) {
+    const recommendation = await tx.findOneByOrFail(Recommendation, { id: passage.recommendationId! });
+    if (kind === PassageKind.PARAGRAPH)
+      return fileParagraph(tx, recommendation, { paragraphId: part, locale, text, by });
+    if (kind === PassageKind.TITLE)
+      return fileTitle(tx, recommendation, locale, requireText("text", text, MAX_TITLE_LENGTH));
+    const amendment = await tx.findOneByOrFail(Amendment, { id: subjectId });
+    return fileAmendmentText(tx, recommendation, amendment, { locale, text, by });
+  }
+  if (typed[languageTag(locale)] === text) return text;
+  const titleTranslations = { ...typed, [languageTag(locale)]: text };
+  if (kind === PassageKind.TOPIC) {
+    const { breakoutId } = await tx.findOneByOrFail(IdeaTopic, { id: subjectId });
+    await tx.update(IdeaTopic, { id: subjectId }, { titleTranslations });
+    const keys = { breakoutId, agendaItemId: passage.agendaItemId };
+    tx.publish(IdeaTopicRenamedEvent, roundTableId, { ...keys, topicId: subjectId, title: text, locale });
+  }
+  if (kind === PassageKind.BREAKOUT_QUESTION) {
+    const breakout = await tx.findOneByOrFail(Breakout, { id: subjectId });
+    await tx.update(Breakout, { id: subjectId }, { titleTranslations });
+    tx.publish(BreakoutChangedEvent, roundTableId, {
+      ...keysOf(breakout),
+      question: text,
+      locale,
+      hidesNames: breakout.hidesNames,
+    });
+  }
+  return text;
+}

@@ -1,0 +1,47 @@
+import type { DomainModule, Job } from "../domain-module.js";
+import { DeskFeed } from "./desk-feed.service.js";
+import { ReadingLanguage, TranslationClaim, TranslationRequest, Translator } from "./desk.entity.js";
+import * as events from "./desk.events.js";
+import { RoundTableTranslatorsResolver, TranslationDeskResolver, TranslatorResolver } from "./desk.fields.js";
+import { DeskMutations } from "./desk.mutations.js";
+import { DeskService } from "./desk.service.js";
+import { ConsentService } from "./machine/consent.service.js";
+import { MachineTranslator } from "./machine/machine-translator.service.js";
+import { TranslationConsent, TranslationJob, TranslationScan } from "./machine/machine.entity.js";
+import { MachineTranslationResolver } from "./machine/machine.resolver.js";
+
+/**
+ * A translator is not admitted to the round table, and reads at the desk only what all its member delegations read. No words go
+ * to an engine before the secretariat has agreed, and no machine's words become part of a text.
+ */
+export const translationDeskModule: DomainModule = {
+  entities: [
+    Translator,
+    TranslationClaim,
+    TranslationRequest,
+    ReadingLanguage,
+    TranslationConsent,
+    TranslationScan,
+    TranslationJob,
+  ],
+  events: [events],
+  create({ database, transactions, translationEngine, log }) {
+    const feed = new DeskFeed(database);
+    const jobs: Job[] = [{ name: "checkTranslationDesks", interval: 300, run: () => feed.check() }];
+    if (translationEngine) {
+      const machine = new MachineTranslator(transactions, translationEngine, log);
+      jobs.push({ name: "translateByMachine", interval: 500, run: () => machine.run(), stop: () => machine.stop() });
+    }
+    return {
+      resolvers: [
+        new DeskMutations(new DeskService(transactions)),
+        new TranslationDeskResolver(),
+        new RoundTableTranslatorsResolver(),
+        new TranslatorResolver(),
+        new MachineTranslationResolver(new ConsentService(transactions, translationEngine)),
+      ],
+      services: [feed],
+      jobs,
+    };
+  },
+};

@@ -1,0 +1,82 @@
+import type { EntityManager } from "typeorm";
+import { passagesWhere, STORED_WORDS } from "../translation/passages.js";
+import type { DeskPassage } from "./tasks.rules.js";
+
+/** Returns what can be translated at a round table, or of some objects there. Paragraphs that need no work may be missing. */
+export async function readPassages(
+  tx: EntityManager,
+  roundTableId: string,
+  subjectIds: readonly string[] | null = null,
+): Promise<DeskPassage[]> {
+  const values = subjectIds ? [roundTableId, subjectIds] : [roundTableId];
+  const selects = (column: string): string => (subjectIds ? `AND ${column} = ANY($2)` : "");
+  const ofDiscussion: DeskPassage[] = await tx.query(
+    passagesWhere(`p.round_table_id = $1 AND p.is_wanted ${selects("p.subject_id")}`),
+    values,
+  );
+  // An event of an amendment names its text too, so the text stands for its amendments.
+  const ofTexts: DeskPassage[] = await tx.query(
+    textPassages(`r.round_table_id = $1 ${selects("r.id")}`, NEEDS_WORK),
+    values,
+  );
+  return [...ofDiscussion, ...ofTexts];
+}
+
+/** Returns null if there is no such passage, or if it can no longer be translated. */
+export async function findPassage(tx: EntityManager, subjectId: string, part: string): Promise<DeskPassage | null> {
+  if (!/^[\da-f-]{0,36}$/.test(part)) return null;
+  const isIt = "p.subject_id = $1 AND p.part = $2";
+  const [ofDiscussion]: DeskPassage[] = await tx.query(passagesWhere(`${isIt} AND p.is_wanted`), [subjectId, part]);
+  if (ofDiscussion) return ofDiscussion;
+  const text = "r.id = coalesce((SELECT recommendation_id FROM amendment WHERE id = $1), $1)";
+  const [ofText]: DeskPassage[] = await tx.query(textPassages(text, isIt), [subjectId, part]);
+  return ofText ?? null;
+}
+
+/** A language is missing, or a person has translated the passage at the desk and may want to correct it. */
+const NEEDS_WORK = `
+  p.kind <> 'PARAGRAPH' OR NOT p.is_complete
+  OR EXISTS (SELECT FROM translation WHERE subject_id = p.subject_id AND part = p.part AND NOT is_by_machine)`;
+
+/** The amendment `a` changes the paragraph on the screens, or adds one after it. */
+const touchesFocus = (a: string): string => `(
+  r.focus_id IN (${a}.paragraph_id, ${a}.after_paragraph_id)
+  OR ${a}.changes @> jsonb_build_array(jsonb_build_object('paragraphId', r.focus_id::text)) AND r.focus_id IS NOT NULL)`;
+
+/** The titles, paragraphs and open amendments of texts that await a decision. `typed` has their current translations. */
+const textPassages = (ofText: string, ofPassage: string): string => `
+  WITH r AS (
+    SELECT r.id, r.round_table_id, r.agenda_item_id, r.symbol, r.title, r.title_translations, v.id AS version_id, v.original_locale,
+      v.created_at, f.round_table_id IS NOT NULL AS is_shown, f.paragraph_id AS focus_id,
+      EXISTS (SELECT FROM ballot WHERE round_table_id = r.round_table_id AND recommendation_id = r.id AND closed_at IS NULL) AS is_voted_on,
+      c.working_languages <@ ARRAY(SELECT locale FROM recommendation_text WHERE version_id = v.id) AS is_complete,
+      ARRAY(SELECT locale FROM recommendation_text WHERE version_id = v.id AND conformity = 'CONFORMED') AS conformed
+    FROM recommendation r JOIN recommendation_version v ON v.recommendation_id = r.id AND v.number = r.current_version
+    JOIN round_table t ON t.id = r.round_table_id JOIN conference c ON c.id = t.conference_id
+    LEFT JOIN paragraph_focus f ON f.round_table_id = r.round_table_id AND f.recommendation_id = r.id
+    WHERE ${ofText} AND r.state IN ('PROPOSED', 'UNDER_CONSIDERATION')
+  )
+  SELECT p.kind, p.subject_id AS "subjectId", p.part, p.round_table_id AS "roundTableId", p.agenda_item_id AS "agendaItemId",
+    p.id AS "recommendationId", p.words AS original, p.original_locale AS "originalLocale", coalesce(p.typed, '{}') AS typed,
+    'PUBLIC' AS audience, true AS "isWanted", coalesce(p.is_on_screen, false) AS "isOnScreen", p.delegation_id AS "delegationId",
+    p.written_at AS "writtenAt", ${STORED_WORDS} AS stored,
+    json_build_object('symbol', p.symbol, 'versionId', p.version_id, 'position', p.position, 'conformed', p.conformed) AS "inText"
+  FROM (
+    SELECT r.*, 'TITLE' AS kind, r.id AS subject_id, '' AS part, r.title AS words, r.title_translations AS typed,
+      r.is_shown OR r.is_voted_on AS is_on_screen, NULL::uuid AS delegation_id, r.created_at AS written_at, 0 AS position
+    FROM r
+    UNION ALL
+    SELECT r.*, 'PARAGRAPH', r.id, g.paragraph_id::text, o.text,
+      (SELECT jsonb_object_agg(lower(locale), text) FROM paragraph_text
+       WHERE version_id = r.version_id AND paragraph_id = g.paragraph_id AND locale <> r.original_locale),
+      r.focus_id = g.paragraph_id OR r.is_voted_on, NULL, r.created_at, g.position
+    FROM r JOIN recommendation_paragraph g ON g.version_id = r.version_id
+    JOIN paragraph_text o ON o.version_id = r.version_id AND o.paragraph_id = g.paragraph_id AND o.locale = r.original_locale
+    UNION ALL
+    SELECT r.*, 'AMENDMENT', a.id, '', coalesce(a.amended_text, a.text),
+      (SELECT jsonb_object_agg(lower(locale), text) FROM amendment_text WHERE amendment_id = a.id),
+      ${touchesFocus("a")} OR ${touchesFocus("b")} OR a.state = 'PUT_TO_VOTE', a.proposed_by_id, a.proposed_at, a.number
+    FROM r JOIN amendment a ON a.recommendation_id = r.id LEFT JOIN amendment b ON b.id = a.parent_id
+    WHERE a.settled_at IS NULL AND a.text IS NOT NULL AND (a.changes IS NULL OR EXISTS (
+      SELECT FROM jsonb_array_elements(a.changes) c WHERE c ->> 'text' IS NOT NULL AND NOT c ? 'lost'))
+  ) p WHERE ${ofPassage}`;

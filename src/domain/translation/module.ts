@@ -1,0 +1,16 @@
+import type { DomainModule } from "../domain-module.js";
+import { StoredTranslation } from "./translation.entity.js";
+import * as events from "./translation.events.js";
+import { RoundTableTranslationsResolver, TRANSLATED_OBJECT_RESOLVERS } from "./translation.fields.js";
+
+/** A translation is visible exactly when its original is. An edit outdates it, and a withdrawal deletes it. */
+export const translationModule: DomainModule = {
+  entities: [StoredTranslation],
+  events: [events],
+  create: () => ({
+    resolvers: [
+      new RoundTableTranslationsResolver(),
+      ...TRANSLATED_OBJECT_RESOLVERS.map((Resolver) => new Resolver() as object),
+    ],
+  }),
+};

@@ -1,0 +1,376 @@
+import { describe, expect, it } from "@jest/globals";
+import { createTopic, openBreakout, openRanking, postIdea, readNode } from "../support/breakout.js";
+import type { Client } from "../support/client.js";
+import { agree, delegationIdOf, replaceWords } from "../support/drafting.js";
+import { eventually } from "../support/eventually.js";
+import { expectSuccess } from "../support/presentation.js";
+import { useServer } from "../support/server.js";
+import { tablesWith } from "../support/stored-words.js";
+import { recommendationOf } from "../support/texts.js";
+import {
+  addTranslator,
+  type DeskRoundTable,
+  listedTranslations,
+  openDesk,
+  saveTask,
+  taskFor,
+  tasksOf,
+  translateAt,
+  translationToken,
+} from "../support/translation-desk.js";
+import { endCodesOf } from "../support/viewers.js";
+
+const server = useServer();
+
+const URGES = "Urges States to reply within six months;";
+const REPORT = "Requests a report.";
+const EXHORTE = "Exhorte les États à répondre sous six mois ;";
+
+async function propose(
+  { zambia, agendaItemId }: DeskRoundTable,
+  title = "Quick replies",
+  text = `${URGES}\n\n${REPORT}`,
+): Promise<string> {
+  const input = { agendaItemId, title, text, locale: "EN" };
+  return (await expectSuccess(zambia.mutate("proposeRecommendation", input, "recommendation { id }"))).recommendation
+    .id;
+}
+
+async function frenchOf(client: Client, id: string): Promise<any> {
+  const fields = "title(locale: FR) currentVersion { paragraphs(locale: FR) { text } languages { locale conformity } }";
+  const { title, currentVersion } = await recommendationOf(client, id, fields);
+  const { conformity } = currentVersion.languages.find(({ locale }: any) => locale === "FR");
+  return { title, paragraphs: currentVersion.paragraphs.map(({ text }: any) => text), conformity };
+}
+
+const deskOf = async (client: Client, id: string, fields: string): Promise<any> =>
+  (await client.send(`{ translationDesk(roundTableId: "${id}") { ${fields} } }`)).data.translationDesk;
+
+describe("a translator", () => {
+  it("has the desk of the round table and nothing else of it, until the assignment ends", async () => {
+    const room = await openDesk(server);
+    const { translator, id, secretariat, translatorId: participationId } = room;
+    const breakoutId = await openBreakout(room.chair, room.agendaItemId, { hidesNames: true });
+    const ideaId = await postIdea(room.zambia, breakoutId, "Nobody may know who we are.");
+    await expectSuccess(
+      room.zambia.mutate("createPrivateDraft", {
+        agendaItemId: room.agendaItemId,
+        title: "Ours",
+        text: "Private words.",
+        locale: "EN",
+      }),
+    );
+    const { data } = await translator.send(
+      `{ translationDesks { roundTableId title(locale: FR) isAssigned } roundTable(id: "${id}") { id } node(id: "${ideaId}") { id } }`,
+    );
+    expect(data).toEqual({
+      translationDesks: [{ roundTableId: id, title: "Afrique", isAssigned: true }],
+      roundTable: null,
+      node: null,
+    });
+    expect((await tasksOf(translator, id)).map(({ original, delegation }) => [original, delegation])).toEqual([
+      ["Africa access", null],
+      ["Grant frontline officers access.", null],
+      ["Nobody may know who we are.", null],
+    ]);
+    expect(
+      await translator.mutate("postComment", { recommendationId: room.recommendationId, body: "Hello" }),
+    ).toMatchObject({ code: "NOT_FOUND" });
+    expect(await translator.mutate("withdrawIdea", { ideaId })).toMatchObject({ code: "NOT_FOUND" });
+    expect(await tasksOf(translator, room.conference.roundTableIds.get("americas")!)).toBeNull();
+    expect((await readNode(secretariat, room.conference.id, "Conference", "staff { id }")).staff).toContainEqual({
+      id: participationId,
+    });
+
+    const task = await taskFor(translator, id, "Nobody may know who we are.");
+    const watch = translator.subscribe(`subscription { liveTranslationDesk(roundTableId: "${id}") { isOver } }`);
+    await watch.until(1);
+    await expectSuccess(
+      secretariat.mutate("assignTranslator", { roundTableId: id, participationId, isAssigned: false }),
+    );
+    expect(await endCodesOf(watch)).toEqual(["REVOKED"]);
+    expect(await saveTask(translator, task, "Trop tard.")).toMatchObject({ code: "NOT_FOUND" });
+    await expectSuccess(secretariat.mutate("assignTranslator", { roundTableId: id, participationId }));
+    expect(await readNode(room.chair, id, "RoundTable", "translators { displayName }")).toEqual({
+      translators: [{ displayName: "Camille" }],
+    });
+    await expectSuccess(secretariat.mutate("removeStaff", { participationId }));
+    expect(await readNode(room.chair, id, "RoundTable", "translators { id }")).toEqual({ translators: [] });
+  });
+
+  it("is assigned only by the secretariat; the staff can translate too, and delegates and observers cannot", async () => {
+    const room = await openDesk(server);
+    const input = { roundTableId: room.id, participationId: room.translatorId };
+    expect(await room.chair.mutate("assignTranslator", input)).toMatchObject({ reason: "SECRETARIAT_ONLY" });
+    const [task] = await tasksOf(room.translator, room.id);
+    for (const client of [room.zambia, await room.conference.as("observer-africa")]) {
+      expect(await tasksOf(client, room.id)).toBeNull();
+      expect(await saveTask(client, task, "Accès")).toMatchObject({ reason: "TRANSLATORS_ONLY" });
+    }
+    expect(await saveTask(await room.conference.as("head-ca"), task, "Accès")).toMatchObject({ code: "NOT_FOUND" });
+    expect(await saveTask(await room.conference.as("rapporteur-africa"), task, "Accès")).toMatchObject({
+      text: "Accès",
+    });
+  });
+
+  it("follows the text into a drafting group, and is in the conference's file", async () => {
+    const room = await openDesk(server);
+    const { setUpFile } = await readNode(room.secretariat, room.conference.id, "Conference", "setUpFile");
+    const file = JSON.parse(setUpFile);
+    expect(file.staff.at(-1)).toMatchObject({ name: "Camille", roles: [{ role: "TRANSLATOR" }] });
+    const copy = JSON.stringify({ ...file, conference: { ...file.conference, number: 900 } });
+    const { conference } = await expectSuccess(
+      (await server.administrator()).mutate("importConference", { file: copy }, "conference { id }"),
+    );
+    const sql = "SELECT code FROM translator JOIN round_table t ON t.id = round_table_id WHERE t.conference_id = $1";
+    expect(await server.sql(sql, [conference.id])).toEqual([{ code: "AFR" }]);
+
+    const delegationIds = [await delegationIdOf(room.zambia), await delegationIdOf(room.kenya)];
+    await expectSuccess(
+      room.chair.mutate("formDraftingGroup", { recommendationId: room.recommendationId, delegationIds }),
+    );
+    expect((await room.translator.send("{ translationDesks { isAssigned } }")).data.translationDesks).toHaveLength(2);
+  });
+});
+
+describe("the queue", () => {
+  it("has what is on the screens first, then what readers ask for, and follows the room live", async () => {
+    const room = await openDesk(server);
+    const { chair, zambia, kenya, id } = room;
+    const watch = room.translator.subscribe(
+      `subscription { liveTranslationDesk(roundTableId: "${id}") { tasks(locale: FR) { original urgency requestCount } } }`,
+    );
+    const expectQueue = async (...originals: string[]): Promise<void> => {
+      const latest = (): string[] =>
+        watch.messages.at(-1)?.data.liveTranslationDesk.tasks.map(({ original }: any) => original);
+      await eventually(() => latest()?.join() === originals.join()).catch(() => undefined);
+      expect(latest()).toEqual(originals);
+    };
+    await translateAt(room, "Africa access", "Accès");
+    await translateAt(room, "Grant frontline officers access.", "Donner accès aux agents.");
+    const breakoutId = await openBreakout(chair, room.agendaItemId);
+    const ids = [];
+    for (const body of ["First", "Second", "Third", "Fourth"]) ids.push(await postIdea(zambia, breakoutId, body));
+    await createTopic(chair, breakoutId, "Topic");
+    await expectQueue("First", "Second", "Third", "Fourth", "Topic");
+    for (const [client, subjectId] of [
+      [kenya, ids[1]],
+      [kenya, ids[1]],
+      [kenya, ids[2]],
+      [chair, ids[2]],
+    ] as const)
+      await expectSuccess(client.mutate("requestTranslation", { subjectId, locale: "FR" }));
+    await expectQueue("Third", "Second", "First", "Fourth", "Topic");
+    await chair.mutate("showInBreakout", { breakoutId, ideaId: ids[3] });
+    await expectQueue("Fourth", "Third", "Second", "First", "Topic");
+    expect(watch.messages.at(-1).data.liveTranslationDesk.tasks.slice(0, 4)).toMatchObject([
+      { urgency: "ON_SCREEN" },
+      { urgency: "ASKED_FOR", requestCount: 2 },
+      { urgency: "ASKED_FOR", requestCount: 1 },
+      { urgency: "OTHER" },
+    ]);
+    await translateAt(room, "Third", "Troisième");
+    await createTopic(chair, breakoutId, "Other topic");
+    await openRanking(chair, breakoutId, 1);
+    await expectQueue("Topic", "Other topic", "Second", "First", "Fourth");
+  });
+
+  it("shows who works on a task, and lets nobody overwrite words that they have not seen", async () => {
+    const room = await openDesk(server);
+    const { client: colleague } = await addTranslator(
+      server,
+      room.secretariat,
+      room.conference.id,
+      room.id,
+      "Dominique",
+    );
+    const ideaId = await postIdea(room.zambia, await openBreakout(room.chair, room.agendaItemId), "Six months.");
+    const task = await taskFor(room.translator, room.id, "Six months.");
+    await expectSuccess(
+      colleague.mutate("takeTranslationTask", { roundTableId: room.id, task: { subjectId: ideaId, locale: "FR" } }),
+    );
+    const takenBy = async (client: Client): Promise<string> => (await taskFor(client, room.id, "Six months.")).takenBy;
+    expect([await takenBy(room.translator), await takenBy(colleague)]).toEqual(["Dominique", null]);
+    await server.advanceClock(61);
+    expect(await takenBy(room.translator)).toBeNull();
+
+    const results = await Promise.all(
+      [room.translator, colleague].map((client, index) =>
+        saveTask(client, task, `Six mois ${index}`, { expectedText: "" }),
+      ),
+    );
+    expect(results.map(({ reason }) => reason).sort()).toEqual(["TRANSLATED_MEANWHILE", undefined]);
+    const [done] = await tasksOf(colleague, room.id, "FR", "DONE");
+    expect(await saveTask(colleague, done, "Six mois.", { expectedText: done.text })).toMatchObject({
+      text: "Six mois.",
+    });
+    expect(await saveTask(room.translator, task, "Six mois.", { expectedText: "" })).toMatchObject({
+      text: "Six mois.",
+    });
+    expect(await saveTask(colleague, task, "x".repeat(401))).toMatchObject({ code: "INVALID_INPUT" });
+    expect(await saveTask(colleague, { ...task, locale: "EN" }, "Six months")).toMatchObject({
+      reason: "NOT_WORKING_LANGUAGE",
+    });
+    await room.zambia.mutate("editIdea", { ideaId, kind: "CHALLENGE", body: "Three months.", locale: "EN" });
+    expect(await saveTask(colleague, task, "Six longs mois.")).toMatchObject({ reason: "ORIGINAL_CHANGED" });
+  });
+
+  it("tells the chair how many delegations read each language, and what they cannot read", async () => {
+    const room = await openDesk(server, { furtherDelegates: ["ALTERNATE"] });
+    const alternate = await room.conference.as("alternate-zm");
+    for (const [client, locale] of [
+      [room.zambia, "AR"],
+      [room.zambia, "FR"],
+      [alternate, "FR"],
+      [room.kenya, "FR"],
+      [room.chair, "ES"],
+    ] as const)
+      await expectSuccess(client.mutate("setReadingLanguage", { roundTableId: room.id, locale }));
+    const id = await propose(room);
+    await translateAt(room, URGES, EXHORTE);
+    const { part } = await taskFor(room.chair, room.id, REPORT);
+    const fields = `languages { locale readerCount text: unreadableCount(subjectIds: ["${id}"]) one: unreadableCount(subjectIds: ["${id}"], paragraphId: "${part}") }`;
+    expect((await deskOf(room.chair, room.id, fields)).languages).toEqual([
+      { locale: "AR", readerCount: 0, text: 3, one: 1 },
+      { locale: "EN", readerCount: 0, text: 0, one: 0 },
+      { locale: "FR", readerCount: 2, text: 2, one: 1 },
+      { locale: "ES", readerCount: 0, text: 3, one: 1 },
+    ]);
+  });
+});
+
+describe("a text at the desk", () => {
+  it("reaches readers paragraph by paragraph, and is never checked there", async () => {
+    const room = await openDesk(server);
+    const id = await propose(room);
+    await translateAt(room, URGES, `1. ${EXHORTE}`);
+    expect(await frenchOf(room.kenya, id)).toEqual({
+      title: "Quick replies",
+      paragraphs: [EXHORTE, null],
+      conformity: null,
+    });
+    expect(
+      await saveTask(room.translator, await taskFor(room.translator, room.id, REPORT), "Deux\n\nparagraphes"),
+    ).toMatchObject({ code: "INVALID_INPUT" });
+    await translateAt(room, REPORT, "Demande un rapport.");
+    await translateAt(room, "Quick replies", "Réponses rapides");
+    expect(await frenchOf(room.kenya, id)).toEqual({
+      title: "Réponses rapides",
+      paragraphs: [EXHORTE, "Demande un rapport."],
+      conformity: "DRAFT",
+    });
+
+    const [, report] = await tasksOf(room.translator, room.id, "FR", "DONE");
+    await expectSuccess(saveTask(room.translator, report, "Prie de faire rapport."));
+    await expectSuccess(
+      room.secretariat.mutate("fileTranslation", {
+        recommendationId: id,
+        expectedVersion: 1,
+        locale: "FR",
+        paragraphs: [],
+        isConformed: true,
+      }),
+    );
+    expect(await saveTask(room.translator, report, "Autre chose.")).toMatchObject({ reason: "TRANSLATION_CONFORMED" });
+    expect(await tasksOf(room.translator, room.id, "FR", "DONE")).toEqual([]);
+    expect((await frenchOf(room.kenya, id)).paragraphs[1]).toBe("Prie de faire rapport.");
+  });
+
+  it("offers an amendment as a change of its paragraph's translation, and the changed paragraph after an agreement", async () => {
+    const room = await openDesk(server);
+    const id = await propose(room);
+    const [invites, three] = [
+      await replaceWords(room.kenya, id, "Urges", "Invites"),
+      await replaceWords(room.kenya, id, "six", "three"),
+    ];
+    const amended = (before: string, after: string): Promise<any> =>
+      taskFor(room.translator, room.id, URGES.replace(before, after));
+    expect(await amended("Urges", "Invites")).toMatchObject({
+      kind: "AMENDMENT",
+      isBlocked: true,
+      paragraphNumber: "1",
+      delegation: { country: { code: "KE" } },
+    });
+    expect(await saveTask(room.translator, await amended("Urges", "Invites"), "Invite")).toMatchObject({
+      reason: "TRANSLATION_MISSING",
+    });
+    await room.chair.mutate("focusParagraph", {
+      recommendationId: id,
+      paragraphId: (await taskFor(room.chair, room.id, URGES)).part,
+    });
+    const onScreen = (await tasksOf(room.translator, room.id)).filter(({ urgency }) => urgency === "ON_SCREEN");
+    expect(onScreen.map(({ kind }) => kind)).toEqual(["TITLE", "PARAGRAPH", "AMENDMENT", "AMENDMENT"]);
+
+    await translateAt(room, URGES, EXHORTE);
+    const task = await amended("Urges", "Invites");
+    expect(task).toMatchObject({
+      isBlocked: false,
+      earlierText: EXHORTE,
+      state: "MISSING",
+      symbol: expect.stringMatching(/A\.1$/),
+    });
+    expect(task.pieces.slice(0, 2)).toEqual([
+      { op: "DELETE", text: "Urges" },
+      { op: "INSERT", text: "Invites" },
+    ]);
+    const french = EXHORTE.replace("Exhorte", "Invite");
+    await expectSuccess(saveTask(room.translator, task, french));
+    await agree(room.chair, invites);
+    expect((await frenchOf(room.kenya, id)).paragraphs[0]).toBe(french);
+
+    await agree(room.chair, three);
+    expect(await taskFor(room.translator, room.id, "Invites States to reply within three months;")).toMatchObject({
+      kind: "PARAGRAPH",
+      state: "OUTDATED",
+      earlierText: french,
+    });
+  });
+
+  it("takes a program's words as a draft only, shows those for an idea as a machine's, and forgets erased ones", async () => {
+    const room = await openDesk(server);
+    const program = await translationToken(server, room);
+    const id = await propose(room, "Quokka", "Notes the quokka.");
+    const amendmentId = await replaceWords(room.kenya, id, "Notes", "Numbat sees");
+    await room.zambia.mutate("postComment", { recommendationId: id, body: "A quokka comment", locale: "EN" });
+    await postIdea(room.zambia, await openBreakout(room.chair, room.agendaItemId), "An idea");
+    const results = [];
+    for (const task of await tasksOf(program, room.id, "FR", "FOR_MACHINE"))
+      results.push([task.kind, (await saveTask(program, task, `FR ${task.original}`)).isDraft]);
+    expect(Object.fromEntries(results)).toEqual({
+      TITLE: true,
+      PARAGRAPH: true,
+      AMENDMENT: true,
+      COMMENT: false,
+      IDEA: false,
+    });
+    expect(await tasksOf(program, room.id, "FR", "FOR_MACHINE")).toEqual([]);
+    expect(await frenchOf(room.kenya, id)).toEqual({ title: "Quokka", paragraphs: [null], conformity: null });
+    expect(await taskFor(room.translator, room.id, "Notes the quokka.")).toMatchObject({
+      state: "MISSING",
+      machineText: "FR Notes the quokka.",
+    });
+    expect(await listedTranslations(room.kenya, room.id, room.agendaItemId)).toEqual(["*FR An idea"]);
+    expect(await listedTranslations(room.kenya, room.id, id)).toEqual(["*FR A quokka comment"]);
+
+    const idea = await taskFor(room.translator, room.id, "An idea");
+    expect(idea.state).toBe("BY_MACHINE");
+    await saveTask(room.translator, idea, "Une idée");
+    await saveTask(program, idea, "Idée un");
+    expect(await listedTranslations(room.kenya, room.id, room.agendaItemId)).toEqual(["Une idée"]);
+    await expect(saveTask(await translationToken(server, room, ["IDEAS"]), idea, "Idée")).rejects.toThrow("FORBIDDEN");
+
+    await expectSuccess(room.secretariat.mutate("eraseText", { textId: amendmentId }));
+    expect(await tablesWith(server, "numbat")).toEqual([]);
+    await expectSuccess(room.secretariat.mutate("eraseText", { textId: id }));
+    expect(await tablesWith(server, "quokka")).toEqual([]);
+  });
+});
+
+it("refuses to turn machine translation on while the operator has connected no engine", async () => {
+  const { secretariat, conference } = await openDesk(server);
+  const input = { conferenceId: conference.id, destination: "http://127.0.0.1:1" };
+  expect(await secretariat.mutate("setMachineTranslation", input)).toMatchObject({ reason: "NO_TRANSLATION_ENGINE" });
+  expect(await readNode(secretariat, conference.id, "Conference", "machineTranslation { isOn destination }")).toEqual({
+    machineTranslation: { isOn: false, destination: null },
+  });
+});
