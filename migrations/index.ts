@@ -100,6 +100,7 @@ import { CreateCorrigendum1764000313000 } from "./1764000313000-CreateCorrigendu
 import { LeadDiscussion1764000320000 } from "./1764000320000-LeadDiscussion.js";
 import { CreateTranslation1764000330000 } from "./1764000330000-CreateTranslation.js";
 import { KeepOutdatedTitles1764000332000 } from "./1764000332000-KeepOutdatedTitles.js";
+import { KeepPublishedTitles1764000332100 } from "./1764000332100-KeepPublishedTitles.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -205,4 +206,5 @@ export const MIGRATIONS = [
   LeadDiscussion1764000320000,
   CreateTranslation1764000330000,
   KeepOutdatedTitles1764000332000,
+  KeepPublishedTitles1764000332100,
 ];

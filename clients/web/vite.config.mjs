@@ -74,9 +74,9 @@ const codeSplitting = {
     },
     {
       name: "dialogs",
-      test: /\/(parts\/(dialog|reason-dialog|select|announcer|absent|use-polled-query)|generated\/private-drafts|lazy-table)\.tsx?$/,
+      test: /\/(parts\/(dialog|reason-dialog|select|announcer|absent|use-polled-query)|generated\/private-drafts|lazy-table|amendment-words)\.tsx?$/,
     },
-    { name: "scenes", test: /\/hall\/(pagination|hall-languages|speaker-scene)\.tsx$/ },
+    { name: "scenes", test: /\/hall\/(pagination|hall-languages|speaker-scene|subject|seats|figures)\.tsx$/ },
     // A group also takes what its modules import, so what other pages share with the chair must stand in an earlier group.
     {
       name: "chair",

@@ -1,6 +1,7 @@
 import { beforeAll, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
+import { amendmentOf } from "../support/drafting.js";
 import { eventsDuring } from "../support/events.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
@@ -246,4 +247,38 @@ it("lets only the secretariat translate amendments, and only once for the same t
   expect(await secretariat.mutate("fileAmendmentTranslation", { ...input, text: "Autre." })).toMatchObject({
     code: "INVALID_STATE",
   });
+});
+
+it("shows an amendment in each language in which it can be read, and says where that is still to come", async () => {
+  const target = await propose(REPLY, ["FR", "ES"]);
+  const { EN, FR } = amended(REPLY, MONTHS);
+  const id = await amend(target, { EN, FR });
+  const addition = {
+    recommendationId: target.id,
+    expectedVersion: 1,
+    kind: "ADD",
+    afterParagraphId: target.paragraphId,
+  };
+  const added = (await kenya!.mutate("proposeAmendment", { ...addition, text: "Thanks all." }, "amendment { id }"))
+    .amendment.id;
+  await translate(added, "AR", "يشكر الجميع.");
+  const changed = async (amendmentId: string, locale: string): Promise<unknown> => {
+    const { inLanguage } = await amendmentOf(
+      zambia!,
+      amendmentId,
+      `inLanguage(locale: ${locale}) { pieces { op text } }`,
+    );
+    return inLanguage && (inLanguage.pieces?.flatMap(({ op, text }: any) => (op === "EQUAL" ? [] : text)) ?? "waiting");
+  };
+  const inAll = (amendmentId: string) => Promise.all(["EN", "FR", "ES", "AR"].map((one) => changed(amendmentId, one)));
+  expect(await inAll(id)).toEqual([null, ["six", "trois"], "waiting", "waiting"]);
+  expect(await inAll(added)).toEqual([null, "waiting", "waiting", ["يشكر الجميع."]]);
+  await accept(id);
+  expect(await inAll(id)).toEqual([null, ["six", "trois"], null, null]);
+  // A deletion has no words of its own. It is read in the languages in which the paragraph is current.
+  await plenary.chair.mutate("ruleOnAmendment", { amendmentId: added, isInOrder: true });
+  await accept(added);
+  const input = { recommendationId: target.id, expectedVersion: 3, kind: "DELETE", paragraphId: target.paragraphId };
+  const { amendment } = await kenya!.mutate("proposeAmendment", input, "amendment { id }");
+  expect(await inAll(amendment.id)).toEqual([null, [FR], "waiting", "waiting"]);
 });

@@ -171,4 +171,20 @@ describe("the masthead", () => {
     expect(record).toContain("Corrigé");
     expect(record).not.toMatch(/Test series|Corrected/);
   });
+
+  it("names the conference in the language of published conclusions, as at their publication", async () => {
+    const { conferenceId, secretariat, roundTable, change } = await arrange("plenary", { series: "NAMED" });
+    const rename = (text: string) =>
+      change("changeConference", { conferenceId, title: "Meeting", titleTranslations: [{ locale: "FR", text }] });
+    await change("changeConference", { conferenceId, workingLanguages: ["EN"] });
+    await rename("Réunion");
+    await decide(roundTable);
+    const recommendationIds = [roundTable.recommendationId];
+    await change("arrangeConclusions", { conferenceId, expectedVersion: 0, preamble: [], recommendationIds });
+    await change("publishConclusions", { conferenceId });
+    const before = await linesOf(secretariat, "conclusions", conferenceId, "fr");
+    expect(before.join("\n")).toMatch(/Réunion[^]*Titre original de la conférence\s:\s*\W?Meeting/);
+    await rename("Rencontre");
+    expect(await linesOf(secretariat, "conclusions", conferenceId, "fr")).toEqual(before);
+  });
 });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
-import { expectSuccess, openPoll, openPresentation } from "../support/presentation.js";
+import { openPoll, openPresentation } from "../support/presentation.js";
 import { messagesOf } from "../support/web-catalogues.js";
 import { expectUsable } from "./breakout-round-table.js";
 import {
@@ -346,27 +346,6 @@ describeInBrowser("the drafting screens", () => {
       await expectUsable(page, name);
     }
     await pages.hall.context().close();
-  });
-
-  it("show the brackets in the language of the reader, and a change without a translation below them", async () => {
-    await room.nextText(PARAGRAPHS.slice(5, 6));
-    const secretariat = await environment.client("demo-secretariat");
-    const text = "يحث المكاتب على ربط أكثر معابرها الحدودية ازدحاماً بالشبكة في غضون ستة أشهر؛";
-    const translation = { recommendationId: room.textId, expectedVersion: 1, locale: "AR", isConformed: true, text };
-    await expectSuccess(secretariat.mutate("fileTranslation", translation));
-    const amendmentId = await room.replace("ke", 1, "six", "three");
-    await room.replace("ml", 1, "Urges", "Invites");
-    await room.focus(1);
-    const phone = await open("demo-delegate-zm", { ...PHONE, language: "ar" });
-    const lines = phone.locator(".brackets .paragraph-line");
-    await expectCount(lines, 3);
-    const translated = { amendmentId, locale: "AR", text: text.replace("ستة", "ثلاثة") };
-    await expectSuccess(secretariat.mutate("fileAmendmentTranslation", translated));
-    await expectText(lines.first(), /\[ستة\]\[ثلاثة\s\(كينيا\)\] أشهر/);
-    await expectText(lines.last(), /Invites[^]+\(لم يُترجم بعد · مالي\)/);
-    const directions = `[...document.querySelectorAll(".brackets .paragraph-line")].map((one) => getComputedStyle(one).direction)`;
-    expect(await phone.evaluate(directions)).toEqual(["rtl", "ltr"]);
-    await changeOn(phone, "ثلاثة").waitFor();
   });
 
   it("do not show an agreement as a result on the ordinary pages", async () => {

@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
+import { expectSuccess } from "../support/presentation.js";
 import { step } from "../support/step.js";
+import { recommendationOf } from "../support/texts.js";
 import { DemoRoundTable } from "./demo-round-table.js";
 import { openDeskPage } from "./desk-navigation.js";
 import {
@@ -10,6 +12,7 @@ import {
   expectAccessible,
   expectCount,
   expectNoSidewaysScroll,
+  expectText,
   expectValue,
   openEnvironment,
   type TestEnvironment,
@@ -258,6 +261,36 @@ describeInBrowser("texts on the secretariat page", () => {
     await page.getByRole("button", { name: "File the translation" }).click();
     await page.getByRole("listitem").filter({ hasText: "Kenya adds" }).locator(".both-done svg").waitFor();
     await expectAccessible(page, "the translation of an amendment");
+  });
+
+  it("count the amendments that are not translated, and start a changed title from its earlier translation", async () => {
+    const recommendationId = await africa.propose(itemId, "gh", "Shared lines");
+    const [staff, kenya] = [await environment.client("demo-secretariat"), await africa.delegate("ke")];
+    const { currentVersion } = await recommendationOf(
+      staff,
+      recommendationId,
+      "currentVersion { paragraphs { paragraphId } }",
+    );
+    const paragraphs = currentVersion.paragraphs.map((one: object) => ({ ...one, text: "Texte." }));
+    const ofText = { recommendationId, expectedVersion: 1 };
+    const translation = { ...ofText, locale: "FR", title: "Lignes partagées", paragraphs, isConformed: true };
+    await expectSuccess(staff.mutate("fileTranslation", translation));
+    await page.goto(new URL(`/en/conference/${conferenceId}/texts`, page.url()).href);
+    const line = page.getByRole("listitem").filter({ hasText: "Shared lines" }).locator("p");
+    await line.waitFor();
+    const retitle = async (title: string): Promise<string> =>
+      (await expectSuccess(kenya.mutate("proposeAmendment", { ...ofText, title }, "amendment { id }"))).amendment.id;
+    const [translated, amendmentId] = [await retitle("Shared cables"), await retitle("Common lines")];
+    const words = { amendmentId: translated, locale: "FR", text: "Câbles partagés" };
+    await expectSuccess(staff.mutate("fileAmendmentTranslation", words));
+    await expectText(
+      line,
+      /^Proposed · 2 amendments are not translated: Arabic and Spanish · 1 amendment is not translated: French$/,
+    );
+    await expectSuccess(africa.chair.mutate("agreeAmendment", { amendmentId }));
+    await page.getByRole("link", { name: "Translate into French: Common lines" }).click();
+    await expectValue(() => page.getByRole("textbox", { name: "Title: French" }).inputValue(), "Lignes partagées");
+    await expectText(page.locator("[data-title] ins"), "Common");
   });
 
   it("show both wordings if two people translate the same paragraph", async () => {

@@ -58,6 +58,10 @@ export class Conference {
   @Column({ type: "text", nullable: true })
   conclusionsTitle!: string | null;
 
+  /** The translations of that title at the publication; null until the title or one of them changes after it. */
+  @Column({ type: "jsonb", nullable: true })
+  conclusionsTitles!: Translations | null;
+
   @Field(() => String, { nullable: true, description: "Theme of the edition; null if it has none." })
   @Column({ type: "text", nullable: true })
   theme!: string | null;

@@ -69,6 +69,20 @@ export class ConferenceResolver {
   }
 
   @shareable
+  @FieldResolver(() => String, {
+    description:
+      "The title in a language as it was when the conclusions were published; before that, the present one. Their hashes cover only the original, `Conclusions.title`.",
+  })
+  titleOfConclusions(
+    @Root() { title, titleTranslations, conclusionsTitle, conclusionsTitles }: Conference,
+    @Arg("locale", () => Locale, { description: "The language. Without a translation, the original is returned." })
+    locale: Locale,
+  ): string {
+    const translations = conclusionsTitles ?? (conclusionsTitle === null ? titleTranslations : {});
+    return textIn(locale, conclusionsTitle ?? title, translations);
+  }
+
+  @shareable
   @FieldResolver(() => Series, { description: "The series to which the conference belongs." })
   async series(@Root() conference: Conference, @Ctx() context: Context): Promise<Series> {
     return (await context.load(seriesById, conference.seriesId))!;

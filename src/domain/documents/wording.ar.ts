@@ -90,6 +90,7 @@ export const ar: typeof en = {
   "corrigendum.EN": "الإنجليزي",
   "corrigendum.ES": "الإسباني",
   "corrigendum.FR": "الفرنسي",
+  "conclusions.originalTitle": "العنوان الأصلي للمؤتمر:",
   "conclusions.hash": "بصمة الوثيقة:",
   "conclusions.altered": "تحذير: عُدّلت هذه الوثيقة في قاعدة البيانات بعد نشرها. لا تعتمدوا عليها وأبلغوا الأمانة.",
   "conclusions.paragraphsHash": "البصمة مع بنية الفقرات:",

@@ -90,6 +90,7 @@ export const en = {
   "corrigendum.EN": "English",
   "corrigendum.ES": "Spanish",
   "corrigendum.FR": "French",
+  "conclusions.originalTitle": "Original title of the conference:",
   "conclusions.hash": "Hash of the document:",
   "conclusions.altered":
     "Warning: this document was changed in the database after its publication. Do not rely on it, and tell the secretariat.",

@@ -90,6 +90,7 @@ export const es: typeof en = {
   "corrigendum.EN": "inglés",
   "corrigendum.ES": "español",
   "corrigendum.FR": "francés",
+  "conclusions.originalTitle": "Título original de la conferencia:",
   "conclusions.hash": "Huella del documento:",
   "conclusions.altered":
     "Atención: este documento se modificó en la base de datos después de su publicación. No confíe en él y avise a la secretaría.",

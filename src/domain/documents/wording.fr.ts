@@ -91,6 +91,7 @@ export const fr: typeof en = {
   "corrigendum.EN": "anglais",
   "corrigendum.ES": "espagnol",
   "corrigendum.FR": "français",
+  "conclusions.originalTitle": "Titre original de la conférence :",
   "conclusions.hash": "Empreinte du document :",
   "conclusions.altered":
     "Attention : ce document a été modifié dans la base de données après sa publication. Ne vous y fiez pas et prévenez le secrétariat.",

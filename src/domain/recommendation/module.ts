@@ -15,6 +15,7 @@ import { AmendmentChangesResolver } from "./amendments/change.fields.js";
 import { EnteredAmendmentResolver } from "./amendments/entered-amendment.resolver.js";
 import { AmendmentPosition } from "./amendments/positions/position.entity.js";
 import * as positionEvents from "./amendments/positions/position.events.js";
+import { AmendmentInLanguageResolver } from "./amendments/in-language.fields.js";
 import { AmendmentPositionResolver, AmendmentPositionsResolver } from "./amendments/positions/position.fields.js";
 import { PositionMutations } from "./amendments/positions/position.mutations.js";
 import { PositionService } from "./amendments/positions/position.service.js";
@@ -106,6 +107,7 @@ export const recommendationModule: DomainModule = {
       new AmendmentChangesResolver(),
       new AmendmentMutations(new AmendmentService(transactions), new AmendmentTranslationService(transactions)),
       new AmendmentResolver(),
+      new AmendmentInLanguageResolver(),
       new AmendmentAcceptanceResolver(),
       new EnteredAmendmentResolver(new AmendmentService(transactions)),
       new PositionMutations(new PositionService(transactions)),

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { type EntityManager, IsNull, Not } from "typeorm";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { canonicalJson } from "../../platform/kernel/json.js";
@@ -44,7 +45,8 @@ export async function changeConference(change: StructureChange, input: ChangeCon
   const hasMoved = await moveDates(change, details, input.moveSittingsByDays ?? null);
   const hasNewDetails = canonicalJson(asJson({ ...before, ...details })) !== canonicalJson(asJson(before));
   if (!hasNewCode && !hasNewSeriesTitle && !hasMoved && !hasNewDetails) return before;
-  if (details.title !== before.title) await keepPublishedTitle(change);
+  if (details.title !== before.title || !isDeepStrictEqual(details.titleTranslations, before.titleTranslations))
+    await keepPublishedTitle(change);
   await tx.update(Conference, { id }, details);
   if (details.workingLanguages.join() !== before.workingLanguages.join())
     await followLanguages(change, details.workingLanguages);
@@ -101,11 +103,11 @@ async function changeSeriesTitle(
   return true;
 }
 
-/** Call it before the title of the conference changes. */
+/** Call it before the title of the conference or a translation of it changes. */
 async function keepPublishedTitle({ tx, conference }: StructureChange): Promise<void> {
-  const { id, title, conclusionsTitle } = conference;
+  const { id, title, titleTranslations, conclusionsTitle } = conference;
   if (conclusionsTitle === null && (await areConclusionsPublished(tx, id)))
-    await tx.update(Conference, { id }, { conclusionsTitle: title });
+    await tx.update(Conference, { id }, { conclusionsTitle: title, conclusionsTitles: titleTranslations });
 }
 
 export function areConclusionsPublished(tx: EntityManager, conferenceId: string): Promise<boolean> {

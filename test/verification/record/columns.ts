@@ -10,7 +10,7 @@ export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
     proved: `id series_id number title title_translations conclusions_title theme city starts_on ends_on time_zone
       working_languages rule_set_id requires_credentials`,
     unread: `state officials_attended countries_attended is_demo programme_version dates_changed_at
-      is_structure_audited`,
+      is_structure_audited conclusions_titles`,
   },
   emblem: {},
   rule_set: { proved: "id code version rules", unread: "series_id title citation" },

@@ -30,6 +30,8 @@ export const ofText =
 /** These events are rare, so the subscription does not ask which text they are about. */
 export const isOfDraftingGroup = ofType(/^DraftingGroup/);
 
+export const isTranslation = ofType(/^(AmendmentTranslated|TranslationFiled)/);
+
 /** Returns whether the event has corrected the name of one of these people. */
 export const renamesOneOf = (event: RoundTableEvent, people: readonly ({ readonly id: string } | null)[]): boolean =>
   "participationId" in event && people.some((person) => person?.id === event.participationId);

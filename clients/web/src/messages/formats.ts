@@ -1,4 +1,4 @@
-import { t, tag } from "./messages.js";
+import { isRightToLeft, t, tag } from "./messages.js";
 
 const formats = new Map<string, Intl.NumberFormat | Intl.DateTimeFormat | Intl.ListFormat>();
 
@@ -117,3 +117,6 @@ export function minutes(seconds: number): string {
 /** Joins texts in the current language, such as "Chad, Fiji and Oman". */
 export const list = (items: readonly string[]): string =>
   cached("list", () => new Intl.ListFormat(tag(), { type: "conjunction" })).format(items);
+
+/** The comma of the current language, with its space. */
+export const comma = (): string => (isRightToLeft() ? "، " : ", ");

@@ -37,6 +37,7 @@ import type motions from "../../messages/motions/en.json";
 import type references from "../../messages/references/en.json";
 import type strawPoll from "../../messages/strawPoll/en.json";
 import type structure from "../../messages/structure/en.json";
+import type textPanel from "../../messages/textPanel/en.json";
 import type texts from "../../messages/texts/en.json";
 import type translation from "../../messages/translation/en.json";
 import type webhooks from "../../messages/webhooks/en.json";
@@ -69,6 +70,7 @@ export type Part =
   | "references"
   | "strawPoll"
   | "structure"
+  | "textPanel"
   | "texts"
   | "translation"
   | "privacy"
@@ -112,6 +114,7 @@ export type Key = keyof (typeof shell &
   typeof references &
   typeof strawPoll &
   typeof structure &
+  typeof textPanel &
   typeof texts &
   typeof translation &
   typeof privacy &

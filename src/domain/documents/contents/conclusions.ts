@@ -34,8 +34,8 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
   if (!isIntact) rows.unshift({ kind: "WARNING", text: wording.text("conclusions.altered") });
   const symbol = `${referenceOf(conference)}/CONCL`;
   const isCorrected = items.some(({ corrigenda }) => corrigenda.length > 0);
-  // The hash covers this title, but none of its translations.
-  const titled = publishedAt ? { ...conference, title } : conference;
+  const published = publishedAt && wording.text("conclusions.published", { at: wording.time(publishedAt) });
+  const titled = publishedAt ? { ...conference, title: conference.titleOfConclusions } : conference;
   return {
     reference: referenceOf(conference),
     pages: pagesOf(wording, { title: wording.text("conclusions.title"), symbol }, { conference: titled }, [
@@ -44,10 +44,8 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
       ...optionalBlock("small", preamble && !translated && wording.text("conclusions.original")),
       ...optionalBlock("paragraph", preamble),
       ...items.flatMap((item) => blocksOf(item, wording)),
-      ...optionalBlock(
-        "small",
-        publishedAt && wording.text("conclusions.published", { at: wording.time(publishedAt) }),
-      ),
+      ...optionalBlock("small", published),
+      ...optionalBlock("small", publishedAt && originalTitleNote(titled.title, title, wording)),
       ...optionalBlock("small", hash && `${wording.text("conclusions.hash")}\n${wording.list([hash])}`),
       ...optionalBlock(
         "small",
@@ -72,6 +70,10 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
     },
   };
 }
+
+/** The hash covers the original title, but none of its translations. */
+const originalTitleNote = (shown: string, original: string, wording: Wording): string | false =>
+  shown !== original && `${wording.text("conclusions.originalTitle")}\n${wording.list([original])}`;
 
 function blocksOf(item: Item, wording: Wording): Block[] {
   const { number, title, origins, translated, corrigenda } = item;
@@ -109,6 +111,7 @@ const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!, $isProvisional: Bo
   conference(id: $id) {
     ${CONFERENCE}
     conclusionsDocument { ...Document }
+    titleOfConclusions(locale: $locale)
     provisionalConclusions @include(if: $isProvisional) { ...Document }
   }
 }
@@ -122,6 +125,7 @@ fragment Document on Conclusions {
 }`);
 
 interface Conference extends ConferenceData {
+  titleOfConclusions: string;
   conclusionsDocument: {
     title: string;
     publishedAt: string | null;

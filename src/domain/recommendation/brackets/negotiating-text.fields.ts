@@ -10,6 +10,7 @@ import { isUnsettled } from "../amendments/amendment.rules.js";
 import { changesOf } from "../amendments/change.rules.js";
 import { inLanguage } from "../amendments/merge-translations.js";
 import { Recommendation } from "../recommendation.entity.js";
+import { outdatedTextsOf } from "../recommendation.loaders.js";
 import type { Option } from "./brackets.rules.js";
 import { negotiatingText, type Row } from "./negotiating-text.rules.js";
 import {
@@ -44,14 +45,35 @@ export class NegotiatingTextResolver {
     context.rows.charge(text.objects.size + changes.length, info);
     const translation =
       locale && locale !== text.locale ? await readTranslation(context, recommendation, text, open, locale) : null;
-    const { title, paragraphs } = negotiatingText(text.paragraphs, { locale: text.locale, changes }, translation);
-    const byNumber = new Map(open.map((one) => [one.number, one]));
-    return {
-      title: toParagraph(title, text, byNumber),
-      paragraphs: paragraphs.map((row) => toParagraph(row, text, byNumber)),
+    const rowsIn = (language: Translation | null): Row[] => {
+      const { title, paragraphs } = negotiatingText(text.paragraphs, { locale: text.locale, changes }, language);
+      return [title, ...paragraphs];
     };
+    const rows = rowsIn(translation);
+    const needsOriginal = (row: Row): boolean => row.locale !== text.locale && isInQuestion(row);
+    const originals = new Map(rows.some(needsOriginal) ? rowsIn(null).flatMap(byKeys) : []);
+    const isIncomplete = translation !== null && rows.some((row) => row.locale === text.locale);
+    const earlier = isIncomplete ? await context.load(outdatedTextsOf, text.version.id) : [];
+    const outdated = new Map(earlier.filter((one) => one.locale === locale).map((one) => [one.paragraphId, one]));
+    const byNumber = new Map(open.map((one) => [one.number, one]));
+    const [title, ...paragraphs] = rows.map((row) => {
+      const original = needsOriginal(row) && originals.get(row.key);
+      return {
+        ...toParagraph(row, text, byNumber),
+        original: original ? toParagraph(original, text, byNumber) : null,
+        outdated: outdated.get(row.paragraphId ?? row.key) ?? null,
+      };
+    });
+    return { title: title!, paragraphs };
   }
 }
+
+function isInQuestion({ pieces, alternatives, proposedBy, deletedBy, movedBy, untranslated }: Row): boolean {
+  const lists = [alternatives, proposedBy, deletedBy, movedBy, untranslated, ...pieces.map(({ options }) => options)];
+  return lists.some((list) => list.length > 0);
+}
+
+const byKeys = (row: Row): [string, Row][] => [row.key, ...row.sameKeys].map((key) => [key, row]);
 
 async function readTranslation(
   context: Context,
@@ -87,5 +109,7 @@ function toParagraph(row: Row, { objects }: VersionText, byNumber: ReadonlyMap<n
     deletedBy: amendments(row.deletedBy),
     movedBy: amendments(row.movedBy),
     untranslated: amendments(row.untranslated),
+    original: null,
+    outdated: null,
   };
 }

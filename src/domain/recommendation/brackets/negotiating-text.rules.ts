@@ -14,6 +14,8 @@ import { type OpenChanges, type Translation, type Wording, Wordings } from "./wo
 /** A paragraph of the negotiating text. Amendments are given by their numbers. */
 export interface Row extends Brackets {
   readonly key: string;
+  /** The keys of equal proposals that share this row. In another language, they can have rows of their own. */
+  readonly sameKeys: readonly string[];
   readonly kind: "CURRENT" | "ADDED" | "MOVED_HERE" | "TITLE";
   readonly paragraphId: string | null;
   readonly anchorId: string;
@@ -46,6 +48,7 @@ export function negotiatingText(
   const present = (paragraph: Paragraph): Row => ({
     ...wordsOf([wordings.ofPresent(paragraph)]),
     key: paragraph.id,
+    sameKeys: [],
     kind: "CURRENT",
     paragraphId: paragraph.id,
     anchorId: paragraph.id,
@@ -91,6 +94,7 @@ function proposedRows(proposals: readonly Proposal[], anchorId: string): Row[] {
       same[0]!.rows.map(({ paragraph, added }, index) => ({
         ...wordsOf(same.map(({ wordings }) => wordings[index]!)),
         key: `${paragraph.id}:${same[0]!.number}`,
+        sameKeys: same.slice(1).map(({ rows, number }) => `${rows[index]!.paragraph.id}:${number}`),
         kind: added ? "ADDED" : "MOVED_HERE",
         paragraphId: added ? null : paragraph.id,
         anchorId,

@@ -5,7 +5,7 @@ import { smallRowsWithLists } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Amendment } from "../amendments/amendment.entity.js";
 import { ParagraphLevel } from "../paragraph.enums.js";
-import { Paragraph } from "../paragraph.types.js";
+import { OutdatedTranslation, Paragraph } from "../paragraph.types.js";
 
 export enum BracketedParagraphKind {
   CURRENT = "CURRENT",
@@ -104,6 +104,17 @@ export class BracketedParagraph {
     description: "The open amendments to its words that are not shown, because they have no translation into `locale`.",
   })
   untranslated!: Amendment[];
+  @Field(() => BracketedParagraph, {
+    nullable: true,
+    description:
+      "The same in the original language, where no amendment is missing. Null if `locale` is the original, or if no open amendment concerns it.",
+  })
+  original!: BracketedParagraph | null;
+  @Field(() => OutdatedTranslation, {
+    nullable: true,
+    description: "Its earlier translation into the requested language; null if there is none, or a current one.",
+  })
+  outdated!: OutdatedTranslation | null;
 }
 
 @ObjectType({

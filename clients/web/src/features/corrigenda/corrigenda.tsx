@@ -5,7 +5,7 @@ import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { writtenIn } from "../../parts/written-in.js";
-import { aroundChanges } from "./around-changes.js";
+import { aroundChanges } from "../../parts/text/around-changes.js";
 
 /** Like all symbols, it is the same in every language. */
 export const markOf = ({ number }: { readonly number: number | null }): string => `Corr.${number}`;

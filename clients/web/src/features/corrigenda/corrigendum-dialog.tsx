@@ -12,7 +12,7 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { useQuery } from "../../parts/use-query.js";
 import { writtenIn } from "../../parts/written-in.js";
-import { aroundChanges } from "./around-changes.js";
+import { aroundChanges } from "../../parts/text/around-changes.js";
 import { nameOfPlace } from "./corrigenda.js";
 
 type Version = NonNullable<CorrigendumWordsQuery["recommendation"]>["currentVersion"];

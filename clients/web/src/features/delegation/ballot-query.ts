@@ -5,7 +5,8 @@ import {
   DelegateOwnEventsDocument,
   DelegateOwnVoteDocument,
 } from "../../api/generated/delegate.js";
-import { ofBallot } from "../../live/event-subjects.js";
+import { isTranslation, ofBallot } from "../../live/event-subjects.js";
+import { LONG_SPREAD } from "../../live/round-table-feed.js";
 import { ask, Store } from "../../live/stores.js";
 import { locale } from "../../messages/messages.js";
 import { useApp, useFeed, useFeedState } from "../../parts/app-context.js";
@@ -22,7 +23,11 @@ export function useBallot(id: string | undefined): {
   readonly refetch: () => void;
 } {
   const variables = { id: id ?? "", locale: locale() };
-  const { data, error, refetch } = useRoundTableQuery(DelegateBallotDocument, variables, { pause: !id });
+  const { data, error, refetch } = useRoundTableQuery(DelegateBallotDocument, variables, {
+    pause: !id,
+    changedBy: isTranslation,
+    spread: LONG_SPREAD,
+  });
   return { ballot: data?.ballot ?? undefined, error, refetch };
 }
 

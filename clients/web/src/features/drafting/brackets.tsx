@@ -1,48 +1,33 @@
 import "./drafting.css";
 import { Fragment, type ReactNode } from "react";
+import { comma } from "../../messages/formats.js";
 import { isRightToLeft, language, t } from "../../messages/messages.js";
 import { Mark } from "../../parts/ballot/mark.js";
 import { cutAt, type Span } from "../comments/threads.js";
 import { Icon } from "../../parts/icon.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
-import { Pieces } from "../../parts/text/pieces.js";
-import type { Bracketed } from "./drafting-state.js";
+import type { BracketedLine } from "./drafting-state.js";
 import { proposersOf } from "./labels.js";
 import type { Outline, Passage } from "./outline.js";
 
 type Ids = readonly { readonly id: string }[];
 
-interface BracketsProps {
-  readonly passage: Passage;
+interface LineProps {
+  readonly line: BracketedLine;
   readonly open: Outline["amendments"];
   /** The parts of the paragraph that comments quote. */
   readonly quoted?: readonly Span[];
   /** False if a heading names the paragraph. */
-  readonly hasLabel?: boolean;
+  readonly hasLabel: boolean;
 }
 
-/** A paragraph with all that is proposed for it, in square brackets. */
-export function Brackets({ passage, open, quoted = [], hasLabel = true }: BracketsProps) {
-  return (
-    <div className="brackets" data-labelled={hasLabel || undefined}>
-      {passage.lines.map((line) => (
-        <Line key={line.key} line={line} open={open} quoted={line === passage.own ? quoted : []} hasLabel={hasLabel} />
-      ))}
-    </div>
-  );
-}
-
-function Line({
-  line,
-  open,
-  quoted,
-  hasLabel,
-}: Required<Omit<BracketsProps, "passage">> & { readonly line: Bracketed }) {
-  const { kind, level, proposedBy, deletedBy, movedBy, alternatives, untranslated } = line;
+/** A paragraph in one language with what is proposed for it, in square brackets. */
+export function Line({ line, open, quoted = [], hasLabel }: LineProps) {
+  const { kind, level, proposedBy, deletedBy, movedBy, alternatives } = line;
   const lang = line.locale.toLowerCase();
   const names = (ids: Ids, note?: string) => <Names names={proposersOf(ids, open)} note={note} />;
-  const proposed = (key: string, words: ReactNode, ids: Ids, note: string, of = lang) => (
-    <ParagraphLine key={key} level={level} label={null} lang={of} headingLevel={2}>
+  const proposed = (key: string, words: ReactNode, ids: Ids, note: string) => (
+    <ParagraphLine key={key} level={level} label={null} lang={lang} headingLevel={2}>
       <Bracket>
         {words}
         {names(ids, note)}
@@ -74,15 +59,12 @@ function Line({
       {alternatives.map(({ text, amendments }) =>
         proposed(text, <ins>{text}</ins>, amendments, t("drafting.edit.alternative")),
       )}
-      {untranslated.map((one) =>
-        proposed(one.id, <Pieces pieces={one.pieces} />, [one], t("drafting.bracket.untranslated"), ""),
-      )}
     </>
   );
 }
 
 interface WordsProps {
-  readonly line: Bracketed;
+  readonly line: BracketedLine;
   readonly quoted: readonly Span[];
   readonly names: (ids: Ids, note?: string) => ReactNode;
 }
@@ -153,7 +135,7 @@ function Names({ names, note }: { readonly names: readonly string[]; readonly no
         ({note && `${note} · `}
         {names.map((name, index) => (
           <Fragment key={name}>
-            {index > 0 && (isRightToLeft() ? "، " : ", ")}
+            {index > 0 && comma()}
             <bdi>{name}</bdi>
           </Fragment>
         ))}

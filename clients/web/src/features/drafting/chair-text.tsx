@@ -21,11 +21,13 @@ import { draftingStep } from "./drafting-step.js";
 import { numberIn, optionsOf } from "./labels.js";
 import { type Passage, wordingOf } from "./outline.js";
 import { PositionDialog } from "./position-dialog.js";
+import { TitleNote } from "./reading.js";
 import { useChairActions } from "./use-chair-actions.js";
 
 /** The whole text with its brackets and comments. The paragraph in focus has the positions on its changes. */
 export function ChairText({ page }: WithPageParts) {
-  const { text, focus } = useDesk().outline;
+  const { outline } = useDesk();
+  const { text, focus } = outline;
   const { roundTable, mayPreside } = useRoundTable();
   const { text: details } = useText(text.id);
   const item = currentItem(roundTable);
@@ -57,6 +59,7 @@ export function ChairText({ page }: WithPageParts) {
           <CorrectButton text={text} paragraphId={null} />
           <Corrected text={text} paragraphId={null} />
         </div>
+        <TitleNote outline={outline} />
         <page.StrawPolls />
         {details && <DraftingGroups text={details} mayPreside={mayPreside} />}
       </div>
@@ -84,7 +87,7 @@ export function showPassage(id: string): HTMLElement | null {
 
 function Passages({ isBeside, page }: WithPageParts & { readonly isBeside: boolean }) {
   const desk = useDesk();
-  const { text, passages, focus, amendments } = desk.outline;
+  const { text, passages, focus } = desk.outline;
   const { mayPreside } = useRoundTable();
   const { takeUp } = useChairActions();
   return passages.map((passage) => (
@@ -94,7 +97,7 @@ function Passages({ isBeside, page }: WithPageParts & { readonly isBeside: boole
           <InFocus passage={passage} page={page} />
         ) : (
           <>
-            <QuotedBrackets passage={passage} open={amendments} />
+            <QuotedBrackets passage={passage} outline={desk.outline} />
             <Corrected text={text} paragraphId={passage.id} />
             {passage.isAgreed && <PassageState passage={passage} />}
           </>
@@ -124,7 +127,7 @@ function Passages({ isBeside, page }: WithPageParts & { readonly isBeside: boole
 
 function InFocus({ passage, page }: WithPageParts & { readonly passage: Passage }) {
   const desk = useDesk();
-  const { text, amendments } = desk.outline;
+  const { text } = desk.outline;
   const { mayPreside } = useRoundTable();
   const { mark } = useChairActions();
   const openDialog = useDialogs();
@@ -147,7 +150,7 @@ function InFocus({ passage, page }: WithPageParts & { readonly passage: Passage 
           </span>
           <PassageState passage={passage} />
         </header>
-        <QuotedBrackets passage={passage} open={amendments} hasLabel={false} />
+        <QuotedBrackets passage={passage} outline={desk.outline} hasLabel={false} />
         <Corrected text={text} paragraphId={id} />
         {changes.length > 0 && <Positions changes={changes} next={next} page={page} />}
         <footer>

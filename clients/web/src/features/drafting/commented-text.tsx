@@ -2,9 +2,9 @@ import { type ComponentProps, useMemo } from "react";
 import { locale } from "../../messages/messages.js";
 import { Discussion, useDiscussion } from "../comments/discussion.js";
 import { quotedSpans } from "../comments/threads.js";
-import { Brackets } from "./brackets.js";
 import type { Text } from "./drafting-state.js";
 import { wordingOf } from "./outline.js";
+import { Brackets } from "./reading.js";
 
 type DiscussionProps = Omit<ComponentProps<typeof Discussion>, "textId" | "version">;
 

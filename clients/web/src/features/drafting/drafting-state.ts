@@ -3,6 +3,7 @@ import type { LiveTextSubscription, Stance } from "../../api/generated/types.js"
 export type Text = LiveTextSubscription["text"];
 export type Amendment = Text["votingOrder"][number]["amendment"];
 export type Bracketed = Text["negotiatingText"]["title"];
+export type BracketedLine = NonNullable<Bracketed["original"]>;
 
 /** A text on the screens. */
 export interface Drafting {

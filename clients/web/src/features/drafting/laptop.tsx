@@ -16,6 +16,7 @@ import { LatestCorrection } from "./latest-correction.js";
 import { type Outline, type Passage, wordingOf } from "./outline.js";
 import { ChangeRow } from "./phone-change.js";
 import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
+import { TitleNote } from "./reading.js";
 import type { TextStore } from "./use-drafting.js";
 
 interface LaptopProps {
@@ -59,6 +60,7 @@ export function Laptop({ outline, store, viewer, read }: LaptopProps) {
             <h2 tabIndex={-1} dir="auto">
               {title}
             </h2>
+            <TitleNote outline={outline} />
             <Corrected text={text} paragraphId={null} />
             <ol className="commented">
               {passages.map((passage) => (
@@ -134,7 +136,7 @@ function Row({ passage, outline, isShown, choose, children }: RowProps) {
     >
       {isInFocus && <b className="drafting-on-screens">{t("drafting.onAllScreens")}</b>}
       <div onPointerUp={() => choose(passage.id)}>
-        <QuotedBrackets passage={passage} open={outline.amendments} />
+        <QuotedBrackets passage={passage} outline={outline} />
         <Corrected text={outline.text} paragraphId={passage.id} />
         {isInFocus && <LatestCorrection outline={outline} shown={passage} />}
       </div>

@@ -50,7 +50,7 @@ type Found = readonly [amendmentId: string, edit: Edit];
 export function outlineOf({ text, amendments: open, agreedIds, focusId }: Drafting): Outline {
   const { title, paragraphs } = text.negotiatingText;
   const amendments = new Map(open.map((one) => [one.id, one]));
-  const linesOf = groupBy([...(editsOf(title).length > 0 ? [title] : []), ...paragraphs], (line) => line.anchorId);
+  const linesOf = groupBy([...(hasProposals(title) ? [title] : []), ...paragraphs], (line) => line.anchorId);
   const current = paragraphs.filter(({ kind }) => kind === "CURRENT");
   const found = current.map(({ anchorId }) => withSubAmendments(linesOf.get(anchorId)!.flatMap(editsOf), amendments));
   const editsById = groupBy(found.flat(), ([id]) => id);
@@ -100,6 +100,8 @@ export function leadInOf({ passages }: Outline, { index, own }: Passage): Bracke
 
 /** The present wording of a line, or the proposed one of an added paragraph. */
 export const wordingOf = ({ pieces }: Bracketed): string => pieces.map(({ text }) => text).join("");
+
+export const hasProposals = (line: Bracketed): boolean => editsOf(line).length > 0;
 
 function editsOf(line: Bracketed): Found[] {
   const by = (ids: readonly { readonly id: string }[], edit: Omit<Edit, "line">): Found[] =>

@@ -45,7 +45,7 @@ export function PassageView({ passage, outline, store, viewer, amend, back }: Pa
       </h2>
       <LeadIn outline={outline} passage={passage} />
       <div className="drafting-passage commented">
-        <QuotedBrackets passage={passage} open={outline.amendments} hasLabel={false} />
+        <QuotedBrackets passage={passage} outline={outline} hasLabel={false} />
       </div>
       <Corrected text={outline.text} paragraphId={id} />
       <LatestCorrection outline={outline} shown={passage} />

@@ -9,7 +9,7 @@ import { Corrected } from "../../parts/text/corrected.js";
 import { useFreshResult } from "../delegation/use-fresh-result.js";
 import { useView } from "../delegation/place.js";
 import type { Viewer } from "../delegation/viewer.js";
-import { Brackets, PassageState, progressOf } from "./brackets.js";
+import { PassageState, progressOf } from "./brackets.js";
 import { TextDiscussion } from "./commented-text.js";
 import { numberIn } from "./labels.js";
 import { Laptop } from "./laptop.js";
@@ -17,6 +17,7 @@ import { type Outline, wordingOf } from "./outline.js";
 import { HasCurrentWords } from "./phone-change.js";
 import { PassageView } from "./phone-passage.js";
 import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
+import { Brackets, TitleNote } from "./reading.js";
 import { type TextStore, useDrafting } from "./use-drafting.js";
 
 interface PhoneProps {
@@ -118,11 +119,12 @@ function WholeText({ outline, open }: { readonly outline: Outline; readonly open
       <h2 tabIndex={-1} dir="auto">
         {wordingOf(outline.text.negotiatingText.title)}
       </h2>
+      <TitleNote outline={outline} />
       <Corrected text={outline.text} paragraphId={null} />
       <ol className="whole-text">
         {outline.passages.map((passage) => (
           <li key={passage.id} aria-current={passage === outline.focus && "step"}>
-            <Brackets passage={passage} open={outline.amendments} />
+            <Brackets passage={passage} outline={outline} />
             <Corrected text={outline.text} paragraphId={passage.id} />
             <button type="button" className="button is-small is-plain" onClick={() => open(passage.id)}>
               {t("drafting.paragraph", { number: numberIn(passage) })} <PassageState passage={passage} />

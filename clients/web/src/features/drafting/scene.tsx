@@ -4,14 +4,20 @@ import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { Icon } from "../../parts/icon.js";
 import { Corrected } from "../../parts/text/corrected.js";
-import { HallLanguagesProvider, Multilingual, useLoadedLanguages } from "../hall/hall-languages.js";
+import {
+  HallLanguagesProvider,
+  Multilingual,
+  Title,
+  useHallLanguages,
+  useLoadedLanguages,
+} from "../hall/hall-languages.js";
 import { PageNumber, usePagination } from "../hall/pagination.js";
 import type { HallRoundTable } from "../hall/types.js";
-import { Brackets, Count, progressOf } from "./brackets.js";
+import { Count, progressOf } from "./brackets.js";
 import { headingOf, numberIn } from "./labels.js";
 import { LatestCorrection } from "./latest-correction.js";
-import { LeadIn } from "./lead-in.js";
-import { type Change, leadInOf, type Outline, type Passage, wordingOf } from "./outline.js";
+import { type Change, leadInOf, type Outline, type Passage } from "./outline.js";
+import { PassageInLanguages, type TextInLanguage, useTextInLanguages } from "./scene-wordings.js";
 import { useDrafting } from "./use-drafting.js";
 
 /** Largest and smallest text size, as fractions of the screen height. */
@@ -33,7 +39,8 @@ export default function DraftingScene({
   const { outline, error } = useDrafting(id);
   const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "drafting");
   if (!outline || !languages) return error ? <p>{causeOf(error)}</p> : null;
-  const { focus, text } = outline;
+  const { focus } = outline;
+  const titles = roundTable.agendaItems.flatMap((item) => item.recommendations).find((one) => one.id === id);
   return (
     <HallLanguagesProvider value={languages}>
       <div className="hall-head drafting-head">
@@ -41,14 +48,20 @@ export default function DraftingScene({
           {focus ? (
             <Multilingual text={({ t: say }) => say("drafting.paragraph", { number: numberIn(focus, say) })} />
           ) : (
-            <bdi>{wordingOf(text.negotiatingText.title)}</bdi>
+            titles && <Title of={titles} />
           )}
         </h2>
         <Progress outline={outline} />
       </div>
-      {focus ? <InFocus passage={focus} outline={outline} key={focus.id} /> : <WholeText outline={outline} />}
+      <Words outline={outline} />
     </HallLanguagesProvider>
   );
+}
+
+function Words({ outline }: { readonly outline: Outline }) {
+  const texts = useTextInLanguages(outline, useHallLanguages());
+  const { focus } = outline;
+  return focus ? <InFocus passage={focus} texts={texts} key={focus.id} /> : <WholeText texts={texts} />;
 }
 
 function Progress({ outline }: { readonly outline: Outline }) {
@@ -75,27 +88,32 @@ function signOf({ own }: Passage): string {
   return sign.length <= 3 ? sign : "";
 }
 
-/** A long paragraph first gets smaller, then takes the place of the positions, and at last turns pages. */
-function InFocus({ passage, outline }: { readonly passage: Passage; readonly outline: Outline }) {
-  const content = JSON.stringify([passage.lines, leadInOf(outline, passage), outline.text.editorialCorrections]);
+/**
+ * A long paragraph first gets smaller, then takes the place of the positions, and at last turns pages. Its further languages
+ * turn pages before the positions give way.
+ */
+function InFocus({ passage, texts }: { readonly passage: Passage; readonly texts: readonly TextInLanguage[] }) {
+  const { outline } = texts[0]!;
+  const words = texts.map(({ outline: one }) => [one.passages[passage.index]!.lines, leadInOf(one, passage)]);
+  const content = JSON.stringify([words, outline.text.editorialCorrections]);
   const [crowded, setCrowded] = useState<string | null>(null);
   const hasRoom = crowded !== content;
   const { box, page, pages } = usePagination(`${content} ${passage.changes.length} ${hasRoom}`, PARAGRAPH_SIZES);
   useLayoutEffect(() => {
     // `pages` can still be that of the wording before.
-    if (box.current!.scrollWidth > box.current!.clientWidth + 1) setCrowded(content);
+    if (box.current!.firstElementChild!.getClientRects().length > 1) setCrowded(content);
   }, [box, content, pages]);
   return (
     <>
       <div className="hall-paged drafting-paged">
         <div ref={box} className="hall-text-columns">
-          <LeadIn outline={outline} passage={passage} />
-          <Brackets passage={passage} open={outline.amendments} hasLabel={false} />
+          <PassageInLanguages texts={texts} index={passage.index} isAlone />
           <Corrected text={outline.text} paragraphId={passage.id} />
           <LatestCorrection outline={outline} shown={passage} />
         </div>
       </div>
-      {hasRoom ? <Positions changes={passage.changes} /> : <PageNumber page={page} pages={pages} />}
+      {(!hasRoom || texts.length > 1) && <PageNumber page={page} pages={pages} />}
+      {hasRoom && <Positions changes={passage.changes} />}
     </>
   );
 }
@@ -121,12 +139,15 @@ function Positions({ changes }: { readonly changes: readonly Change[] }) {
   );
 }
 
-function WholeText({ outline: { text, passages, amendments } }: { readonly outline: Outline }) {
+function WholeText({ texts }: { readonly texts: readonly TextInLanguage[] }) {
+  const { text, passages } = texts[0]!.outline;
   const parts = Math.ceil(passages.length / PART);
   const [turns, setTurns] = useState(0);
   const turn = useCallback(() => setTurns((before) => before + 1), []);
   const part = turns % parts;
-  const content = [text.currentVersion.number, part, ...amendments.keys()].join();
+  const content = JSON.stringify(
+    texts.map(({ outline }) => outline.passages.slice(part * PART, (part + 1) * PART).map(({ lines }) => lines)),
+  );
   const { box, page, pages } = usePagination(content, TEXT_SIZES, parts > 1 ? turn : undefined);
   return (
     <>
@@ -135,7 +156,7 @@ function WholeText({ outline: { text, passages, amendments } }: { readonly outli
           {part === 0 && <Corrected text={text} paragraphId={null} />}
           {passages.slice(part * PART, (part + 1) * PART).map((passage) => (
             <Fragment key={passage.id}>
-              <Brackets passage={passage} open={amendments} />
+              <PassageInLanguages texts={texts} index={passage.index} isAlone={false} />
               <Corrected text={text} paragraphId={passage.id} />
             </Fragment>
           ))}

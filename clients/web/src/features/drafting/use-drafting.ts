@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import type { CombinedError } from "urql";
 import { LiveTextDocument } from "../../api/generated/drafting.js";
-import type { LiveTextSubscription } from "../../api/generated/types.js";
+import type { LiveTextSubscription, Locale } from "../../api/generated/types.js";
 import { Store } from "../../live/stores.js";
 import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { locale } from "../../messages/messages.js";
@@ -23,26 +23,29 @@ export interface LiveText {
 /** How long after the response to a mutation its change may take to arrive, in milliseconds. */
 const PATIENCE = 3_000;
 
-/** Returns a text with its brackets and positions, and keeps it current. Components with the same `owner` share a subscription. */
-export function useDrafting(id: string, owner: object | null = null): LiveText {
+/**
+ * Returns a text with its brackets and positions, and keeps it current. Components with the same `owner` share a subscription.
+ * Without a language, nothing is loaded.
+ */
+export function useDrafting(id: string, owner: object | null = null, language: Locale | null = locale()): LiveText {
   const { api } = useApp();
   const store = useMemo(
     (): TextStore =>
       sharedStore(
         owner ?? {},
-        `live text ${id}`,
+        `live text ${id} ${language}`,
         () =>
           new Store({
             subscription: {
               subscribe: uncachedSubscribe(api),
               query: LiveTextDocument,
-              variables: { id, locale: locale() },
+              variables: { id, locale: language! },
             },
           }),
       ),
-    [api, id, owner],
+    [api, id, owner, language],
   );
-  const { data, error, isCurrent = false } = useStore(store);
+  const { data, error, isCurrent = false } = useStore(language && store);
   const outline = data && sharedStore(data, "outline", () => outlineOf(draftingOf(data.text)));
   return { outline, error, isCurrent, store };
 }

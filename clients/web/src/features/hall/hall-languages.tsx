@@ -77,16 +77,27 @@ export function DelegationName(props: { readonly roundTable: HallRoundTable; rea
   return <Multilingual text={({ language }) => delegationNameIn(language, props.roundTable, props.delegationId)} />;
 }
 
+/** A title in the languages of the hall in which it exists. */
+export const Title = ({ of }: { readonly of: Readonly<Record<Language, string>> }) => (
+  <Multilingual text={({ language }) => of[language]} />
+);
+
 /**
  * A text in every language of the hall: the first one large, the others small below it. Identical texts are shown
  * once.
  */
 export function Multilingual({ text }: { readonly text: (hallLanguage: HallLanguage) => string }) {
-  const [first, ...others] = useHallLanguages();
+  const all = useHallLanguages();
+  const [first, ...others] = all;
   if (!first) return null;
   const shown = text(first);
   const seen = new Set([shown]);
   const further = others.filter((hallLanguage) => !seen.has(text(hallLanguage)) && seen.add(text(hallLanguage)));
+  // The API repeats the original of a title for languages that lack it, so the language of a repeated text is not known.
+  const languageOf = (one: HallLanguage) =>
+    all.some((other) => other !== one && text(other) === text(one))
+      ? {}
+      : { lang: one.language, dir: isRightToLeft(one.language) ? "rtl" : "ltr" };
   // The style sheet makes long texts smaller, so that every country fits.
   const lengths = { "--letters": shown.length, "--word": Math.max(...shown.split(" ").map((word) => word.length)) };
   return (
@@ -106,5 +117,3 @@ export function Multilingual({ text }: { readonly text: (hallLanguage: HallLangu
     </span>
   );
 }
-
-const languageOf = ({ language: lang }: HallLanguage) => ({ lang, dir: isRightToLeft(lang) ? "rtl" : "ltr" });

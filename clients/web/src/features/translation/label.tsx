@@ -29,7 +29,7 @@ export function TranslationLabel({ state, from, showsOriginal = false, onToggle,
           <path d="M12 3a9 9 0 1 0 0 18a9 9 0 1 0 0-18M12 7v5l3 2" />
         </svg>
       )}
-      {t(`translation.${shown}`, { from })}
+      {t(`translation.${shown}`, { from: t(`translation.from.${from}`), language: t(`language.${from}`) })}
       {onToggle && !isWaiting && (
         <>
           {" · "}

@@ -61,9 +61,7 @@ interface SheetProps {
 
 function Sheet({ conference, document, reload }: SheetProps) {
   const times = useTimes();
-  const { id } = conference;
-  // Published conclusions keep the title that their hash covers.
-  const { title } = document.publishedAt ? document : conference;
+  const { id, title } = conference;
   return (
     <main className="page conclusions">
       <div className="no-print conclusions-bar">
@@ -100,6 +98,11 @@ function Sheet({ conference, document, reload }: SheetProps) {
       {document.publishedAt && (
         <footer className="small quiet">
           <p>{t("conclusionsDocument.published", { at: times.moment(document.publishedAt) })}</p>
+          {title !== document.title && (
+            <p>
+              {t("conclusionsDocument.originalTitle")} <bdi>{document.title}</bdi>
+            </p>
+          )}
           {(["hash", "paragraphsHash"] as const).map(
             (name) =>
               document[name] && (

@@ -3,7 +3,7 @@ import { DelegateAcceptAmendmentDocument } from "../../api/generated/delegate.js
 import { enumLabel, useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { changeOf } from "../../parts/text/change-of.js";
-import { Pieces } from "../../parts/text/pieces.js";
+import { AmendmentWords } from "../../features/translation/amendment-words.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { t } from "../../messages/messages.js";
 import { Confirmation } from "../../parts/confirmation.js";
@@ -51,9 +51,7 @@ export function Amendments({ text, viewer, proposedId }: AmendmentsProps) {
                 <bdi dir="ltr">{numberOf(one)}</bdi> · {enumLabel("amendmentState", one.state)}
                 {rank.has(one.id) && <> · {t("delegate.amendments.rank", { rank: rank.get(one.id)! })}</>}
               </p>
-              <p dir="auto" lang={text.currentVersion.originalLocale.toLowerCase()}>
-                <Pieces pieces={one.pieces} />
-              </p>
+              <AmendmentWords amendment={one} lang={text.currentVersion.originalLocale.toLowerCase()} />
               {one.id === proposedId && one.state === "PROPOSED" && (
                 <p className="notice is-good" role="status">
                   {t("delegate.amendments.sent")}

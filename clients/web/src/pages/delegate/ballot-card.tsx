@@ -6,7 +6,7 @@ import { type Key, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { changeOf } from "../../parts/text/change-of.js";
-import { Pieces } from "../../parts/text/pieces.js";
+import { AmendmentWords } from "../../features/translation/amendment-words.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { useBallot } from "../../features/delegation/ballot-query.js";
 import { Consensus } from "./consensus.js";
@@ -55,13 +55,13 @@ export function BallotCard({ id, viewer, besideId, isBelowOther, read }: CardPro
               {t("delegate.ballot.changes", { changes: changeOf({ changes: ballot.amendment.changes, parent: null }) })}
             </p>
           )}
-          <p className={ballot.motion ? "passage is-lines" : "passage"} dir="auto">
-            {ballot.amendment ? (
-              <Pieces pieces={ballot.amendment.pieces} />
-            ) : (
-              (separatedLines(ballot) ?? ballot.recommendation.title)
-            )}
-          </p>
+          {ballot.amendment ? (
+            <AmendmentWords amendment={ballot.amendment} className="passage" />
+          ) : (
+            <p className={ballot.motion ? "passage is-lines" : "passage"} dir="auto">
+              {separatedLines(ballot) ?? ballot.recommendation.title}
+            </p>
+          )}
           {ballot.motion && <p>{ballot.meaningOfYes}</p>}
           <ReadAndVote ballot={ballot} viewer={viewer} besideId={besideId} read={read} />
         </>

@@ -24,7 +24,10 @@ import {
 
 const Presentation = lazy(() => withMessages("presentation", import("../../features/presentation/audience.js")));
 const Drafting = lazy(() =>
-  withMessages("comments", withMessages("drafting", import("../../features/drafting/phone.js"))),
+  withMessages(
+    "translation",
+    withMessages("comments", withMessages("drafting", import("../../features/drafting/phone.js"))),
+  ),
 );
 
 interface NowProps {

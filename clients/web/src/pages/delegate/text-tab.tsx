@@ -5,7 +5,8 @@ import { t, withMessages } from "../../messages/messages.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 
-export const loadText = () => withMessages("comments", import("./text.js"));
+export const loadText = () =>
+  withMessages("translation", withMessages("comments", withMessages("textPanel", import("./text.js"))));
 const TextPanel = lazy(loadText);
 
 interface ShownText {

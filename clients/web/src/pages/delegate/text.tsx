@@ -14,8 +14,9 @@ import { nameOf } from "../../parts/names.js";
 import { News } from "../../features/comments/news.js";
 import { Corrected } from "../../parts/text/corrected.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
-import { Pieces } from "../../parts/text/pieces.js";
-import { language, locale, t } from "../../messages/messages.js";
+import { TranslationLabel } from "../../features/translation/label.js";
+import { ChangedSince, OutdatedTitleOf } from "../../features/translation/outdated.js";
+import { locale, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { DraftingGroups } from "../../features/drafting-group/lazy-groups.js";
 import { Amendments } from "./amendments.js";
@@ -92,6 +93,7 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
         <h2 id="text-title" dir="auto">
           {text.title}
         </h2>
+        <OutdatedTitleOf version={text.currentVersion} />
         <Corrected text={text} paragraphId={null} />
         <p className="quiet">
           <bdi dir="ltr">{text.symbol}</bdi> · {enumLabel("textState", text.state)} ·{" "}
@@ -194,26 +196,14 @@ function Paragraphs({
                 <div data-kind={kind}>
                   <ParagraphLine level={level} label={shown === null ? (original?.label ?? null) : label} lang={lang}>
                     <Words paragraphId={paragraphId} text={shown ?? original?.text ?? ""} />
-                    {(former || (shown === null && !wantsOriginal && !isAbsent)) && (
-                      <>
-                        {" "}
-                        <span className="state-mark" lang={language()}>
-                          {former ? t("delegate.text.outdated") : enumLabel("language", version.originalLocale)}
-                        </span>
-                      </>
-                    )}
                   </ParagraphLine>
+                  {text === null && !wantsOriginal && !isAbsent && (
+                    <TranslationLabel state={former ? "outdated" : "waiting"} from={version.originalLocale} />
+                  )}
+                  {former && <ChangedSince outdated={former} from={version.originalLocale} />}
                   <Corrected text={of} paragraphId={paragraphId} />
                   {amend && isChoosing && (
                     <Choose label={t("delegate.propose.choose")} onClick={() => amend(paragraphId)} />
-                  )}
-                  {former && (
-                    <p className="quiet">
-                      {t("delegate.text.changedSince")}{" "}
-                      <bdi lang={version.originalLocale.toLowerCase()}>
-                        <Pieces pieces={former.pieces} />
-                      </bdi>
-                    </p>
                   )}
                 </div>
                 <ParagraphComments

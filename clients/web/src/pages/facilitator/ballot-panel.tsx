@@ -1,6 +1,6 @@
 import { useEffect } from "react";
 import { FacilitatorBallotDocument } from "../../api/generated/facilitator.js";
-import { ofBallot } from "../../live/event-subjects.js";
+import { isTranslation, ofBallot } from "../../live/event-subjects.js";
 import {
   FacilitatorExtendBallotDocument,
   FacilitatorStopCountdownDocument,
@@ -14,7 +14,7 @@ import { announceFigures } from "../../parts/announcer.js";
 import { nameOf, sortNames } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { Paragraphs } from "../../parts/text/paragraphs.js";
-import { Pieces } from "../../parts/text/pieces.js";
+import { AmendmentWords } from "../../features/translation/amendment-words.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
@@ -40,7 +40,7 @@ function useBallotQuery(id: string | null) {
   const { data, ...rest } = useRoundTableQuery(
     FacilitatorBallotDocument,
     { id: id ?? "", locale: locale() },
-    { pause: id === null, changedBy: ofBallot(id, CHANGED_BY) },
+    { pause: id === null, changedBy: (event) => ofBallot(id, CHANGED_BY)(event) || isTranslation(event) },
   );
   return { ballot: id === null ? null : (data?.ballot ?? null), ...rest };
 }
@@ -117,7 +117,7 @@ function Question({ ballot }: { readonly ballot: Ballot }) {
           aria-label={t("text.title")}
         >
           {ballot.amendment ? (
-            <Pieces pieces={ballot.amendment.pieces} />
+            <AmendmentWords amendment={ballot.amendment} />
           ) : separated ? (
             <p className="is-lines">{separated}</p>
           ) : text.currentVersion.number < ballot.version ? (

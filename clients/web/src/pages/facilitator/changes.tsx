@@ -5,7 +5,7 @@ import { AmendmentButtons } from "../../features/corrections/lazy-corrections.js
 import { enumLabel, useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
-import { Pieces } from "../../parts/text/pieces.js";
+import { AmendmentWords } from "../../features/translation/amendment-words.js";
 import { t } from "../../messages/messages.js";
 import { Contradictions, OtherAmendments } from "./amendment-effects.js";
 import { ChangeTitle } from "./change-title.js";
@@ -40,9 +40,11 @@ export function Change({ text, amendment, isNext = false }: ChangeProps) {
         <span className="rank number">{numberOf(amendment)}</span>
         <ChangeTitle amendment={amendment} />
       </summary>
-      <p className="change-words" dir="auto" lang={text.currentVersion.originalLocale.toLowerCase()}>
-        <Pieces pieces={amendment.pieces} />
-      </p>
+      <AmendmentWords
+        className="change-words"
+        amendment={amendment}
+        lang={text.currentVersion.originalLocale.toLowerCase()}
+      />
       {amendment.reason && (
         <p dir="auto" className="quiet change-note">
           {amendment.reason}

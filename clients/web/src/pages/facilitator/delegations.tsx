@@ -10,6 +10,7 @@ import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { nameOf, searchable } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
+import { comma } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { AllPresentDialog } from "./lazy-dialogs.js";
 import { useBallot } from "./ballot-panel.js";
@@ -178,7 +179,7 @@ function Voter({ row, ballot }: { readonly row: Row; readonly ballot: Ballot }) 
   const { mayPreside } = useRoundTable();
   const openDialog = useDialogs();
   const record = (): void => openDialog((close) => <ReadInDialog ballot={ballot} delegationId={id} onClose={close} />);
-  const state = [t(MARKS[mark]), isPresent ? null : t("seat.absent"), note].filter(Boolean).join(", ");
+  const state = [t(MARKS[mark]), isPresent ? null : t("seat.absent"), note].filter(Boolean).join(comma());
   const isOut = mark === "none" && !(isPresent && row.isEligible);
   return (
     <li className="seat" data-absent={isOut || undefined} data-called={isCalled || undefined} title={note}>

@@ -31,13 +31,14 @@ import { AskForIdeasDialog, preloadDialogs } from "./lazy-dialogs.js";
 
 const loadBoard = () => withMessages("breakout", import("../../features/breakout/board.js"));
 const loadDrafting = () =>
-  (["drafting", "breakout", "comments", "files"] as const).reduce(
+  (["drafting", "breakout", "comments", "files", "translation"] as const).reduce(
     (page, part) => withMessages(part, page),
     import("../../features/drafting/chair.js"),
   );
 const Preparation = lazy(async () => ({ default: (await import("./preparation.js")).Preparation }));
 const Presentation = lazy(() => withMessages("presentation", import("../../features/presentation/chair.js")));
-const loadText = () => withMessages("comments", import("./text-panel.js"));
+const loadText = () =>
+  withMessages("translation", withMessages("comments", withMessages("textPanel", import("./text-panel.js"))));
 const LoadedText = lazy(loadText);
 
 /** The steps of the chair work without the text, also if its code cannot be loaded. */

@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { StatusStrip } from "../../parts/status-strip.js";
 import { Icon } from "../../parts/icon.js";
 import { NoticesButton } from "../../features/notices/lazy-notices.js";
+import { comma } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import type { RoundTable } from "../../features/chair/round-table-context.js";
 import { useJoining } from "../../features/joining/use-joining.js";
@@ -20,7 +21,7 @@ export function Header({ roundTable, children }: { readonly roundTable: RoundTab
         <Icon name={quorum.isMet ? "check" : "warning"} />
         <span>
           {t("presence.count", { present: quorum.presentCount, base: quorum.baseCount })}
-          {", "}
+          {comma()}
           {quorum.isMet
             ? t("quorum.margin", { margin: quorum.margin })
             : t("quorum.short", { missing: -quorum.margin })}

@@ -3,7 +3,7 @@ import { FacilitatorOpenBallotDocument } from "../../api/generated/facilitator-a
 import type { BallotMode, TallyVisibility } from "../../api/generated/types.js";
 import { idempotencyKey, useAction } from "../../parts/action.js";
 import { Dialog } from "../../parts/dialog.js";
-import { Pieces } from "../../parts/text/pieces.js";
+import { AmendmentWords } from "../../features/translation/amendment-words.js";
 import { t } from "../../messages/messages.js";
 import { References } from "./lazy-references.js";
 import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
@@ -143,12 +143,8 @@ function Subject({ text, amendmentId }: Pick<OpenBallotDialogProps, "text" | "am
 /** The paragraph as it would read, so that the chair can read it aloud. */
 function AmendedText({ text: shown, amendmentId }: { readonly text: TextDetails; readonly amendmentId: string }) {
   const text = useCurrentText(shown);
-  const { pieces } = text.amendments.find(({ id }) => id === amendmentId)!;
-  return (
-    <p dir="auto" lang={text.currentVersion.originalLocale.toLowerCase()}>
-      <Pieces pieces={pieces} />
-    </p>
-  );
+  const amendment = text.amendments.find(({ id }) => id === amendmentId)!;
+  return <AmendmentWords amendment={amendment} lang={text.currentVersion.originalLocale.toLowerCase()} />;
 }
 
 /** A question in the chair's own words changes what is read out, not what is decided. */

@@ -1,7 +1,6 @@
-import { type ComponentProps, Fragment, useState } from "react";
+import { Fragment, useState } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { Discussion } from "../../features/comments/discussion.js";
-import { Commented, ParagraphComments, Words } from "../../features/comments/paragraph-comments.js";
 import { TextComments } from "../../features/comments/text-comments.js";
 import { StaffCorrigenda } from "../../features/corrigenda/lazy-staff-corrigenda.js";
 import { CopyButton } from "../../parts/copy-button.js";
@@ -9,22 +8,20 @@ import { linkToText } from "../../parts/routes.js";
 import { nameOf } from "../../parts/names.js";
 import { News } from "../../features/comments/news.js";
 import { Corrected } from "../../parts/text/corrected.js";
-import { CorrectButton } from "../../features/corrections/lazy-corrections.js";
-import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { list } from "../../messages/formats.js";
-import { language, t } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { DraftingGroups } from "../../features/drafting-group/lazy-groups.js";
-import { AskAboutParagraph } from "../../features/straw-poll/ask-about-paragraph.js";
 import { BallotPanel } from "./ballot-panel.js";
 import { Change } from "./changes.js";
 import { References } from "./lazy-references.js";
 import { MoveText } from "./move-text.js";
 import { RemoveText } from "./remove-text.js";
-import { isUndecided, isWithGroup } from "../../features/chair/questions.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
-import { isOpen, numberOf, openAmendments, useText } from "../../features/chair/text-query.js";
-import type { Amendment, TextDetails } from "../../features/chair/types.js";
+import { isOpen, numberOf, useText } from "../../features/chair/text-query.js";
+import type { TextDetails } from "../../features/chair/types.js";
+import { Correct, Resolution } from "./resolution.js";
+import { OutdatedTitleOf } from "../../features/translation/outdated.js";
 import { Versions } from "./versions.js";
 
 /** The chosen text with its amendments in their places. */
@@ -70,6 +67,7 @@ export default function TextPanel({ id }: { readonly id: string }) {
       <h1 id="text-title" dir="auto">
         {text.title}
       </h1>
+      <OutdatedTitleOf version={text.currentVersion} />
       <Corrected text={text} paragraphId={null} />
       <Correct text={text} paragraphId={null} />
       {(/^(ADOPTED|ENDORSED|FORWARDED)$/.test(text.state) || text.originCorrigenda.length > 0) && (
@@ -126,13 +124,6 @@ function originOf({ origins, isChairsText, proposedBy }: TextDetails): string {
   return isChairsText ? t("text.chairs") : t("text.proposedBy", { name: nameOf(proposedBy) });
 }
 
-function Correct(props: ComponentProps<typeof CorrectButton> & { readonly text: TextDetails }) {
-  const { roundTable, liveBallotId } = useRoundTable();
-  const isOver = roundTable.state === "CLOSED" || roundTable.state === "CANCELLED";
-  const isHere = isUndecided(props.text) && !isWithGroup(props.text);
-  return isHere && !isOver && !liveBallotId && <CorrectButton {...props} />;
-}
-
 /** The ballot that decided an amendment or a motion, where the chair can annul it. */
 function EarlierVote({ id, name }: { readonly id: string; readonly name: string }) {
   const [isShown, show] = useState(false);
@@ -142,64 +133,6 @@ function EarlierVote({ id, name }: { readonly id: string; readonly name: string 
       {isShown && <BallotPanel id={id} />}
     </details>
   );
-}
-
-/** The paragraphs, each followed by the amendments to it. The next change replaces the words of its paragraph. */
-function Resolution({ text }: { readonly text: TextDetails }) {
-  const { paragraphs, original, originalLocale } = text.currentVersion;
-  const open = openAmendments(text);
-  const placed = byParagraph(open, new Set(paragraphs.map(({ paragraphId }) => paragraphId)));
-  const next = open[0];
-  const changesTo = (paragraphId: string | null) =>
-    placed.get(paragraphId)?.map((one) => <Change key={one.id} text={text} amendment={one} isNext={one === next} />);
-  return (
-    <Commented className="resolution">
-      {(isBeside) => (
-        <>
-          {changesTo(null)}
-          {paragraphs.map((paragraph, index) => {
-            const { paragraphId, kind, level, number } = paragraph;
-            const isReplaced = next?.kind === "REPLACE" && !next.parent && next.paragraph?.paragraphId === paragraphId;
-            const shown = paragraph.text === null ? original[index]! : paragraph;
-            const lang = paragraph.text === null ? originalLocale.toLowerCase() : language();
-            return (
-              <Fragment key={paragraphId}>
-                <div className="paragraph" data-kind={kind}>
-                  <ParagraphLine level={level} label={shown.label} lang={lang} headingLevel={2}>
-                    {!isReplaced && <Words paragraphId={paragraphId} text={shown.text ?? ""} />}
-                  </ParagraphLine>
-                  <Corrected text={text} paragraphId={paragraphId} />
-                  {changesTo(paragraphId)}
-                </div>
-                <ParagraphComments
-                  paragraphId={paragraphId}
-                  number={number}
-                  isPreambular={kind === "PREAMBULAR"}
-                  isBeside={isBeside}
-                >
-                  <Correct text={text} paragraphId={paragraphId} number={number} />
-                  <AskAboutParagraph text={text} paragraphId={paragraphId} number={number} wording={shown.text ?? ""} />
-                </ParagraphComments>
-              </Fragment>
-            );
-          })}
-        </>
-      )}
-    </Commented>
-  );
-}
-
-/** Groups amendments by the paragraph at which they are shown. Those without one of the text have the key null. */
-function byParagraph(open: readonly Amendment[], known: ReadonlySet<string>): Map<string | null, Amendment[]> {
-  const byId = new Map(open.map((one) => [one.id, one]));
-  const groups = new Map<string | null, Amendment[]>();
-  for (const amendment of open) {
-    const { paragraph, afterParagraph } = byId.get(amendment.parent?.id ?? "") ?? amendment;
-    const place = (paragraph ?? afterParagraph)?.paragraphId;
-    const key = place && known.has(place) ? place : null;
-    if (!groups.get(key)?.push(amendment)) groups.set(key, [amendment]);
-  }
-  return groups;
 }
 
 /** Which translations of the text exist and are approved. */

@@ -82,7 +82,7 @@ function useHallContent(roundTable: HallRoundTable | null): {
       pause: ballotId === null,
       changedBy: (event) =>
         ofBallot(ballotId, CHANGES_BALLOT)(event) ||
-        ofType(/^Corrigendum/)(event) ||
+        ofType(/^(Corrigendum|AmendmentTranslated|TranslationFiled)/)(event) ||
         (showsTurnout.current && ofBallot(ballotId, /^VoteCast/)(event)),
     },
   );
@@ -90,7 +90,7 @@ function useHallContent(roundTable: HallRoundTable | null): {
   showsTurnout.current = !ballot || ballot.tallyVisibility === "TURNOUT";
   const textQuery = useRoundTableQuery(
     HallTextDocument,
-    { id: textId ?? "", locale: locale() },
+    { id: textId ?? "" },
     { pause: textId === null, changedBy: ofText(textId, /^(RecommendationRevised|TranslationFiled)/) },
   );
   const text = textQuery.data?.recommendation;

@@ -3,7 +3,7 @@ import { outcomeOf, ruleSentence } from "../../parts/ballot/decision-sentences.j
 import { Mark, type MarkKind } from "../../parts/ballot/mark.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { Figures } from "./figures.js";
-import { Multilingual } from "../../features/hall/hall-languages.js";
+import { Multilingual, Title } from "../../features/hall/hall-languages.js";
 import { PAGE_DURATION } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import type { HallBallot } from "./scene.js";
@@ -46,8 +46,12 @@ export function ResultScene({ ballot, roundTable }: ResultProps) {
         <div className="hall-title">
           {ballot.amendment ? (
             <Headline ballot={ballot} roundTable={roundTable} />
+          ) : ballot.motion?.division ? (
+            <p dir="auto">{ballot.localQuestion}</p>
           ) : (
-            <p dir="auto">{ballot.motion?.division ? ballot.localQuestion : ballot.recommendation.title}</p>
+            <p>
+              <Title of={ballot.recommendation} />
+            </p>
           )}
         </div>
         <p className="hall-name" data-outcome={decision.outcome}>

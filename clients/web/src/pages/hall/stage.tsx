@@ -1,16 +1,17 @@
-import { lazy, Suspense } from "react";
+import { lazy, Suspense, useEffect } from "react";
 import type { HallTextQuery } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { BallotScene } from "./ballot-scene.js";
-import { Multilingual } from "../../features/hall/hall-languages.js";
-import { ResultScene } from "./result-scene.js";
+import { Multilingual, Title } from "../../features/hall/hall-languages.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import type { HallBallot, Scene } from "./scene.js";
 import { SpeakerScene } from "./speaker-scene.js";
 
+const loadResult = () => import("./result-scene.js");
+const ResultScene = lazy(async () => ({ default: (await loadResult()).ResultScene }));
 const TextScene = lazy(async () => ({ default: (await import("./text-scene.js")).TextScene }));
 const StrawPollScene = lazy(() => withMessages("strawPoll", import("../../features/straw-poll/scene.js")));
 const PresentationScene = lazy(() => withMessages("presentation", import("./presentation-scene.js")));
@@ -102,11 +103,7 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
       return <Suspense>{text && <TextScene text={text} key={text.id} />}</Suspense>;
     case "ballot":
       if (!ballot) return null;
-      return ballot.declaredAt ? (
-        <ResultScene ballot={ballot} roundTable={roundTable} key={ballot.id} />
-      ) : (
-        <BallotScene ballot={ballot} roundTable={roundTable} />
-      );
+      return <BallotOrResult ballot={ballot} roundTable={roundTable} />;
     default:
       return (
         <Suspense>
@@ -116,6 +113,18 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
   }
 }
 
+/** The code of the result loads while the room votes. */
+function BallotOrResult(props: { readonly ballot: HallBallot; readonly roundTable: HallRoundTable }) {
+  useEffect(() => void loadResult(), []);
+  const voting = <BallotScene {...props} />;
+  if (!props.ballot.declaredAt) return voting;
+  return (
+    <Suspense fallback={voting}>
+      <ResultScene {...props} key={props.ballot.id} />
+    </Suspense>
+  );
+}
+
 /** An agenda item without a text, or with several. */
 function ItemScene({ item }: { readonly item: Extract<Scene, { kind: "item" }>["item"] }) {
   return (
@@ -123,13 +132,13 @@ function ItemScene({ item }: { readonly item: Extract<Scene, { kind: "item" }>["
       <p className="hall-label">
         <Multilingual text={({ t }) => t("hall.item", { position: number(item.position) })} />
       </p>
-      <p className="hall-headline" dir="auto">
-        {item.title}
+      <p className="hall-headline">
+        <Title of={item} />
       </p>
       <ul>
-        {item.recommendations.map(({ id, title }) => (
-          <li key={id} dir="auto">
-            {title}
+        {item.recommendations.map((text) => (
+          <li key={text.id}>
+            <Title of={text} />
           </li>
         ))}
       </ul>

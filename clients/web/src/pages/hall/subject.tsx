@@ -1,6 +1,8 @@
+import type { ComponentProps } from "react";
+import type { Language } from "../../messages/messages.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";
-import { delegationNameIn, Multilingual } from "../../features/hall/hall-languages.js";
+import { delegationNameIn, Multilingual, useHallLanguages } from "../../features/hall/hall-languages.js";
 import { PageNumber, usePagination } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import type { HallBallot } from "./scene.js";
@@ -32,29 +34,44 @@ export function Headline({
 
 /** The font size in rem is `area` divided by the square root of the length, within these bounds. What does not fit is shown in pages. */
 const SIZES = { largest: 2.75, smallest: 1.6, area: 33 };
+/** How much a letter of a further language counts, which is smaller. */
+const FURTHER = 0.7;
 /** Longer paragraphs are shortened between the changes, so that every change is visible. */
 const MAX_LENGTH = 350;
 const KEPT = 60;
 
-/** The paragraph with its change, the paragraphs of a separate vote, or the title of the text. */
+/** The paragraph with its change or the title of the text, in each language that has it; or the paragraphs of a separate vote. */
 export function Passage({ ballot }: { readonly ballot: HallBallot }) {
-  const { amendment, recommendation } = ballot;
-  const pieces = amendment ? shortened(amendment.pieces) : [];
-  const words = separatedLines(ballot) ?? recommendation.title;
-  const length = ballot.motion ? words.length : lengthOf(pieces);
+  const languages = useHallLanguages().map(({ language }) => language);
+  const wordings = wordingsOf(ballot, languages).map((pieces) => (ballot.amendment ? shortened(pieces) : pieces));
+  const length = wordings.reduce((sum, pieces, place) => sum + lengthOf(pieces) * (place === 0 ? 1 : FURTHER), 0);
   const size = Math.max(SIZES.smallest, Math.min(SIZES.largest, SIZES.area / Math.sqrt(length)));
   const { box, page, pages } = usePagination(ballot.id + length);
   return (
     <>
-      <div className="hall-passage" dir="auto" style={{ fontSize: `${size}rem` }}>
-        <div ref={box}>{amendment ? <Pieces pieces={pieces} /> : words}</div>
+      <div className="hall-passage" style={{ fontSize: `${size}rem` }}>
+        <div ref={box}>
+          {wordings.map((pieces, place) => (
+            <p key={place} className={place === 0 ? undefined : "hall-further"} dir="auto">
+              <Pieces pieces={pieces} />
+            </p>
+          ))}
+        </div>
       </div>
       {pages > 1 && <PageNumber page={page} pages={pages} />}
     </>
   );
 }
 
-type TextPieces = NonNullable<HallBallot["amendment"]>["pieces"];
+/** In the order of the languages. The original stands for those that lack a translation, once. */
+function wordingsOf(ballot: HallBallot, languages: readonly Language[]): TextPieces[] {
+  const { amendment, recommendation } = ballot;
+  if (amendment) return [...new Set(languages.map((one) => amendment[one]?.pieces ?? amendment.pieces))];
+  const lines = separatedLines(ballot);
+  return [...new Set(languages.map((one) => lines ?? recommendation[one]))].map((text) => [{ op: "EQUAL", text }]);
+}
+
+type TextPieces = ComponentProps<typeof Pieces>["pieces"];
 
 const lengthOf = (pieces: TextPieces): number => pieces.reduce((sum, { text }) => sum + text.length, 0);
 

@@ -1,8 +1,10 @@
 import { Fragment, useCallback, useState } from "react";
-import type { HallTextQuery } from "../../api/generated/types.js";
-import { language, t } from "../../messages/messages.js";
+import type { HallTextQuery, Locale } from "../../api/generated/types.js";
+import { type Language, t } from "../../messages/messages.js";
 import { Corrected } from "../../parts/text/corrected.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
+import { Title, useHallLanguages } from "../../features/hall/hall-languages.js";
+import { OutdatedWords } from "../../features/hall/outdated-words.js";
 import { PageNumber, usePagination } from "../../features/hall/pagination.js";
 
 type Text = NonNullable<HallTextQuery["recommendation"]>;
@@ -13,36 +15,26 @@ const SIZES = { largest: 1 / 22, smallest: 1 / 34 };
 /** A long text is laid out in parts of so many paragraphs, because the time for hundreds of pages grows with their square. */
 const PART = 40;
 
-/** A recommendation, in the largest text size that fits. */
+/** A recommendation, in the largest text size that fits. Each paragraph is followed by its further languages. */
 export function TextScene({ text }: { readonly text: Text }) {
   const { currentVersion: version } = text;
-  const paragraphs = version.paragraphs;
-  const isTranslated = paragraphs.every((paragraph) => paragraph.text !== null);
-  const lang = isTranslated ? language() : version.originalLocale.toLowerCase();
-  const parts = Math.ceil(paragraphs.length / PART);
+  const parts = Math.ceil(version.paragraphs.length / PART);
   const [turns, setTurns] = useState(0);
   const turn = useCallback(() => setTurns((before) => before + 1), []);
   const part = turns % parts;
-  const { box, page, pages } = usePagination(`${version.id} ${lang} ${part}`, SIZES, parts > 1 ? turn : undefined);
-  const original = version.original.slice(part * PART);
+  const paragraphs = version.paragraphs.slice(part * PART, (part + 1) * PART);
+  const { box, page, pages } = usePagination(JSON.stringify(paragraphs), SIZES, parts > 1 ? turn : undefined);
   return (
     <>
-      <p className="hall-headline" dir="auto">
-        {text.title}
+      <p className="hall-headline">
+        <Title of={text} />
       </p>
-      <div className="hall-paged" lang={lang} dir={lang === "ar" ? "rtl" : "ltr"}>
+      <div className="hall-paged">
         <div ref={box} className="hall-text-columns">
           {part === 0 && <Corrected text={text} paragraphId={null} />}
-          {paragraphs.slice(part * PART, (part + 1) * PART).map((paragraph, index) => (
+          {paragraphs.map((paragraph) => (
             <Fragment key={paragraph.paragraphId}>
-              <ParagraphLine
-                level={paragraph.level}
-                label={(isTranslated ? paragraph : original[index]!).label}
-                lang={lang}
-                headingLevel={2}
-              >
-                {paragraph.text ?? original[index]!.text}
-              </ParagraphLine>
+              <InLanguages paragraph={paragraph} version={version} />
               <Corrected text={text} paragraphId={paragraph.paragraphId} />
             </Fragment>
           ))}
@@ -52,3 +44,32 @@ export function TextScene({ text }: { readonly text: Text }) {
     </>
   );
 }
+
+type Version = Text["currentVersion"];
+
+/** The original stands for the languages that lack the paragraph, once. */
+function InLanguages({ paragraph, version }: { paragraph: Version["paragraphs"][number]; version: Version }) {
+  const { paragraphId, level, texts } = paragraph;
+  const languages = useHallLanguages();
+  const wanted = languages.map(({ language }) => language.toUpperCase());
+  const textIn = (locale: string) => texts.find((one) => one.locale === locale);
+  const shown = new Set(wanted.map((locale) => textIn(locale) ?? textIn(version.originalLocale)!));
+  return (
+    <>
+      {[...shown].map(({ locale, text }, place) => (
+        <div key={locale} className={place === 0 ? "hall-first" : "hall-further"}>
+          <ParagraphLine level={level} label={paragraph[languageOf(locale)]} lang={languageOf(locale)} headingLevel={2}>
+            {text}
+          </ParagraphLine>
+        </div>
+      ))}
+      {languages.map(({ language, t: say }) => {
+        const outdated = version.languages.find(({ locale }) => languageOf(locale) === language)?.outdated;
+        const words = outdated?.find((one) => one.paragraphId === paragraphId)?.text;
+        return words && <OutdatedWords key={language} words={words} language={language} note={say("hall.outdated")} />;
+      })}
+    </>
+  );
+}
+
+const languageOf = (locale: Locale): Language => locale.toLowerCase() as Language;

@@ -57,6 +57,7 @@ export interface DraftRoundTable extends RoundTable {
 interface Conference {
   readonly number: number | null;
   readonly title: string;
+  readonly titles?: Names;
   readonly city: string;
   readonly startsOn: string;
   readonly endsOn: string;
@@ -151,8 +152,16 @@ export const belongsTo = (
 
 /** Returns the conference file that the form describes. Fields are at the same paths as in the form, except for staff. */
 export function toConferenceFile(form: ConferenceDraft) {
-  const { startsOn, endsOn } = form.conference;
-  const conference = { ...form.conference, startsOn: dateIn(startsOn), endsOn: dateIn(endsOn) };
+  const { titles = {}, ...details } = form.conference;
+  const typed = Object.entries(titles).filter(
+    ([tag, title]) => details.workingLanguages.includes(tag as LanguageTag) && title.trim() !== "",
+  );
+  const conference = {
+    ...details,
+    ...(typed.length > 0 && { titles: Object.fromEntries(typed) }),
+    startsOn: dateIn(details.startsOn),
+    endsOn: dateIn(details.endsOn),
+  };
   const draft = { ...form, conference };
   const { series, ruleSet, regions, delegations, roundTables } = draft;
   return {

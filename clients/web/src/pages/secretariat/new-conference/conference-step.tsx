@@ -1,3 +1,4 @@
+import { useState } from "react";
 import { Link } from "wouter";
 import { enumLabel } from "../../../parts/action.js";
 import { day, zoneName } from "../../../messages/formats.js";
@@ -46,6 +47,7 @@ export function ConferenceStep({ editions, start, onStart }: ConferenceStepProps
         value={conference.title}
         onChange={(title) => set({ title })}
       />
+      <TitleTranslations />
       <div className="form-thirds">
         <TextField
           path="/conference/city"
@@ -202,5 +204,30 @@ function Languages({ chosen, onChange }: LanguagesProps) {
       </div>
       {problem}
     </fieldset>
+  );
+}
+
+/** The title in each working language. They are folded away until there is one. */
+function TitleTranslations() {
+  const { draft } = useForm();
+  const { conference } = draft;
+  const [isOpen] = useState(Object.values(conference.titles ?? {}).some(Boolean));
+  if (conference.workingLanguages.length < 2) return null;
+  return (
+    <details open={isOpen}>
+      <summary>{t("form.titleTranslations")}</summary>
+      {conference.workingLanguages.map((tag) => (
+        <TextField
+          key={tag}
+          path={`/conference/titles/${tag}`}
+          label={t("form.titleIn", { language: enumLabel("language", tag.toUpperCase()) })}
+          value={conference.titles?.[tag] ?? ""}
+          onChange={(title) => ({
+            ...draft,
+            conference: { ...conference, titles: { ...conference.titles, [tag]: title } },
+          })}
+        />
+      ))}
+    </details>
   );
 }

@@ -58,4 +58,5 @@ const CHANGES_TEXTS = new Set([
 ]);
 
 /** Whether texts can be others after the event, or have other wordings or translations. */
-export const changesTexts = ({ __typename }: RoundTableEvent): boolean => CHANGES_TEXTS.has(__typename);
+export const changesTexts = ({ __typename }: RoundTableEvent): boolean =>
+  CHANGES_TEXTS.has(__typename) || __typename.startsWith("Amendment");

@@ -15,7 +15,7 @@ import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 import type { Conference } from "../parts/types.js";
 import { Empty } from "../../../parts/empty.js";
 import { changesTexts, FollowedRoundTable, type RoundTable } from "./followed-round-table.js";
-import { isVotable, type ListedText } from "./text-state.js";
+import { isVotable, type ListedText, untranslatedAmendments } from "./text-state.js";
 
 /** All texts by round table. Round tables that vote only on translated texts come first. */
 export function TextList({ conference }: { readonly conference: Conference }) {
@@ -109,21 +109,13 @@ interface TextItemProps {
 function TextItem({ text, page, isBlocked, isFirst }: TextItemProps) {
   const openDialog = useDialogs();
   const missing = missingLanguages(text);
-  const unconformed = unconformedLanguages(text);
-  const untitled = missing.filter((one) => !unconformed.includes(one));
-  const names = (locales: readonly Locale[]): string => list(locales.map((one) => enumLabel("language", one)));
   const other = text.currentVersion.languages.find(({ conformity }) => conformity !== "ORIGINAL")?.locale;
   return (
     <li data-blocked={isBlocked || undefined}>
       <Icon name={isBlocked ? "warning" : missing.length === 0 ? "check" : "list"} />
       <div>
         <h3 dir="auto">{text.title}</h3>
-        <p className="quiet">
-          {enumLabel("textState", text.state)}
-          {isBlocked && <> · {t("texts.blocked", { languages: names(unconformed) })}</>}
-          {untitled.length > 0 && <> · {t("texts.untitled", { languages: names(untitled) })}</>}
-          {missing.length === 0 && <> · {t("texts.complete")}</>}
-        </p>
+        <p className="quiet">{stateOf(text, isBlocked).join(" · ")}</p>
       </div>
       <div className="row-of-buttons">
         {text.state === "ADOPTED" && (
@@ -161,9 +153,34 @@ function TextItem({ text, page, isBlocked, isFirst }: TextItemProps) {
   );
 }
 
-/** The languages in which the paragraphs or the title are not checked. */
-const missingLanguages = ({ currentVersion }: ListedText): Locale[] =>
-  currentVersion.languages.filter(({ isChecked }) => !isChecked).map((one) => one.locale);
+/** Says how far a text is, and what is left to translate. */
+function stateOf(text: ListedText, isBlocked: boolean): string[] {
+  const names = (locales: readonly Locale[]): string => list(locales.map((one) => enumLabel("language", one)));
+  const unconformed = unconformedLanguages(text);
+  const untitled = text.currentVersion.languages
+    .filter(({ locale: one, title }) => title === null && !unconformed.includes(one))
+    .map((one) => one.locale);
+  const amendments = untranslatedAmendments(text);
+  const counted = [...new Set(amendments.map(({ count }) => count))].map((count) => {
+    const languages = names(amendments.filter((one) => one.count === count).map((one) => one.locale));
+    return t("texts.untranslatedAmendments", { count, languages });
+  });
+  return [
+    enumLabel("textState", text.state),
+    isBlocked && t("texts.blocked", { languages: names(unconformed) }),
+    untitled.length > 0 && t("texts.untitled", { languages: names(untitled) }),
+    ...counted,
+    missingLanguages(text).length === 0 && t("texts.complete"),
+  ].filter((part) => part !== false);
+}
+
+/** The languages in which the paragraphs or the title are not checked, or an amendment is not translated. */
+function missingLanguages(text: ListedText): Locale[] {
+  const amended = untranslatedAmendments(text).map((one) => one.locale);
+  return text.currentVersion.languages.flatMap(({ locale: one, isChecked }) =>
+    isChecked && !amended.includes(one) ? [] : one,
+  );
+}
 
 /** Only these can prevent a vote. */
 const unconformedLanguages = ({ currentVersion }: ListedText): Locale[] =>

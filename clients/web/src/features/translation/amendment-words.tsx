@@ -1,0 +1,42 @@
+import { lazy, Suspense, useState } from "react";
+import type { AmendmentReadingFragment } from "../../api/generated/types.js";
+import { language, withMessages } from "../../messages/messages.js";
+import { Pieces } from "../../parts/text/pieces.js";
+
+const Label = lazy(async () => ({
+  default: (await withMessages("translation", import("./label.js"))).TranslationLabel,
+}));
+
+interface AmendmentWordsProps {
+  readonly amendment: AmendmentReadingFragment;
+  /** The language of the text, if the page knows it. */
+  readonly lang?: string;
+  readonly className?: string;
+}
+
+/** What an amendment changes, in the language of the page if it is translated. The words do not wait for their label. */
+export function AmendmentWords({ amendment: { pieces, inLanguage }, lang, className }: AmendmentWordsProps) {
+  const [showsOriginal, setOriginal] = useState(false);
+  const translated = !showsOriginal && inLanguage?.pieces;
+  return (
+    <>
+      <p
+        className={className}
+        dir="auto"
+        lang={translated ? language() : (inLanguage?.originalLocale.toLowerCase() ?? lang)}
+      >
+        <Pieces pieces={translated || pieces} />
+      </p>
+      {inLanguage && (
+        <Suspense>
+          <Label
+            state={inLanguage.pieces ? "translated" : "waiting"}
+            from={inLanguage.originalLocale}
+            showsOriginal={showsOriginal}
+            onToggle={() => setOriginal(!showsOriginal)}
+          />
+        </Suspense>
+      )}
+    </>
+  );
+}

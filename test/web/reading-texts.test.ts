@@ -1,0 +1,99 @@
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Client } from "../support/client.js";
+import { expectSuccess } from "../support/presentation.js";
+import { button, changeOn, DraftingRoundTable, PARAGRAPHS } from "./drafting-round-table.js";
+import {
+  describeInBrowser,
+  expectAccessible,
+  expectCount,
+  expectText,
+  expectValue,
+  openEnvironment,
+  type TestEnvironment,
+} from "./environment.js";
+
+const SMALL_PHONE = { width: 390, height: 750 };
+const FRENCH = "Exhorte les bureaux à connecter leurs principaux postes frontières dans un délai de six mois ;";
+const ARABIC = "يحث المكاتب على ربط أكثر معابرها الحدودية ازدحاماً بالشبكة في غضون ستة أشهر؛";
+
+describeInBrowser("a text in the language of its readers", () => {
+  let environment: TestEnvironment;
+  let room: DraftingRoundTable;
+  let secretariat: Client;
+  beforeAll(async () => {
+    environment = await openEnvironment();
+    room = await DraftingRoundTable.open(environment);
+    secretariat = await environment.client("demo-secretariat");
+  });
+  afterAll(() => environment?.close());
+
+  const translate = (locale: string, text: string, more: object = {}) => {
+    const input = { recommendationId: room.textId, expectedVersion: 1, locale, text, isConformed: true, ...more };
+    return expectSuccess(secretariat.mutate("fileTranslation", input));
+  };
+  const translateChange = (amendmentId: string, locale: string, text: string) =>
+    expectSuccess(secretariat.mutate("fileAmendmentTranslation", { amendmentId, locale, text }));
+
+  it("arrives while the room drafts, with the original once for untranslated changes, and stays when it is out of date", async () => {
+    await room.nextText(PARAGRAPHS.slice(5, 6));
+    await room.focus(1);
+    const { page: french } = await room.table.visit("demo-delegate-sn", { ...SMALL_PHONE, language: "fr" });
+    const { page: arabic } = await room.table.visit("demo-delegate-zm", { ...SMALL_PHONE, language: "ar" });
+    const hall = await room.openHall();
+    const [lines, label] = [french.locator(".brackets .paragraph-line"), french.locator(".translation-label")];
+    await expectText(label, "En anglais · traduction en attente");
+    await translate("FR", FRENCH, { isConformed: false });
+    await expectText(label, "Traduit de l’anglais, pas encore vérifié");
+    await button(french, "voir l’original").click();
+    await expectText(lines, PARAGRAPHS[5]!);
+    await button(french, "voir la traduction").click();
+    await translate("AR", ARABIC);
+    await expectText(arabic.locator(".translation-label"), "مترجم من الإنكليزية");
+
+    const months = await room.replace("ke", 1, "six", "three");
+    const verb = await room.replace("ml", 1, "Urges", "Invites");
+    await room.replace("gh", 1, "busiest", "main");
+    await expectText(lines.last(), /^\[Urges\]\[Invites[^]+\[main[^]+\[three/);
+    await expectCount(lines, 2);
+    await expectText(lines.first(), FRENCH);
+    const oppose = (await changeOn(french, "three").getByRole("button").last().boundingBox())!;
+    expect(oppose.y + oppose.height).toBeLessThan((await french.locator(".drafting-foot").boundingBox())!.y);
+
+    await translateChange(months, "AR", ARABIC.replace("ستة", "ثلاثة"));
+    await expectText(arabic.locator(".brackets .paragraph-line").first(), /\[ستة\]\[ثلاثة\s\(كينيا\)\] أشهر/);
+    const directions = `[...document.querySelectorAll(".brackets .paragraph-line")].map((one) => getComputedStyle(one).direction)`;
+    expect(await arabic.evaluate(directions)).toEqual(["rtl", "ltr"]);
+    await changeOn(arabic, "ثلاثة").waitFor();
+    await expectText(hall.locator(".drafting-paged"), /\[Invites[^]+\[ثلاثة[^]+Exhorte[^]+pas encore traduites/);
+
+    await room.table.asChair("agreeAmendment", { amendmentId: verb });
+    await expectText(label.first(), "Traduction non actualisée");
+    await expectText(lines.first(), FRENCH);
+    await expectText(french.locator(".translation-changes ins"), "Invites");
+    await expectText(lines.last(), /^Invites bureaus[^]+\[three/);
+    await expectAccessible(french, "an outdated paragraph with open changes");
+    await expectText(hall.locator("[data-outdated]:lang(fr)"), /^Traduction non actualisée\s: Exhorte/);
+    await hall.context().close();
+  });
+
+  it("reaches the vote card, the chair and the hall while the vote on an amendment is open", async () => {
+    await room.nextText(PARAGRAPHS.slice(5, 6));
+    const hall = await room.openHall({ width: 1280, height: 720 });
+    await translate("FR", FRENCH, { title: "Connexion des postes" });
+    await expectText(hall.locator(".hall-stage"), /Connecting border posts\s+Connexion des postes[^]+Urges[^]+Exhorte/);
+    const amendmentId = await room.replace("ke", 1, "six", "three");
+    await room.table.asChair("ruleOnAmendment", { amendmentId, isInOrder: true });
+    await room.table.asChair("openBallot", { recommendationId: room.textId, amendmentId });
+    const { page: phone } = await room.table.visit("demo-delegate-sn", { ...SMALL_PHONE, language: "fr" });
+    const { page: chair } = await room.table.visit("demo-facilitator-africa", { width: 1366, language: "fr" });
+    const card = phone.locator(".ballot");
+    await expectText(card, /three[^]+En anglais · traduction en attente/);
+    await translateChange(amendmentId, "FR", FRENCH.replace("six", "trois"));
+    await expectText(card.locator("ins"), "trois");
+    await expectText(chair.locator(".passage ins"), "trois");
+    await expectValue(() => hall.locator(".hall-passage ins").allInnerTexts(), ["three", "trois"]);
+    await button(card, "voir l’original").click();
+    await expectText(card, /three[^]+Original en anglais/);
+    await hall.context().close();
+  });
+});
