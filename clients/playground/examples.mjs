@@ -19,6 +19,7 @@ const GROUPS = {
   corrections: "Checking and withdrawing texts",
   drafting: "Drafting on the screen",
   comments: "Comments",
+  translation: "Translation",
   search: "Search",
   delegations: "Delegations and quorum",
   speaking: "Speakers",

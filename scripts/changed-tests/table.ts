@@ -98,6 +98,8 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "src/domain/speakers-list/": "speakers-list-model",
   "src/domain/straw-polls/": "straw-polls breakout-corrections",
   "src/domain/structure/": "random-structure closed-conference released-databases private-round-table",
+  "src/domain/translation/": "web/languages private-round-table",
+  "src/domain/translation-desk/": "web/languages private-round-table closed-conference",
   "src/domain/translation-desk/engine/": "doctor",
   "src/domain/webhooks/": "webhook",
 
@@ -143,8 +145,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "clients/web/src/features/reading/": "pasting texts",
   "clients/web/src/features/straw-poll/": "straw-polls breakout-corrections",
   "clients/web/src/features/structure/": "web/structure.test structure-page",
-  "clients/web/src/features/translation/": "reading-texts",
-  "clients/web/src/features/translation/figures.ts": "secretariat-texts",
+  "clients/web/src/features/translation/": "reading-texts web/languages",
   "clients/web/src/features/unread/": "comments web/notices",
   "clients/web/src/features/writing/": "writing pasting",
   "clients/web/src/pages/agenda/": "agenda-editor",
@@ -182,7 +183,9 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "clients/web/src/pages/secretariat/programme/": "programme-editor",
   "clients/web/src/pages/secretariat/set-up/": "web/structure.test structure-page set-up time-zones",
   "clients/web/src/pages/secretariat/texts/": "text",
+  "clients/web/src/pages/secretariat/translation/": "web/languages",
   "clients/web/src/pages/secretariat/webhooks/": "web/webhooks",
+  "clients/web/src/pages/translation-desk/": "web/languages",
   "clients/web/src/pages/sign-in/": "sign-in web/single-sign-on web/mail",
   "clients/web/src/pages/start/": "web/joining web/meeting",
 };

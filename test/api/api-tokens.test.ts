@@ -117,7 +117,7 @@ describe("an API token", () => {
         allowed.push(field.name);
     }
     expect(allowed.join(" ")).toBe(
-      "addAgendaItem changeAgenda changeAgendaItem changeProgramme editComment enrolDelegates fileAmendmentTranslation fileTranslation postComment removeAgendaItem reopenComment resolveComment setPresentation withdrawComment withdrawDelegate",
+      "addAgendaItem changeAgenda changeAgendaItem changeProgramme editComment enrolDelegates fileAmendmentTranslation fileTranslation postComment removeAgendaItem reopenComment resolveComment saveTranslation setPresentation withdrawComment withdrawDelegate",
     );
   });
 

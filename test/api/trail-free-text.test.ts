@@ -10,6 +10,7 @@ import { openRoundTable, type OpenRoundTable } from "../support/open-round-table
 import { adopt, forward } from "../support/plenary.js";
 import { sendStructureTexts } from "../support/structure-texts.js";
 import { useServer } from "../support/server.js";
+import { tasksOf } from "../support/translation-desk.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
@@ -17,7 +18,7 @@ const MUTATIONS = buildSchema(read("schema/schema.graphql")).getMutationType()!.
 
 /** Strings that are no free text: the server compares them with something that it has, and refuses others. */
 const COMPARED =
-  /\.(accessCode|refreshToken|token|secret|expectedText|expectedTitle|majorityName|country|wordingHash|idempotencyKey)$/;
+  /\.(accessCode|refreshToken|token|secret|expectedText|expectedTitle|majorityName|country|wordingHash|part|destination|idempotencyKey)$/;
 
 /** Codes and names of a fixed format, which cannot hold a sentence. */
 const CODES = /\.(code|seriesCode|countryCodes?|timeZone|basedOn|majority|majorities|majorities\.name|topic)$/;
@@ -197,6 +198,10 @@ describe("free text and the audit trail", () => {
     await send(chair, "createIdeaTopic", { breakoutId, ...title });
     const topicId = await send(chair, "createIdeaTopic", { breakoutId, ...title }, "topic");
     await send(chair, "renameIdeaTopic", { topicId, ...title });
+    for (const task of await tasksOf(chair, africa.id)) {
+      const { subjectId, part, locale, wordingHash } = task;
+      await send(chair, "saveTranslation", { subjectId, part, locale, wordingHash, text: TEXT });
+    }
     const rankingId = await send(chair, "openRanking", { breakoutId }, "ranking");
     for (const step of ["closeRanking", "reportPriorities"]) await send(chair, step, { rankingId });
     const roundTableId = conference.roundTableIds.get("plenary");

@@ -138,7 +138,7 @@ describe("the queue", () => {
     const room = await openDesk(server);
     const { chair, zambia, kenya, id } = room;
     const watch = room.translator.subscribe(
-      `subscription { liveTranslationDesk(roundTableId: "${id}") { tasks(locale: FR) { original urgency requestCount } } }`,
+      `subscription { liveTranslationDesk(roundTableId: "${id}") { tasks(locales: FR) { original urgency requestCount } } }`,
     );
     const expectQueue = async (...originals: string[]): Promise<void> => {
       const latest = (): string[] =>

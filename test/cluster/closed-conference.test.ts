@@ -16,6 +16,7 @@ import { ask, expectSuccess, openPoll, openPresentation } from "../support/prese
 import { minimalOperation, rootFields } from "../support/published-schema.js";
 import { useServer } from "../support/server.js";
 import { proposeText } from "../support/texts.js";
+import { taskFor } from "../support/translation-desk.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
 const server = useServer();
@@ -37,7 +38,7 @@ const AFTER_TRAIL = {
     openPoll openQuestions openSpeakersList reissueAccessCode removeEmblem reopenAgendaItem reopenAnswer
     reopenComment reopenQuestion requestBilateralMeeting restoreVotingRights revisePrivateDraft revokeAccessCodes
     saveSummaryNote setContact setExternalId setOrganisationName setQuestionAside sponsorRecommendation takeUpAgendaItem
-    stopBreakoutTimer
+    requestTranslation setMachineTranslation setReadingLanguage stopBreakoutTimer takeTranslationTask
     revokeEarlierAccessCodes unlinkIdentity withdrawBilateralRequest withdrawSponsorship`).concat(ENDINGS),
   /** With the reason TRAIL_CLOSED. */
   refused: names(`
@@ -45,7 +46,7 @@ const AFTER_TRAIL = {
     changeRules changeSeats changeStaff createRegion createRoundTable removeRegion removeRoundTable removeStaff
     reopenConference reopenRoundTable withdrawDelegation
     admitJoinRequests closeJoining openJoining refuseJoinRequests undoJoinAdmissions
-    moveRecommendation restoreIntervention
+    assignTranslator moveRecommendation restoreIntervention saveTranslation
     confirmCorrigendum proposeCorrigendum withdrawCorrigendum
     agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
     closeAgendaItem closeBreakout closePoll closeQuestions closeRanking closeSpeakersList closeStrawPoll
@@ -271,7 +272,10 @@ async function buildScene() {
   const entries = [{ delegationId, isPresent: false }];
   const corrected = { recommendationId: await propose(table, "head-ke", draft) };
   await expectSuccess(chair.mutate("correctText", { ...corrected, expectedVersion: 1, title: "Corrected" }));
+  const { subjectId, wordingHash } = await taskFor(chair, roundTableId, "An idea");
   const special: Record<string, object> = {
+    requestTranslation: { subjectId, locale: "FR" },
+    saveTranslation: { subjectId, wordingHash, locale: "FR" },
     addDelegate: { participationId: null, name: "New", function: "ADVISER" },
     appoint: { role: "RAPPORTEUR" },
     callAttendance: { entries },

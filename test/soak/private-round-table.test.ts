@@ -19,6 +19,7 @@ import {
 import { rawResponse } from "../support/raw-responses.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { ask, openPoll, openPresentation } from "../support/presentation.js";
+import { translateAt } from "../support/translation-desk.js";
 import { useServer } from "../support/server.js";
 import { openMotion } from "../support/motions.js";
 
@@ -46,6 +47,7 @@ const ROUND_TABLE_IDS = [
   "topicId",
   "rankingId",
   "strawPollId",
+  "subjectId",
   "announcementId",
   "draftId",
 ] as const;
@@ -109,6 +111,7 @@ const QUERY_IDS: Readonly<Record<string, RoundTableId | ConferenceId>> = {
   roundTable: "roundTableId",
   search: "conferenceId",
   strawPoll: "strawPollId",
+  translationDesk: "roundTableId",
 };
 
 const MOTION_EVENTS = publishedSchema.getPossibleTypes(publishedSchema.getType("MotionEvent") as GraphQLInterfaceType);
@@ -345,7 +348,16 @@ describe("a round table that does not admit the viewer", () => {
       ),
     );
     const rankingId = await openRanking(facilitator, breakoutId, 1);
-    return { breakoutId, ideaId, topicId, rankingId, strawPollId: strawPoll.id, announcementId: announcement.id };
+    await translateAt({ id: roundTableId, translator: facilitator }, `${CANARY} idea`, `${CANARY} idée`);
+    return {
+      breakoutId,
+      ideaId,
+      subjectId: ideaId,
+      topicId,
+      rankingId,
+      strawPollId: strawPoll.id,
+      announcementId: announcement.id,
+    };
   }
 
   /** Returns the ids of the conference and of one of its delegates. */
@@ -388,6 +400,7 @@ describe("a round table that does not admit the viewer", () => {
       "ballotId",
       "conferenceId",
       "id",
+      "roundTableId",
       "roundTableId",
       "roundTableId",
       "presentationId",
@@ -447,7 +460,10 @@ describe("a round table that does not admit the viewer", () => {
       const names = Object.keys(QUERY_IDS).filter((name) => ROUND_TABLE_IDS.includes(QUERY_IDS[name] as RoundTableId));
       const declared = names.map((name) => `$${name}: ID!`);
       const argumentOf = (name: string) => queries.find((root) => root.name === name)!.field.args[0]!.name;
-      const fields = names.map((name) => `${name}(${argumentOf(name)}: $${name}) { __typename id }`);
+      const fields = names.map(
+        (name) =>
+          `${name}(${argumentOf(name)}: $${name}) { __typename ${name === "translationDesk" ? "title" : "id"} }`,
+      );
       const queryWith = (value: (id: RoundTableId) => string): Promise<string> =>
         rawResponse(
           viewers.as[person],
@@ -456,7 +472,7 @@ describe("a round table that does not admit the viewer", () => {
         );
       const answer = await queryWith((id) => ids[id]);
       expect(answer).toContain(
-        '{"data":{"agendaItem":null,"amendment":null,"ballot":null,"breakout":null,"presentation":null,"privateDraft":null,"privateDrafts":[],"recommendation":null,"roundTable":null,"strawPoll":null}}',
+        '{"data":{"agendaItem":null,"amendment":null,"ballot":null,"breakout":null,"presentation":null,"privateDraft":null,"privateDrafts":[],"recommendation":null,"roundTable":null,"strawPoll":null,"translationDesk":null}}',
       );
       expect(await queryWith((id) => ids[id].toUpperCase())).toBe(answer);
       for (const unknown of [randomUUID(), SOME_UUID, "not-a-uuid"])
@@ -479,6 +495,7 @@ describe("a round table that does not admit the viewer", () => {
         `${CANARY} question`,
         `${CANARY} poll`,
         `${CANARY} idea`,
+        `${CANARY} idée`,
         `${CANARY} topic`,
         `${CANARY} straw poll`,
         '"abstain":0,"against":1,"for":2',

@@ -55,8 +55,8 @@ export async function tasksOf(
   filter = "OPEN",
 ): Promise<any[]> {
   const { data, errors } = await client.send(
-    `query($roundTableId: ID!, $locale: Locale, $filter: TranslationTaskFilter!) {
-      translationDesk(roundTableId: $roundTableId) { tasks(locale: $locale, filter: $filter, limit: 100) { ${TASK} } } }`,
+    `query($roundTableId: ID!, $locale: [Locale!], $filter: TranslationTaskFilter!) {
+      translationDesk(roundTableId: $roundTableId) { tasks(locales: $locale, filter: $filter, limit: 100) { ${TASK} } } }`,
     { roundTableId, locale, filter },
   );
   if (errors) throw new Error(JSON.stringify(errors));

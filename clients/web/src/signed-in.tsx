@@ -18,6 +18,7 @@ const Hall = lazy(() => withMessages("hall", import("./pages/hall/hall.js")));
 const Watch = lazy(() => withMessages("demo", withMessages("hall", import("./pages/demo/watch-page.js"))));
 const ResultSheet = lazy(() => withMessages("files", import("./pages/result-sheet/result-sheet.js")));
 const OwnData = lazy(() => withMessages("privacy", import("./pages/own-data/own-data.js")));
+const Desk = lazy(() => withMessages("queue", import("./pages/translation-desk/desk-page.js")));
 const Search = lazy(() => withMessages("search", withMessages("corrigenda", import("./pages/search/search-page.js"))));
 const Start = lazy(() => withMessages("start", withMessages("conference", import("./pages/start/start.js"))));
 const ConferencePage = lazy(() => import("./pages/conference-page.js"));
@@ -55,6 +56,7 @@ export default function SignedIn({ session }: { readonly session: Session }) {
               <Route path="/table/:id/agenda">{({ id }) => <Agenda id={id} key={id} />}</Route>
               <Route path="/ballot/:id">{({ id }) => <ResultSheet id={id} key={id} />}</Route>
               <Route path="/hall/:id">{({ id }) => <Hall id={id} key={id} />}</Route>
+              <Route path="/desk/:id">{({ id }) => <Desk id={id} key={id} />}</Route>
               {isDemo && <Route path="/watch/:id">{({ id }) => <Watch id={id} key={id} />}</Route>}
               <Route path="/conference/:id">{({ id }) => <ConferencePage id={id} key={id} />}</Route>
               <Route path="/conference/:id/:page/*?">

@@ -108,8 +108,8 @@ export class TranslationDesk {
     description: "The head of the queue. A task leaves it when it is saved, and further ones move up.",
   })
   async tasks(
-    @Arg("locale", () => Locale, { nullable: true, description: "Only tasks into this language; all if omitted." })
-    locale: Locale | null,
+    @Arg("locales", () => [Locale], { nullable: true, description: "Only tasks into these languages; all if omitted." })
+    locales: Locale[] | null,
     @Arg("filter", () => TranslationTaskFilter, {
       defaultValue: TranslationTaskFilter.OPEN,
       description: "Which tasks.",
@@ -120,7 +120,7 @@ export class TranslationDesk {
   ): Promise<TranslationTask[]> {
     if (limit < 1 || limit > LIMITS.pageSize) rejectArgument("limit", `this must be from 1 to ${LIMITS.pageSize}.`);
     const queue = await context.load(queueOf, this.roundTableId);
-    const tasks = queue.tasks.filter((task) => !locale || task.locale === locale);
+    const tasks = queue.tasks.filter((task) => !locales || locales.includes(task.locale));
     return selectTasks(tasks, filter, queue)
       .slice(0, limit)
       .map((task) => new TranslationTask(task, queue));

@@ -12,6 +12,7 @@ export const HARMLESS: Readonly<Record<string, string>> = {
   SecretariatPreviewConferenceImport: "It stores nothing.",
   SecretariatRedeliverWebhook: "Receivers must expect any delivery twice.",
   ContinueAsSecretariat: "It only signs the user in.",
+  DeskTakeTask: "It only tells colleagues which task is open.",
   JoinAsk: "A request gives no access, and can be refused.",
   WebRequestMailLink: "It only sends a new link to the invited person.",
   WebSessionEnd: "It only asks why a sign-in has ended.",

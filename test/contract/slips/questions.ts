@@ -89,4 +89,5 @@ export const QUESTIONS: Readonly<Record<string, string>> = {
   StructureRemoveRoundTable: "place.removeWords",
   StructureWithdrawDelegation: "withdraw.again",
   StructureRemoveStaff: "staff.removeWords",
+  SecretariatSetMachineTranslation: "machine.consent",
 };

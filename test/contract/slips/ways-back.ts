@@ -21,6 +21,11 @@ export const WAYS_BACK: Readonly<Record<string, string>> = {
   ChairSetSources: "ChairSetSources",
   RecordSaveNote: "RecordSaveNote",
 
+  // Translation
+  DeskSaveTranslation: "DeskSaveTranslation",
+  SecretariatAddTranslator: "SecretariatAssignTranslator",
+  SecretariatAssignTranslator: "SecretariatAssignTranslator",
+
   // Speakers
   FacilitatorOpenSpeakersList: "FacilitatorCloseSpeakersList",
   FacilitatorCloseSpeakersList: "FacilitatorOpenSpeakersList",

@@ -28,6 +28,7 @@ import type planning from "../../messages/planning/en.json";
 import type presentation from "../../messages/presentation/en.json";
 import type priorities from "../../messages/priorities/en.json";
 import type programme from "../../messages/programme/en.json";
+import type queue from "../../messages/queue/en.json";
 import type reading from "../../messages/reading/en.json";
 import type refusals from "../../messages/refusals/en.json";
 import type search from "../../messages/search/en.json";
@@ -90,6 +91,7 @@ export type Part =
   | "presentation"
   | "priorities"
   | "programme"
+  | "queue"
   | "reading"
   | "refusals";
 /** The key of a message. The texts are in clients/web/messages/PART/LANGUAGE.json. */
@@ -134,6 +136,7 @@ export type Key = keyof (typeof shell &
   typeof presentation &
   typeof priorities &
   typeof programme &
+  typeof queue &
   typeof reading &
   typeof refusals);
 export type Language = "ar" | "en" | "fr" | "es";

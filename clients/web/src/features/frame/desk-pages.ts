@@ -56,6 +56,7 @@ const GROUPS: readonly DeskGroup[] = [
     label: "desk.documents",
     pages: [
       { path: "texts", label: "desk.texts", needs: ["isSecretariat"] },
+      { path: "translation", label: "desk.translation", needs: ["isSecretariat"] },
       { path: "priorities", label: "desk.priorities", needs: ["isSecretariat"] },
       { path: "texts/conclusions", label: "lobby.conclusions", aliases: ["conclusions"], needs: ["isSecretariat"] },
       { path: "follow-up", label: "desk.followUp", needs: ["isSecretariat"] },

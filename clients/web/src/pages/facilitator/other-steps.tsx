@@ -97,6 +97,7 @@ function useStepsOnSitting(may: Possible, roundTable: RoundTable): OtherStep[] {
     [admits && state !== "CLOSED" && state !== "CANCELLED", `${t("desk.joining")} …`, opening(JoiningDialog, {})],
     [admits && !may.cancelVote, t("other.files"), () => navigate(`/conference/${conference.id}/files`)],
     [true, t("other.hall"), opening(dialogs.HallScreenDialog, { roundTable })],
+    [conference.workingLanguages.length > 1, t("other.desk"), () => navigate(`/desk/${roundTable.id}`)],
     [true, t("shortcuts.title"), opening(ShortcutsDialog, {})],
     [may.endSitting, t("other.suspend"), opening(dialogs.SuspendDialog, { roundTable })],
     [may.endSitting, t("endToday.open"), opening(dialogs.EndTodayDialog, { roundTable })],

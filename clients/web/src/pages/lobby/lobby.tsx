@@ -19,6 +19,7 @@ const LaterLinks = lazy(() =>
   withMessages("conclusions", withMessages("consultation", withMessages("files", import("./later-links.js")))),
 );
 const Conferences = lazy(() => withMessages("secretariat", withMessages("conference", import("./conferences.js"))));
+const Desks = lazy(() => import("./desks.js"));
 const LobbyChanges = lazy(() => import("./lobby-changes.js"));
 
 /** The home page: what is happening now, the round tables that the user may enter, and the other pages of the conference. */
@@ -34,6 +35,10 @@ export function Lobby() {
     setReloadCount((count) => count + 1);
   };
   const participation = data?.viewer.participations[0];
+  const [roundTables, deskIds] = [
+    participation?.conference.roundTables ?? [],
+    participation?.translatedRoundTableIds ?? [],
+  ];
   return (
     <div>
       <PageStrip />
@@ -44,7 +49,16 @@ export function Lobby() {
           <>
             <Headline participation={participation} />
             <NextSitting conference={participation.conference} />
-            <RoundTables roundTables={participation.conference.roundTables} reloadCount={reloadCount} />
+            {deskIds.length > 0 && (
+              <ErrorBoundary>
+                <Suspense>
+                  <Desks ids={deskIds} />
+                </Suspense>
+              </ErrorBoundary>
+            )}
+            {(roundTables.length > 0 || deskIds.length === 0) && (
+              <RoundTables roundTables={roundTables} reloadCount={reloadCount} />
+            )}
             <OtherPages conference={participation.conference} />
             <ErrorBoundary>
               <Suspense>
@@ -94,10 +108,17 @@ function NoConference({ isAdmin }: { readonly isAdmin: boolean }) {
 function Headline({ participation }: { readonly participation: Participation }) {
   const { conference, delegation, isSecretariat, isCredentialsOfficer } = participation;
   const count = conference.roundTables.filter(({ state }) => state === "OPEN").length;
+  const onlyTranslates = conference.roundTables.length === 0 && Boolean(participation.translatedRoundTableIds?.length);
   return (
     <header className="lobby-head">
       <div>
-        <h1>{conference.state === "CLOSED" ? t("lobby.ended") : t("lobby.inSession", { count })}</h1>
+        <h1>
+          {conference.state === "CLOSED"
+            ? t("lobby.ended")
+            : onlyTranslates
+              ? t("lobby.desks")
+              : t("lobby.inSession", { count })}
+        </h1>
         <p>
           <bdi>{conference.title}</bdi>
         </p>

@@ -22,6 +22,7 @@ const SetUp = lazy(() => withMessages("structure", withMessages("conference", im
 const Rehearsal = lazy(() => import("./rehearsal/rehearsal.js"));
 const IdentityLinks = lazy(() => withMessages("identity", import("./identity-links/identity-links.js")));
 const Texts = lazy(() => withMessages("texts", import("./texts/texts.js")));
+const Translation = lazy(() => withMessages("queue", import("./translation/translation.js")));
 const ProgrammeEditor = lazy(() =>
   withMessages("programme", withMessages("planning", import("./programme/programme-editor.js"))),
 );
@@ -47,6 +48,7 @@ const PAGES = [
   "consultation",
   "priorities",
   "texts",
+  "translation",
   "follow-up",
   "delegations",
   "list",
@@ -67,6 +69,7 @@ const SECRETARIAT_ONLY: readonly string[] = [
   "consultation",
   "priorities",
   "texts",
+  "translation",
   "follow-up",
   "mail",
   "joining",
@@ -136,6 +139,7 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
             {current === "consultation" && isSecretariat && <ConsultationDesk id={id} />}
             {current === "priorities" && isSecretariat && <PriorityDesk id={id} />}
             {current === "texts" && isSecretariat && <Texts conference={conference} path={path} />}
+            {current === "translation" && isSecretariat && <Translation id={id} />}
             {current === "follow-up" && isSecretariat && <FollowUpDesk id={id} />}
             {current === "personal-data" && isSecretariat && <PersonalData id={id} />}
             {current === "api-tokens" && isSecretariat && <ApiTokens id={id} />}

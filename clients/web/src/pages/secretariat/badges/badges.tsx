@@ -229,6 +229,7 @@ function badgeLines(person: Participant, names: Names, { language: tag, say }: T
   if (person.isSecretariat) lines.push(say("role.SECRETARIAT"));
   for (const { role, roundTable } of appointments ?? [])
     lines.push(`${say(`role.${role}`)} · ${names.roundTables.find(({ id }) => id === roundTable.id)?.[tag] ?? ""}`);
+  if (person.translatedRoundTableIds?.length) lines.push(say("role.TRANSLATOR"));
   if (person.isCredentialsOfficer) lines.push(say("role.CREDENTIALS_OFFICER"));
   return lines;
 }

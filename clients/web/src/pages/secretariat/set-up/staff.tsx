@@ -17,6 +17,7 @@ interface Team {
 const TEAMS: readonly Team[] = [
   { label: "staff.chairs", has: ({ appointments }) => Boolean(appointments?.length) },
   { label: "staff.office", has: ({ isSecretariat, isCredentialsOfficer }) => isSecretariat || isCredentialsOfficer },
+  { label: "staff.translators", has: ({ translatedRoundTableIds }) => Boolean(translatedRoundTableIds?.length) },
 ];
 
 interface StaffProps {
@@ -60,6 +61,7 @@ function TeamDialog({ team, viewerId, onClose }: Closable & StaffProps & { reado
     const functions = list([
       ...(person.isSecretariat ? [enumLabel("role", "SECRETARIAT")] : []),
       ...(person.isCredentialsOfficer ? [enumLabel("role", "CREDENTIALS_OFFICER")] : []),
+      ...(person.translatedRoundTableIds?.length ? [enumLabel("role", "TRANSLATOR")] : []),
       ...(person.appointments ?? []).map((one) => describeAppointment(one, conference)),
     ]);
     return person.hasAccessCode ? functions : `${functions} · ${t("staff.noCode")}`;

@@ -1,0 +1,238 @@
+import { type FormEvent, type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
+import { DeskSaveTranslationDocument } from "../../api/generated/translation-desk.js";
+import { differingFigures } from "../../features/translation/figures.js";
+import { list } from "../../messages/formats.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
+import { Problem } from "../../parts/problem.js";
+import { Pieces } from "../../parts/text/pieces.js";
+import { useDraft } from "../../parts/use-draft.js";
+import { writtenIn } from "../../parts/written-in.js";
+import { TakenBy } from "./queue.js";
+import { type Desk, findTask, keyOf, LISTED_TASKS, nameOfTask, type Task } from "./tasks.js";
+import type { Work } from "./use-desk.js";
+
+interface EditorProps {
+  readonly task: Task;
+  readonly desk: Desk;
+  readonly work: Work;
+  /** What was saved last. */
+  readonly note: ReactNode;
+}
+
+/** One task. If the room or a colleague changes it meanwhile, the translator is told, and keeps what is typed. */
+export function Editor({ task: opened, desk, work, note }: EditorProps) {
+  const live = findTask(desk, opened);
+  const isChanged =
+    live !== undefined &&
+    (live.wordingHash !== opened.wordingHash || (live.text !== null && live.text !== opened.text));
+  const task = live && !isChanged && live.text === opened.text ? live : opened;
+  const isGone = !live && opened.text === null && desk.open.length < LISTED_TASKS;
+  const { draft, figures, isAsking, problem, isBusy, submit } = useSaving(task, work);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const id = useId();
+  useEffect(() => field.current?.focus(), []);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === "Enter" && (event.ctrlKey || event.metaKey) && !event.repeat && !isChanged) submit(event);
+  };
+  if (isGone) return <Gone task={task} work={work} note={note} discard={draft.remove} />;
+  const take = (text: string): void => {
+    draft.write(text);
+    field.current!.focus();
+  };
+  return (
+    <form onSubmit={submit} onKeyDown={onKeyDown}>
+      <div className="translating-task">
+        <Heading task={task} desk={desk} />
+        {isChanged && <Changed opened={opened} live={live} onRead={() => work.open(live)} />}
+        <div className="translating-versions">
+          <Original task={task} />
+          <div>
+            <label htmlFor={id}>{t("queue.into", { names: t(`language.${task.locale}`) })}</label>
+            <textarea
+              id={id}
+              ref={field}
+              rows={6}
+              name={draft.name}
+              value={draft.text}
+              {...writtenIn(task.locale)}
+              aria-describedby={`${id}-hint`}
+              onChange={({ target }) => draft.write(target.value)}
+            />
+            <p className="small quiet" id={`${id}-hint`}>
+              {hintOf(task)}
+            </p>
+          </div>
+        </div>
+        <div role="status">
+          {figures && (
+            <p className="notice is-warning">
+              <strong>{t("queue.figures.differ")}</strong> {figures}{" "}
+              {isAsking && <strong>{t("queue.figures.ask")}</strong>}
+            </p>
+          )}
+        </div>
+        {task.machineText !== null && <MachineDraft task={task} onUse={take} />}
+        <Problem message={problem} />
+      </div>
+      <div className="translating-steps">
+        {note}
+        <button type="button" className="button is-plain" onClick={work.skip}>
+          {t("queue.skip")}
+        </button>
+        <button
+          type="submit"
+          className="button is-main"
+          disabled={isBusy || isChanged || task.isBlocked || draft.text.trim() === ""}
+        >
+          {t(isAsking ? "queue.saveAnyway" : "queue.save")} <kbd dir="ltr">Ctrl+Enter</kbd>
+        </button>
+      </div>
+    </form>
+  );
+}
+
+/** With differing figures, the first press only asks. */
+function useSaving(task: Task, work: Work) {
+  const draft = useDraft(`translation ${keyOf(task)}`, task.text ?? task.earlierText ?? "");
+  const save = useAction(DeskSaveTranslationDocument);
+  const [asked, setAsked] = useState<string | null>(null);
+  const text = draft.text.trim();
+  const figures = text === "" ? null : figuresOf(task, text);
+  const submit = (event: FormEvent | KeyboardEvent): void => {
+    event.preventDefault();
+    if (text === "" || task.isBlocked) return;
+    if (figures && asked !== figures) return setAsked(figures);
+    const { subjectId, part, locale, wordingHash } = task;
+    void save
+      .run({ input: { subjectId, part, locale, wordingHash, text, expectedText: task.text ?? "" } })
+      .then((outcome) => {
+        if (outcome?.kind !== "done") return;
+        draft.remove();
+        work.finish({ ...task, state: "DONE", text: outcome.success.text });
+      });
+  };
+  return {
+    draft,
+    figures,
+    isAsking: figures !== null && asked === figures,
+    problem: save.problem,
+    isBusy: save.isBusy,
+    submit,
+  };
+}
+
+function figuresOf({ original, originalLocale, locale }: Task, text: string): string | null {
+  const { onlyInOriginal, onlyInTranslation } = differingFigures(
+    { text: original, locale: originalLocale },
+    { text, locale },
+  );
+  const sentences = [
+    ...(onlyInOriginal.length > 0 ? [t("queue.figures.inOriginal", { figures: list(onlyInOriginal) })] : []),
+    ...(onlyInTranslation.length > 0 ? [t("queue.figures.inTranslation", { figures: list(onlyInTranslation) })] : []),
+  ];
+  return sentences.join(" ") || null;
+}
+
+function hintOf({ kind, state, isBlocked, earlierText }: Task): string {
+  if (isBlocked) return t("queue.hint.blocked");
+  if (kind === "PROPOSAL") return t("queue.hint.proposal");
+  if (state === "DONE") return t("queue.hint.done");
+  if (earlierText === null) return "";
+  return t(kind === "AMENDMENT" ? "queue.hint.amendment" : "queue.hint.earlier");
+}
+
+function Heading({ task, desk }: Pick<EditorProps, "task" | "desk">) {
+  const { itemPosition, itemTitle, symbol, urgency, takenBy } = task;
+  const readers = desk.languages.find(({ locale }) => locale === task.locale)?.readerCount ?? 0;
+  return (
+    <div className="translating-lead">
+      <div>
+        <p className="small quiet">
+          {t("queue.item", { number: itemPosition, title: itemTitle })} {symbol && <bdi>{symbol}</bdi>}
+        </p>
+        <h1>{nameOfTask(task)}</h1>
+      </div>
+      <p className="small">
+        {takenBy && <TakenBy name={takenBy} />} {urgency === "ON_SCREEN" && <b>{t("queue.group.ON_SCREEN")}</b>}{" "}
+        {readers > 0 && t("queue.readers", { count: readers, language: t(`language.${task.locale}`) })}
+      </p>
+    </div>
+  );
+}
+
+function Original({ task: { original, originalLocale, pieces } }: { readonly task: Task }) {
+  const hasChanges = pieces.some(({ op }) => op !== "EQUAL");
+  return (
+    <div>
+      <h2>{t("queue.original", { language: t(`language.${originalLocale}`) })}</h2>
+      <p className="translating-original" {...writtenIn(originalLocale)}>
+        {hasChanges ? <Pieces pieces={pieces} /> : original}
+      </p>
+    </div>
+  );
+}
+
+function MachineDraft({ task, onUse }: { readonly task: Task; readonly onUse: (text: string) => void }) {
+  return (
+    <section className="panel translating-draft" aria-label={t("queue.machine")}>
+      <div>
+        <p>
+          <strong>{t("queue.machine")}</strong>{" "}
+          <span className="small quiet">
+            {t(task.state === "BY_MACHINE" ? "queue.machine.shown" : "queue.machine.unchecked")}
+          </span>
+        </p>
+        <p className="quiet" {...writtenIn(task.locale)}>
+          {task.machineText}
+        </p>
+      </div>
+      <button type="button" className="button is-small" onClick={() => onUse(task.machineText!)}>
+        {t("queue.machine.use")}
+      </button>
+    </section>
+  );
+}
+
+function Changed({
+  opened,
+  live,
+  onRead,
+}: {
+  readonly opened: Task;
+  readonly live: Task;
+  readonly onRead: () => void;
+}) {
+  const isReworded = live.wordingHash !== opened.wordingHash;
+  return (
+    <div className="notice is-warning" role="alert">
+      <p>
+        <strong>{t(isReworded ? "queue.reworded" : "queue.translatedMeanwhile")}</strong>
+      </p>
+      {!isReworded && <p {...writtenIn(live.locale)}>{live.text}</p>}
+      <p className="row-of-buttons">
+        <button type="button" className="button is-small" onClick={onRead}>
+          {t(isReworded ? "queue.showNew" : "queue.correct")}
+        </button>
+      </p>
+    </div>
+  );
+}
+
+/** The original may have been withdrawn or erased, so it is no longer shown. */
+function Gone({ task, work, note, discard }: Omit<EditorProps, "desk"> & { readonly discard: () => void }) {
+  return (
+    <div className="translating-task">
+      <h1>{nameOfTask(task)}</h1>
+      <p className="notice" role="alert">
+        {t("queue.gone")}
+      </p>
+      <p>
+        <button type="button" className="button is-main" onClick={() => (discard(), work.skip())}>
+          {t("queue.next")}
+        </button>
+      </p>
+      {note}
+    </div>
+  );
+}
