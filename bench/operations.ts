@@ -44,3 +44,6 @@ function requestOf(
   if (!query) throw new Error(`There is no operation ${name}.`);
   return { query, operationName: name, variables, token };
 }
+
+/** The variable `filterBy` that the web app sends with `RoundTableEvents`. */
+export const MAIN_FILTER = { exceptKinds: ["POSITION_TAKEN", "TRANSLATIONS_CHANGED"] };

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { DemoClient, headCodesOf } from "../demo-client.js";
 import { Device } from "../device.js";
+import { MAIN_FILTER } from "../operations.js";
 
 const LOCALES = ["EN", "FR", "ES", "AR"];
 const COMMENT =
@@ -207,6 +208,7 @@ export class Room extends Crowd {
     device.subscribe("RoundTableEvents", {
       roundTableId: this.id,
       after: liveCursor,
+      filterBy: MAIN_FILTER,
       withOutlook: false,
       ...selection,
     });

@@ -7,7 +7,7 @@ import { Session } from "../../clients/sdk/session.js";
 import { SessionTokens, type Tokens } from "../../clients/sdk/session-tokens.js";
 import { LiveStore, type Loaded, type StoreOptions, type StoreState } from "../../clients/sdk/store.js";
 import { ACCESS_TOKEN_SECONDS, type AccessTokens } from "../../src/platform/auth/tokens.js";
-import { webRequest } from "../operations.js";
+import { MAIN_FILTER, webRequest } from "../operations.js";
 
 interface Turnout {
   readonly voted: number;
@@ -79,7 +79,12 @@ export class Phone {
       query: webRequest(name, variables).query,
       variables,
     });
-    const events = subscriptionTo("RoundTableEvents", { roundTableId, withOutlook: false, withVoters: false });
+    const events = subscriptionTo("RoundTableEvents", {
+      roundTableId,
+      filterBy: MAIN_FILTER,
+      withOutlook: false,
+      withVoters: false,
+    });
     this.start({ load, subscription: events }).onEvent((message) => this.receive(message));
     this.start({ load, subscription: subscriptionTo("DelegateOwnEvents", { roundTableId }) });
     const subscribe: Subscribe<string> = (payload, sink) => this.session.subscribe(payload, withCursor(sink));

@@ -274,8 +274,8 @@ async function buildScene() {
   await expectSuccess(chair.mutate("correctText", { ...corrected, expectedVersion: 1, title: "Corrected" }));
   const { subjectId, wordingHash } = await taskFor(chair, roundTableId, "An idea");
   const special: Record<string, object> = {
-    requestTranslation: { subjectId, locale: "FR" },
-    saveTranslation: { subjectId, wordingHash, locale: "FR" },
+    requestTranslation: { subjectId, part: "", locale: "FR" },
+    saveTranslation: { subjectId, part: "", wordingHash, locale: "FR" },
     addDelegate: { participationId: null, name: "New", function: "ADVISER" },
     appoint: { role: "RAPPORTEUR" },
     callAttendance: { entries },

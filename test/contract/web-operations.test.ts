@@ -113,9 +113,17 @@ describe("the GraphQL operations of the web app", () => {
   });
 
   const subscriptions = operations.filter(({ definition }) => definition.operation === OperationTypeNode.SUBSCRIPTION);
-  // The events of these go to one person or delegation only, or to the few people who run the polls of a presentation.
+  // The events of these go to one person or delegation only, or to the few people who run the polls of a presentation or translate.
   const shared = subscriptions.filter(
-    ({ name }) => !["BreakoutOwnSupport", "DelegateOwnEvents", "OwnNoticeChanges", "PresentationPolls"].includes(name),
+    ({ name }) =>
+      ![
+        "BreakoutOwnSupport",
+        "DelegateOwnEvents",
+        "LiveTranslationDesk",
+        "OwnNoticeChanges",
+        "RoomLanguages",
+        "PresentationPolls",
+      ].includes(name),
   );
   it.each(shared)("$name is executed once for all subscribers with the same access", ({ name, sent }) => {
     expect(sharingOf(builtSchema, parse(asGraphcacheSends(sent)), name)).toMatchObject({

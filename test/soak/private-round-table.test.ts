@@ -195,6 +195,10 @@ describe("a round table that does not admit the viewer", () => {
     decidedBallotId = await decide(roundTable);
     ids = await addOneOfEach(roundTable);
     conferenceIds = await idsOfConference();
+    const page = "totalCount pageInfo { hasNextPage } nodes { text } edges { cursor node { original } }";
+    const { query } = minimalOperation(queries.find(({ name }) => name === "roundTable")!);
+    const translations = query.replace("__typename", `translations(parentId: "${ids.agendaItemId}") { ${page} }`);
+    documents.set("roundTable", [...documents.get("roundTable")!, translations]);
     // After that, every other round table publishes an event.
     for (const { conference, secretariat } of [
       { conference: viewers.conference, secretariat: viewers.as.secretariat },
@@ -532,7 +536,7 @@ describe("a round table that does not admit the viewer", () => {
       for (const together of groups) {
         const inputs = together.map(({ root, id }) => [
           root.name,
-          minimalOperation(root, given(id)).variables["input"],
+          minimalOperation(root, { part: "", ...given(id) }).variables["input"],
         ]);
         const declared = together.map(({ root }) => `$${root.name}: ${String(root.field.args[0]!.type)}`);
         const fields = together.map(
@@ -603,9 +607,13 @@ describe("a round table that does not admit the viewer", () => {
           tryAll(person, attemptsWith(CONFERENCE_IDS), (id) => ({ roundTableId, [id]: value(id) }));
         const answers = await tryWith((id) => conferenceIds[id as ConferenceId]);
         const otherAnswers = answers.filter((answer) => !answer.includes('{"__typename":"NotFound"'));
-        // Only the secretariat may appoint people, which the server checks first.
+        // Only the secretariat may appoint people and assign translators, which the server checks first.
         expect(otherAnswers).toEqual(
-          person.startsWith("secretariat") ? [] : [expect.stringContaining('"appoint":{"__typename":"NotEntitled"')],
+          person.startsWith("secretariat")
+            ? []
+            : ["appoint", "assignTranslator"].map((name) =>
+                expect.stringContaining(`"${name}":{"__typename":"NotEntitled"`),
+              ),
         );
         expect(await tryWith(() => SOME_UUID)).toEqual(answers);
       },
@@ -625,7 +633,8 @@ describe("a round table that does not admit the viewer", () => {
       };
       for (const root of subscriptions) {
         const { query } = minimalOperation(root);
-        const withCursor = query.replace("(roundTableId:", `(after: "${cursor}", roundTableId:`);
+        const takesCursor = root.field.args.some(({ name }) => name === "after");
+        const withCursor = takesCursor ? query.replace("(roundTableId:", `(after: "${cursor}", roundTableId:`) : query;
         for (const document of new Set([query, withCursor])) {
           const answers = await Promise.all(
             [

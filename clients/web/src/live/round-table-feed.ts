@@ -51,6 +51,8 @@ const EVENTS_THAT_NEED_A_RELOAD = [
   "RoundTableOpeningUndoneEvent",
 ];
 
+const FILTER = { exceptKinds: ["POSITION_TAKEN", "TRANSLATIONS_CHANGED"] };
+
 /**
  * All phones in a hall receive an event at the same moment. These are the times, in milliseconds, over which they
  * spread their requests: short for what everybody is looking at, long for the rest.
@@ -87,7 +89,7 @@ export class RoundTableFeed {
     details: VoteDetails,
     subscribe = api.subscribe,
   ) {
-    const variables = { roundTableId, withOutlook: false, ...details };
+    const variables = { roundTableId, filterBy: FILTER, withOutlook: false, ...details };
     this.store = new Store({
       load: (signal) => this.load(signal),
       // Votes are delayed by the throttle. The page must not be called up to date before they are shown.

@@ -85,7 +85,7 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
           className="button is-main"
           disabled={isBusy || isChanged || task.isBlocked || draft.text.trim() === ""}
         >
-          {t(isAsking ? "queue.saveAnyway" : "queue.save")} <kbd dir="ltr">Ctrl+Enter</kbd>
+          {t(isAsking ? "queue.saveAnyway" : "queue.save")} <kbd>{t("queue.keys")}</kbd>
         </button>
       </div>
     </form>
