@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
-import { agree, delegationIdOf, replaceWords } from "../support/drafting.js";
+import { agree, correctWords, delegationIdOf, replaceWords } from "../support/drafting.js";
 import { adopt, forward, openRegions, propose, type Regions } from "../support/plenary.js";
 import { expectSuccess } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
@@ -75,6 +75,31 @@ it("stay through several changes of a title and a paragraph, until they are tran
   const { amendment } = await expectSuccess(zambia.mutate("proposeAmendment", input, "amendment { id }"));
   await agree(regions.africa.chair, amendment.id);
   expect(await outdatedIn(id)).toEqual([["Réponses précoces", 4, "Early Late"]]);
+});
+
+it("include those that an editorial correction has kept, until somebody rewords or checks them", async () => {
+  const id = await propose(regions.africa, "head-zm", { title: "Replies", text: ENGLISH });
+  await translate(id, "Réponses", `${REPLY}\n\n${REPORT}`);
+  const correct = (before: string, after: string) =>
+    expectSuccess(correctWords(regions.africa.chair, id, before, after));
+  const kept = async (): Promise<string[]> => {
+    const selection = "currentVersion { languages { keptAfterCorrection { pieces { op text } } } }";
+    const { languages } = (await recommendationOf(zambia, id, selection)).currentVersion;
+    const pieces = languages.flatMap((one: any) => one.keptAfterCorrection).flatMap((one: any) => one.pieces);
+    return pieces.flatMap(({ op, text }: any) => (op === "INSERT" ? text : []));
+  };
+  await correct("months.", "months;");
+  expect(await kept()).toEqual([]);
+  await correct("six", "nine");
+  await correct("Urges", "Asks");
+  await correct("report", "reply");
+  expect(await kept()).toEqual(["Asks", "nine", "reply"]);
+  const text = `${REPLY}\n\nDemande une réponse.`;
+  const draft = { recommendationId: id, expectedVersion: 5, locale: "FR", text, isConformed: false };
+  await expectSuccess(secretariat.mutate("fileTranslation", draft));
+  expect(await kept()).toEqual(["Asks", "nine"]);
+  await translate(id, "Réponses", text);
+  expect(await kept()).toEqual([]);
 });
 
 it("go with a text that is forwarded and then merged", async () => {

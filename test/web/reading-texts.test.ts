@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
+import { correctWords } from "../support/drafting.js";
 import { expectSuccess } from "../support/presentation.js";
 import { button, changeOn, DraftingRoundTable, PARAGRAPHS } from "./drafting-round-table.js";
 import {
@@ -72,7 +73,7 @@ describeInBrowser("a text in the language of its readers", () => {
     await expectText(french.locator(".translation-changes ins"), "Invites");
     await expectText(lines.last(), /^Invites bureaus[^]+\[three/);
     await expectAccessible(french, "an outdated paragraph with open changes");
-    await expectText(hall.locator("[data-outdated]:lang(fr)"), /^Traduction non actualisée\s: Exhorte/);
+    await expectText(hall.locator("[data-outdated]:lang(fr)"), /^Traduction non actualisée\. Exhorte/);
     await hall.context().close();
   });
 
@@ -95,5 +96,16 @@ describeInBrowser("a text in the language of its readers", () => {
     await button(card, "voir l’original").click();
     await expectText(card, /three[^]+Original en anglais/);
     await hall.context().close();
+  });
+
+  it("is marked as out of date after an editorial correction of its words, until it is checked again", async () => {
+    await room.nextText(PARAGRAPHS.slice(5, 6));
+    await translate("FR", FRENCH);
+    await room.focus(1);
+    const { page } = await room.table.visit("demo-delegate-sn", { ...SMALL_PHONE, language: "fr" });
+    await expectSuccess(correctWords(room.table.demo.chair, room.textId, "six", "nine"));
+    await expectText(page.locator(".drafting-passage"), /six mois[^]+Traduction non actualisée[^]+nine/);
+    await translate("FR", FRENCH.replace("six", "neuf"), { expectedVersion: 2 });
+    await expectText(page.locator(".drafting-passage"), /neuf mois[^]+Traduit de l’anglais · voir l’original$/);
   });
 });

@@ -9,6 +9,7 @@ import { conferenceById } from "../conference/conference.loaders.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
+import { keptTranslationsOf } from "./kept-translations.loaders.js";
 import { labelOf } from "./numbering.rules.js";
 import { compareVersionsCached } from "./version-diff.js";
 import { OutdatedTranslation, Paragraph, ParagraphChange, TextPiece, VersionLanguage } from "./paragraph.types.js";
@@ -175,6 +176,18 @@ export class VersionLanguageResolver {
     return (await context.load(outdatedTextsOf, versionId)).filter(
       (one) => one.locale === locale && one.index !== null,
     );
+  }
+
+  @shareable
+  @FieldResolver(() => [OutdatedTranslation], {
+    description:
+      "The translations that stayed in this version, as drafts, when an editorial correction changed words of their paragraph. They are outdated until somebody rewords them or conforms the language.",
+  })
+  async keptAfterCorrection(
+    @Root() { versionId, locale }: VersionLanguage,
+    @Ctx() context: Context,
+  ): Promise<OutdatedTranslation[]> {
+    return (await context.load(keptTranslationsOf, versionId)).filter((one) => one.locale === locale);
   }
 
   @shareable

@@ -15,6 +15,7 @@ import { requireStaffWriter } from "../../recommendation/chairs-text.js";
 import { paragraphNumbers } from "../../recommendation/numbering.rules.js";
 import { RecommendationVersion } from "../../recommendation/recommendation-version.entity.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
+import { hasSameWords } from "../../recommendation/same-words.rules.js";
 import { type MergedTranslation, readCurrentText } from "../../recommendation/text-versions.js";
 import { refuseInput, refuseState, requireRoom } from "../../refusals.js";
 import { lockRow, requireNotOver } from "../../round-table/access.js";
@@ -23,7 +24,7 @@ import { EDITORIAL_CONTENT } from "./editorial-correction.audit.js";
 import { EditorialCorrection } from "./editorial-correction.entity.js";
 import { TextCorrectedEvent, TextCorrectionUndoneEvent } from "./editorial-correction.events.js";
 import type { CorrectTextInput, UndoTextCorrectionInput } from "./editorial-correction.inputs.js";
-import { hasSameWords, quotedWords, withCorrectedEnd } from "./editorial-correction.rules.js";
+import { quotedWords, withCorrectedEnd } from "./editorial-correction.rules.js";
 import { requireCorrection, requireRequest } from "./require-correction.js";
 import { type Step, writeCorrection } from "./write-correction.js";
 

@@ -9,6 +9,7 @@ import { amendmentsOf, amendmentTextsOf } from "../amendments/amendment.loaders.
 import { isUnsettled } from "../amendments/amendment.rules.js";
 import { changesOf } from "../amendments/change.rules.js";
 import { inLanguage } from "../amendments/merge-translations.js";
+import { keptTranslationsOf } from "../kept-translations.loaders.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { outdatedTextsOf } from "../recommendation.loaders.js";
 import type { Option } from "./brackets.rules.js";
@@ -54,7 +55,10 @@ export class NegotiatingTextResolver {
     const originals = new Map(rows.some(needsOriginal) ? rowsIn(null).flatMap(byKeys) : []);
     const isIncomplete = translation !== null && rows.some((row) => row.locale === text.locale);
     const earlier = isIncomplete ? await context.load(outdatedTextsOf, text.version.id) : [];
-    const outdated = new Map(earlier.filter((one) => one.locale === locale).map((one) => [one.paragraphId, one]));
+    const kept = translation ? await context.load(keptTranslationsOf, text.version.id) : [];
+    const outdated = new Map(
+      [...earlier, ...kept].filter((one) => one.locale === locale).map((one) => [one.paragraphId, one]),
+    );
     const byNumber = new Map(open.map((one) => [one.number, one]));
     const [title, ...paragraphs] = rows.map((row) => {
       const original = needsOriginal(row) && originals.get(row.key);

@@ -112,7 +112,8 @@ export class BracketedParagraph {
   original!: BracketedParagraph | null;
   @Field(() => OutdatedTranslation, {
     nullable: true,
-    description: "Its earlier translation into the requested language; null if there is none, or a current one.",
+    description:
+      "Its outdated translation into the requested language, if it has one. After an editorial correction, this is still the wording of `pieces`: see `VersionLanguage.keptAfterCorrection`.",
   })
   outdated!: OutdatedTranslation | null;
 }

@@ -78,26 +78,25 @@ function Reading({ line, outline: { text, amendments: open }, quoted, hasLabel }
         {label}
       </>
     );
-  if (!line.outdated)
-    return (
-      <>
-        {own}
-        {line.untranslated.length > 0 ? below : label}
-      </>
-    );
+  const { outdated } = line;
+  const lacksChanges = line.locale === from ? hasProposals(line) : line.untranslated.length > 0;
   return (
     <>
-      <ParagraphLine
-        level={line.level}
-        label={hasLabel ? (line.paragraph?.label ?? null) : null}
-        lang={language()}
-        headingLevel={2}
-      >
-        {line.outdated.text}
-      </ParagraphLine>
-      {label}
-      <ChangedSince outdated={line.outdated} from={from} />
-      {hasProposals(line) && below}
+      {outdated && line.locale === from ? (
+        <ParagraphLine
+          level={line.level}
+          label={hasLabel ? (line.paragraph?.label ?? null) : null}
+          lang={language()}
+          headingLevel={2}
+        >
+          {outdated.text}
+        </ParagraphLine>
+      ) : (
+        own
+      )}
+      {(outdated || !lacksChanges) && label}
+      {outdated && <ChangedSince outdated={outdated} from={from} />}
+      {lacksChanges && below}
     </>
   );
 }

@@ -62,6 +62,9 @@ export function PassageInLanguages({ texts, index, isAlone }: PassageProps) {
               .map((one) => (
                 <Line key={one.key} line={one} open={outline.amendments} hasLabel={!isAlone} />
               ))}
+            {passage.own.outdated && wanted !== from && (
+              <p className="hall-state-note">{hallLanguage.t("drafting.hall.outdated")}</p>
+            )}
             {lacksChanges(passage, wanted) && (
               <p className="hall-state-note">{hallLanguage.t("drafting.hall.untranslated")}</p>
             )}
@@ -69,9 +72,10 @@ export function PassageInLanguages({ texts, index, isAlone }: PassageProps) {
         </div>
       ))}
       {texts.map(({ hallLanguage: { language, t }, outline }) => {
-        const { outdated } = outline.passages[index]!.own;
+        const { outdated, locale } = outline.passages[index]!.own;
         return (
-          outdated && (
+          outdated &&
+          locale === from && (
             <OutdatedWords
               key={language}
               words={outdated.text}

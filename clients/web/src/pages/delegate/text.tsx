@@ -161,7 +161,7 @@ function Paragraphs({
   const own = version.languages.find((one) => one.locale === locale());
   const isOriginal = version.originalLocale === locale();
   const originals = new Map(version.original.map((one) => [one.paragraphId, one]));
-  const outdated = new Map(own?.outdated.map((one) => [one.paragraphId, one]));
+  const outdated = new Map(own?.outdated.concat(own.keptAfterCorrection).map((one) => [one.paragraphId, one]));
   const isAbsent = version.paragraphs.every(({ paragraphId, text }) => text === null && !outdated.has(paragraphId));
   const state = own?.conformity
     ? enumLabel("conformity", own.conformity)
@@ -187,7 +187,7 @@ function Paragraphs({
       <Commented className="paragraphs">
         {(isBeside) =>
           version.paragraphs.map(({ paragraphId, kind, level, label, number, text }) => {
-            const former = text === null && !wantsOriginal ? outdated.get(paragraphId) : undefined;
+            const former = wantsOriginal ? undefined : outdated.get(paragraphId);
             const shown = wantsOriginal ? null : (text ?? former?.text ?? null);
             const original = originals.get(paragraphId);
             const lang = (shown === null ? version.originalLocale : locale()).toLowerCase();
@@ -197,7 +197,7 @@ function Paragraphs({
                   <ParagraphLine level={level} label={shown === null ? (original?.label ?? null) : label} lang={lang}>
                     <Words paragraphId={paragraphId} text={shown ?? original?.text ?? ""} />
                   </ParagraphLine>
-                  {text === null && !wantsOriginal && !isAbsent && (
+                  {(former || (shown === null && !wantsOriginal && !isAbsent)) && (
                     <TranslationLabel state={former ? "outdated" : "waiting"} from={version.originalLocale} />
                   )}
                   {former && <ChangedSince outdated={former} from={version.originalLocale} />}

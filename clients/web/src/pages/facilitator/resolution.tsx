@@ -18,7 +18,7 @@ export function Resolution({ text }: { readonly text: TextDetails }) {
   const { paragraphs, original, originalLocale, languages } = text.currentVersion;
   const [showsOriginal, setOriginal] = useState(false);
   const own = languages.find((one) => one.locale === locale() && one.locale !== originalLocale);
-  const outdated = new Map(own?.outdated.map((one) => [one.paragraphId, one]));
+  const outdated = new Map(own?.outdated.concat(own.keptAfterCorrection).map((one) => [one.paragraphId, one]));
   const isTranslated = outdated.size > 0 || paragraphs.some((one) => one.text !== null);
   const open = openAmendments(text);
   const placed = byParagraph(open, new Set(paragraphs.map(({ paragraphId }) => paragraphId)));
@@ -61,7 +61,7 @@ export function Resolution({ text }: { readonly text: TextDetails }) {
                         <Words paragraphId={paragraphId} text={former?.text ?? shown.text ?? ""} />
                       )}
                     </ParagraphLine>
-                    {isMissing && (!isReplaced || former) && (
+                    {(former || (isMissing && !isReplaced)) && (
                       <TranslationLabel state={former ? "outdated" : "waiting"} from={originalLocale} />
                     )}
                     {former && <ChangedSince outdated={former} from={originalLocale} />}

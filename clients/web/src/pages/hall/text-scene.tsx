@@ -51,9 +51,16 @@ type Version = Text["currentVersion"];
 function InLanguages({ paragraph, version }: { paragraph: Version["paragraphs"][number]; version: Version }) {
   const { paragraphId, level, texts } = paragraph;
   const languages = useHallLanguages();
-  const wanted = languages.map(({ language }) => language.toUpperCase());
-  const textIn = (locale: string) => texts.find((one) => one.locale === locale);
-  const shown = new Set(wanted.map((locale) => textIn(locale) ?? textIn(version.originalLocale)!));
+  const outdatedIn = (language: Language): string | undefined => {
+    const own = version.languages.find(({ locale }) => languageOf(locale) === language);
+    return [...(own?.outdated ?? []), ...(own?.keptAfterCorrection ?? [])].find(
+      (one) => one.paragraphId === paragraphId,
+    )?.text;
+  };
+  const original = texts.find(({ locale }) => locale === version.originalLocale)!;
+  const currentIn = (language: Language) =>
+    !outdatedIn(language) && texts.find(({ locale }) => languageOf(locale) === language);
+  const shown = new Set(languages.map(({ language }) => currentIn(language) || original));
   return (
     <>
       {[...shown].map(({ locale, text }, place) => (
@@ -64,8 +71,7 @@ function InLanguages({ paragraph, version }: { paragraph: Version["paragraphs"][
         </div>
       ))}
       {languages.map(({ language, t: say }) => {
-        const outdated = version.languages.find(({ locale }) => languageOf(locale) === language)?.outdated;
-        const words = outdated?.find((one) => one.paragraphId === paragraphId)?.text;
+        const words = outdatedIn(language);
         return words && <OutdatedWords key={language} words={words} language={language} note={say("hall.outdated")} />;
       })}
     </>

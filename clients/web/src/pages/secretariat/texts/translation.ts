@@ -75,7 +75,9 @@ export function rowsOf(
   const { title, originalLocale, paragraphs, languages } = text.currentVersion;
   const target = languages.find(({ locale }) => locale === to);
   const filedTitle = target?.title ?? "";
-  const outdated = new Map(target?.outdated.map((one) => [one.paragraphId, one]));
+  const outdated = new Map(
+    [...(target?.outdated ?? []), ...(target?.keptAfterCorrection ?? [])].map((one) => [one.paragraphId, one]),
+  );
   const rowOf = (key: string, place: Place, original: string, source: string, filed: string): Row => {
     const earlier = key === TITLE ? target?.outdatedTitle : outdated.get(key);
     const mine = isEditable(key) ? typed[key] : undefined;
@@ -86,7 +88,7 @@ export function rowsOf(
       const isDone = mine.isDone && !changes && other === null && mine.text.trim() !== "";
       return { ...base, translation: mine.text, translatedFrom: mine.original, other, isDone, changes };
     }
-    if (filed || !earlier)
+    if (!earlier || (filed && filed !== earlier.text))
       return { ...base, translation: filed, translatedFrom: original, isDone: filed !== "", changes: null };
     const { text: translation, pieces: changes } = earlier;
     const translatedFrom = changes.map(({ op, text: piece }) => (op === "INSERT" ? "" : piece)).join("");
