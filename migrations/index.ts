@@ -101,6 +101,7 @@ import { LeadDiscussion1764000320000 } from "./1764000320000-LeadDiscussion.js";
 import { CreateTranslation1764000330000 } from "./1764000330000-CreateTranslation.js";
 import { KeepOutdatedTitles1764000332000 } from "./1764000332000-KeepOutdatedTitles.js";
 import { KeepPublishedTitles1764000332100 } from "./1764000332100-KeepPublishedTitles.js";
+import { CreateProposal1764000333000 } from "./1764000333000-CreateProposal.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -207,4 +208,5 @@ export const MIGRATIONS = [
   CreateTranslation1764000330000,
   KeepOutdatedTitles1764000332000,
   KeepPublishedTitles1764000332100,
+  CreateProposal1764000333000,
 ];

@@ -161,6 +161,8 @@ export const REASONS = {
   NO_TRANSLATION_ENGINE: "The operator has connected no translation engine to this server.",
   ORIGINAL_CHANGED: "The original has changed since the translator read it.",
   OTHER_TRANSLATION_ENGINE: "The translation engine is at another address than the one that was agreed to.",
+  PROPOSAL_ENDED: "The proposal no longer waits for its wording.",
+  PROPOSAL_WORDED: "The proposal has another wording already, and is an amendment.",
   TRANSLATED_MEANWHILE: "A colleague has saved another translation meanwhile.",
 
   // Comments

@@ -11,6 +11,9 @@ export const QUOTAS = {
   textsWithForwarded: 1_000,
   /** Of a delegation or of the staff at a round table, without those that were proposed or discarded. */
   privateDrafts: 20,
+  /** To one text, without those that became amendments. */
+  proposalsOfDelegation: 100,
+  waitingProposals: 300,
   /** Of a text, with undone ones. */
   editorialCorrections: 200,
   /** What one of them may take out, and put in. More than that is a matter for the room. */

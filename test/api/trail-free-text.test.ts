@@ -240,6 +240,9 @@ describe("free text and the audit trail", () => {
     const amendmentId = await send(kenya!, "proposeAmendment", change, "amendment");
     await send(secretariat!, "fileAmendmentTranslation", { amendmentId, locale: "FR", text: TEXT });
     await send(chair, "ruleOnAmendment", { amendmentId, isInOrder: false, reason: TEXT });
+    const own = { recommendationId, expectedVersion: 2, paragraphId, locale: "FR", text: TEXT, startText: TEXT };
+    const proposalId = await send(kenya!, "proposeInOwnLanguage", own, "proposal");
+    await send(chair, "declineProposal", { proposalId, reason: TEXT });
     const changes = { recommendationId, expectedVersion: 2, title: TEXT, changes: [{ kind: "ADD", text: TEXT }] };
     const changeId = await send(kenya!, "proposeAmendment", changes, "amendment");
     const correction = { amendmentId: changeId, expectedVersion: 2, wordings: [{ changeId, text: TEXT }] };

@@ -47,6 +47,7 @@ const AFTER_TRAIL = {
     reopenConference reopenRoundTable withdrawDelegation
     admitJoinRequests closeJoining openJoining refuseJoinRequests undoJoinAdmissions
     assignTranslator moveRecommendation restoreIntervention saveTranslation
+    declineProposal proposeInOwnLanguage withdrawProposal
     confirmCorrigendum proposeCorrigendum withdrawCorrigendum
     agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
     closeAgendaItem closeBreakout closePoll closeQuestions closeRanking closeSpeakersList closeStrawPoll
@@ -273,6 +274,8 @@ async function buildScene() {
   const corrected = { recommendationId: await propose(table, "head-ke", draft) };
   await expectSuccess(chair.mutate("correctText", { ...corrected, expectedVersion: 1, title: "Corrected" }));
   const { subjectId, wordingHash } = await taskFor(chair, roundTableId, "An idea");
+  const inFrench = { ...corrected, expectedVersion: 2, locale: "FR", text: "Davantage." };
+  const waiting = { proposalId: await create(head, "proposeInOwnLanguage", inFrench, "proposal") };
   const special: Record<string, object> = {
     requestTranslation: { subjectId, part: "", locale: "FR" },
     saveTranslation: { subjectId, part: "", wordingHash, locale: "FR" },
@@ -302,6 +305,9 @@ async function buildScene() {
     proposeAmendment: { kind: "ADD" },
     proposeDraft: { recommendationId: await create(head, "draftRecommendation", draft, "recommendation") },
     proposePrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft") },
+    proposeInOwnLanguage: inFrench,
+    declineProposal: waiting,
+    withdrawProposal: waiting,
     restoreIntervention: skipped,
     reviseRecommendation: plain,
     ruleOnAmendment: { isInOrder: true },

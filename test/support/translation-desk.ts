@@ -5,7 +5,7 @@ import { expectSuccess } from "./presentation.js";
 import type { TestServer } from "./server.js";
 
 const TASK = `kind subjectId part locale original originalLocale wordingHash text machineText state urgency requestCount
-  earlierText pieces { op text } isBlocked takenBy delegation { country { code } } symbol paragraphNumber itemPosition`;
+  earlierText pieces { op text } missedPieces { op text } isBlocked takenBy delegation { country { code } } symbol paragraphNumber itemPosition`;
 
 /** The open African round table of a new conference, with one translator. */
 export interface DeskRoundTable extends OpenRoundTable {

@@ -7,6 +7,8 @@ const SHARES: Readonly<Record<string, string>> = {
   "texts of a round table": "texts that a delegation writes at a round table, with drafts and withdrawn ones",
   "texts of the plenary, when one is forwarded or merged":
     "texts that a delegation writes at a round table, with drafts and withdrawn ones",
+  "proposals to a text that wait for their wording":
+    "proposals of a delegation to a text in its own language, without worded ones",
   "open amendments to a text": "amendments of a delegation to a text, without adopted ones",
   "amendments to a text, with settled ones": "amendments of a delegation to a text, without adopted ones",
   "open requests for the floor at a round table; points of order stay possible":

@@ -13,6 +13,7 @@ import { CORRIGENDUM_OUTCOME_ROWS, CORRIGENDUM_ROWS } from "../corrigenda/corrig
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
 import { ENTERED_TEXT_ROWS, TEXT_ROWS, VERSION_ROWS } from "../recommendation/recommendation.audit.js";
 import { PERSONAL_DATA_ROWS } from "../conference/personal-data.audit.js";
+import { PROPOSAL_ROWS } from "../recommendation/proposals/proposal.audit.js";
 
 /**
  * A table that the audit trail covers. `key`: its primary key. `condition`: SQL that selects the rows of a conference
@@ -54,6 +55,7 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
     key: ["id"],
     condition: "round_table_id IN (SELECT id FROM round_table WHERE conference_id = $1)",
   },
+  { ...PROPOSAL_ROWS, key: ["id"], condition: `recommendation_id ${OF_TEXT}` },
   { ...CORRIGENDUM_ROWS, key: ["id"], condition: `recommendation_id ${OF_TEXT}` },
   { ...CORRIGENDUM_OUTCOME_ROWS, key: ["corrigendum_id"], condition: `recommendation_id ${OF_TEXT}` },
   { ...CREDENTIAL_DECISION_ROWS, key: ["id"], condition: "conference_id = $1" },

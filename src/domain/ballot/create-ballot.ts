@@ -35,6 +35,8 @@ import { publishBallotEvent } from "./publish-ballot-event.js";
 import { MotionKind } from "./motions/motion.enums.js";
 import type { motionAsSubject } from "./motions/motion-subject.js";
 import { changeState } from "./settle-motion.js";
+import { lapseProposals } from "../recommendation/end-proposals.js";
+import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
 
 export interface OpenedBallot {
   readonly ballot: Ballot;
@@ -117,14 +119,20 @@ export async function createBallot(
   await auditOpening(tx, id);
   const turnout = { voted: 0, eligible, present: counts.presentAtOpen };
   publishBallotEvent(tx, BallotOpenedEvent, ballot, { ballotId: ballot.id, turnout });
-  await beginConsideration(tx, recommendation, motion !== null);
+  await beginConsideration(tx, recommendation, input);
   return { ballot, warnings };
 }
 
-async function beginConsideration(tx: Transaction, recommendation: Recommendation, isMotion: boolean): Promise<void> {
+async function beginConsideration(
+  tx: Transaction,
+  recommendation: Recommendation,
+  { motion, amendmentId }: ValidatedRequest,
+): Promise<void> {
   const state = RecommendationState.UNDER_CONSIDERATION;
-  if (isMotion) await changeState(tx, recommendation, state);
-  else await tx.update(Recommendation, { id: recommendation.id }, { state });
+  if (motion) return changeState(tx, recommendation, state);
+  await tx.update(Recommendation, { id: recommendation.id }, { state });
+  if (amendmentId === null)
+    await lapseProposals(tx, { recommendationId: recommendation.id }, ProposalLapseCause.TEXT_PUT_TO_VOTE);
 }
 
 async function requireSecrecy(tx: EntityManager, secrecy: SealingService): Promise<void> {

@@ -21,6 +21,8 @@ import { hasOperativeParagraph } from "./operative.rules.js";
 import { MotionResult } from "./motions/motion.enums.js";
 import { RecommendationStateChangedEvent } from "./motion.events.js";
 import { divide, resultOf } from "./motion.rules.js";
+import { lapseProposals } from "../recommendation/end-proposals.js";
+import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
 
 const { DEFERRED, NOT_ADOPTED, UNDER_CONSIDERATION } = RecommendationState;
 
@@ -83,6 +85,8 @@ export async function changeState(tx: Transaction, text: Recommendation, state: 
   if (text.state === state) return;
   await tx.update(Recommendation, { id: text.id }, { state });
   tx.publish(RecommendationStateChangedEvent, text.roundTableId, { recommendationId: text.id });
+  if (state === DEFERRED || state === NOT_ADOPTED)
+    await lapseProposals(tx, { recommendationId: text.id }, ProposalLapseCause.TEXT_ENDED);
 }
 
 /** What the result of a motion does to its text. */

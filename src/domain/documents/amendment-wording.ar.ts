@@ -3,9 +3,11 @@ import type { enAmendments } from "./amendment-wording.en.js";
 export const arAmendments: typeof enAmendments = {
   "amendment.written": "اقترح وفد {name} {changes} ({symbol}).",
   "amendment.oral": "اقترح وفد {name} شفوياً {changes} ({symbol}، وتولّى إدخاله {person}).",
+  "amendment.translated": "اقترح وفد {name} {changes} ({symbol}، وتولّى ترجمته {person}).",
   "amendment.byChair": "اقترحت الرئاسة {changes} ({symbol}).",
   "amendment.written.bare": "اقترح وفد {name} التعديل {symbol}.",
   "amendment.oral.bare": "اقترح وفد {name} شفوياً التعديل {symbol}، وتولّى إدخاله {person}.",
+  "amendment.translated.bare": "اقترح وفد {name} التعديل {symbol}، وتولّى ترجمته {person}.",
   "amendment.byChair.bare": "اقترحت الرئاسة التعديل {symbol}.",
   "amendment.asAmended": "{symbol}، بصيغته المعدّلة بموجب {others}",
   "amendment.erased": "وقد مُحي نصه.",

@@ -2,9 +2,11 @@
 export const enAmendments = {
   "amendment.written": "{name} proposed {changes} ({symbol}).",
   "amendment.oral": "{name} orally proposed {changes} ({symbol}, entered by {person}).",
+  "amendment.translated": "{name} proposed {changes} ({symbol}, translated by {person}).",
   "amendment.byChair": "The chair proposed {changes} ({symbol}).",
   "amendment.written.bare": "{name} proposed the amendment {symbol}.",
   "amendment.oral.bare": "{name} proposed the amendment {symbol} orally; {person} entered it.",
+  "amendment.translated.bare": "{name} proposed the amendment {symbol}; {person} translated it.",
   "amendment.byChair.bare": "The chair proposed the amendment {symbol}.",
   "amendment.asAmended": "{symbol}, as amended by {others}",
   "amendment.erased": "Its words were erased.",

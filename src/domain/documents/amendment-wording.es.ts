@@ -3,9 +3,11 @@ import type { enAmendments } from "./amendment-wording.en.js";
 export const esAmendments: typeof enAmendments = {
   "amendment.written": "La delegación de {name} propuso {changes} ({symbol}).",
   "amendment.oral": "La delegación de {name} propuso oralmente {changes} ({symbol}, que registró {person}).",
+  "amendment.translated": "La delegación de {name} propuso {changes} ({symbol}, que tradujo {person}).",
   "amendment.byChair": "La presidencia propuso {changes} ({symbol}).",
   "amendment.written.bare": "La delegación de {name} propuso la enmienda {symbol}.",
   "amendment.oral.bare": "La delegación de {name} propuso oralmente la enmienda {symbol}, que registró {person}.",
+  "amendment.translated.bare": "La delegación de {name} propuso la enmienda {symbol}, que tradujo {person}.",
   "amendment.byChair.bare": "La presidencia propuso la enmienda {symbol}.",
   "amendment.asAmended": "{symbol}, con las modificaciones de {others}",
   "amendment.erased": "Su texto fue borrado.",

@@ -3,9 +3,11 @@ import type { enAmendments } from "./amendment-wording.en.js";
 export const frAmendments: typeof enAmendments = {
   "amendment.written": "Une délégation ({name}) a proposé {changes} ({symbol}).",
   "amendment.oral": "Une délégation ({name}) a proposé oralement {changes} ({symbol}, saisi par {person}).",
+  "amendment.translated": "Une délégation ({name}) a proposé {changes} ({symbol}, traduit par {person}).",
   "amendment.byChair": "La présidence a proposé {changes} ({symbol}).",
   "amendment.written.bare": "Une délégation ({name}) a proposé l’amendement {symbol}.",
   "amendment.oral.bare": "Une délégation ({name}) a proposé oralement l’amendement {symbol}, saisi par {person}.",
+  "amendment.translated.bare": "Une délégation ({name}) a proposé l’amendement {symbol}, traduit par {person}.",
   "amendment.byChair.bare": "La présidence a proposé l’amendement {symbol}.",
   "amendment.asAmended": "{symbol}, tel que modifié par {others}",
   "amendment.erased": "Son libellé a été effacé.",

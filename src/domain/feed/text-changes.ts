@@ -29,7 +29,14 @@ const FREQUENT_EVENTS: readonly { readonly kinds: readonly string[]; readonly fi
 ];
 
 /** These change only the text that they name. */
-const EVENTS_OF_ONE_TEXT = ["ANY_AMENDMENT", "ANY_COMMENT", "POSITION_TAKEN", "PARAGRAPH_MARKED", "TRANSLATION_FILED"];
+const EVENTS_OF_ONE_TEXT = [
+  "ANY_AMENDMENT",
+  "ANY_COMMENT",
+  "ANY_PROPOSAL",
+  "POSITION_TAKEN",
+  "PARAGRAPH_MARKED",
+  "TRANSLATION_FILED",
+];
 
 /** Decides after which events of its round table some fields of a live text are executed again. Votes never count. */
 export function changeRuleFor(recommendationId: string): ChangeRule {

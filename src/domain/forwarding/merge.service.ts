@@ -31,6 +31,8 @@ import type { MergeRecommendationsInput } from "./forwarding.inputs.js";
 import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource } from "./create-text.js";
 import { isChairsText } from "../recommendation/chairs-text.js";
+import { lapseProposals } from "../recommendation/end-proposals.js";
+import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
 
 export const MAX_MERGED = 20;
 
@@ -89,6 +91,7 @@ export class MergeService {
       await tx.update(Recommendation, { id: In(ids) }, { state: RecommendationState.MERGED });
       const payload = { recommendationId: id, sourceIds: ids };
       tx.publish(RecommendationsMergedEvent, roundTable.id, payload);
+      for (const recommendationId of ids) await lapseProposals(tx, { recommendationId }, ProposalLapseCause.TEXT_ENDED);
       return tx.findOneByOrFail(Recommendation, { id });
     });
   }

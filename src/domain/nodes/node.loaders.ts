@@ -31,6 +31,7 @@ const TABLES = [
   "presentation",
   "priority_report",
   "private_draft",
+  "proposal",
   "ranking",
   "read_in",
   "recommendation",

@@ -41,6 +41,7 @@ import { interventionById } from "../speakers-list/speakers-list.loaders.js";
 import { strawPollById } from "../straw-polls/straw-poll.loaders.js";
 import { type Mention, mentionsOf, type NodeTable, roundTablesUnder } from "./node.loaders.js";
 import { Motion } from "../ballot/motion.types.js";
+import { shownProposalById } from "../recommendation/proposal.loaders.js";
 
 type Find = (context: Context, id: string) => Promise<object | null>;
 
@@ -103,6 +104,7 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   presentation: reachable(presentations.presentationById, isAdmitted),
   priority_report: reachable(breakouts.reportById, mayReadReport),
   private_draft: loadOwnDraft,
+  proposal: reachable(shownProposalById, isAdmitted),
   ranking: reachable(breakouts.rankingById, isAdmitted),
   read_in: reachable(readInById, async (context, { ballotId }) => {
     const ballot = await context.load(ballotById, ballotId);

@@ -10,6 +10,7 @@ import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Comment } from "../comments/comment.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { Announcement } from "./announcement.entity.js";
+import { Proposal } from "../recommendation/proposals/proposal.entity.js";
 
 export enum NoticeKind {
   MENTION = "MENTION",
@@ -28,6 +29,7 @@ export enum NoticeKind {
   ANNULMENT_PROPOSED = "ANNULMENT_PROPOSED",
   CORRIGENDUM_PROPOSED = "CORRIGENDUM_PROPOSED",
   CORRIGENDUM_NOT_CARRIED = "CORRIGENDUM_NOT_CARRIED",
+  PROPOSAL_ENDED = "PROPOSAL_ENDED",
 }
 registerEnumType(NoticeKind, {
   name: "NoticeKind",
@@ -60,6 +62,7 @@ registerEnumType(NoticeKind, {
       description:
         "Staff have corrected or withdrawn `Notice.amendment` of the viewer's delegation, or found that it is another delegation's.",
     },
+    PROPOSAL_ENDED: { description: "`Notice.proposal` of the viewer's delegation was declined or has lapsed." },
     ANNULMENT_PROPOSED: {
       description: "The annulment of `Notice.ballot` waits for a second person, and the viewer may confirm it.",
     },
@@ -142,6 +145,11 @@ export class Notice {
   @ForeignKey(() => Recommendation)
   @Column({ type: "uuid", nullable: true })
   recommendationId!: string | null;
+
+  @Index()
+  @ForeignKey(() => Proposal)
+  @Column({ type: "uuid", nullable: true })
+  proposalId!: string | null;
 
   @ForeignKey(() => BilateralRequest, { onDelete: "CASCADE" })
   @Column({ type: "uuid", nullable: true })

@@ -51,6 +51,9 @@ export const VISIBLE_NOTICES = `${PEOPLE}
       WHEN item.amendment_id IS NOT NULL THEN (
         SELECT r.removed_at IS NULL
         FROM amendment a JOIN recommendation r ON r.id = a.recommendation_id WHERE a.id = item.amendment_id)
+      WHEN item.proposal_id IS NOT NULL THEN (
+        SELECT r.removed_at IS NULL
+        FROM proposal o JOIN recommendation r ON r.id = o.recommendation_id WHERE o.id = item.proposal_id)
       WHEN item.recommendation_id IS NOT NULL THEN (
         SELECT r.removed_at IS NULL FROM recommendation r WHERE r.id = item.recommendation_id)
       WHEN item.bilateral_request_id IS NOT NULL THEN rights.represents

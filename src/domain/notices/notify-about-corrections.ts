@@ -9,6 +9,7 @@ export type Correction = Pick<Notice, "roundTableId"> &
     | { readonly kind: NoticeKind.IDEA_EDITED; readonly breakoutId: string; readonly ideaId: string }
     | { readonly kind: NoticeKind.PRIORITY_REMOVED; readonly breakoutId: string }
     | { readonly kind: NoticeKind.CHANGED_BY_STAFF; readonly amendmentId: string }
+    | { readonly kind: NoticeKind.PROPOSAL_ENDED; readonly proposalId: string }
     | { readonly kind: NoticeKind.ANNULMENT_PROPOSED; readonly ballotId: string }
     | { readonly kind: NoticeKind.CORRIGENDUM_PROPOSED; readonly recommendationId: string }
     | { readonly kind: NoticeKind.CORRIGENDUM_NOT_CARRIED; readonly recommendationId: string }
@@ -18,11 +19,11 @@ export type Correction = Pick<Notice, "roundTableId"> &
 export async function notifyDelegations(
   tx: EntityManager,
   delegationIds: readonly string[],
-  actorId: string,
+  actorId: string | null,
   correction: Correction,
 ): Promise<void> {
   if (delegationIds.length === 0) return;
-  const condition = `me.id = ANY(${membersOf("$1::uuid[]")}) AND me.id <> $2`;
+  const condition = `me.id = ANY(${membersOf("$1::uuid[]")}) AND me.id IS DISTINCT FROM $2`;
   await tell(tx, await findPeople(tx, condition, [delegationIds, actorId]), correction);
 }
 
@@ -84,6 +85,7 @@ function subjectOf(correction: Correction): [column: string, id: string] {
   if ("ideaId" in correction) return ["idea_id", correction.ideaId];
   if ("breakoutId" in correction) return ["breakout_id", correction.breakoutId];
   if ("amendmentId" in correction) return ["amendment_id", correction.amendmentId];
+  if ("proposalId" in correction) return ["proposal_id", correction.proposalId];
   if ("ballotId" in correction) return ["ballot_id", correction.ballotId];
   return ["recommendation_id", correction.recommendationId];
 }

@@ -21,7 +21,8 @@ registerEnumType(ErasableTextKind, {
     IDEA: { description: "An idea with all its wordings." },
     DRAFT: { description: "A recommendation on which no ballot was opened, with its amendments and comments." },
     AMENDMENT: {
-      description: "An amendment that had no ballot and changed no text or other amendment, with the amendments to it.",
+      description:
+        "An amendment that had no ballot and changed no text or other amendment, with the amendments to it. Or a proposal in a delegation's own language, with the amendment that it became.",
     },
   },
 });
@@ -110,13 +111,15 @@ const DRAFTS = `
        WHERE id IN (SELECT amendment_id FROM amendment_text WHERE search_vector(text, locale) @@ $2)`,
     )}`;
 
+const IS_OUTSIDE_RECORD = `a.state NOT IN ('ADOPTED', 'ACCEPTED_BY_SPONSORS')
+    AND NOT EXISTS (SELECT FROM ballot b JOIN amendment voted ON voted.id = b.amendment_id
+                    WHERE b.recommendation_id = r.id AND a.id IN (voted.id, voted.parent_id))`;
+
 const AMENDMENTS = `
   SELECT a.id, 'AMENDMENT', a.round_table_id, a.proposed_at, CASE WHEN r.removed_at IS NULL THEN coalesce(a.amended_text, a.text) END
   FROM amendment a JOIN recommendation r ON r.id = a.recommendation_id
   WHERE $4 AND r.${HERE} AND ($3::uuid IS NULL OR a.submitted_by_id = $3 AND NOT a.is_entered_by_staff)
-    AND a.text IS NOT NULL AND a.state NOT IN ('ADOPTED', 'ACCEPTED_BY_SPONSORS')
-    AND NOT EXISTS (SELECT FROM ballot b JOIN amendment voted ON voted.id = b.amendment_id
-                    WHERE b.recommendation_id = r.id AND a.id IN (voted.id, voted.parent_id))
+    AND a.text IS NOT NULL AND ${IS_OUTSIDE_RECORD}
     AND NOT EXISTS (SELECT FROM personal_data_record WHERE subject_id = r.id)
     AND ${found(
       "a.id",
@@ -125,8 +128,15 @@ const AMENDMENTS = `
        UNION SELECT amendment_id FROM amendment_text WHERE search_vector(text, locale) @@ $2`,
     )}`;
 
+const PROPOSALS = `
+  SELECT o.id, 'AMENDMENT', o.round_table_id, o.proposed_at, CASE WHEN r.removed_at IS NULL THEN o.text END
+  FROM proposal o JOIN recommendation r ON r.id = o.recommendation_id LEFT JOIN amendment a ON a.id = o.amendment_id
+  WHERE $4 AND r.${HERE} AND ($3::uuid IS NULL OR o.submitted_by_id = $3) AND (a.id IS NULL OR ${IS_OUTSIDE_RECORD})
+    AND NOT EXISTS (SELECT FROM personal_data_record WHERE subject_id = r.id)
+    AND ($2::tsquery IS NULL OR search_vector(concat_ws(' ', o.text, o.reason), o.locale) @@ $2)`;
+
 const FIND = `
   SELECT id AS "textId", kind, round_table_id AS "roundTableId", at AS "writtenAt", left(text, 500) AS excerpt
-  FROM (${[COMMENTS, QUESTIONS, IDEAS, DRAFTS, AMENDMENTS].join(" UNION ALL ")}) t
+  FROM (${[COMMENTS, QUESTIONS, IDEAS, DRAFTS, AMENDMENTS, PROPOSALS].join(" UNION ALL ")}) t
   WHERE NOT EXISTS (SELECT FROM personal_data_record WHERE subject_id = t.id)
   ORDER BY at DESC, id DESC LIMIT ${MAX_ERASABLE_TEXTS}`;

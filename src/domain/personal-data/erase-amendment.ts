@@ -18,6 +18,8 @@ import { lockWithCopies } from "./erase-draft.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import { recordStep } from "./record-step.js";
 import { ERASED } from "../erased.rules.js";
+import { Proposal } from "../recommendation/proposals/proposal.entity.js";
+import { eraseProposal } from "./erase-proposals.js";
 
 /**
  * Erases an amendment that had no ballot and changed nothing. The amendments to it, its copies in drafting groups and
@@ -60,6 +62,8 @@ export async function eraseAmendment(
     await tx.query("DELETE FROM amendment_text WHERE amendment_id = $1", [subjectId]);
     await tx.query(ERASE_SAVED_COPIES, [amendment.recommendationId, { amendments: [{ id: subjectId }] }]);
     await forgetTranslations(tx, amendment.roundTableId, [subjectId]);
+    for (const proposal of await tx.findBy(Proposal, { amendmentId: subjectId }))
+      await eraseProposal(tx, actor, proposal);
     tx.publish(AmendmentErasedEvent, amendment.roundTableId, idsOf(amendment));
   }
   return tx.findOneByOrFail(PersonalDataRecord, { subjectId: id });

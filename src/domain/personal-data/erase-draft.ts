@@ -14,9 +14,11 @@ import { eraseComments } from "./erase-comments.js";
 import { type PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import { recordStep } from "./record-step.js";
 import { ERASED } from "../erased.rules.js";
+import { Proposal } from "../recommendation/proposals/proposal.entity.js";
+import { eraseWordsOf } from "./erase-proposals.js";
 
 /**
- * Erases a text on which no ballot was opened: all its versions, translations, amendments and comments. The copies of drafting
+ * Erases a text on which no ballot was opened: all its versions, translations, amendments, proposals and comments. The copies of drafting
  * groups have the same words, so they are erased with it, and it with them.
  */
 export async function eraseDraft(
@@ -44,6 +46,7 @@ export async function eraseDraft(
       for (const table of ["recommendation_text", "paragraph_text"])
         await tx.query(`UPDATE ${table} SET text = $2 WHERE version_id = $1`, [version.id, ERASED]);
     await eraseComments(tx, "recommendation_id", draft.id);
+    for (const proposal of await tx.findBy(Proposal, { recommendationId: draft.id })) await eraseWordsOf(tx, proposal);
     const parts: { id: string }[] = await tx.query(PARTS, [draft.id]);
     await forgetTranslations(tx, draft.roundTableId, [draft.id, ...parts.map((part) => part.id)]);
   }

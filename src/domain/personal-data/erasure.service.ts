@@ -12,13 +12,15 @@ import { publishQuestion, withdrawQuestion } from "../presentations/audience-que
 import { AudienceQuestionChangedEvent } from "../presentations/presentation.events.js";
 import { Comment } from "../comments/comment.entity.js";
 import { withdrawComment } from "../comments/comment.service.js";
-import { lockRow } from "../round-table/access.js";
+import { acquireRoundTableLock, lockRow } from "../round-table/access.js";
 import { eraseDraft } from "./erase-draft.js";
 import { eraseComments } from "./erase-comments.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import { lockAsSecretariat, recordStep } from "./record-step.js";
 import { eraseAmendment } from "./erase-amendment.js";
 import { ERASED } from "../erased.rules.js";
+import { Proposal } from "../recommendation/proposals/proposal.entity.js";
+import { eraseProposal } from "./erase-proposals.js";
 
 const { COMMENT_ERASED, QUESTION_ERASED, IDEA_ERASED } = PersonalDataRecordKind;
 
@@ -72,12 +74,25 @@ const eraseIdea: Eraser = async (tx, viewer, actor, id) => {
   return tx.findOneByOrFail(PersonalDataRecord, { subjectId: id });
 };
 
+/** A proposal and its amendment say the same, so they are erased together or not at all. */
+const eraseProposalOrItsAmendment: Eraser = async (tx, viewer, actor, id) => {
+  const seen = await tx.findOneByOrFail(Proposal, { id });
+  const ofDraft = await tx.findOneBy(PersonalDataRecord, { subjectId: seen.recommendationId });
+  if (ofDraft) return ofDraft;
+  if (seen.amendmentId === null) await acquireRoundTableLock(tx, seen.roundTableId, "write");
+  const proposal = await tx.findOneByOrFail(Proposal, { id });
+  if (proposal.amendmentId === null) await eraseProposal(tx, actor, proposal);
+  else await eraseAmendment(tx, viewer, actor, proposal.amendmentId);
+  return tx.findOneByOrFail(PersonalDataRecord, { subjectId: id });
+};
+
 const ERASERS = {
   comment: eraseComment,
   audience_question: eraseQuestion,
   idea: eraseIdea,
   recommendation: eraseDraft,
   amendment: eraseAmendment,
+  proposal: eraseProposalOrItsAmendment,
 };
 
 const TABLE_OF = Object.keys(ERASERS)

@@ -23,7 +23,7 @@ registerEnumType(PersonalDataRecordKind, {
     QUESTION_ERASED: { description: "It has erased the text of a question from the floor." },
     IDEA_ERASED: { description: "It has erased the text of an idea." },
     DRAFT_ERASED: { description: "It has erased a draft, with its amendments and comments." },
-    AMENDMENT_ERASED: { description: "It has erased the words of an amendment." },
+    AMENDMENT_ERASED: { description: "It has erased the words of an amendment, or of a proposal for one." },
   },
 });
 
@@ -52,7 +52,7 @@ export class PersonalDataRecord {
   kind!: PersonalDataRecordKind;
 
   @Field(() => ID, {
-    description: "The id of the participation, comment, question, idea, recommendation or amendment.",
+    description: "The id of the participation, comment, question, idea, recommendation, amendment or proposal.",
   })
   @Index()
   @Column({ type: "uuid" })

@@ -57,6 +57,19 @@ import { PrivateDraftService } from "./writing/private-draft.service.js";
 import * as amendmentEvents from "./amendments/amendment.events.js";
 import * as recommendationEvents from "./recommendation.events.js";
 import { RemovalMutations } from "./removal.mutations.js";
+import { lapseProposals } from "./end-proposals.js";
+import { ProposalLapseCause } from "./proposals/proposal.enums.js";
+import { OwnLanguageService } from "./proposals/own-language.service.js";
+import { Proposal } from "./proposals/proposal.entity.js";
+import * as proposalEvents from "./proposal.events.js";
+import {
+  AmendmentProposalResolver,
+  NoticeProposalResolver,
+  ProposalResolver,
+  RecommendationProposalsResolver,
+} from "./proposals/proposal.fields.js";
+import { ProposalMutations } from "./proposals/proposal.mutations.js";
+import { RoundTableState } from "../round-table/round-table.entity.js";
 
 /**
  * A paragraph keeps its id through all versions of a text. Only the server reads pasted texts and numbers paragraphs.
@@ -77,8 +90,15 @@ export const recommendationModule: DomainModule = {
     AmendmentPosition,
     DisownedAmendment,
     AmendmentWithdrawal,
+    Proposal,
   ],
-  events: [amendmentEvents, positionEvents, recommendationEvents],
+  events: [amendmentEvents, positionEvents, proposalEvents, recommendationEvents],
+  hooks: {
+    onSittingEnd: async (tx, roundTableId, state) => {
+      if (state === RoundTableState.CLOSED)
+        await lapseProposals(tx, { roundTableId }, ProposalLapseCause.ROUND_TABLE_CLOSED);
+    },
+  },
   create: ({ transactions, textQuota }) => ({
     resolvers: [
       new RecommendationMutations(
@@ -114,6 +134,11 @@ export const recommendationModule: DomainModule = {
       new AmendmentPositionsResolver(),
       new AmendmentPositionResolver(),
       new RecommendationAmendmentsResolver(),
+      new ProposalMutations(new OwnLanguageService(transactions)),
+      new ProposalResolver(),
+      new RecommendationProposalsResolver(),
+      new AmendmentProposalResolver(),
+      new NoticeProposalResolver(),
       new NumberingResolver(),
       new NegotiatingTextResolver(),
     ],

@@ -17,6 +17,7 @@ import {
 } from "./references.rules.js";
 import { Conformity, RecommendationVersion } from "./recommendation-version.entity.js";
 import { requireNotWithGroup } from "./require-not-with-group.js";
+import { adaptProposals } from "./end-proposals.js";
 
 /** A translation of a paragraph with an adopted amendment. It is a draft until the secretariat has conformed it. */
 export interface MergedTranslation {
@@ -179,6 +180,7 @@ export async function replaceText(
       { ...outdateTitles(recommendation), ...change.outdatedTitles },
     ],
   );
+  await adaptProposals(tx, recommendationId, before.paragraphs, paragraphs);
   return number;
 }
 

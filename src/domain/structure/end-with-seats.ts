@@ -9,6 +9,8 @@ import { type RoundTable, RoundTableState } from "../round-table/round-table.ent
 import { Seat } from "../round-table/seat.entity.js";
 import { clearFloorOfDelegation } from "../speakers-list/clear-floor.js";
 import { withdrawOpenAnswer } from "../straw-polls/straw-poll.service.js";
+import { lapseProposals } from "../recommendation/end-proposals.js";
+import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
 
 /**
  * Ends what delegations have left unfinished at a round table where their seats have ended. Call it after the event that
@@ -25,6 +27,7 @@ export async function endWithSeats(
     await withdrawOpenAnswer(tx, roundTableId, delegationId);
     await endPositions(tx, roundTableId, delegationId);
     await endSponsorships(tx, roundTableId, delegationId);
+    await lapseProposals(tx, { roundTableId, proposedById: delegationId }, ProposalLapseCause.SEAT_ENDED);
   }
 }
 

@@ -52,7 +52,7 @@ export class DeskMutations {
 
   @mutation(
     SaveTranslation,
-    "Saves or corrects the translation of a `TranslationTask`, as a translator or a member of the round table's staff. Readers get it at once; that of a text counts as a draft until the secretariat has checked it. What an API token sends is shown as the work of a machine, and for a title, a paragraph or an amendment only at the desk. Safe to repeat.",
+    "Saves or corrects the translation of a `TranslationTask`, as a translator or a member of the round table's staff. Readers get it at once; that of a text counts as a draft until the secretariat has checked it. What an API token sends is shown as the work of a machine, and for a title, a paragraph or an amendment only at the desk. For a PROPOSAL, a person's words become an amendment of its delegation, and those of a token stay a draft. Safe to repeat.",
   )
   async saveTranslation(@input(SaveTranslationInput) input: SaveTranslationInput, @currentViewer viewer: Viewer) {
     return SaveTranslation.success(await this.desk.save(viewer, input));

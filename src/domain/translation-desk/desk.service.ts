@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import type { Transactions } from "../../event-log/transactions.js";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import type { Locale } from "../../platform/graphql/locale.js";
@@ -25,8 +25,13 @@ import type {
 } from "./desk.inputs.js";
 import { fileTranslation, lockOwner } from "./file-translation.js";
 import { findPassage } from "./read-passages.js";
-import { type DeskPassage, type Task, taskOf, wordingHashOf } from "./tasks.rules.js";
+import { type DeskPassage, type Task, targetsOf, taskOf, wordingHashOf } from "./tasks.rules.js";
 import { assignTranslator, dismissTranslator } from "./translators.js";
+import { requireRetry } from "./word-proposal.js";
+import { Proposal } from "../recommendation/proposals/proposal.entity.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { ProposalState } from "../recommendation/proposals/proposal.enums.js";
+import { MAX_TEXT_LENGTH } from "../recommendation/paragraphs.rules.js";
 
 export const CLAIM_SECONDS = 60;
 /** A translation can have this many times the characters of its original, and always `MIN_LENGTH_LIMIT`. */
@@ -47,20 +52,17 @@ export class DeskService {
     const { locale } = input;
     const isByMachine = viewer.apiToken !== undefined;
     return this.transactions.run(viewer, async (tx) => {
-      const seen = await requirePassage(tx, input);
-      const { participationId: by, conference, roundTableId } = await lockDesk(tx, viewer, seen.roundTableId);
-      await lockOwner(tx, seen);
-      await lockTranslations(tx, roundTableId);
+      const { participationId: by, conference, roundTableId, proposal } = await lockTask(tx, viewer, input);
+      if (proposal && proposal.state !== ProposalState.WAITING) {
+        const text = requireText("text", input.text, MAX_TEXT_LENGTH);
+        await requireRetry(tx, proposal, { text, by });
+        return { text, isDraft: false };
+      }
       const passage = await requirePassage(tx, input);
       const { subjectId, part, original, originalLocale } = passage;
       requireTarget(conference, passage, locale);
-      if (input.wordingHash !== wordingHashOf(passage))
-        refuseState(
-          "ORIGINAL_CHANGED",
-          "CHANGED",
-          "The original has changed meanwhile. Compare your translation with it, and save again.",
-        );
-      const sent = requireText("text", input.text, Math.max(MIN_LENGTH_LIMIT, LENGTH_FACTOR * original.length));
+      requireSameWording(passage, input.wordingHash);
+      const sent = requireText("text", input.text, lengthLimitOf(passage));
       const task = taskOf(passage, locale);
       const isDraft = isByMachine && passage.inText !== undefined;
       if (sent === (isByMachine ? task.machineText : task.text)) return { text: sent, isDraft };
@@ -148,12 +150,39 @@ export class DeskService {
   }
 }
 
+/** Also returns the proposal, if the task is or was one: unlike other tasks, it leaves the desk with its first wording. */
+async function lockTask(tx: Transaction, viewer: Viewer, input: TranslationTaskInput) {
+  const id = requireId(input.subjectId);
+  const proposal = await tx.findOneBy(Proposal, { id });
+  const seen = proposal ?? (await requirePassage(tx, input));
+  const desk = await lockDesk(tx, viewer, seen.roundTableId);
+  if (seen instanceof Proposal)
+    await tx.findOne(Recommendation, { where: { id: seen.recommendationId }, lock: { mode: "pessimistic_write" } });
+  else await lockOwner(tx, seen);
+  await lockTranslations(tx, desk.roundTableId);
+  return { ...desk, proposal: proposal && (await tx.findOneByOrFail(Proposal, { id })) };
+}
+
+function requireSameWording(passage: DeskPassage, wordingHash: string): void {
+  if (wordingHash !== wordingHashOf(passage))
+    refuseState(
+      "ORIGINAL_CHANGED",
+      "CHANGED",
+      "The original has changed meanwhile. Compare your translation with it, and save again.",
+    );
+}
+
+/** The wording of a proposal is a whole paragraph, however few words the delegation has sent. */
+function lengthLimitOf({ original, proposal }: DeskPassage): number {
+  return Math.max(MIN_LENGTH_LIMIT, LENGTH_FACTOR * original.length) + (proposal?.currentOriginal?.length ?? 0);
+}
+
 async function requirePassage(tx: EntityManager, { subjectId, part }: TranslationTaskInput): Promise<DeskPassage> {
   return (await findPassage(tx, requireId(subjectId), part.toLowerCase())) ?? refuse(new NotFound());
 }
 
-function requireTarget({ workingLanguages }: Conference, { originalLocale }: DeskPassage, locale: Locale): void {
-  if (!workingLanguages.includes(locale) || locale === originalLocale)
+function requireTarget({ workingLanguages }: Conference, passage: DeskPassage, locale: Locale): void {
+  if (!targetsOf(passage, workingLanguages).includes(locale))
     refuseInput(
       "NOT_WORKING_LANGUAGE",
       "locale",

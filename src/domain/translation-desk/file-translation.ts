@@ -12,6 +12,7 @@ import { MAX_TITLE_LENGTH } from "../recommendation/text-input.js";
 import { fileParagraph, fileTitle } from "../recommendation/amendments/file-in-parts.js";
 import { PassageKind } from "../translation/translation.enums.js";
 import type { DeskPassage } from "./tasks.rules.js";
+import { wordProposal } from "./word-proposal.js";
 
 /** Takes the lock that edits of a passage take, if it has a translation of its own which `fileTranslation` changes. */
 export async function lockOwner(
@@ -34,11 +35,15 @@ interface Filed {
 
 /**
  * Texts, amendments, topics and questions of breakouts hold their own translations, which go into ballots, reports and
- * files. Writes a person's translation there, and returns it as it was stored.
+ * files. Writes a person's translation there, and returns it as it was stored. A proposal becomes an amendment.
  */
 export async function fileTranslation(tx: Transaction, passage: DeskPassage, filed: Filed): Promise<string> {
   const { kind, subjectId, part, roundTableId, typed } = passage;
   const { locale, text, by } = filed;
+  if (passage.proposal) {
+    await wordProposal(tx, passage, filed);
+    return text;
+  }
   if (passage.inText) {
     const recommendation = await tx.findOneByOrFail(Recommendation, { id: passage.recommendationId! });
     if (kind === PassageKind.PARAGRAPH)

@@ -19,7 +19,8 @@ export async function readPassages(
     textPassages(`r.round_table_id = $1 ${selects("r.id")}`, NEEDS_WORK),
     values,
   );
-  return [...ofDiscussion, ...ofTexts];
+  const proposals: DeskPassage[] = await tx.query(proposalsWhere(`o.round_table_id = $1 ${selects("r.id")}`), values);
+  return [...ofDiscussion, ...ofTexts, ...proposals];
 }
 
 /** Returns null if there is no such passage, or if it can no longer be translated. */
@@ -30,7 +31,9 @@ export async function findPassage(tx: EntityManager, subjectId: string, part: st
   if (ofDiscussion) return ofDiscussion;
   const text = "r.id = coalesce((SELECT recommendation_id FROM amendment WHERE id = $1), $1)";
   const [ofText]: DeskPassage[] = await tx.query(textPassages(text, isIt), [subjectId, part]);
-  return ofText ?? null;
+  if (ofText || part !== "") return ofText ?? null;
+  const [proposal]: DeskPassage[] = await tx.query(proposalsWhere("o.id = $1"), [subjectId]);
+  return proposal ?? null;
 }
 
 /** A language is missing, or a person has translated the passage at the desk and may want to correct it. */
@@ -80,3 +83,16 @@ const textPassages = (ofText: string, ofPassage: string): string => `
     WHERE a.settled_at IS NULL AND a.text IS NOT NULL AND (a.changes IS NULL OR EXISTS (
       SELECT FROM jsonb_array_elements(a.changes) c WHERE c ->> 'text' IS NOT NULL AND NOT c ? 'lost'))
   ) p WHERE ${ofPassage}`;
+
+/** The waiting proposals `o` to the texts `r`. */
+const proposalsWhere = (condition: string): string => `
+  SELECT 'PROPOSAL' AS kind, o.id AS "subjectId", p.part, o.round_table_id AS "roundTableId", r.agenda_item_id AS "agendaItemId",
+    r.id AS "recommendationId", o.text AS original, o.locale AS "originalLocale", '{}'::jsonb AS typed, 'PUBLIC' AS audience,
+    true AS "isWanted", true AS "isOnScreen", o.proposed_by_id AS "delegationId", o.proposed_at AS "writtenAt", ${STORED_WORDS} AS stored,
+    json_build_object('symbol', r.symbol, 'versionId', v.id, 'position', 0, 'conformed', '[]'::json) AS "inText",
+    json_build_object('paragraphId', o.paragraph_id, 'startText', o.start_text, 'startOriginal', o.start_original,
+      'textLocale', v.original_locale, 'currentOriginal', CASE WHEN o.paragraph_id = r.id THEN r.title ELSE (
+        SELECT text FROM paragraph_text WHERE (version_id, paragraph_id, locale) = (v.id, o.paragraph_id, v.original_locale)) END) AS proposal
+  FROM proposal o CROSS JOIN LATERAL (SELECT o.id AS subject_id, '' AS part) p JOIN recommendation r ON r.id = o.recommendation_id
+  JOIN recommendation_version v ON v.recommendation_id = r.id AND v.number = r.current_version
+  WHERE o.state = 'WAITING' AND ${condition}`;

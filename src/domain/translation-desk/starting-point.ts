@@ -16,7 +16,8 @@ import type { DeskPassage, Task } from "./tasks.rules.js";
 
 /** Words that are translated already, and from which the passage differs only in part. */
 export interface StartingPoint {
-  readonly original: string;
+  /** Null for a proposal to a paragraph that had no translation. */
+  readonly original: string | null;
   /** Null if a paragraph that an amendment changes must be translated first. */
   readonly text: string | null;
 }
@@ -24,6 +25,8 @@ export interface StartingPoint {
 /** Returns the translation of an earlier wording, or for an amendment that of the words which it changes. */
 export async function startingPointOf(context: Context, { passage, locale }: Task): Promise<StartingPoint | null> {
   if (passage.kind === PassageKind.AMENDMENT) return changedBy(context, passage, locale);
+  const { proposal } = passage;
+  if (proposal) return proposal.paragraphId ? { original: proposal.startText, text: proposal.currentOriginal } : null;
   if (passage.inText) {
     const outdated = await context.load(outdatedTextsOf, passage.inText.versionId);
     const id = passage.part || passage.subjectId;
@@ -34,15 +37,17 @@ export async function startingPointOf(context: Context, { passage, locale }: Tas
   return [personsTranslation(passage, locale), machine].find((one) => one?.isOutdated) ?? null;
 }
 
-/** Returns the paragraph of a task, or the first one that its amendment changes. */
+/** Returns the paragraph of a task, or the first one that its amendment or proposal changes. */
 export async function paragraphOf(
   context: Context,
-  { kind, subjectId, part, inText }: DeskPassage,
+  { kind, subjectId, part, inText, proposal }: DeskPassage,
 ): Promise<(PlacedParagraph & { readonly position: number }) | null> {
   if (!inText || kind === PassageKind.TITLE) return null;
   const amendment = kind === PassageKind.AMENDMENT ? await context.load(amendmentById, subjectId) : null;
   const paragraphs = await context.load(paragraphsOf, inText.versionId);
-  const index = paragraphs.findIndex(({ paragraphId }) => paragraphId === (amendment?.paragraphId ?? part));
+  const index = paragraphs.findIndex(
+    ({ paragraphId }) => paragraphId === ((amendment ?? proposal)?.paragraphId ?? part),
+  );
   return index < 0 ? null : { ...paragraphs[index]!, position: index + 1 };
 }
 
@@ -56,7 +61,7 @@ async function changedBy(context: Context, passage: DeskPassage, locale: Locale)
   if (targets.length === 0) return null;
   const texts = targets.flatMap(({ text }) => text ?? []);
   return {
-    original: joinText(targets.map(({ original }) => original)),
+    original: joinText(targets.map(({ original }) => original!)),
     text: texts.length === targets.length ? joinText(texts) : null,
   };
 }

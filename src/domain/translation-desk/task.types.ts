@@ -15,7 +15,7 @@ import { PassageKind } from "../translation/translation.enums.js";
 import { TranslationTaskState, TranslationUrgency } from "./desk.enums.js";
 import type { Queue } from "./queue.loaders.js";
 import { paragraphOf, startingPointOf } from "./starting-point.js";
-import { keyOf, stateOf, type Task, urgencyOf, waitingSince, wordingHashOf } from "./tasks.rules.js";
+import { isOvertaken, keyOf, stateOf, type Task, urgencyOf, waitingSince, wordingHashOf } from "./tasks.rules.js";
 
 /** A comparison counts as one row for so many characters, towards the limit of the operation. */
 const CHARACTERS_IN_ROW = 300;
@@ -47,7 +47,9 @@ export class TranslationTask {
   @Field(() => Locale, { description: "Their language." })
   readonly originalLocale: Locale;
 
-  @Field(() => String, { description: "Identifies `original`. Send it to `saveTranslation`." })
+  @Field(() => String, {
+    description: "Identifies `original`, and for a proposal also `earlierText`. Send it to `saveTranslation`.",
+  })
   readonly wordingHash: string;
 
   @Field(() => String, {
@@ -109,14 +111,16 @@ export class TranslationTask {
   async state(@Ctx() context: Context): Promise<TranslationTaskState> {
     return stateOf(
       this.task,
-      this.kind !== PassageKind.AMENDMENT && (await startingPointOf(context, this.task)) !== null,
+      this.kind !== PassageKind.AMENDMENT &&
+        this.kind !== PassageKind.PROPOSAL &&
+        (await startingPointOf(context, this.task)) !== null,
     );
   }
 
   @Field(() => String, {
     nullable: true,
     description:
-      "The translation to start from: that of the earlier wording, or of what an amendment changes. Null if there is none.",
+      "The translation to start from: that of the earlier wording, or of what an amendment changes. For a proposal, its paragraph or the title in the language of the text, as it is now. Null if there is none.",
   })
   async earlierText(@Ctx() context: Context): Promise<string | null> {
     return (await startingPointOf(context, this.task))?.text ?? null;
@@ -124,13 +128,21 @@ export class TranslationTask {
 
   @Field(() => [TextPiece], {
     description:
-      "How `original` differs from the earlier wording, or from what an amendment changes. Empty if there is none.",
+      "How `original` differs from the earlier wording, from what an amendment changes, or from the translation that a proposal changes. Empty if there is none.",
   })
   async pieces(@Ctx() context: Context, @Info() info: GraphQLResolveInfo): Promise<TextPiece[]> {
-    const earlier = await startingPointOf(context, this.task);
-    if (!earlier) return [];
-    context.rows.charge(Math.min((earlier.original.length + this.original.length) / CHARACTERS_IN_ROW, 50), info);
-    return diffWords(earlier.original, this.original).map(({ op, text }) => ({ op: PieceOperation[op], text }));
+    const earlier = (await startingPointOf(context, this.task))?.original;
+    return earlier ? compare(context, info, earlier, this.original) : [];
+  }
+
+  @Field(() => [TextPiece], {
+    description:
+      "For a proposal: what has changed in `earlierText` since the translation from which the delegate started. `original` lacks these changes and the wording must keep them, so put only the changes of `pieces` into `earlierText`. Such a task has no `machineText`. Empty if nothing has changed, and for other tasks.",
+  })
+  missedPieces(@Ctx() context: Context, @Info() info: GraphQLResolveInfo): TextPiece[] {
+    const { passage } = this.task;
+    if (!isOvertaken(passage)) return [];
+    return compare(context, info, passage.proposal!.startOriginal!, passage.proposal!.currentOriginal!);
   }
 
   @Field(() => Boolean, {
@@ -189,4 +201,9 @@ export class TranslationTask {
     const paragraph = await paragraphOf(context, this.task.passage);
     return paragraph?.kind === ParagraphKind.PREAMBULAR ? String(paragraph.position) : (paragraph?.number ?? null);
   }
+}
+
+function compare(context: Context, info: GraphQLResolveInfo, before: string, after: string): TextPiece[] {
+  context.rows.charge(Math.min((before.length + after.length) / CHARACTERS_IN_ROW, 50), info);
+  return diffWords(before, after).map(({ op, text }) => ({ op: PieceOperation[op], text }));
 }

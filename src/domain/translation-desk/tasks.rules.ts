@@ -5,13 +5,37 @@ import { machinesTranslation, type Passage, personsTranslation } from "../transl
 import { TranslationTaskFilter, TranslationTaskState, TranslationUrgency } from "./desk.enums.js";
 
 export interface DeskPassage extends Passage {
-  /** Only for a title, a paragraph or an amendment. `position`: of the paragraph, or the number of the amendment. */
+  /** Only for a title, a paragraph, an amendment or a proposal. `position`: of the paragraph, or the number of the amendment. */
   readonly inText?: {
     readonly symbol: string;
     readonly versionId: string;
     readonly position: number;
     readonly conformed: readonly Locale[];
   };
+  readonly proposal?: ProposedWords;
+}
+
+/** Columns of `Proposal`, with the language of its text and the words that it would replace there now. */
+interface ProposedWords {
+  readonly paragraphId: string | null;
+  readonly startText: string | null;
+  readonly startOriginal: string | null;
+  readonly textLocale: Locale;
+  readonly currentOriginal: string | null;
+}
+
+/** Whether the words of a proposal lack a change of its paragraph, which their plain translation would undo. */
+export function isOvertaken({ proposal }: DeskPassage): boolean {
+  return proposal !== undefined && proposal.startOriginal !== proposal.currentOriginal;
+}
+
+/** Returns the languages into which a passage is translated. A proposal needs only that of its text. */
+export function targetsOf({ proposal, originalLocale }: DeskPassage, locales: readonly Locale[]): Locale[] {
+  return proposal ? [proposal.textLocale] : locales.filter((locale) => locale !== originalLocale);
+}
+
+export function needsMachine({ passage, text, machineText }: Task): boolean {
+  return text === null && machineText === null && !isOvertaken(passage);
 }
 
 /** A passage in one language. */
@@ -29,9 +53,7 @@ export interface Task {
 }
 
 export function tasksOf(passages: readonly DeskPassage[], locales: readonly Locale[]): Task[] {
-  return passages.flatMap((passage) =>
-    locales.flatMap((locale) => (locale === passage.originalLocale ? [] : taskOf(passage, locale))),
-  );
+  return passages.flatMap((passage) => targetsOf(passage, locales).map((locale) => taskOf(passage, locale)));
 }
 
 export function taskOf(passage: DeskPassage, locale: Locale): Task {
@@ -41,7 +63,7 @@ export function taskOf(passage: DeskPassage, locale: Locale): Task {
     ? passage.typed[locale.toLowerCase() as keyof Translations]
     : !person?.isOutdated && person?.text;
   const text = current || null;
-  const machineText = machine && !machine.isOutdated ? machine.text : null;
+  const machineText = machine && !machine.isOutdated && !isOvertaken(passage) ? machine.text : null;
   const savedAt = text !== null && person?.savedAt ? Date.parse(person.savedAt) : null;
   return {
     passage,
@@ -62,8 +84,9 @@ export const keyOf = ({ subjectId, part }: Pick<Passage, "subjectId" | "part">, 
   `${subjectId} ${part} ${locale}`;
 
 /** Identifies the words of a passage, so that no translation is saved for others than those that were read. */
-export function wordingHashOf({ original }: Pick<Passage, "original">): string {
-  return hash("sha256", original, "base64url");
+export function wordingHashOf({ original, proposal }: DeskPassage): string {
+  // The wording of a proposal replaces the whole paragraph, so it holds only for the one that was read.
+  return hash("sha256", proposal ? JSON.stringify([original, proposal.currentOriginal]) : original, "base64url");
 }
 
 /** What decides the place of a task besides the task itself. */
@@ -87,8 +110,8 @@ export function selectTasks(
 ): Task[] {
   if (filter === TranslationTaskFilter.DONE)
     return tasks.filter(canBeCorrected).sort((a, b) => b.savedAt! - a.savedAt!);
-  const open = tasks.filter(
-    ({ text, machineText }) => text === null && (filter === TranslationTaskFilter.OPEN || machineText === null),
+  const open = tasks.filter((task) =>
+    filter === TranslationTaskFilter.OPEN ? task.text === null : needsMachine(task),
   );
   return open
     .map((task) => ({ task, place: placeOf(task, circumstances) }))
@@ -109,6 +132,8 @@ function placeOf(task: Task, circumstances: Circumstances): (number | string)[] 
   const isAmendment = passage.kind === PassageKind.AMENDMENT;
   return [
     URGENCIES.indexOf(urgencyOf(task, circumstances)),
+    // Nobody can even take a position on a proposal before it is worded.
+    Number(!passage.proposal),
     -(circumstances.requestCounts.get(keyOf(passage, locale)) ?? 0) * Number(!passage.isOnScreen),
     circumstances.itemRanks.get(passage.agendaItemId) ?? 2,
     Number(isReadable),

@@ -125,6 +125,17 @@ export const TABLES: readonly AuditedTable[] = [
     },
   },
   {
+    name: "proposal",
+    key: ["id"],
+    columns: split("id recommendation_id paragraph_id locale text proposed_by_id submitted_by_id proposed_at"),
+    hidden: ["text"],
+    condition: `recommendation_id IN ${TEXTS}`,
+    erasure: {
+      when: `recommendation_id IN ${ERASED_DRAFTS} OR id IN (${recorded("AMENDMENT_ERASED")})`,
+      values: { text: ERASED },
+    },
+  },
+  {
     name: "corrigendum",
     key: ["id"],
     columns: [

@@ -94,6 +94,12 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     const { intervention } = await expectSuccess(head.mutate("requestFloor", request, "intervention { id }"));
     return { interventionId: intervention.id };
   },
+  declineProposal: async (scene) => {
+    const { recommendationId } = await ownText(scene);
+    const input = { recommendationId, expectedVersion: 1, locale: "FR", text: "Davantage." };
+    const { proposal } = await expectSuccess(scene.head.mutate("proposeInOwnLanguage", input, "proposal { id }"));
+    return { proposalId: proposal.id };
+  },
   fileAmendmentTranslation: async (scene) => {
     const { recommendationId } = await ownText(scene);
     const input = { recommendationId, expectedVersion: 1, kind: "ADD", text: "More." };
@@ -145,6 +151,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     await adopt(scene.roundTable, recommendationId as string);
     return { recommendationId, locale: "EN", changes: [{ text: "Another title" }] };
   },
+  proposeInOwnLanguage: async (scene) => ({ ...(await ownText(scene)), locale: "FR" }),
   proposeRecommendation: async (scene) => ({ ...(await atItem(scene)), sender: scene.head }),
   revisePrivateDraft: async (scene) => {
     const input = { ...(await atItem(scene)), title: "Draft", isChairsText: true };

@@ -56,6 +56,15 @@ const amend = ({ head, ids }: Scene, country: string, n: number) =>
     text: letters((index) => (index === 0 ? `n${n}` : "b")),
   });
 
+const proposeInFrench = ({ head, ids }: Scene, country: string) =>
+  head(country).mutate("proposeInOwnLanguage", {
+    recommendationId: ids["text"],
+    expectedVersion: 100,
+    locale: "FR",
+    paragraphId: ids["paragraph"],
+    text: "Demande davantage.",
+  });
+
 /** Shows the paragraph that has all amendments, with a position of each delegation on each of them. */
 async function putFullTextOnScreens({ server, chair, ids }: Scene): Promise<void> {
   const { amendments } = await recommendationOf(chair, ids["text"]!, "amendments { id wordingHash }");
@@ -183,6 +192,27 @@ export const FILLS: Readonly<Record<string, Fill>> = {
           ? chair.mutate("confirmCorrigendum", { corrigendumId: result.corrigendum.id })
           : result;
       });
+    },
+  },
+  "proposals of a delegation to a text in its own language, without worded ones": {
+    pages: [],
+    async fill(scene, limit) {
+      await expectSuccess(proposeInFrench(scene, "ke"));
+      await copyRows(scene.server, "proposal", "true", [2, limit - 1], NEW_ID);
+      return () => proposeInFrench(scene, "ke");
+    },
+  },
+  "proposals to a text that wait for their wording": {
+    pages: [],
+    async fill(scene, limit) {
+      await copyRows(
+        scene.server,
+        "proposal",
+        "r.id = (SELECT id FROM proposal ORDER BY id LIMIT 1)",
+        [101, limit - 1],
+        NEW_ID,
+      );
+      return () => proposeInFrench(scene, "ng");
     },
   },
   "amendments of a delegation to a text, without adopted ones": {

@@ -20,6 +20,7 @@ import { CorrectAmendmentInput } from "./amendment-correction.inputs.js";
 import { withdrawalsOf } from "./amendment-correction.loaders.js";
 import { isNamedByStaff, obstacleToCorrection } from "./amendment-correction.rules.js";
 import type { AmendmentCorrectionService } from "./amendment-correction.service.js";
+import { wordedProposalsOf } from "../../recommendation/proposal.loaders.js";
 
 const CorrectAmendment = mutationResult(
   "correctAmendment",
@@ -57,7 +58,12 @@ export class AmendmentCorrectionResolver {
     if (!(await this.canBeCorrected(amendment, context))) return false;
     if ((await context.load(delegationById, amendment.proposedById))!.position === CHAIR_POSITION) return true;
     const id = amendment.recommendationId;
-    return isNamedByStaff(amendment, await context.load(amendmentsOf, id), await context.load(withdrawalsOf, id));
+    return isNamedByStaff(
+      amendment,
+      await context.load(amendmentsOf, id),
+      await context.load(withdrawalsOf, id),
+      await context.load(wordedProposalsOf, id),
+    );
   }
 
   @shareable

@@ -53,18 +53,20 @@ export function obstacleToCorrection(
 
 /**
  * Whether staff chose the name of the proposer. What a delegation has sent or corrected itself stays its own, also after staff
- * have corrected a word in it.
+ * have corrected a word in it, or the translation desk has worded it.
  */
 export function isNamedByStaff(
   amendment: Amendment,
   all: readonly Amendment[],
   withdrawals: readonly AmendmentWithdrawal[],
+  proposals: readonly { readonly amendmentId: string | null }[],
 ): boolean {
   if (!amendment.isEnteredByStaff) return false;
   const earlier = new Map(withdrawals.map(({ replacementId, amendmentId }) => [replacementId, amendmentId]));
+  const worded = new Set(proposals.map(({ amendmentId }) => amendmentId));
   const byId = new Map(all.map((one) => [one.id, one]));
   for (let one: Amendment | undefined = amendment; one?.proposedById === amendment.proposedById;) {
-    if (!one.isEnteredByStaff) return false;
+    if (!one.isEnteredByStaff || worded.has(one.id)) return false;
     one = byId.get(earlier.get(one.id) ?? "");
   }
   return true;

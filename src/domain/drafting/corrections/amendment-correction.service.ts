@@ -27,6 +27,7 @@ import { DraftingGroup } from "../groups/drafting-group.entity.js";
 import type { CorrectAmendmentInput } from "./amendment-correction.inputs.js";
 import { isNamedByStaff, obstacleToCorrection } from "./amendment-correction.rules.js";
 import { replaceAmendment } from "./replace-amendment.js";
+import { Proposal } from "../../recommendation/proposals/proposal.entity.js";
 
 /** Corrects the words or the proposer of an open amendment, by withdrawing it and proposing it anew in one step. */
 export class AmendmentCorrectionService {
@@ -100,7 +101,8 @@ async function requireNewProposer(
   const proposer = await requireAmendmentProposer(tx, access, isNamed ? named : same);
   if (proposer.proposedById === amendment.proposedById || isChairs) return proposer;
   const withdrawals = await tx.findBy(AmendmentWithdrawal, { amendmentId: In(all.map(({ id }) => id)) });
-  if (!isNamedByStaff(amendment, all, withdrawals))
+  const proposals = await tx.findBy(Proposal, { amendmentId: In(all.map(({ id }) => id)) });
+  if (!isNamedByStaff(amendment, all, withdrawals, proposals))
     refuseState("SENT_BY_DELEGATION", amendment, "The delegation sent this amendment itself, so it stays in its name.");
   return proposer;
 }

@@ -153,7 +153,10 @@ export class Amendment {
   @Column({ type: "uuid", nullable: true })
   submittedById!: string | null;
 
-  @Field(() => Boolean, { description: "Whether staff typed it for the delegation, which made it aloud." })
+  @Field(() => Boolean, {
+    description:
+      "Whether staff typed it for the delegation, which made it aloud or as a `proposal` in its own language.",
+  })
   @Column({ type: "boolean", default: false })
   isEnteredByStaff!: boolean;
 

@@ -18,6 +18,8 @@ import { type Outcomes, outcomesOfAdoption, outcomesOfRevision } from "./outcome
 import type { Contradiction } from "./rebase-edits.rules.js";
 import { titleIn, withoutTitle, withTitle } from "./title.rules.js";
 import { AMENDMENT_CONTENT } from "./amendment.audit.js";
+import { lapseProposals } from "../end-proposals.js";
+import { ProposalLapseCause } from "../proposals/proposal.enums.js";
 
 /** How an amendment became part of the text: by a decision of the round table, or accepted by the sponsors. */
 export type Adoption = "VOTE" | "ACCEPTANCE";
@@ -185,8 +187,9 @@ export async function adaptAmendmentsToTranslation(
   await adaptToTranslation(tx, recommendation, await readAmendedText(tx, recommendation), pending, translation);
 }
 
-/** Marks all open amendments to a withdrawn recommendation as lapsed. */
+/** Marks all open amendments and waiting proposals to a withdrawn recommendation as lapsed. */
 export async function lapseAmendmentsTo(tx: Transaction, { id }: Recommendation, reason: string): Promise<void> {
+  await lapseProposals(tx, { recommendationId: id }, ProposalLapseCause.TEXT_ENDED);
   const pending = await unsettledAmendments(tx, id);
   await lapseAmendments(
     tx,

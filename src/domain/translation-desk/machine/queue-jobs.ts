@@ -7,7 +7,7 @@ import { lockTranslations } from "../../translation/stored-translations.js";
 import { PassageKind } from "../../translation/translation.enums.js";
 import { IRRELEVANT_KINDS } from "../irrelevant-kinds.js";
 import { readPassages } from "../read-passages.js";
-import { type DeskPassage, tasksOf } from "../tasks.rules.js";
+import { type DeskPassage, needsMachine, tasksOf } from "../tasks.rules.js";
 
 /** SQL condition: the round table `t` of the conference `c` is over. */
 export const IS_OVER = "(t.state IN ('CLOSED', 'CANCELLED') OR c.state = 'CLOSED')";
@@ -76,7 +76,7 @@ export async function queueJobs(tx: EntityManager, roundTableId: string): Promis
   await queryPrepared(tx, "translation_scanned", SCANNED, [roundTableId, seq, locales]);
   if (subjectIds?.length === 0) return;
   const jobs = tasksOf(await readPassages(tx, roundTableId, subjectIds), locales)
-    .filter(({ text, machineText }) => text === null && machineText === null)
+    .filter(needsMachine)
     .map(({ passage, locale }) => {
       const { subjectId, part, original, originalLocale } = passage;
       const wordingHash = hash("sha256", `${conferenceId} ${originalLocale} ${original}`, "base64url");
