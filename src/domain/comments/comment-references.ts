@@ -2,10 +2,11 @@
 import type { EntityManager } from "typeorm";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import type { Locale } from "../../platform/graphql/locale.js";
+import type { NamedDelegation } from "../conference/written-names.rules.js";
 import { refuseInput } from "../refusals.js";
 import type { PostCommentInput } from "./comment.inputs.js";
 import type { CommentMention } from "./comment.types.js";
-import { findMentions, type NamedDelegation } from "./mentions.rules.js";
+import { findMentions } from "./mentions.rules.js";
 
 const MAX_QUOTE_LENGTH = 1_000;
 /** How many people of a thread are told about a reply. */

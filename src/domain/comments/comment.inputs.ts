@@ -10,7 +10,7 @@ export class PostCommentInput extends RetryableInput {
 
   @Field(() => String, {
     description:
-      "The text, up to 5,000 characters. `@Kenya` mentions a delegation of the round table, by its name in any working language.",
+      "The text, up to 5,000 characters. `@Kenya` mentions a delegation of the round table, by any of `Country.knownNames`.",
   })
   body!: string;
 

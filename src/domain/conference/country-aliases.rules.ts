@@ -157,7 +157,7 @@ ZM|Republic of Zambia|République de Zambie|República de Zambia|جمهورية 
 ZW|Republic of Zimbabwe|République du Zimbabwe|República de Zimbabwe|جمهورية زمبابوي
 AE|UAE|EAU|الإمارات
 BY|روسيا البيضاء
-CD|DRC|RDC|DR Congo|RD Congo|Zaire|Zaïre
+CD|DRC|RDC|DR Congo|RD Congo|Zaire|Zaïre|الكونغو الديمقراطية
 CF|CAR|RCA
 CI|Ivory Coast|Costa de Marfil|ساحل العاج
 CN|PRC
@@ -182,7 +182,7 @@ SZ|Swaziland|Suazilandia|سوازيلند|سوازيلاند
 TL|East Timor|Timor oriental|تيمور الشرقية
 TR|Turkey|Turquie|Turquía|Republic of Türkiye|République de Türkiye|República de Türkiye|جمهورية تركيا
 TW|Taiwan, Province of China|Taïwan, province de Chine|Taiwán, provincia de China
-US|America|Amérique|EE UU|EEUU|EUA|أمريكا
+US|USA|America|Amérique|EE UU|EEUU|EUA|أمريكا
 VA|Vatican|Vaticano|الفاتيكان|Vatican City State|État de la Cité du Vatican|Estado de la Ciudad del Vaticano
 VA|Holy See (Vatican City State)|Saint-Siège (État de la Cité du Vatican)|Santa Sede (Estado de la Ciudad del Vaticano)
 VG|Virgin Islands|Îles Vierges|Islas Vírgenes|جزر فرجن

@@ -3,6 +3,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { alpha3 } from "./country-names.rules.js";
 import type { Delegation } from "./delegations/delegation.entity.js";
+import { otherNamesOf } from "./find-countries.rules.js";
 
 @ObjectType({
   description: "A country at one conference. Another conference may have another name or bureau for the same country.",
@@ -21,6 +22,13 @@ export class Country {
     description: "National Central Bureau of the country, for example NCB Lusaka; null if not recorded.",
   })
   readonly bureau: string | null;
+
+  @Field(() => [String], {
+    description: "Its names in all languages, also the formal, common and abbreviated ones that a mention can use.",
+  })
+  get knownNames(): string[] {
+    return [...new Set([...Object.values(this.namesByTag), ...otherNamesOf(this.code)])];
+  }
 
   /** Names by language tag: ar, en, fr, es. */
   readonly namesByTag: Readonly<Record<string, string>>;

@@ -47,18 +47,31 @@ export function foldCountryName(text: string): string {
     .join(" ");
 }
 
+let otherNames: Map<string, readonly string[]> | undefined;
+
+/** Returns the formal, common, former and abbreviated names of a country in all languages. */
+export function otherNamesOf(code: string): readonly string[] {
+  if (!otherNames) {
+    const [common, listed] = [commonNames(), aliases()];
+    const all = (one: string): string[] => [
+      ...new Set([...common.map((names) => names.of(one)!), ...(listed.get(one) ?? [])]),
+    ];
+    otherNames = new Map(COUNTRY_CODES.map((one) => [one, all(one)]));
+  }
+  return otherNames.get(code) ?? [];
+}
+
 function indexNames(): NonNullable<typeof names> {
-  const listed = aliases();
   return {
     short: index((code) => Object.values(countryNames(code))),
-    other: index((code) => [...commonNames(code), ...(listed.get(code) ?? [])]),
+    other: index(otherNamesOf),
   };
 }
 
 /** The customary names in Unicode CLDR, which are part of Node, for example "Russia" and "UK". */
-function commonNames(code: string): string[] {
+function commonNames(): Intl.DisplayNames[] {
   return LANGUAGES.flatMap((tag) =>
-    (["long", "short"] as const).map((style) => new Intl.DisplayNames(tag, { type: "region", style }).of(code)!),
+    (["long", "short"] as const).map((style) => new Intl.DisplayNames(tag, { type: "region", style })),
   );
 }
 

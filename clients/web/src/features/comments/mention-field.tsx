@@ -1,7 +1,9 @@
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from "react";
+import { CommentsMentionNamesDocument } from "../../api/generated/comments.js";
 import { t } from "../../messages/messages.js";
-import { searchable, sortNames } from "../../parts/names.js";
+import { useQuery } from "../../parts/use-query.js";
 import { useDiscussion } from "./discussion.js";
+import { matchingNames } from "./matching-names.js";
 
 const MOST_OPTIONS = 6;
 /** What stands between an `@` and the caret, unless the `@` belongs to an e-mail address. */
@@ -28,7 +30,9 @@ export function MentionField({ id, name, text, write, placeholder }: MentionFiel
     nextCaret.current = null;
   }, [text]);
   const begun = caret === null ? undefined : BEGUN_NAME.exec(text.slice(0, caret))?.[1];
-  const options = begun === undefined ? [] : matchingNames([...names.values()], begun);
+  const otherNamesOf = useOtherNames(text.includes("@"));
+  const delegations = [...names].map(([delegationId, shown]) => ({ shown, others: otherNamesOf(delegationId) }));
+  const options = begun === undefined ? [] : matchingNames(delegations, begun).slice(0, MOST_OPTIONS);
   const choose = (option: string): void => {
     const before = `${text.slice(0, caret! - begun!.length)}${option} `;
     nextCaret.current = before.length;
@@ -96,11 +100,14 @@ function Options({ id, options, active, choose }: OptionsProps) {
   );
 }
 
-/** Returns the names that begin with the typed letters, then those in which a later word does, or the word after an Arabic article. */
-function matchingNames(names: readonly string[], typed: string): string[] {
-  const letters = searchable(typed);
-  const sorted = sortNames(names);
-  const begins = (name: string): boolean => searchable(name).startsWith(letters);
-  const hasWord = (name: string): boolean => ` ${searchable(name)}`.replace(/[-(]| ال/g, " ").includes(` ${letters}`);
-  return [...sorted.filter(begins), ...sorted.filter((name) => !begins(name) && hasWord(name))].slice(0, MOST_OPTIONS);
+/** Returns the names of each country in other languages and forms. Until they have arrived, only its shown name is offered. */
+function useOtherNames(isWanted: boolean): (delegationId: string) => readonly string[] {
+  const variables = { id: useDiscussion().textId };
+  const [{ data }] = useQuery({ query: CommentsMentionNamesDocument, variables, pause: !isWanted });
+  const seats = data?.recommendation?.agendaItem.roundTable.seats ?? [];
+  const countries = new Map(seats.map(({ delegation }) => [delegation.id, delegation.country]));
+  return (id) => {
+    const country = countries.get(id);
+    return country ? [...country.knownNames, country.alpha3] : [];
+  };
 }
