@@ -99,6 +99,8 @@ import { RestoreInterventions1764000312100 } from "./1764000312100-RestoreInterv
 import { CreateCorrigendum1764000313000 } from "./1764000313000-CreateCorrigendum.js";
 import { LeadDiscussion1764000320000 } from "./1764000320000-LeadDiscussion.js";
 import { CreateTranslation1764000330000 } from "./1764000330000-CreateTranslation.js";
+import { SearchWordForms1764000331000 } from "./1764000331000-SearchWordForms.js";
+import { SearchTopics1764000331100 } from "./1764000331100-SearchTopics.js";
 import { KeepOutdatedTitles1764000332000 } from "./1764000332000-KeepOutdatedTitles.js";
 import { KeepPublishedTitles1764000332100 } from "./1764000332100-KeepPublishedTitles.js";
 import { CreateProposal1764000333000 } from "./1764000333000-CreateProposal.js";
@@ -206,6 +208,8 @@ export const MIGRATIONS = [
   CreateCorrigendum1764000313000,
   LeadDiscussion1764000320000,
   CreateTranslation1764000330000,
+  SearchWordForms1764000331000,
+  SearchTopics1764000331100,
   KeepOutdatedTitles1764000332000,
   KeepPublishedTitles1764000332100,
   CreateProposal1764000333000,

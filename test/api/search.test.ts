@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { openBreakout, postIdea } from "../support/breakout.js";
+import { createTopic, openBreakout, postIdea } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { closeWithConclusion } from "../support/follow-up.js";
@@ -14,11 +14,12 @@ let africa: OpenRoundTable;
 let breakoutId: string;
 let zambia: Client, kenya: Client;
 
-const SEARCH = `query($conferenceId: ID!, $text: String!, $locale: Locale, $kind: SearchKind, $first: Int, $after: String) {
-  search(conferenceId: $conferenceId, text: $text, locale: $locale) { counts { kind count }
+const SEARCH = `query($conferenceId: ID!, $text: String!, $locale: Locale, $kind: SearchKind, $first: Int, $after: String,
+    $withProposers: Boolean! = false, $withTopics: Boolean! = false) {
+  search(conferenceId: $conferenceId, text: $text, locale: $locale, withProposers: $withProposers, withTopics: $withTopics) { counts { kind count }
     hits(kind: $kind, first: $first, after: $after) { totalCount pageInfo { hasNextPage endCursor } nodes {
       kind locale paragraphId excerpt { text isMatch } recommendation { id } amendment { id } comment { id }
-      idea { id delegation { id } } conclusion { id } } } } }`;
+      idea { id delegation { id } } conclusion { id } topic { id } } } } }`;
 
 async function search(client: Client, text: string, more = {}): Promise<any> {
   const { data, errors } = await client.send(SEARCH, { conferenceId: conference.id, text, ...more });
@@ -75,10 +76,84 @@ describe("the search", () => {
     ["FR", "Au cœur de la sé\u00adcurité.", "coeur securite", "Au [cœur] de la [sécurité]."],
     ["ES", "¿Las investigaciones del Estado?", "investigación estado", "¿Las [investigaciones] del [Estado]?"],
     ["AR", "تدريبُ الضباط في الإدارة، فوراً", "التدريب ضباط الاداره", "[تدريبُ] [الضباط] في [الإدارة]، فوراً"],
+    ["AR", "الرشوة والفساد وبالتهريب لمكافحة", "الفساد تهريب مكافحة", "الرشوة [والفساد] [وبالتهريب] [لمكافحة]"],
+    ["AR", "جرائمُ الإرهـاب", "و الجريمة وللارهاب", "[جرائمُ] [الإرهـاب]"],
+    [
+      "EN",
+      "Organised co-operation of the U.N.",
+      "organized cooperation UN",
+      "[Organised] [co-operation] of the [U.N].",
+    ],
+    ["FR", "Des lois sur un aéroport.", "l'aéroport loi", "Des [lois] sur un [aéroport]."],
   ])("finds and marks the usual forms of words in %s: %s", async (locale, body, text, marked) => {
     await postIdea(zambia, breakoutId, body, { locale });
     await comment(body);
     expect(await found(kenya, text)).toEqual([`IDEA ${marked}`, `COMMENT ${marked}`]);
+  });
+
+  it.each([
+    ["AR", "وقوانينها", ["قوانين", "القانون", "بالقوانين"], []],
+    ["AR", "للجنة", ["اللجنة", "لجنة", "اللجان"], []],
+    ["AR", "فبالتزاماتها", ["الالتزامات", "التزام"], []],
+    ["AR", "كالمنظمتين", ["منظمة", "والمنظمات"], []],
+    ["AR", "وبحق", ["حق", "الحقوق"], []],
+    ["AR", "كيان", ["وكيان", "الكيانات"], ["بيان"]],
+    ["AR", "والمسئولية", ["مسؤولية"], []],
+    ["AR", "ﺍﻟﺴﻔﻴﻨﺔ وAFRIPOL", ["سفینة", "afripol", "الـAFRIPOL"], []],
+    ["EN", "decentralisation", ["de-centralization", "decentralize"], ["central"]],
+    ["EN", "neighbouring centres", ["neighbor center"], []],
+    ["EN", "women's programmes", ["woman program", "woman’s"], ["men"]],
+    ["EN", "ransomware", ["ransom ware", "ransom-ware"], ["ware"]],
+    ["FR", "travaux dʼurgence", ["travail", "l’urgence"], []],
+    ["ES", "la extradicion del juez", ["extradiciones jueces"], []],
+  ])("connects the forms of %s %s", async (locale, body, forms, others) => {
+    const ideaId = await postIdea(zambia, breakoutId, body, { locale });
+    for (const text of [...forms, ...others]) {
+      const { nodes } = (await search(kenya, text, { kind: "IDEA" })).hits;
+      const marked = nodes.find(({ idea }: any) => idea.id === ideaId)?.excerpt.some(({ isMatch }: any) => isMatch);
+      expect([text, marked]).toEqual([text, (forms as string[]).includes(text) || undefined]);
+    }
+    await expectSuccess(zambia.mutate("withdrawIdea", { ideaId }));
+  });
+
+  it("finds texts and amendments by their symbols and, on request, by their proposers", async () => {
+    const recommendationId = await propose("Rivers", "Guards crocodiles.");
+    const [{ symbol, number, paragraphId }] = await server.sql(
+      `SELECT symbol, r.number, paragraph_id AS "paragraphId" FROM recommendation r
+       JOIN recommendation_version v ON v.recommendation_id = r.id JOIN recommendation_paragraph ON version_id = v.id
+       WHERE r.id = $1`,
+      [recommendationId],
+    );
+    const change = { recommendationId, expectedVersion: 1, kind: "REPLACE", paragraphId, text: "Feeds crocodiles." };
+    await create(kenya, "proposeAmendment", change, "amendment");
+    const both = ["TEXT Rivers", "AMENDMENT Feeds crocodiles."];
+    for (const text of [symbol, symbol.toLowerCase(), `R.${number}`, `r ${number}`, `(${symbol}/Corr.1)`])
+      expect(await found(kenya, text)).toEqual(both);
+    expect(await found(kenya, `${symbol}/A.1`)).toEqual([both[1]]);
+    expect(await found(kenya, `R${number} feeding`)).toEqual(["AMENDMENT [Feeds] crocodiles."]);
+    for (const text of [`${symbol}0`, `${symbol}/A.2`]) expect(await found(kenya, text)).toEqual([]);
+    expect(await found(await conference.as("head-ca"), symbol)).toEqual([]);
+
+    const withProposers = { withProposers: true };
+    for (const name of ["Zambia", "la Zambie", "Republic of Zambia", "لزامبيا"])
+      expect(await found(kenya, `crocodile ${name}`, withProposers)).toEqual(["TEXT Guards [crocodiles]."]);
+    expect(await found(kenya, "Kenya's crocodiles", withProposers)).toEqual(["AMENDMENT Feeds [crocodiles]."]);
+    expect(await found(kenya, "Zambia crocodiles")).toEqual([]);
+    expect(await found(await conference.as("head-ca"), "Zambia", withProposers)).toEqual([]);
+    await postIdea(zambia, breakoutId, "Crocodiles");
+    expect((await search(kenya, "Zambia", { ...withProposers, kind: "IDEA" })).hits.totalCount).toBe(0);
+  });
+
+  it("finds topics on request, in all their languages, until they are deleted", async () => {
+    const topicId = await createTopic(africa.chair, breakoutId, "Stolen camels");
+    await expectSuccess(africa.chair.mutate("renameIdeaTopic", { topicId, locale: "FR", title: "Chameaux volés" }));
+    const withTopics = { withTopics: true };
+    expect(await found(kenya, "chameau", withTopics)).toEqual(["TOPIC [Chameaux] volés"]);
+    expect((await search(kenya, "camel", withTopics)).hits.nodes).toMatchObject([{ topic: { id: topicId } }]);
+    expect(await search(kenya, "camel")).toMatchObject({ counts: { length: 5 }, hits: { totalCount: 0, nodes: [] } });
+    expect(await found(await conference.as("head-ca"), "camel", withTopics)).toEqual([]);
+    await expectSuccess(africa.chair.mutate("deleteIdeaTopic", { topicId }));
+    expect(await found(kenya, "camel", withTopics)).toEqual([]);
   });
 
   it("finds a text once, by its title and its current paragraphs in all languages", async () => {

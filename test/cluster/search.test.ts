@@ -1,6 +1,8 @@
 import { expect, it } from "@jest/globals";
 import pg from "pg";
-import { findMatches, termsOf } from "../../src/domain/search/find-matches.js";
+import { findMatches } from "../../src/domain/search/find-matches.js";
+import { readSearch } from "../../src/domain/search/search-words.rules.js";
+import { termsOf } from "../../src/domain/search/terms.js";
 import { buildConference } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { copiedId, copyRows } from "../support/quotas.js";
@@ -27,10 +29,10 @@ it("a search in a conference with 10,000 comments is answered from the indexes, 
   const explain: any = {
     query: (sql: string, values: unknown[]) => server.sql(`EXPLAIN (ANALYZE, FORMAT JSON) ${sql}`, values),
   };
-  const scope = { roundTableIds: [id], memberOfIds: [id], conclusionIds: [] };
+  const scope = { roundTableIds: [id], memberOfIds: [id], conclusionIds: [], withTopics: true };
   for (const preparation of ["SELECT", "ANALYZE"]) {
     await server.sql(preparation);
-    const [row]: any[] = await findMatches(explain, await termsOf(tx, ["fingerprint"]), scope, null);
+    const [row]: any[] = await findMatches(explain, await termsOf(tx, readSearch("fingerprint")), scope, null);
     const nodes = nodesOf(row["QUERY PLAN"][0].Plan);
     expect(nodes.find((node) => node["Index Name"] === "comment_search")).toMatchObject({ "Actual Rows": 10 });
     const read = nodes.filter((node) => node["Relation Name"] === "comment");
@@ -48,9 +50,11 @@ it("a search in a conference with 10,000 comments is answered from the indexes, 
     query: async (sql: string, values: unknown[]) => (await client.query(`EXPLAIN ${sql}`, values)).rows,
   };
   const plan = JSON.stringify(
-    await findMatches(forced, [{ query: "a", stems: [] }], scope, null).finally(() => client.end()),
+    await findMatches(forced, [{ query: "a", stems: [], symbol: null, proposerId: null }], scope, null).finally(() =>
+      client.end(),
+    ),
   );
-  expect(new Set(plan.match(/\w+_search\b/g)).size).toBe(7);
+  expect(new Set(plan.match(/\w+_search\b/g)).size).toBe(8);
 }, 120_000);
 
 it("the words of a text do not depend on the locale of the database, and the longest texts fit", async () => {
@@ -62,7 +66,11 @@ it("the words of a text do not depend on the locale of the database, and the lon
     const [{ definition }] = await server.sql("SELECT pg_get_functiondef('search_vector'::regproc) AS definition");
     await client.query(definition);
     const words = "SELECT search_vector($1, NULL)::text AS words";
-    for (const text of ["L’ÉQUIPE « spécialisée »… ¿INVESTIGACIÓN?", "تدريبُ الضباط، في الإدارة؟"])
+    for (const text of [
+      "L’ÉQUIPE « spécialisée »… ¿INVESTIGACIÓN?",
+      "تدريبُ الضباط، في الإدارة؟",
+      "والفساد وINTERPOL: CO-OPÉRATION, l’O.N.U.",
+    ])
       expect((await client.query(words, [text])).rows).toEqual(await server.sql(words, [text]));
     const longest = Array.from({ length: 50_000 }, (_, n) => `é${String.fromCodePoint(0x20000 + (n % 40_000))}s`).join(
       " ",

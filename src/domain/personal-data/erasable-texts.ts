@@ -1,7 +1,8 @@
 import { Field, ID, ObjectType, registerEnumType } from "type-graphql";
 import type { EntityManager } from "typeorm";
 import { guard, inherited } from "../../platform/graphql/policy.js";
-import { termsOf } from "../search/find-matches.js";
+import { readSearch } from "../search/search-words.rules.js";
+import { termsOf } from "../search/terms.js";
 
 export const MAX_ERASABLE_TEXTS = 100;
 
@@ -53,11 +54,11 @@ export class ErasableText {
 export async function findErasableTexts(
   tx: EntityManager,
   conferenceId: string,
-  words: readonly string[] | null,
+  search: string | null,
   authorId: string | null,
   withAmendments: boolean,
 ): Promise<ErasableText[]> {
-  const terms = words && (await termsOf(tx, words));
+  const terms = search === null ? null : await termsOf(tx, readSearch(search));
   if (terms?.length === 0) return [];
   return tx.query(FIND, [conferenceId, terms?.map(({ query }) => query).join(" & ") ?? null, authorId, withAmendments]);
 }

@@ -10,7 +10,7 @@ import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
-import { requireWords } from "../search/search.fields.js";
+import { requireSearch } from "../search/search.fields.js";
 import { ErasableText, findErasableTexts, MAX_ERASABLE_TEXTS } from "./erasable-texts.js";
 import { PersonalDataRecord } from "./personal-data.entity.js";
 
@@ -53,9 +53,9 @@ export class ConferencePersonalDataResolver {
     withAmendments: boolean,
     @Ctx() context: Context,
   ): Promise<ErasableText[]> {
-    const words = text == null ? null : requireWords(text);
+    const search = text == null ? null : requireSearch(text);
     if (authorId != null && !isUuid(authorId)) return [];
-    return context.reader.read((tx) => findErasableTexts(tx, id, words, authorId ?? null, withAmendments));
+    return context.reader.read((tx) => findErasableTexts(tx, id, search, authorId ?? null, withAmendments));
   }
 
   @guard(secretariatOnly)

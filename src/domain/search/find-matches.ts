@@ -1,7 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { CORRECTED_WORDS } from "../corrigenda/corrigendum.loaders.js";
-import { plainOf } from "./excerpt.rules.js";
 import type { Match, Term } from "./search.types.js";
 
 /** How many results of each kind can be listed. They are all counted. */
@@ -13,38 +12,31 @@ export interface Scope {
   /** Those where the viewer is not an observer, and so reads all comments. */
   readonly memberOfIds: readonly string[];
   readonly conclusionIds: readonly string[];
-}
-
-/**
- * Returns a term for each word of a search. It matches the word's stems in all languages, and from four letters on also longer
- * words that begin with it.
- */
-export async function termsOf(tx: EntityManager, words: readonly string[]): Promise<Term[]> {
-  const rows: { lexemes: string[]; plain: string }[] = await tx.query(
-    `SELECT tsvector_to_array(search_vector(word, NULL)) AS lexemes, word AS plain FROM unnest($1::text[]) word`,
-    [words],
-  );
-  return rows.flatMap(({ lexemes, plain }) => {
-    const prefix = plainOf(plain);
-    const quoted = lexemes.map(
-      (one) => `'${one.replace(/['\\]/g, "$&$&")}'${one === prefix && one.length >= 4 ? ":*" : ""}`,
-    );
-    return quoted.length > 0 ? [{ query: `(${quoted.join(" | ")})`, stems: lexemes.map(plainOf) }] : [];
-  });
+  readonly withTopics: boolean;
 }
 
 /** Returns what has all terms, by kind and then the newest first. `locale`: the language whose paragraphs are preferred. */
 export function findMatches(
   tx: EntityManager,
   terms: readonly Term[],
-  { roundTableIds, memberOfIds, conclusionIds }: Scope,
+  { roundTableIds, memberOfIds, conclusionIds, withTopics }: Scope,
   locale: Locale | null,
 ): Promise<Match[]> {
   const queries = terms.map(({ query }) => query);
-  return tx.query(FIND, [queries, queries.join(" & "), roundTableIds, memberOfIds, conclusionIds, locale]);
+  return tx.query(FIND, [
+    queries,
+    queries.join(" & "),
+    roundTableIds,
+    memberOfIds,
+    conclusionIds,
+    locale,
+    terms.map(({ symbol }) => symbol),
+    terms.map(({ proposerId }) => proposerId),
+    withTopics,
+  ]);
 }
 
-/** SQL for the titles of recommendation `r` in all languages, or in those that `isShown` allows. */
+/** SQL for the titles of recommendation or topic `r` in all languages, or in those that `isShown` allows. */
 const titles = (isShown: (tag: string) => string | null = () => null): string =>
   ["ar", "en", "es", "fr"].reduce((sql, tag) => {
     const [title, condition] = [`r.title_translations ->> '${tag}'`, isShown(tag)];
@@ -55,17 +47,24 @@ const titles = (isShown: (tag: string) => string | null = () => null): string =>
 const isConformed = (locale: string): string =>
   `EXISTS (SELECT FROM recommendation_text x WHERE x.version_id = v.id AND x.locale = ${locale} AND x.conformity <> 'DRAFT')`;
 
-// Each materialized part has only the expression of an index from the migration IndexForSearch as its condition. So the planner
-// cannot choose to read the texts of a round table instead. A text may have the words in different paragraphs, and is therefore
-// looked up for each term.
+/** Whether term `t` is a part of this symbol, or of the name of this proposer. */
+const isNamed = (symbol: string, proposerId: string): string =>
+  `(strpos('/' || upper(replace(${symbol}, '.', '')) || '/', t.symbol) > 0 OR ${proposerId} = t.proposer_id)`;
+
+// Each of the first materialized parts has only the expression of an index as its condition. So the planner cannot choose to
+// read the texts of a round table instead. A text or an amendment may have the words in different places, such as its symbol
+// and a paragraph, and is therefore looked up for each term.
 const FIND = `
-  WITH term AS MATERIALIZED (SELECT n, query::tsquery FROM unnest($1::text[]) WITH ORDINALITY t(query, n)),
+  WITH term AS MATERIALIZED (
+    SELECT n, query::tsquery, symbol, proposer_id
+    FROM unnest($1::text[], $7::text[], $8::uuid[]) WITH ORDINALITY t(query, symbol, proposer_id, n)),
   in_title AS MATERIALIZED (SELECT t.n, r.id FROM term t JOIN recommendation r ON search_vector(${titles()}, NULL) @@ t.query),
   in_paragraph AS MATERIALIZED (
     SELECT t.n, version_id, paragraph_id, locale FROM term t JOIN paragraph_text ON search_vector(text, locale) @@ t.query),
   in_amendment AS MATERIALIZED (
-    SELECT id, NULL AS locale FROM amendment WHERE search_vector(coalesce(amended_text, text), NULL) @@ $2::tsquery
-    UNION ALL SELECT amendment_id, locale FROM amendment_text WHERE search_vector(text, locale) @@ $2::tsquery),
+    SELECT t.n, id, NULL AS locale FROM term t JOIN amendment ON search_vector(coalesce(amended_text, text), NULL) @@ t.query
+    UNION ALL SELECT t.n, amendment_id, locale FROM term t JOIN amendment_text ON search_vector(text, locale) @@ t.query),
+  in_topic AS MATERIALIZED (SELECT id FROM idea_topic r WHERE search_vector(${titles()}, NULL) @@ $2::tsquery),
   in_idea AS MATERIALIZED (SELECT idea_id, number FROM idea_wording WHERE search_vector(body, locale) @@ $2::tsquery),
   in_comment AS MATERIALIZED (
     SELECT id, round_table_id, recommendation_id, audience, edited_at, withdrawn_at FROM comment
@@ -73,7 +72,7 @@ const FIND = `
   in_edit AS MATERIALIZED (SELECT comment_id, number FROM comment_edit WHERE search_vector(body, NULL) @@ $2::tsquery),
 
   readable AS MATERIALIZED (
-    SELECT r.id, v.id AS version_id, v.original_locale, r.round_table_id = ANY($3::uuid[]) AS is_text
+    SELECT r.id, v.id AS version_id, v.original_locale, r.symbol, r.proposed_by_id, r.round_table_id = ANY($3::uuid[]) AS is_text
     FROM recommendation r JOIN recommendation_version v ON v.recommendation_id = r.id AND v.number = r.current_version
     WHERE (r.round_table_id = ANY($3::uuid[]) OR r.id = ANY($5::uuid[])) AND r.removed_at IS NULL),
   corrected AS MATERIALIZED (SELECT * FROM (${CORRECTED_WORDS}) w WHERE recommendation_id IN (SELECT id FROM readable)),
@@ -90,6 +89,7 @@ const FIND = `
     SELECT n, id, title, title_translations FROM in_title JOIN readable USING (id) JOIN recommendation USING (id)
     WHERE id NOT IN (SELECT id FROM corrected_title)
     UNION ALL SELECT t.n, r.* FROM term t JOIN corrected_title r ON search_vector(${titles()}, NULL) @@ t.query),
+  naming AS MATERIALIZED (SELECT * FROM term WHERE symbol IS NOT NULL OR proposer_id IS NOT NULL),
   place AS (
     SELECT s.id, s.is_text, p.n, p.paragraph_id, p.locale, (p.locale = $6) IS TRUE AS is_wanted, p.locale = s.original_locale AS is_original,
            (SELECT position FROM recommendation_paragraph WHERE version_id = p.version_id AND paragraph_id = p.paragraph_id) AS position
@@ -97,7 +97,17 @@ const FIND = `
     WHERE s.is_text OR ${isConformed("p.locale")}
     UNION ALL SELECT s.id, s.is_text, r.n, NULL, NULL, false, false, NULL
     FROM in_shown_title r JOIN readable s USING (id) JOIN term t USING (n), LATERAL (SELECT s.version_id AS id) v
-    WHERE s.is_text OR search_vector(${titles((tag) => isConformed(`'${tag.toUpperCase()}'`))}, NULL) @@ t.query),
+    WHERE s.is_text OR search_vector(${titles((tag) => isConformed(`'${tag.toUpperCase()}'`))}, NULL) @@ t.query
+    UNION ALL SELECT s.id, s.is_text, t.n, NULL, NULL, false, false, NULL
+    FROM naming t JOIN readable s ON ${isNamed("s.symbol", "s.is_text AND s.proposed_by_id")}),
+  amendment_place AS (
+    SELECT n, id, locale, true AS has_words FROM in_amendment
+    UNION ALL SELECT t.n, a.id, locale, false
+    FROM naming t, readable s JOIN amendment a ON a.recommendation_id = s.id, unnest('{NULL,AR,EN,ES,FR}'::text[]) locale
+    WHERE ${isNamed("s.symbol || '/A.' || a.number", "a.proposed_by_id")}),
+  found_amendment AS (
+    SELECT id, locale, count(*) FILTER (WHERE has_words) AS word_count FROM amendment_place
+    GROUP BY id, locale HAVING count(DISTINCT n) = cardinality($1::text[])),
 
   found AS (
     (SELECT DISTINCT ON (id) CASE WHEN is_text THEN 'TEXT' ELSE 'CONCLUSION' END AS kind, id, locale, paragraph_id FROM place
@@ -105,9 +115,9 @@ const FIND = `
      GROUP BY id, is_text, paragraph_id, locale, is_wanted, is_original, position
      ORDER BY id, paragraph_id IS NULL, count(*) DESC, is_wanted DESC, is_original DESC, position, locale)
     UNION ALL
-    (SELECT DISTINCT ON (id) 'AMENDMENT', id, m.locale, NULL FROM in_amendment m JOIN amendment a USING (id)
+    (SELECT DISTINCT ON (id) 'AMENDMENT', id, m.locale, NULL FROM found_amendment m JOIN amendment a USING (id)
      WHERE a.recommendation_id IN (SELECT id FROM readable WHERE is_text)
-     ORDER BY id, (m.locale = $6) IS TRUE DESC, m.locale NULLS FIRST)
+     ORDER BY id, word_count DESC, (m.locale = $6) IS TRUE DESC, m.locale NULLS FIRST)
     UNION ALL
     SELECT 'IDEA', i.id, NULL, NULL FROM in_idea m JOIN idea i ON i.id = m.idea_id
     WHERE i.round_table_id = ANY($3::uuid[]) AND i.withdrawn_at IS NULL
@@ -119,9 +129,12 @@ const FIND = `
       WHERE NOT EXISTS (SELECT FROM comment_edit later WHERE later.comment_id = m.comment_id AND later.number > m.number)
     ) c
     WHERE withdrawn_at IS NULL AND (audience = 'PUBLIC' OR round_table_id = ANY($4::uuid[]))
-      AND recommendation_id IN (SELECT id FROM readable WHERE is_text))
+      AND recommendation_id IN (SELECT id FROM readable WHERE is_text)
+    UNION ALL
+    SELECT 'TOPIC', id, NULL, NULL FROM in_topic JOIN idea_topic USING (id)
+    WHERE $9 AND round_table_id = ANY($3::uuid[]) AND NOT is_removed)
 
   SELECT kind, id, locale, paragraph_id AS "paragraphId", total::int FROM (
     SELECT *, count(*) OVER (PARTITION BY kind) AS total, row_number() OVER (PARTITION BY kind ORDER BY id DESC) AS place FROM found
   ) counted WHERE place <= ${MAX_HITS}
-  ORDER BY array_position('{TEXT,AMENDMENT,IDEA,COMMENT,CONCLUSION}', kind), id DESC`;
+  ORDER BY array_position('{TEXT,AMENDMENT,IDEA,COMMENT,CONCLUSION,TOPIC}', kind), id DESC`;

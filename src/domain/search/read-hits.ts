@@ -4,14 +4,14 @@ import type { Reader } from "../../platform/database/database.js";
 import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { languageTag, Locale } from "../../platform/graphql/locale.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
-import { wordingOf } from "../breakout/breakout.loaders.js";
+import { topicById, wordingOf } from "../breakout/breakout.loaders.js";
 import { amendmentById, amendmentTextsOf } from "../recommendation/amendments/amendment.loaders.js";
 import { commentById, latestEditOf } from "../comments/comment.loaders.js";
 import { loadCorrigenda } from "../corrigenda/corrigendum.loaders.js";
 import { correctedTitles, correctedWords } from "../corrigenda/corrigendum.rules.js";
 import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { recommendationById, textsOf } from "../recommendation/recommendation.loaders.js";
-import { candidatesIn, excerptOf, wordsOf } from "./excerpt.rules.js";
+import { candidatesIn, excerptOf, matchesIn } from "./excerpt.rules.js";
 import { type Match, type SearchHit, SearchKind, type Term } from "./search.types.js";
 
 interface Wording {
@@ -36,7 +36,7 @@ export async function readHits(
   );
   const matching = await matchingWords(context.reader, wordings.flat(), terms);
   const countIn = ({ text, locale }: Wording): number =>
-    wordsOf(text).filter((word) => matching(locale).has(word)).length;
+    new Set(matchesIn(text, matching(locale)).map(({ word }) => word)).size;
   const hits: SearchHit[] = [];
   for (const [index, { id, kind, paragraphId }] of matches.entries()) {
     const { text, locale } = wordings[index]!.reduce((best, one) => (countIn(one) > countIn(best) ? one : best));
@@ -62,6 +62,14 @@ async function wordingsOf(context: Context, { kind, id, locale, paragraphId }: M
     return [
       { text: comment.editedAt ? (await context.load(latestEditOf, id))!.body : comment.body, locale: comment.locale },
     ];
+  }
+  if (kind === SearchKind.TOPIC) {
+    const topic = (await context.load(topicById, id))!;
+    const translations = Object.values(Locale).map((one) => ({
+      text: topic.titleTranslations[languageTag(one)] ?? "",
+      locale: one,
+    }));
+    return [{ text: topic.title, locale: topic.locale }, ...translations];
   }
   if (kind === SearchKind.AMENDMENT) {
     const { amendedText, text } = (await context.load(amendmentById, id))!;

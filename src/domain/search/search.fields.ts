@@ -7,9 +7,11 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import { normalizeText, textProblem } from "../../platform/kernel/text.js";
-import { shownIdeaById } from "../breakout/breakout.loaders.js";
+import { shownIdeaById, topicById } from "../breakout/breakout.loaders.js";
 import { Idea } from "../breakout/idea.entity.js";
+import { IdeaTopic } from "../breakout/idea-topic.entity.js";
 import { participationIn } from "../conference/conference.loaders.js";
+import { delegationsOfConference } from "../conference/delegations/delegation.loaders.js";
 import { mayRead } from "../conference/conference.policy.js";
 import { earlierConclusionsOf } from "../follow-up/earlier-conclusions.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
@@ -23,9 +25,11 @@ import { numbersOf, recommendationById } from "../recommendation/recommendation.
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { admittedRoundTables } from "../round-table/round-table.loaders.js";
 import { wordsOf } from "./excerpt.rules.js";
-import { findMatches, MAX_HITS, type Scope, termsOf } from "./find-matches.js";
+import { findMatches, MAX_HITS, type Scope } from "./find-matches.js";
 import { currentVersionOf, readHits } from "./read-hits.js";
+import { readSearch } from "./search-words.rules.js";
 import { type Match, Search, SearchCount, SearchHit, SearchKind } from "./search.types.js";
+import { termsOf } from "./terms.js";
 
 const MAX_LENGTH = 200;
 const MAX_WORDS = 12;
@@ -45,32 +49,42 @@ export class SearchResolver {
   @Query(() => Search, {
     nullable: true,
     description:
-      "Searches what the viewer may read of a conference, and the conclusions of earlier ones; null if the viewer does not take part. A result has all words, in any order. Capitals, accents and endings do not matter, and a word of four letters or more also finds longer ones. Names of authors are not searched.",
+      "Searches what the viewer may read of a conference, and the conclusions of earlier ones; null if the viewer does not take part. A result has all words, in any order. Capitals, accents, endings, hyphens, usual variants of spelling and attached Arabic particles do not matter, and a word of four letters or more also finds longer ones. A symbol, or parts of it such as AFR/R.6, finds the text and its amendments. Names of authors are not searched.",
   })
   async search(
     @Arg("conferenceId", () => ID, { description: "The conference." }) id: string,
     @Arg("text", () => String, { description: `Up to ${MAX_WORDS} words and ${MAX_LENGTH} characters.` }) text: string,
     @Arg("locale", () => Locale, { nullable: true, description: "The language to prefer for excerpts." })
     locale: Locale | null,
+    @Arg("withProposers", () => Boolean, {
+      defaultValue: false,
+      description:
+        "Whether the name of a delegation, in any language, also finds the texts and amendments that it proposed.",
+    })
+    withProposers: boolean,
+    @Arg("withTopics", () => Boolean, { defaultValue: false, description: "Whether to add the topics of breakouts." })
+    withTopics: boolean,
     @Ctx() context: Context,
   ): Promise<Search | null> {
-    const words = requireWords(text);
+    const search = requireSearch(text);
     const conferenceId = id.toLowerCase();
     if (!isUuid(id) || !mayRead(await participationIn(context, conferenceId))) return null;
-    const scope = await scopeOf(context, conferenceId);
+    const scope = { ...(await scopeOf(context, conferenceId)), withTopics };
+    const words = readSearch(search, withProposers ? await context.load(delegationsOfConference, conferenceId) : []);
+    const kinds = KINDS.filter((kind) => withTopics || kind !== SearchKind.TOPIC);
     return context.reader.read(async (tx) => {
       const terms = await termsOf(tx, words);
-      return { terms, matches: terms.length === 0 ? [] : await findMatches(tx, terms, scope, locale ?? null) };
+      return { kinds, terms, matches: terms.length === 0 ? [] : await findMatches(tx, terms, scope, locale ?? null) };
     });
   }
 
   @FieldResolver(() => [SearchCount], { description: "The number of results for each kind, also if it is 0." })
-  counts(@Root() { matches }: Search): SearchCount[] {
-    return KINDS.map((kind) => ({ kind, count: matches.find((match) => match.kind === kind)?.total ?? 0 }));
+  counts(@Root() { kinds, matches }: Search): SearchCount[] {
+    return kinds.map((kind) => ({ kind, count: matches.find((match) => match.kind === kind)?.total ?? 0 }));
   }
 
   @FieldResolver(() => SearchHitConnection, {
-    description: `The results: texts, amendments, ideas, comments and conclusions, each the newest first. The pages have at most ${MAX_HITS} of each kind; \`totalCount\` counts all.`,
+    description: `The results: texts, amendments, ideas, comments, conclusions and topics, each the newest first. The pages have at most ${MAX_HITS} of each kind; \`totalCount\` counts all.`,
   })
   async hits(
     @Root() search: Search,
@@ -127,23 +141,27 @@ export class SearchHitResolver {
   conclusion(@Root() { kind, id }: SearchHit, @Ctx() context: Context): Promise<Recommendation | null> | null {
     return kind === SearchKind.CONCLUSION ? context.load(recommendationById, id) : null;
   }
+
+  @FieldResolver(() => IdeaTopic, { nullable: true, description: "What was found, if it is a TOPIC." })
+  topic(@Root() { kind, id }: SearchHit, @Ctx() context: Context): Promise<IdeaTopic | null> | null {
+    return kind === SearchKind.TOPIC ? context.load(topicById, id) : null;
+  }
 }
 
-/** The keys of the results descend. */
+/** The keys of the results descend. Clients keep them as cursors, so a new kind must not change those of the others. */
 function keyOf({ kind, id }: Pick<Match, "kind" | "id">): string {
-  return `${KINDS.length - KINDS.indexOf(kind)} ${id}`;
+  return `${KINDS.length - 1 - KINDS.indexOf(kind)} ${id}`;
 }
 
-export function requireWords(value: string): string[] {
+export function requireSearch(value: string): string {
   const text = normalizeText(value);
   const problem = textProblem(text, MAX_LENGTH);
   if (problem) rejectArgument("text", problem);
-  const words = wordsOf(text);
-  if (words.length > MAX_WORDS) rejectArgument("text", `A search can have at most ${MAX_WORDS} words.`);
-  return words;
+  if (wordsOf(text).length > MAX_WORDS) rejectArgument("text", `A search can have at most ${MAX_WORDS} words.`);
+  return text;
 }
 
-async function scopeOf(context: Context, conferenceId: string): Promise<Scope> {
+async function scopeOf(context: Context, conferenceId: string): Promise<Omit<Scope, "withTopics">> {
   const roundTableIds = (await admittedRoundTables(context, conferenceId)).map(({ id }) => id);
   const roles = await Promise.all(roundTableIds.map((id) => viewerRoleIn(context, id)));
   const conclusions = await Promise.all(

@@ -2,6 +2,7 @@ import { Field, ID, Int, ObjectType, registerEnumType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
+import type { SearchWord } from "./search-words.rules.js";
 
 /** Results come in this order. */
 export enum SearchKind {
@@ -10,18 +11,22 @@ export enum SearchKind {
   IDEA = "IDEA",
   COMMENT = "COMMENT",
   CONCLUSION = "CONCLUSION",
+  TOPIC = "TOPIC",
 }
 registerEnumType(SearchKind, {
   name: "SearchKind",
   description: "What a search has found.",
   valuesConfig: {
-    TEXT: { description: "A recommendation, by its title and its current version in all languages." },
-    AMENDMENT: { description: "An amendment, by its text in all languages." },
+    TEXT: { description: "A recommendation, by its symbol, its title and its current version in all languages." },
+    AMENDMENT: { description: "An amendment, by its symbol and its text in all languages." },
     IDEA: { description: "An idea, by its current wording." },
     COMMENT: { description: "A comment, by its current wording." },
     CONCLUSION: {
       description:
         "A published conclusion of an earlier conference of the series, or of this one if the viewer is not admitted to its plenary.",
+    },
+    TOPIC: {
+      description: "A topic of a breakout, by its title in all languages. Only a search `withTopics` has this kind.",
     },
   },
 });
@@ -37,7 +42,7 @@ export class SearchPiece {
   isMatch!: boolean;
 }
 
-@ObjectType({ description: "Something that a search has found. Of the fields for the five kinds, one is not null." })
+@ObjectType({ description: "Something that a search has found. Of the fields for the kinds, one is not null." })
 @guard(inherited)
 export class SearchHit {
   /** The id of what was found. */
@@ -56,7 +61,7 @@ export class SearchHit {
 
   @Field(() => ID, {
     nullable: true,
-    description: "For a text or conclusion, the paragraph of the excerpt; null if only the title matches.",
+    description: "For a text or conclusion, the paragraph of the excerpt; null if no paragraph matches.",
   })
   paragraphId!: string | null;
 }
@@ -76,6 +81,8 @@ export interface Term {
   /** A `tsquery`. */
   readonly query: string;
   readonly stems: readonly string[];
+  readonly symbol: SearchWord["symbol"];
+  readonly proposerId: SearchWord["proposerId"];
 }
 
 /** The place in which something was found. */
@@ -92,6 +99,7 @@ export interface Match {
 @ObjectType({ description: "The results of a search." })
 @guard(inherited)
 export class Search {
+  kinds!: readonly SearchKind[];
   terms!: readonly Term[];
   matches!: readonly Match[];
 }

@@ -14,7 +14,7 @@ import "./search.css";
 /** The words stand behind `#` in the address: the browser's Back returns to them, and they reach no log. */
 const wordsInAddress = (): string => new URLSearchParams(location.hash.slice(1)).get("words") ?? "";
 
-/** Finds texts, amendments, ideas, comments and earlier conclusions by their words. */
+/** Finds texts, amendments, ideas, topics, comments and earlier conclusions by their words. */
 export default function SearchPage() {
   const [{ data, fetching, error }] = useQuery({ query: SearchPageDocument, variables: { locale: locale() } });
   const [typed, setTyped] = useState(wordsInAddress);

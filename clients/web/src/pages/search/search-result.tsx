@@ -77,7 +77,7 @@ export function SearchResult({ hit, takesFocus }: { readonly hit: Hit; readonly 
 }
 
 /** Returns null for an idea that was withdrawn during the search. */
-function placeOf({ recommendation, amendment, comment, idea, conclusion }: Hit): Place | null {
+function placeOf({ recommendation, amendment, comment, idea, topic, conclusion }: Hit): Place | null {
   if (conclusion)
     return {
       title: conclusion.title,
@@ -88,16 +88,21 @@ function placeOf({ recommendation, amendment, comment, idea, conclusion }: Hit):
     const details = [idea.delegation && nameOf(idea.delegation), roundTable.title, idea.topic?.title];
     return { title, href: `/table/${roundTable.id}/text/${idea.breakout.id}`, details, whole: idea.body };
   }
+  if (topic) {
+    const { title, roundTable } = topic.breakout.agendaItem;
+    return {
+      title: topic.title,
+      href: `/table/${roundTable.id}/text/${topic.breakout.id}`,
+      details: [roundTable.title, title],
+    };
+  }
+  const proposer = (recommendation ?? amendment)?.proposedBy;
   const text = recommendation ?? (amendment ?? comment)?.recommendation;
   if (!text) return null;
   const { roundTable } = text.agendaItem;
   return {
     title: text.title,
     href: `/table/${roundTable.id}/text/${text.id}${comment ? `#comment-${comment.id}` : ""}`,
-    details: [
-      amendment ? nameOf(amendment.proposedBy) : comment?.author.displayName,
-      roundTable.title,
-      recommendation?.symbol,
-    ],
+    details: [proposer ? nameOf(proposer) : comment?.author.displayName, roundTable.title, recommendation?.symbol],
   };
 }
