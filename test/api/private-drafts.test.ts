@@ -98,6 +98,23 @@ describe("a private draft", () => {
     expect(await save(alternate, draftId, { title: "Late" })).toEqual({ reason: "DRAFT_ENDED" });
   });
 
+  it("takes another language, as a new version, and is proposed in it", async () => {
+    const [head] = [...africa.heads.values()] as [Client];
+    const input = { agendaItemId: africa.agendaItemId, title: "Frontières", text: "Invite les pays." };
+    const { draft } = await head.mutate("createPrivateDraft", input, "draft { id }");
+    const revise = (more: object) =>
+      head.mutate("revisePrivateDraft", { draftId: draft.id, baseVersion: 1, ...more }, "draft { version locale }");
+    expect((await revise({ locale: "FR" })).draft).toEqual({ version: 2, locale: "FR" });
+    expect((await revise({ title: "Postes" })).draft).toEqual({ version: 3, locale: "FR" });
+    const fields = "recommendation { currentVersion { originalLocale } }";
+    const { recommendation } = await head.mutate(
+      "proposePrivateDraft",
+      { draftId: draft.id, expectedVersion: 3 },
+      fields,
+    );
+    expect(recommendation.currentVersion.originalLocale).toBe("FR");
+  });
+
   it("is erased by discarding, but not with an edit that the person has not seen", async () => {
     const draftId = (await create(head)).draft.id;
     await save(alternate, draftId, { title: "Better" });

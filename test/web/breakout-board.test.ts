@@ -68,7 +68,7 @@ describeInBrowser("the board of a breakout", () => {
     await table.asDelegate("gh", "supportIdea", { ideaId, isSupported: true });
     await expectText(list(page, "Not grouped yet"), /Kenya[^]*Posts are offline[^]*1 has this too/);
     await expectCount(button(page, "Show names"), 0);
-    for (const title of ["Borders", "Training"]) {
+    for (const title of ["Borders", "Formation des enquêteurs"]) {
       await button(step(page), "New topic").click();
       await expectValue(() => page.locator(":focus").getAttribute("aria-label"), "Title of the new topic");
       await page.keyboard.type(`${title}\n`);
@@ -78,12 +78,13 @@ describeInBrowser("the board of a breakout", () => {
     await page.getByText("1 idea is in no topic").waitFor();
     await button(page.getByRole("dialog"), "Ask for priorities").click();
     await page.getByText("0 of 30 have answered").waitFor();
-    const { ranking, topics } = await table.read("ranking { id } topics { id }");
+    const { ranking, topics } = await table.read("ranking { id } topics { id titles { locale } }");
+    expect(topics.map(({ titles }: any) => titles)).toEqual([[{ locale: "EN" }], [{ locale: "FR" }]]);
     await table.asDelegate("ke", "namePriorities", { rankingId: ranking.id, topicIds: [topics[1].id] });
     await button(step(page), "Close the ranking …").click();
     await expectText(page.getByRole("dialog"), "1 of 30 have answered");
     await button(page.getByRole("dialog"), "Close the ranking").click();
-    await expectText(page.locator(".ranked"), /1\s+Training\s+1 of 1\s+2\s+Borders\s+0 of 1/);
+    await expectText(page.locator(".ranked"), /1\s+Formation des enquêteurs\s+1 of 1\s+2\s+Borders\s+0 of 1/);
     await button(step(page), "Report to the plenary").click();
     await button(page, "Send the report").click();
     await expectText(step(page), "Draft from the first priority");

@@ -13,6 +13,7 @@ import {
   expectNoSidewaysScroll,
   expectText,
   expectTexts,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
   type Visit,
@@ -62,6 +63,30 @@ describeInBrowser("comments", () => {
     (await expectSuccess(client.mutate("postComment", { recommendationId: text.id, body, ...more }, "comment { id }")))
       .comment.id;
 
+  it("are stored in the language of their words, unless the author chooses another", async () => {
+    const text = await proposeText(ghana!, roundTable.itemId, "On languages");
+    const page = await visit("delegate-zm", pathOf(text), PHONE);
+    const field = page.locator(".remark-form textarea").last();
+    const language = page.getByRole("combobox", { name: "Written in" });
+    const stored = async (): Promise<string[]> => {
+      const query = "query($id: ID!) { recommendation(id: $id) { comments { nodes { locale body } } } }";
+      const { data } = await ghana!.send(query, { id: text.id });
+      return data.recommendation.comments.nodes.map(({ locale, body }: any) => `${locale} ${body}`);
+    };
+    await field.pressSequentially("Nous soutenons @Congo DR");
+    await page.getByRole("option", { name: "Democratic Republic of the Congo" }).tap();
+    await button(page, "Post the comment").last().tap();
+    await expectValue(() => field.inputValue(), "");
+    await field.fill("Apoyamos");
+    await language.selectOption("FR");
+    await field.fill("Apoyamos la propuesta");
+    await button(page, "Post the comment").last().tap();
+    await expectValue(stored, ["FR Nous soutenons @Democratic Republic of the Congo", "FR Apoyamos la propuesta"]);
+    await expectValue(() => field.inputValue(), "");
+    await field.fill("We agree");
+    await expectValue(() => language.inputValue(), "EN");
+  });
+
   it("go from selected words on a phone to the margin of the chair, and follow the text", async () => {
     const text = await proposeText(ghana!, roundTable.itemId, "On access");
     const paragraphId = text.paragraphIds[2]!;
@@ -74,7 +99,7 @@ describeInBrowser("comments", () => {
       await button(phone, "Comment on paragraph 1").tap();
       const field = phone.getByRole("textbox", { name: "Comment on paragraph 1" });
       await field.pressSequentially("Who is meant, @nig");
-      await expectTexts(phone.getByRole("option"), ["Niger", "Nigeria"]);
+      await expectTexts(phone.getByRole("listbox").getByRole("option"), ["Niger", "Nigeria"]);
       await expectAccessible(phone, "a comment with a mention");
       await expectNoSidewaysScroll(phone, "a comment with a mention");
       await field.press("ArrowDown");

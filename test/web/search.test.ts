@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
-import { agendaItemIds, openBreakout, postIdea } from "../support/breakout.js";
+import { agendaItemIds, createTopic, openBreakout, postIdea } from "../support/breakout.js";
 import { expectSuccess } from "../support/presentation.js";
 import { proposeText } from "../support/texts.js";
 import { type DelegateRoundTable, openDelegateRoundTable } from "./delegate-round-table.js";
@@ -27,6 +27,8 @@ describeInBrowser("the search", () => {
     const breakoutId = await openBreakout(chair, agendaItemId, { hidesNames: true });
     await postIdea(kenya, breakoutId, "Our border posts have no line at night. <img src=x onerror=alert(1)>");
     await postIdea(kenya, breakoutId, "لا تصل الكهرباء إلى مكاتبنا الحدودية ليلاً.", { locale: "AR" });
+    const topicId = await createTopic(chair, breakoutId, "Voitures volées", { locale: "FR" });
+    await expectSuccess(chair.mutate("renameIdeaTopic", { topicId, locale: "ES", title: "Coches robados" }));
     const { id: recommendationId } = await proposeText(kenya, agendaItemId);
     for (let n = 1; n <= 22; n++)
       await expectSuccess(kenya.mutate("postComment", { recommendationId, body: `Lighthouse number ${n}` }));
@@ -50,6 +52,10 @@ describeInBrowser("the search", () => {
     await expectText(results, "Our border posts have no line at night. <img src=x onerror=alert(1)>");
     expect(await results.locator("mark").allInnerTexts()).toEqual(["border", "night"]);
     expect(await results.innerText()).not.toContain("Kenya");
+    await search("coche robado");
+    await expectText(results, /Topic[^]*Voitures volées[^]*Coches robados/);
+    await search("Kenya");
+    await expectText(results.first(), /Text · Kenya/);
     await search("a b c d e f g h i j k l m");
     await expectText(page.locator("main").getByRole("alert"), "12 words");
     await search("penguins");

@@ -1,4 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
+import { Locale } from "../../../platform/graphql/locale.js";
 import { NewRecommendationInput, RevisionInput } from "../text.inputs.js";
 
 @InputType({ description: "Input for creating a private draft. Without `text` and `paragraphs`, it is empty." })
@@ -16,6 +17,9 @@ export class RevisePrivateDraftInput extends RevisionInput {
       "The number of the version on which the edit is based. If it is not among the latest 100, the mutation returns `StaleVersion`.",
   })
   baseVersion!: number;
+
+  @Field(() => Locale, { nullable: true, description: "The language of title and text; unchanged if omitted." })
+  locale?: Locale | null;
 }
 
 @InputType({ description: "Input for proposing a private draft." })

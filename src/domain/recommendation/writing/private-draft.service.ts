@@ -71,11 +71,13 @@ export class PrivateDraftService {
       const saved = await tx.findOneByOrFail(PrivateDraftVersion, { draftId: draft.id, number: draft.version });
       const base = await tx.findOneBy(PrivateDraftVersion, { draftId: draft.id, number: input.baseVersion });
       if (!base) return refuse(new StaleVersion(draft.version));
-      const sent = { title: title ?? base.title, paragraphs: readDraftText(input, draft.locale, base.paragraphs) };
+      const locale = input.locale ?? draft.locale;
+      const sent = { title: title ?? base.title, paragraphs: readDraftText(input, locale, base.paragraphs) };
       const merged = base.number === saved.number ? sent : requireMerged(base, saved, sent, choices);
-      if (isSameWording(merged, saved)) return draft;
+      if (isSameWording(merged, saved) && locale === draft.locale) return draft;
       await limitRate(tx, admission, "drafting", RATES.drafting);
 
+      await tx.update(PrivateDraft, { id: draft.id }, { locale });
       return saveVersion(tx, draft.id, draft.version + 1, merged, admission);
     });
   }

@@ -6,20 +6,23 @@ import { useDraft } from "../../parts/use-draft.js";
 import { type Item, useRoundTable } from "../chair/round-table-context.js";
 import { writingLanguage } from "../chair/writing-language.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
+import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
 
 /** Opens the breakout of an agenda item. One that was ended keeps its question and its ideas. */
 export default function AskDialog({ item, onClose }: Closable & { readonly item: Item }) {
   const { roundTable, chooseText } = useRoundTable();
   const open = useAction(BoardOpenBreakoutDocument);
   const question = useDraft(`question of ${item.id}`);
+  const language = useWrittenLanguage(question.name, question.text, { expected: writingLanguage(roundTable) });
   const [hidesNames, setHidesNames] = useState(false);
   const send = async () => {
-    const asked = question.text.trim() && { question: question.text.trim(), locale: writingLanguage(roundTable) };
+    const asked = question.text.trim() && { question: question.text.trim(), locale: language.locale };
     const outcome = await open.run({
       input: { agendaItemId: item.id, ...(!item.breakout && { ...asked, hidesNames }) },
     });
     if (outcome?.kind !== "done") return outcome;
     question.remove();
+    language.remove();
     chooseText(null);
     return outcome;
   };
@@ -38,6 +41,7 @@ export default function AskDialog({ item, onClose }: Closable & { readonly item:
               onChange={({ target }) => question.write(target.value)}
             />
           </label>
+          <LanguageChoice language={language} />
           <label className="radio">
             <input type="checkbox" checked={hidesNames} onChange={() => setHidesNames(!hidesNames)} />
             {t("board.hideNames")}

@@ -1,11 +1,12 @@
 import { type FormEvent, type ReactNode, useId, useState } from "react";
 import { BreakoutEditIdeaDocument } from "../../api/generated/breakout.js";
 import type { IdeaKind, Locale } from "../../api/generated/types.js";
-import { locale, LOCALES, t } from "../../messages/messages.js";
-import { enumLabel, useAction } from "../../parts/action.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
 import { writtenIn } from "../../parts/written-in.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { LanguageSelect, useWrittenLanguage, type WrittenLanguage } from "../../parts/language-choice.js";
 import type { Idea } from "./breakout-state.js";
 import { ideaDraft } from "./draft-names.js";
 import { Kind } from "./idea-parts.js";
@@ -16,7 +17,7 @@ const KINDS: readonly IdeaKind[] = ["CHALLENGE", "GOOD_PRACTICE", "REQUEST"];
 export interface IdeaDraft {
   readonly words: DraftField;
   readonly kind: DraftField;
-  readonly language: DraftField;
+  readonly language: WrittenLanguage;
   readonly input: { readonly kind: IdeaKind; readonly body: string; readonly locale: Locale };
   /** An idempotency key. It changes with the input, but not when the page is reloaded. */
   readonly key: string;
@@ -32,14 +33,14 @@ export interface IdeaDraft {
 export function useIdeaDraft(name: string, idea?: Idea): IdeaDraft {
   const words = useDraft(name, idea?.body);
   const kind = useDraft(`kind of ${name}`, idea?.kind ?? "CHALLENGE");
-  const language = useDraft(`language of ${name}`);
+  const language = useWrittenLanguage(name, words.text, { expected: idea?.locale, present: idea?.body });
   const [wasEmpty, setWasEmpty] = useState(false);
   const body = words.text.trim();
   const { length } = [...body];
   const input = {
     kind: kind.text as IdeaKind,
     body,
-    locale: (language.text as Locale | "") || (idea?.locale ?? likelyLanguage(body)),
+    locale: language.locale,
   };
   const remove = (): void => [words, kind, language].forEach((field) => field.remove());
   const tooLong = length > MAX_LENGTH ? t("breakout.form.tooLong", { max: MAX_LENGTH }) : null;
@@ -58,14 +59,6 @@ export function useIdeaDraft(name: string, idea?: Idea): IdeaDraft {
     },
     remove,
   };
-}
-
-/** The language of the page, unless most letters are of the other script. */
-function likelyLanguage(text: string): Locale {
-  const count = (letters: RegExp): number => text.match(letters)?.length ?? 0;
-  const moreArabic = count(/\p{Script=Arabic}/gu) - count(/\p{Script=Latin}/gu);
-  if (moreArabic > 0) return "AR";
-  return moreArabic < 0 && locale() === "AR" ? "EN" : locale();
 }
 
 interface IdeaFieldsProps {
@@ -106,18 +99,7 @@ export function IdeaFields({ draft, legend, shownAs, isFolded = false, children 
       />
       <p className="idea-under small quiet" hidden={isFolded}>
         <span>
-          {shownAs}{" "}
-          <select
-            aria-label={t("breakout.form.language")}
-            value={input.locale}
-            onChange={({ target }) => draft.language.write(target.value)}
-          >
-            {LOCALES.map((one) => (
-              <option key={one} value={one}>
-                {enumLabel("language", one)}
-              </option>
-            ))}
-          </select>
+          {shownAs} <LanguageSelect language={draft.language} label={t("breakout.form.language")} />
         </span>
         <span className="number" id={`${id}-count`}>
           {t("breakout.form.count", { count: length, max: MAX_LENGTH })}

@@ -17,6 +17,7 @@ import type { Topic } from "./breakout-state.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { titleOf } from "../../parts/topic-title.js";
 import { writtenIn } from "../../parts/written-in.js";
+import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
 import { WordingsDialog } from "./wordings-dialog.js";
 
 /** How many ideas the dialog that splits a topic draws at first, and how many more on request. */
@@ -69,6 +70,7 @@ export function SplitDialog({ topic, onClose }: TopicDialogProps) {
   const create = useAction(BoardCreateIdeaTopicDocument);
   const say = useReportChange();
   const title = useDraft(`split ${topic.id}`);
+  const language = useWrittenLanguage(title.name, title.text, { expected: writingLanguage(roundTable) });
   /** The list does not change while the user chooses from it. */
   const [ideas] = useState(groups.get(topic.id) ?? []);
   const [ideaIds, choose] = useState<readonly string[]>([]);
@@ -76,11 +78,11 @@ export function SplitDialog({ topic, onClose }: TopicDialogProps) {
   const toggle = (id: string): void =>
     choose(ideaIds.includes(id) ? ideaIds.filter((one) => one !== id) : [...ideaIds, id]);
   const send = async () => {
-    const locale = writingLanguage(roundTable);
-    const input = { breakoutId: breakout.id, title: title.text.trim(), locale, ideaIds: [...ideaIds] };
+    const input = { breakoutId: breakout.id, title: title.text.trim(), locale: language.locale, ideaIds: [...ideaIds] };
     const outcome = await create.run({ input: { ...input, fromTopicId: topic.id, idempotencyKey: create.key() } });
     if (outcome?.kind !== "done") return outcome;
     title.remove();
+    language.remove();
     const count = ideaIds.length - outcome.success.topic.ideaCount;
     if (count > 0) say(t("board.split.left", { count }), null);
     return outcome;
@@ -92,6 +94,7 @@ export function SplitDialog({ topic, onClose }: TopicDialogProps) {
         {t("board.split.name")}
         <input dir="auto" required value={title.text} onChange={({ target }) => title.write(target.value)} />
       </label>
+      <LanguageChoice language={language} />
       <fieldset>
         <legend>{t("board.split.ideas")}</legend>
         {ideas.slice(0, limit).map(({ id, body, locale }) => (

@@ -6,6 +6,7 @@ import {
 } from "../../api/generated/breakout-board.js";
 import { t } from "../../messages/messages.js";
 import { idempotencyKey } from "../../parts/action.js";
+import { detectLanguage } from "../../parts/detect-language.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { writingLanguage } from "../chair/writing-language.js";
@@ -46,7 +47,8 @@ export function useGrouping(): Grouping {
     const title = typed || freeTitle(breakout.topics);
     const fromTopicId = idea?.topic?.id ?? null;
     const ideaIds = idea ? [idea.id] : [];
-    const input = { breakoutId: breakout.id, title, locale: writingLanguage(roundTable), ideaIds, fromTopicId };
+    const locale = detectLanguage(typed ?? "", writingLanguage(roundTable));
+    const input = { breakoutId: breakout.id, title, locale, ideaIds, fromTopicId };
     const request = JSON.stringify(input);
     const key = unanswered.get(request) ?? idempotencyKey();
     unanswered.set(request, key);

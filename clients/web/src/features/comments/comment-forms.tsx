@@ -1,10 +1,11 @@
 import { type FormEvent, type ReactNode, useId } from "react";
 import { CommentsEditDocument, CommentsPostDocument } from "../../api/generated/comments.js";
 import type { Locale } from "../../api/generated/types.js";
-import { locale, t } from "../../messages/messages.js";
+import { locale as pageLocale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
 import { commentDraft } from "./comment-draft.js";
 import { useDiscussion } from "./discussion.js";
 import { MentionField } from "./mention-field.js";
@@ -96,11 +97,10 @@ export function ParagraphForm({ paragraphId, label, isMain = false, onOpen, onCl
 
 export function EditForm({ comment, ...closable }: Closable & { readonly comment: Comment }) {
   const draft = useDraft(editDraft(useDiscussion().textId, comment.id), comment.body ?? "");
-  const { run, isBusy, problem } = useAction(CommentsEditDocument);
-  const send = async (body: string): Promise<boolean> => {
-    if (draft.key === "") return true;
-    const language = languageOf(body, comment.locale ?? locale());
-    const input = { commentId: comment.id, body, locale: language, idempotencyKey: draft.key };
+  const { run, key, isBusy, problem } = useAction(CommentsEditDocument);
+  const send = async (body: string, locale: Locale): Promise<boolean> => {
+    if (draft.key === "" && locale === (comment.locale ?? pageLocale())) return true;
+    const input = { commentId: comment.id, body, locale, idempotencyKey: `${draft.key || key()}${locale}` };
     return (await run({ input }))?.kind === "done";
   };
   return (
@@ -108,6 +108,7 @@ export function EditForm({ comment, ...closable }: Closable & { readonly comment
       draft={draft}
       label={t("comments.editLabel")}
       verb={t("comments.save")}
+      storedLocale={comment.locale}
       send={send}
       isBusy={isBusy}
       problem={problem}
@@ -120,7 +121,7 @@ export function EditForm({ comment, ...closable }: Closable & { readonly comment
 
 interface Sender {
   /** Returns whether the server has the text. */
-  readonly send: (body: string) => Promise<boolean>;
+  readonly send: (body: string, locale: Locale) => Promise<boolean>;
   readonly isBusy: boolean;
   readonly problem: string | null;
 }
@@ -131,21 +132,11 @@ type Place = Partial<Quotation> & { readonly parentId?: string; readonly paragra
 function usePost(draft: DraftField, place: Place, placeKey = ""): Sender {
   const { textId: recommendationId } = useDiscussion();
   const { run, isBusy, problem } = useAction(CommentsPostDocument);
-  const send = async (body: string): Promise<boolean> => {
-    const language = languageOf(body, locale());
-    const idempotencyKey = `${draft.key}${placeKey}${language ?? ""}`;
-    return (
-      (await run({ input: { recommendationId, body, locale: language, idempotencyKey, ...place } }))?.kind === "done"
-    );
+  const send = async (body: string, locale: Locale): Promise<boolean> => {
+    const idempotencyKey = `${draft.key}${placeKey}${locale}`;
+    return (await run({ input: { recommendationId, body, locale, idempotencyKey, ...place } }))?.kind === "done";
   };
   return { send, isBusy, problem };
-}
-
-/** Returns the language of a text: the expected one, unless the script says otherwise. Null if it is unknown. */
-function languageOf(body: string, expected: Locale): Locale | null {
-  const count = (letters: RegExp): number => body.replace(/@\S+/g, "").match(letters)?.length ?? 0;
-  if (count(/\p{Script=Arabic}/gu) > count(/\p{Script=Latin}/gu)) return "AR";
-  return expected === "AR" ? null : expected;
 }
 
 interface CommentFormProps extends Closable, Sender {
@@ -153,6 +144,8 @@ interface CommentFormProps extends Closable, Sender {
   readonly label: string;
   /** The words on the button that sends. */
   readonly verb: string;
+  /** The language of the comment that is edited. */
+  readonly storedLocale?: Locale | null;
   readonly isMain?: boolean;
   readonly children?: ReactNode;
 }
@@ -161,14 +154,25 @@ function CommentForm(props: CommentFormProps) {
   const { draft, label, verb, isMain, send, isBusy, problem, onOpen, onClose, children } = props;
   const field = useId();
   const body = draft.text.trim();
+  const { names } = useDiscussion();
+  // The field inserts names in the language of the page, whatever that of the comment is.
+  const ownWords = (text: string): string =>
+    text.includes("@")
+      ? [...names.values()].reduce((rest, name) => rest.replaceAll(`@${name} `, ""), `${text} `)
+      : text;
+  const language = useWrittenLanguage(draft.name, ownWords(body), {
+    expected: props.storedLocale,
+    present: ownWords(draft.present),
+  });
   const excess = [...body].length - MAX_BODY_LENGTH;
   const close = (): void => {
     draft.remove();
+    language.remove();
     onClose?.();
   };
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
-    if (body !== "" && excess <= 0 && (await send(body))) close();
+    if (body !== "" && excess <= 0 && (await send(body, language.locale))) close();
   };
   const write = (text: string): void => {
     onOpen?.();
@@ -185,6 +189,7 @@ function CommentForm(props: CommentFormProps) {
         write={write}
         placeholder={isMain ? t("comments.selectToQuote") : undefined}
       />
+      {body !== "" && <LanguageChoice language={language} />}
       <p className="quiet small">{t("comments.whoReads")}</p>
       <Problem message={excess > 0 ? t("comments.tooLong", { count: MAX_BODY_LENGTH }) : problem} />
       <p className="row-of-buttons">

@@ -6,6 +6,7 @@ import { useAction } from "../../parts/action.js";
 import { Dialog } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { LanguageChoice, useWrittenLanguage, type WrittenLanguage } from "../../parts/language-choice.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { Wording } from "./parts.js";
 
@@ -31,6 +32,7 @@ export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialo
   const subject = paragraph?.input.paragraphId ?? agendaItemId;
   const question = useDraft(`straw question ${subject}`);
   const options = useDraft(`straw options ${subject}`);
+  const language = useWrittenLanguage(question.name, `${question.text}\n${options.text}`);
   const [isOwn, setOwn] = useState(question.text !== "" || options.text !== "");
   const [bracket, setBracket] = useState(paragraph?.brackets[0]);
   const [replaces] = useState(roundTable.openStrawPoll !== null);
@@ -44,10 +46,10 @@ export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialo
       idempotencyKey: open.key(),
       paragraph: paragraph?.input ?? null,
       ...(bracket && { question: t("strawPoll.bracket"), options: [...bracket], locale: locale() }),
-      ...(isOwn && { question: question.text, options: optionsIn(options), locale: locale() }),
+      ...(isOwn && { question: question.text, options: optionsIn(options), locale: language.locale }),
     };
     if ((await open.run({ input }))?.kind !== "done") return;
-    if (isOwn) for (const draft of [question, options]) draft.remove();
+    if (isOwn) for (const draft of [question, options, language]) draft.remove();
     onClose();
   };
   return (
@@ -73,7 +75,7 @@ export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialo
           <input type="checkbox" checked={isOwn} onChange={({ target }) => setOwn(target.checked)} />
           {t("strawPoll.own")}
         </label>
-        {isOwn && <OwnWords question={question} options={options} />}
+        {isOwn && <OwnWords question={question} options={options} language={language} />}
         {replaces && <p className="notice is-warning">{t("strawPoll.replaces")}</p>}
         <Problem message={open.problem} />
       </form>
@@ -116,7 +118,14 @@ export function optionsIn({ text }: DraftField): string[] | null {
   return lines.length > 0 ? lines : null;
 }
 
-export function OwnWords({ question, options }: { readonly question: DraftField; readonly options: DraftField }) {
+interface OwnWordsProps {
+  readonly question: DraftField;
+  readonly options: DraftField;
+  /** Null if the language cannot change. */
+  readonly language: WrittenLanguage | null;
+}
+
+export function OwnWords({ question, options, language }: OwnWordsProps) {
   return (
     <>
       <label>
@@ -140,6 +149,7 @@ export function OwnWords({ question, options }: { readonly question: DraftField;
           onChange={({ target }) => options.write(target.value)}
         />
       </label>
+      {language && <LanguageChoice language={language} />}
       <p className="small quiet">{t("strawPoll.notTranslated")}</p>
     </>
   );

@@ -7,6 +7,7 @@ import { locale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { useDraft } from "../../parts/use-draft.js";
+import { useWrittenLanguage } from "../../parts/language-choice.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { optionsIn, OwnWords } from "./ask-dialog.js";
@@ -25,13 +26,19 @@ export function CorrectDialog({ poll, onClose }: PollDialogProps) {
   const say = useReportChange();
   const question = useDraft(`straw question ${poll.id}`, poll.question);
   const options = useDraft(`straw options ${poll.id}`, poll.hasOwnOptions ? poll.options.join("\n") : "");
+  const stored = poll.questionLocale ?? locale();
+  const language = useWrittenLanguage(question.name, `${question.text}\n${options.text}`, {
+    expected: stored,
+    present: `${question.present}\n${options.present}`,
+  });
   const send = async () => {
+    const written = isOpen ? language.locale : stored;
     // Otherwise the standard question would become the chair's own, and lose its translations.
-    if (question.key === "" && options.key === "") return { kind: "done" };
-    const words = { question: question.text, options: optionsIn(options), locale: poll.questionLocale ?? locale() };
+    if (question.key === "" && options.key === "" && written === stored) return { kind: "done" };
+    const words = { question: question.text, options: optionsIn(options), locale: written };
     const outcome = await correct.run({ input: { strawPollId: poll.id, ...words } });
     if (outcome?.kind !== "done") return outcome;
-    for (const draft of [question, options]) draft.remove();
+    for (const draft of [question, options, language]) draft.remove();
     say(t("strawPoll.corrected"), null);
     return outcome;
   };
@@ -39,7 +46,7 @@ export function CorrectDialog({ poll, onClose }: PollDialogProps) {
   return (
     <FormDialog title={t("strawPoll.correct")} label={label} action={correct} onSend={send} onClose={onClose}>
       <div className="straw-form">
-        <OwnWords question={question} options={options} />
+        <OwnWords question={question} options={options} language={isOpen ? language : null} />
         <p className="notice">{t(isOpen ? "strawPoll.correctOpen" : "strawPoll.correctClosed")}</p>
       </div>
     </FormDialog>

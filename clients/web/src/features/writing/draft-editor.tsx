@@ -3,6 +3,7 @@ import { t } from "../../messages/messages.js";
 import { Confirmation } from "../../parts/confirmation.js";
 import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
+import { LanguageChoice } from "../../parts/language-choice.js";
 import { ColleaguesEdits } from "./colleagues-edits.js";
 import { TextFields } from "./text-fields.js";
 import { type DraftWork, type PrivateDraft, useDraftWork, usePrivateDraft } from "./use-private-draft.js";
@@ -46,11 +47,12 @@ function Form(props: DraftEditorProps & { readonly draft: PrivateDraft; readonly
   return (
     <>
       <ColleaguesEdits edit={edit} locale={draft.locale} />
+      {!hasEnded && <LanguageChoice language={work.language} />}
       <TextFields
         title={edit.title}
         text={edit.text}
         isSaving={work.isBusy}
-        locale={draft.locale}
+        locale={work.language.locale}
         topicId={hasEnded || props.hasIdeasElsewhere ? null : draft.topicId}
         {...(!hasEnded && { privateDraftId: draft.id })}
       />
@@ -71,14 +73,14 @@ function Form(props: DraftEditorProps & { readonly draft: PrivateDraft; readonly
       {!hasEnded && (
         <div className="slip">
           <p className="small quiet" role="status">
-            {edit.isChanged ? t("writing.unsaved") : t("writing.savedBy", { name: draft.savedBy ?? "" })}
+            {work.isChanged ? t("writing.unsaved") : t("writing.savedBy", { name: draft.savedBy ?? "" })}
           </p>
           <Problem message={work.problem} />
           <div className="writing-buttons">
             <button
               type="button"
               className="button"
-              aria-disabled={work.isBusy || !edit.isChanged}
+              aria-disabled={work.isBusy || !work.isChanged}
               onClick={() => void work.save()}
             >
               {t("writing.save")}

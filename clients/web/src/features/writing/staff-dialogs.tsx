@@ -13,6 +13,7 @@ import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { writingLanguage } from "../chair/writing-language.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { titleOf } from "../../parts/topic-title.js";
+import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
 import { type Item, useRoundTable } from "../chair/round-table-context.js";
 import { changesText } from "../chair/text-query.js";
 import { useReportChange } from "../chair/undo.js";
@@ -82,12 +83,15 @@ export function SaidAloudDialog({ item, onClose }: Closable & { readonly item: I
   const text = useCorrectedText(useDraft(`text said aloud ${item.id}`));
   const propose = useAction(documents.WritingProposeTextDocument);
   const report = useReportChange();
-  const locale = writingLanguage(roundTable);
+  const language = useWrittenLanguage(text.name, `${title.text}\n${text.text}`, {
+    expected: writingLanguage(roundTable),
+  });
+  const { locale } = language;
   const send = async () => {
     const input = { agendaItemId: item.id, onBehalfOfId, locale, title: title.text.trim(), ...inputOf(text) };
     const outcome = await propose.run({ input: { ...input, idempotencyKey: propose.key() } });
     if (outcome?.kind !== "done") return outcome;
-    [title, text].forEach((field) => field.remove());
+    [title, text, language].forEach((field) => field.remove());
     chooseText(outcome.success.recommendation.id);
     report(t("writing.proposed"), null);
     return outcome;
@@ -113,6 +117,7 @@ export function SaidAloudDialog({ item, onClose }: Closable & { readonly item: I
       </label>
       <div className="writing">
         <p className="small quiet">{t("writing.saidAloudWords")}</p>
+        <LanguageChoice language={language} />
         <TextFields title={title} text={text} locale={locale} />
       </div>
     </FormDialog>

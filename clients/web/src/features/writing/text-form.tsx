@@ -1,11 +1,12 @@
 import { type FormEvent, useState } from "react";
 import { WritingCreateDraftDocument, WritingProposeTextDocument } from "../../api/generated/writing.js";
-import { locale, t } from "../../messages/messages.js";
-import { enumLabel, useAction } from "../../parts/action.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft, useIsWriting } from "../../parts/use-draft.js";
 import { StepButton } from "../../parts/step-button.js";
+import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
 import { useCorrectedText } from "../reading/use-corrected-text.js";
 import { ColleaguesEdits } from "./colleagues-edits.js";
 import { DraftEditor } from "./draft-editor.js";
@@ -42,15 +43,15 @@ export function NewText(props: NewTextProps) {
 
 function FirstWording(props: NewTextProps) {
   const { item } = props;
-  const { title, text, source, remove } = useNewText(item, props.topic);
+  const { title, text, language, source, remove } = useNewText(item, props.topic);
   const propose = useAction(WritingProposeTextDocument);
   const save = useAction(WritingCreateDraftDocument);
   /** Does not change while the form is open, so that nobody proposes a text who wants to save it. */
   const [isOpen] = useState(props.roundTable.state === "OPEN");
   const send = async (isPrivate: boolean): Promise<void> => {
     // The end of an id is random. The whole id would make the key too long. A title from a topic has no key.
-    const idempotencyKey = `${title.key || (text.key ? "" : save.key())} ${text.key}${source?.id.slice(-12) ?? ""}`;
-    const wording = { title: title.text.trim(), locale: locale(), ...inputOf(text) };
+    const idempotencyKey = `${title.key || (text.key ? "" : save.key())} ${text.key}${source?.id.slice(-12) ?? ""}${language.locale}`;
+    const wording = { title: title.text.trim(), locale: language.locale, ...inputOf(text) };
     const input = { agendaItemId: item.id, topicId: source?.id ?? null, ...wording, idempotencyKey };
     (isPrivate ? propose : save).reset();
     const outcome = await (isPrivate ? save.run({ input }) : propose.run({ input }));
@@ -67,9 +68,9 @@ function FirstWording(props: NewTextProps) {
   return (
     <form className="stack amendment-form writing" onSubmit={submit}>
       <Head back={item.title} heading={t("delegate.write.new")} onClose={props.onClose} />
-      <p className="small quiet">{t("writing.language", { language: enumLabel("language", locale()) })}</p>
+      <LanguageChoice language={language} />
       {source && <p className="small quiet">{t("writing.topic", { title: source.title })}</p>}
-      <TextFields title={title} text={text} locale={locale()} topicId={source?.id ?? null} />
+      <TextFields title={title} text={text} locale={language.locale} topicId={source?.id ?? null} />
       <div className="slip">
         <p className="small quiet">{t("writing.privateWords")}</p>
         <Problem message={propose.problem ?? save.problem} />
@@ -135,8 +136,9 @@ function useNewText(item: Item, topic: SourceTopic | undefined) {
       if (json !== stored.text) stored.write(json);
     },
   });
-  const remove = (): void => [title, text, stored].forEach((field) => field.remove());
-  return { title: withTopic(title), text: withTopic(text), source, remove };
+  const language = useWrittenLanguage(text.name, `${title.text}\n${text.text}`);
+  const remove = (): void => [title, text, language, stored].forEach((field) => field.remove());
+  return { title: withTopic(title), text: withTopic(text), language, source, remove };
 }
 
 interface RevisedTextProps {

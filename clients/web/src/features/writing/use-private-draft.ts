@@ -8,6 +8,7 @@ import {
 } from "../../api/generated/writing.js";
 import { useAction } from "../../parts/action.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
+import { useWrittenLanguage } from "../../parts/language-choice.js";
 import { useEdit } from "./use-edit.js";
 
 export type PrivateDraft = PrivateDraftFieldsFragment;
@@ -25,15 +26,22 @@ export function usePrivateDraft(id: string) {
 export function useDraftWork(draft: PrivateDraft) {
   const draftId = draft.id;
   const edit = useEdit(draftId, draft);
+  const language = useWrittenLanguage(edit.text.name, `${edit.title.text}\n${edit.text.text}`, {
+    expected: draft.locale,
+    present: `${edit.base.title}\n${edit.base.text}`,
+  });
+  const locale = language.locale === draft.locale ? null : language.locale;
+  const isChanged = edit.isChanged || locale !== null;
   const saving = useAction(WritingSaveDraftDocument);
   const proposal = useAction(WritingProposeDraftDocument);
   const discarding = useAction(WritingDiscardDraftDocument);
   /** Returns the number of the version that contains the edit; null if it was not saved. */
   const save = async (): Promise<number | null> => {
     proposal.reset();
-    if (!edit.isChanged) return draft.version;
-    const outcome = await saving.run({ input: { draftId, baseVersion: edit.base.version, ...edit.input() } });
+    if (!isChanged) return draft.version;
+    const outcome = await saving.run({ input: { draftId, baseVersion: edit.base.version, locale, ...edit.input() } });
     edit.settle(outcome);
+    if (outcome?.kind === "done") language.remove();
     return outcome?.kind === "done" ? outcome.success.draft.version : null;
   };
   /** Saves the edit and proposes the draft. Returns the id of the text; null if that failed. */
@@ -51,5 +59,5 @@ export function useDraftWork(draft: PrivateDraft) {
     return isDone;
   };
   const [isBusy, problem] = [saving.isBusy || proposal.isBusy, saving.problem ?? proposal.problem];
-  return { edit, save, propose, discard, discarding, isBusy, problem };
+  return { edit, language, isChanged, save, propose, discard, discarding, isBusy, problem };
 }
