@@ -60,7 +60,7 @@ async function withLoader<T>(
     return await work(new ConferenceLoader(transactions, codes));
   } catch (error) {
     if (!(error instanceof DataRejected)) throw error;
-    return refuseFile(path, [{ pointer: pointerTo(error.path), message: error.message }]);
+    return refuseFile(path, [{ pointer: pointerTo(error.path), message: error.message, kind: "CONFLICT" }]);
   }
 }
 

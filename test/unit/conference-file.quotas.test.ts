@@ -9,7 +9,7 @@ const listsOf = (total: number, item: object) =>
 
 it.each([
   [500, []],
-  [501, [{ pointer: "/roundTables/0/agenda", message: "A round table can have 500 texts." }]],
+  [501, [{ pointer: "/roundTables/0/agenda", message: "A round table can have 500 texts.", kind: "OUT_OF_RANGE" }]],
 ])("a conference file counts %i texts over all items of a round table", (total, problems) => {
   const text = { title: "A text", texts: { en: "Urges." }, proposedBy: "at" };
   const agenda = listsOf(total, text).map((recommendations) => ({
@@ -23,7 +23,7 @@ it.each([
 
 it.each([
   [8_000, []],
-  [8_001, [{ pointer: "/delegations", message: "A conference can have 8000 delegates." }]],
+  [8_001, [{ pointer: "/delegations", message: "A conference can have 8000 delegates.", kind: "OUT_OF_RANGE" }]],
 ])("a conference file counts %i delegates over all delegations", (total, problems) => {
   const found = new Findings();
   checkQuotas(found, { delegations: listsOf(total, {}).map((delegates) => ({ delegates })) } as never);

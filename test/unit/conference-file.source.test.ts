@@ -13,12 +13,12 @@ describe("the source of a conference file", () => {
     ["{} {}", "line 1, column 4"],
     ["[".repeat(100_000), "line 1, column 65"],
   ])("is reported with line and column if it is not valid JSON: %#", (text, place) => {
-    expect(problemsOf(text)).toEqual([{ pointer: "", message: expect.stringContaining(place) }]);
+    expect(problemsOf(text)).toEqual([{ pointer: "", message: expect.stringContaining(place), kind: "NOT_JSON" }]);
   });
 
   it("must be an object", () => {
     for (const text of ["[]", "null", "3", '"x"']) {
-      expect(problemsOf(text)).toEqual([{ pointer: "", message: "This must be an object." }]);
+      expect(problemsOf(text)).toEqual([{ pointer: "", message: "This must be an object.", kind: "INVALID" }]);
     }
   });
 
@@ -28,7 +28,9 @@ describe("the source of a conference file", () => {
 
   it("must not contain a key twice", () => {
     const text = EXAMPLE.replace('"city":', '"city": "Ptuj", "city":');
-    expect(problemsOf(text)).toEqual([{ pointer: "/conference/city", message: "This key occurs twice." }]);
+    expect(problemsOf(text)).toEqual([
+      { pointer: "/conference/city", message: "This key occurs twice.", kind: "REPEATED" },
+    ]);
   });
 
   it("must not set a prototype", () => {

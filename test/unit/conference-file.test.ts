@@ -304,14 +304,14 @@ describe("a conference file", () => {
       exampleWith(["/roundTables/1/seats", Array.from({ length: 300 }, (_, at) => `no-${at}`)]),
     );
     expect(problems).toHaveLength(200);
-    expect(problems.at(-1)).toEqual({ pointer: "", message: "101 more problems are not shown." });
+    expect(problems.at(-1)).toEqual({ pointer: "", message: "101 more problems are not shown.", kind: "MORE" });
   });
 
   it("is reported with clear messages", () => {
     expect(problemsOf(exampleWith(["/conference/number", "3"], ["/series/title", undefined], ["/state", 1]))).toEqual([
-      { pointer: "/series/title", message: "This is required." },
-      { pointer: "/conference/number", message: "This must be a whole number." },
-      { pointer: "/state", message: 'This must be "PLANNED", "IN_SESSION" or "CLOSED".' },
+      { pointer: "/series/title", message: "This is required.", kind: "MISSING" },
+      { pointer: "/conference/number", message: "This must be a whole number.", kind: "INVALID" },
+      { pointer: "/state", message: 'This must be "PLANNED", "IN_SESSION" or "CLOSED".', kind: "INVALID" },
     ]);
   });
 

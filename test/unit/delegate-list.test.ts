@@ -14,7 +14,7 @@ const NONE: ListAnswers = { columns: new Map(), functions: new Map(), countries:
 function read(lines: string | readonly string[], answers: Partial<ListAnswers> = {}) {
   const text = typeof lines === "string" ? lines : lines.join("\n");
   const reading = readDelegateList(text, DELEGATIONS, { ...NONE, ...answers });
-  if (typeof reading === "string") throw new Error(reading);
+  if ("kind" in reading) throw new Error(reading.message);
   return reading;
 }
 /** Returns each person as "line country name function"; open questions are "?". */
@@ -333,6 +333,8 @@ describe("a file with a list of delegates", () => {
     [`Country,Name\n${"ZM,Ada\n".repeat(10_000)}`, /^The list is too large/],
   ])("is rejected with a reason (%#)", (text, reason) => {
     const sentence = expect.stringMatching(reason);
-    expect(readDelegateList(text, DELEGATIONS, NONE)).toEqual(typeof reason === "string" ? reason : sentence);
+    expect(readDelegateList(text, DELEGATIONS, NONE)).toMatchObject({
+      message: typeof reason === "string" ? reason : sentence,
+    });
   });
 });

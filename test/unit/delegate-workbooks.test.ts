@@ -15,7 +15,7 @@ const BEN = [HEADINGS, ["Kenya", "Ben", "Delegate"]];
 
 async function read(workbook: Buffer, answers: Partial<ListAnswers> = {}) {
   const reading = readDelegateList(await readSheets(workbook), DELEGATIONS, { ...NONE, ...answers });
-  if (typeof reading === "string") throw new Error(reading);
+  if ("kind" in reading) throw new Error(reading.message);
   const lines = reading.people?.people.map((one) =>
     [one.sheet ?? [], one.number, one.country ?? "?", one.name, one.function ?? "?"].flat().join(" "),
   );

@@ -16,7 +16,7 @@ function read(file: string | Buffer): string[] {
   const text = new TextDecoder(encodingOf(bytes) ?? likelyEncoding(bytes)).decode(bytes);
   const answers = { columns: new Map(), functions: new Map(), countries: new Map(), countryFromAbove: null };
   const reading = readDelegateList(text, DELEGATIONS, answers);
-  if (typeof reading === "string") return [reading];
+  if ("kind" in reading) return [reading.message];
   if (!reading.people) return reading.columns.flatMap(({ heading, content }) => (content === null ? heading : []));
   return reading.people.people.map((one) => `${one.country ?? "?"} ${one.name} ${one.function ?? "?"}`);
 }

@@ -144,9 +144,11 @@ describe("the result of an action", () => {
     );
   });
 
-  it("uses the server's English message for an unknown error code, and the raw value for an unknown enum value", async () => {
+  it("adds the server's English message for an unknown error code, and the raw value for an unknown enum value", async () => {
     await setLanguage("en");
-    expect(errorMessage("NEWER_THAN_THIS_PAGE", {}, paris, "The server's sentence.")).toBe("The server's sentence.");
+    expect(errorMessage("NEWER_THAN_THIS_PAGE", {}, paris, "The server's sentence.")).toBe(
+      `${t("refusal.UNKNOWN")} The server says: The server's sentence.`,
+    );
     expect(errorMessage("INVALID_STATE", { reason: "NEWER_THAN_THIS_PAGE" }, paris)).toBe(t("refusal.INVALID_STATE"));
     expect(errorMessage("NEWER_THAN_THIS_PAGE", {}, paris)).toBe(t("refusal.UNKNOWN"));
     expect([enumLabel("tableState", "OPEN"), enumLabel("tableState", "TO_COME")]).toEqual(["In session", "TO_COME"]);

@@ -5,6 +5,7 @@ import { CredentialsOfficerService } from "./credentials-officer.service.js";
 import { CredentialsService } from "./credentials.service.js";
 import { DelegateListResolver } from "./delegate-list/delegate-list.fields.js";
 import { DelegateListService } from "./delegate-list/delegate-list.service.js";
+import { ListProblemResolver } from "./delegate-list/list-problem.fields.js";
 import { DelegateService } from "./delegate.service.js";
 import { EnrolmentService } from "./enrolment.service.js";
 import { ConferenceExternalIdResolver, ParticipationExternalIdResolver } from "./external-id.fields.js";
@@ -23,6 +24,7 @@ export const accreditationModule: DomainModule = {
         new EnrolmentService(transactions, codes),
       ),
       new DelegateListResolver(new DelegateListService(database)),
+      new ListProblemResolver(),
       new ConferenceExternalIdResolver(),
       new ParticipationExternalIdResolver(),
     ],

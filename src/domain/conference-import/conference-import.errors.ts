@@ -1,6 +1,7 @@
 import { Field, Int, ObjectType } from "type-graphql";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { domainError, DomainError } from "../../platform/graphql/domain-errors.js";
+import { ConferenceFileProblemKind, type ProblemKind } from "../conference/checks/problem.enums.js";
 import type { Problem } from "../conference/checks/problem.rules.js";
 
 @ObjectType({ description: "A problem in a conference file." })
@@ -15,7 +16,13 @@ export class ConferenceFileProblem {
   @Field(() => String, { description: "What is wrong, as an English sentence." })
   message: string;
 
-  constructor({ pointer, message }: Problem) {
+  @Field(() => ConferenceFileProblemKind, {
+    description: "What is wrong, so that a client can say it in any language.",
+  })
+  kind: ProblemKind;
+
+  constructor({ pointer, message, kind }: Problem) {
+    this.kind = kind;
     this.path = pointer;
     this.message = message;
   }

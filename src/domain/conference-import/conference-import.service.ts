@@ -93,6 +93,6 @@ function readValid(text: string): ConferenceFile {
 /** Returns the problem to the client if the database did not accept the file. Throws other errors. */
 function refuseRejected(error: unknown): never {
   if (error instanceof DataRejected)
-    refuse(new ConferenceFileRejected([{ pointer: pointerTo(error.path), message: error.message }]));
+    refuse(new ConferenceFileRejected([{ pointer: pointerTo(error.path), message: error.message, kind: "CONFLICT" }]));
   throw error;
 }

@@ -4,7 +4,7 @@ import { isKey, type Key, loadRefusals, t, type Values } from "../messages/messa
 import { type ConferenceTimes, list } from "../messages/formats.js";
 import { idempotencyKey } from "../api/idempotency-key.js";
 import { useApp, useIsInSitting, useTimes } from "./app-context.js";
-import { codeOf } from "./failure.js";
+import { codeOf, withEnglish } from "./failure.js";
 
 /** The result of a mutation. */
 export type Outcome<Success> =
@@ -85,12 +85,13 @@ type ErrorDetails = Readonly<Record<string, unknown>>;
 
 /**
  * Returns the message for the reason of an error, filled with the error's details, and names the objects that stand in the
- * way. If this version does not know the reason, returns the message for the error code, or the server's English message.
+ * way. If this version does not know the reason, returns the message for the error code, or a general one before the
+ * server's English message.
  */
 export function errorMessage(code: string, details: ErrorDetails, times: ConferenceTimes, message?: string): string {
   const key = [details["reason"], code].map((name) => `refusal.${String(name)}`).find(isKey);
   const values = valuesOf(details, times);
-  let text = key ? t(key, values) : (message ?? t("refusal.UNKNOWN"));
+  let text = key ? t(key, values) : withEnglish(t("refusal.UNKNOWN"), message);
   if (code === "INVALID_INPUT" && values["field"] && isKey("input.inField")) text = inputMessage(text, values);
   const names = ((details["objects"] ?? []) as readonly Record<string, unknown>[]).flatMap(labelOf);
   return names.length === 0 ? text : t("refusal.objects", { message: text, objects: list(names) });
@@ -103,7 +104,7 @@ function inputMessage(general: string, values: Values): string {
   if (!detail && !String(reason).startsWith("VALUE")) return general;
   const name = enumLabel("field", String(field).replace(/.*\./, ""));
   const message = t("input.inField", { message: detail ? t(`input.${detail}`, values) : general, field: name });
-  return detail ? message : t("input.withCause", { message, cause });
+  return detail ? message : withEnglish(message, String(cause));
 }
 
 function labelOf({ symbol, title, question, ballot }: Record<string, unknown>): string[] {

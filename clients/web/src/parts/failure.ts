@@ -6,11 +6,14 @@ export function causeOf(error: CombinedError | undefined): string {
   if (codeOf(error) === "TOO_LARGE") return t("refusal.TOO_LARGE");
   const [first] = error?.graphQLErrors ?? [];
   if (!first) return t("failure.unanswered");
-  const code = String(first.extensions["code"]);
-  if (code === "LIMIT_EXCEEDED") return t("failure.tooLarge");
-  if (code === "UNAVAILABLE") return t("refusal.UNAVAILABLE");
-  return t("failure.other", { message: first.message });
+  if (codeOf(error) === "LIMIT_EXCEEDED") return t("failure.tooLarge");
+  if (codeOf(error) === "UNAVAILABLE") return t("refusal.UNAVAILABLE");
+  return withEnglish(t("failure.other"), first.message);
 }
+
+/** The only way to show a sentence of the server, which is English: as a detail after one in the language of the page. */
+export const withEnglish = (message: string, cause: string | null | undefined): string =>
+  cause ? t("failure.withCause", { message, cause }) : message;
 
 /** Returns the code of a failed request; undefined if there was no response. A proxy refuses a large one without a code. */
 export function codeOf(error: CombinedError | undefined): string | undefined {

@@ -1,5 +1,6 @@
 import { type ColumnContent, contentOf } from "./list-terms.rules.js";
 import { filledColumns, oneLine, type Table, type TableRow } from "./table.rules.js";
+import { listProblem, type ListProblem } from "./list-problem.rules.js";
 
 export interface ListColumn {
   /** From 1. The columns of a sheet with other headings continue the numbers of the sheets before it. */
@@ -51,17 +52,18 @@ const CONTENT_NAMES = {
   LANGUAGE: "the language",
 } as const;
 
-/** Returns why people cannot be read from these columns, as a sentence; null if they can. */
-export function columnProblem(columns: readonly ListColumn[], hasCountries: boolean): string | null {
+/** Returns why people cannot be read from these columns; null if they can. */
+export function columnProblem(columns: readonly ListColumn[], hasCountries: boolean): ListProblem | null {
   const count = (content: ColumnContent): number => columns.filter((column) => column.content === content).length;
   if (count("DELEGATION") === 0 && !hasCountries)
-    return "No column contains the country or organisation of the people.";
+    return listProblem("NO_DELEGATION_COLUMN", "No column contains the country or organisation of the people.");
   if (count("NAME") + count("FIRST_NAME") + count("LAST_NAME") === 0)
-    return "No column contains the names of the people.";
+    return listProblem("NO_NAME_COLUMN", "No column contains the names of the people.");
   const repeated = (Object.keys(CONTENT_NAMES) as (keyof typeof CONTENT_NAMES)[]).find((content) => count(content) > 1);
-  return repeated
-    ? `Several columns are said to contain ${CONTENT_NAMES[repeated]}. Choose one. The list needs one line for each person.`
-    : null;
+  if (!repeated) return null;
+  const numbers = columns.filter(({ content }) => content === repeated).map(({ number }) => number);
+  const message = `Several columns are said to contain ${CONTENT_NAMES[repeated]}. Choose one. The list needs one line for each person.`;
+  return listProblem("REPEATED_COLUMN", message, ...numbers.slice(0, 2));
 }
 
 /** Returns the cells of a line in the columns with this content, without empty ones. */

@@ -1,13 +1,14 @@
 import { contentOf } from "./list-terms.rules.js";
 import { LINES_ABOVE, MOST_LINES, type TableRow, TOO_LARGE } from "./table.rules.js";
+import type { ListProblem } from "./list-problem.rules.js";
 
 /** The separators that spreadsheets write, the most common first. */
 const SEPARATORS = [",", ";", "\t", "|"];
 /** How many characters are read with each separator to find the right one. */
 const SAMPLE_LENGTH = 20_000;
 
-/** Returns the lines with values of a CSV file, as spreadsheets save it or people type it. Returns a sentence if there are too many. */
-export function readCsv(text: string): TableRow[] | string {
+/** Returns the lines with values of a CSV file, as spreadsheets save it or people type it. Returns a problem if there are too many. */
+export function readCsv(text: string): TableRow[] | ListProblem {
   // Excel writes and understands a first line such as sep=; and does not show it.
   const [, named, content] = /^\uFEFF*(?:"?sep=(.)"?[^\n\r]*(?:\r\n|\n|\r))?([^]*)$/i.exec(text)!;
   const separator = named ?? separatorOf(content!.replace(/^[\s,;|]*[\r\n]/, "").slice(0, SAMPLE_LENGTH));

@@ -7,6 +7,7 @@ import type { ColumnContent } from "./list-terms.rules.js";
 import { type ListedPeople, readPeople, type Section, type TermAnswers } from "./people.rules.js";
 import { chooseSheets, type ListSheet, type Sheet, type SheetTable } from "./sheets.rules.js";
 import { findTable, MOST_LINES, TOO_LARGE } from "./table.rules.js";
+import { inSheet, isListProblem, listProblem, type ListProblem } from "./list-problem.rules.js";
 
 /** What the user has answered so far. */
 export interface ListAnswers extends TermAnswers {
@@ -25,17 +26,17 @@ export interface ListReading<Delegation> {
 
 /**
  * Reads a list of delegates from the text of a CSV file or the sheets of a workbook. It never guesses: what it does not know
- * for certain becomes a question, because a wrong function or country would give somebody a vote. Returns a sentence if
+ * for certain becomes a question, because a wrong function or country would give somebody a vote. Returns a problem if
  * there is no list.
  */
 export function readDelegateList<Delegation extends Nameable>(
   file: string | readonly Sheet[],
   delegations: readonly Delegation[],
   answers: ListAnswers,
-): ListReading<Delegation> | string {
+): ListReading<Delegation> | ListProblem {
   const search = new DelegationSearch(delegations);
   const found = typeof file === "string" ? tableOfCsv(file, search) : chooseSheets(file, answers.sheets, search);
-  if (typeof found === "string") return found;
+  if (isListProblem(found)) return found;
   const { sheets, tables } = found;
   if (tables.length === 0) return { sheets, columns: [], people: null };
   if (tables.reduce((sum, { rows }) => sum + rows.length, 0) > MOST_LINES) return TOO_LARGE;
@@ -46,19 +47,19 @@ export function readDelegateList<Delegation extends Nameable>(
   for (const { sheet, rows, columns: own, hasCountryLines } of sections) {
     const startsWithCountry = cellsWith("NAME", own, rows[0]!).some((name) => search.isCountry(name));
     const problem = columnProblem(own, hasCountryLines || startsWithCountry || sheet !== null);
-    if (problem) return tables.length > 1 ? `Sheet “${sheet}”: ${problem}` : problem;
+    if (problem) return tables.length > 1 ? inSheet(sheet, problem) : problem;
   }
   const people = readPeople(sections, answers, search);
   const lineCount = sections.reduce((sum, { rows }) => sum + rows.length, 0);
   return people.linesWithoutName.length === lineCount
-    ? "No line has the name of a person."
+    ? listProblem("NO_NAMES", "No line has the name of a person.")
     : { sheets, columns, people };
 }
 
 function tableOfCsv(text: string, search: DelegationSearch<Nameable>): ReturnType<typeof chooseSheets> {
   const rows = readCsv(text);
-  const table = typeof rows === "string" ? rows : findTable(rows, search.isValue);
-  return typeof table === "string" ? table : { sheets: [], tables: [{ ...table, sheet: null }] };
+  const table = isListProblem(rows) ? rows : findTable(rows, search.isValue);
+  return isListProblem(table) ? table : { sheets: [], tables: [{ ...table, sheet: null }] };
 }
 
 /** Sheets with the same headings share their columns, so that each question is asked once. */

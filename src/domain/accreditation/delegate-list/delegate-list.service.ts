@@ -1,6 +1,8 @@
 import type { Database } from "../../../platform/database/database.js";
+import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
 import { requireId } from "../../../platform/graphql/input.js";
-import { REASONS } from "../../error-reason.enums.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
+import { type ErrorReason, REASONS } from "../../error-reason.enums.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseInput } from "../../refusals.js";
 import { requireSecretariat } from "../delegation-access.js";
@@ -10,6 +12,7 @@ import type { ReadDelegateListInput } from "./delegate-list.inputs.js";
 import { type ListAnswers, readDelegateList } from "./delegate-list.rules.js";
 import { DelegateList } from "./delegate-list.types.js";
 import { readInProcess } from "./workbook/read-in-process.js";
+import { isListProblem, listProblem, type ListProblem } from "./list-problem.rules.js";
 
 /** Reads lists of delegates from files. Changes nothing. */
 export class DelegateListService {
@@ -29,17 +32,19 @@ export class DelegateListService {
       workbook == null
         ? readDelegateList(file!, delegations, answers)
         : await readInProcess({ workbook, delegations, answers });
-    if (typeof reading === "string") return refuseInput("VALUE_INVALID", field, reading);
+    if (isListProblem(reading)) return refuseList("VALUE_INVALID", field, reading);
     if ("reason" in reading) return refuseInput(reading.reason, field, reading.detail ?? REASONS[reading.reason]);
     const count = reading.people?.people.length ?? 0;
-    if (count > MOST_ROWS)
-      refuseInput(
-        "VALUE_OUT_OF_RANGE",
-        field,
-        `The list has ${count} people. Divide it into lists of up to ${MOST_ROWS}.`,
-      );
+    if (count > MOST_ROWS) {
+      const message = `The list has ${count} people. Divide it into lists of up to ${MOST_ROWS}.`;
+      refuseList("VALUE_OUT_OF_RANGE", field, listProblem("TOO_MANY_PEOPLE", message, count, MOST_ROWS));
+    }
     return new DelegateList(reading);
   }
+}
+
+function refuseList(reason: ErrorReason, field: string, problem: ListProblem): never {
+  return refuse(Object.assign(new InvalidInput(reason, field, problem.message), { problem }));
 }
 
 function answersIn(input: ReadDelegateListInput): ListAnswers {

@@ -1,14 +1,20 @@
 import { normalizeText } from "../../../platform/kernel/text.js";
 import { contentOf, functionOf } from "./list-terms.rules.js";
+import { listProblem, type ListProblem } from "./list-problem.rules.js";
 
 /** The heading is searched in this many lines. Titles and notes can stand above it. */
 export const LINES_ABOVE = 30;
 /** Lines with values. Besides people, a list has titles, countries and repeated headings. */
 export const MOST_LINES = 10_000;
 const MOST_COLUMNS = 100;
-export const TOO_LARGE = `The list is too large. It can have ${MOST_LINES} lines and ${MOST_COLUMNS} columns with values.`;
-export const EMPTY = "The list is empty.";
-export const NO_PEOPLE = "The list has headings, but no people.";
+export const TOO_LARGE = listProblem(
+  "TOO_LARGE",
+  `The list is too large. It can have ${MOST_LINES} lines and ${MOST_COLUMNS} columns with values.`,
+  MOST_LINES,
+  MOST_COLUMNS,
+);
+export const EMPTY = listProblem("EMPTY", "The list is empty.");
+export const NO_PEOPLE = listProblem("NO_PEOPLE", "The list has headings, but no people.");
 
 /** A line of a spreadsheet. */
 export interface TableRow {
@@ -26,10 +32,10 @@ export interface Table {
 }
 
 /**
- * Finds the headings and the people in the lines of a CSV file or a sheet. Returns a sentence if there are none, or if
+ * Finds the headings and the people in the lines of a CSV file or a sheet. Returns a problem if there are none, or if
  * somebody would be lost. `isValue` tells values from headings, in case no heading is known.
  */
-export function findTable(lines: readonly TableRow[], isValue: (cell: string) => boolean): Table | string {
+export function findTable(lines: readonly TableRow[], isValue: (cell: string) => boolean): Table | ListProblem {
   if (lines.length > MOST_LINES || filledColumns(lines).length > MOST_COLUMNS) return TOO_LARGE;
   const rows = lines
     .map(({ number, cells }) => ({ number, cells: cells.slice(0, cells.findLastIndex(Boolean) + 1).map(cleanCell) }))
@@ -51,7 +57,11 @@ export function findTable(lines: readonly TableRow[], isValue: (cell: string) =>
 }
 
 /** Lists repeat their headings on each page or for late registrations. That is one table if the columns stay in place. */
-function tableWith(found: TableRow, rows: readonly TableRow[], isValue: (cell: string) => boolean): Table | string {
+function tableWith(
+  found: TableRow,
+  rows: readonly TableRow[],
+  isValue: (cell: string) => boolean,
+): Table | ListProblem {
   const headingLines = rows.filter(
     (row) => row.cells.join("\n") === found.cells.join("\n") || isHeadings(row, isValue),
   );
@@ -62,12 +72,22 @@ function tableWith(found: TableRow, rows: readonly TableRow[], isValue: (cell: s
   const other = headingLines.find((row) => !repeated.has(row) && !own.includes(row));
   if (other) {
     const [one, two] = [other.number, found.number].sort((a, b) => a - b);
-    return `Lines ${one} and ${two} have different headings. Give both tables the same columns, or import them one by one.`;
+    return listProblem(
+      "DIFFERENT_HEADINGS",
+      `Lines ${one} and ${two} have different headings. Give both tables the same columns, or import them one by one.`,
+      one!,
+      two!,
+    );
   }
   const titles = rows.slice(0, first);
   const lost = titles.find((row) => isPerson(row, found, isValue));
   if (lost)
-    return `Line ${lost.number} seems to name a person, but the headings are in line ${rows[first]!.number}. Move it below them, or remove it.`;
+    return listProblem(
+      "PERSON_ABOVE_HEADINGS",
+      `Line ${lost.number} seems to name a person, but the headings are in line ${rows[first]!.number}. Move it below them, or remove it.`,
+      lost.number,
+      rows[first]!.number,
+    );
   const people = rows.slice(first).filter((row) => !repeated.has(row));
   return people.length === 0 ? NO_PEOPLE : { titles, headings: found.cells.map(oneLine), rows: people };
 }

@@ -30,15 +30,20 @@ export function readConferenceFile(text: string): ConferenceFileReading {
   const found = new Findings();
   const source = text.startsWith("\uFEFF") ? text.slice(1) : text;
   if (source.length > MAXIMUM_LENGTH) {
-    found.add([], `The file is longer than ${MAXIMUM_LENGTH} characters.`);
+    found.add([], `The file is longer than ${MAXIMUM_LENGTH} characters.`, "OUT_OF_RANGE");
     return { ok: false, problems: found.report() };
   }
   const { syntaxError, duplicates } = scanJson(source);
   if (syntaxError) {
-    found.add([], `This is not JSON: line ${syntaxError.line}, column ${syntaxError.column}: ${syntaxError.message}.`);
+    found.add(
+      [],
+      `This is not JSON: line ${syntaxError.line}, column ${syntaxError.column}: ${syntaxError.message}.`,
+      "NOT_JSON",
+    );
     return { ok: false, problems: found.report() };
   }
-  for (const pointer of duplicates) found.problems.push({ pointer, message: "This key occurs twice." });
+  for (const pointer of duplicates)
+    found.problems.push({ pointer, message: "This key occurs twice.", kind: "REPEATED" });
   return validate(found, source);
 }
 

@@ -5,7 +5,7 @@ import { checkUnique, type Findings, readableItems } from "../../conference/chec
 export function checkConference(found: Findings, file: LooseFile): void {
   const { startsOn, endsOn, workingLanguages } = file.conference ?? {};
   if (startsOn && endsOn && endsOn < startsOn) {
-    found.add(["conference", "endsOn"], "The conference ends before it starts.");
+    found.add(["conference", "endsOn"], "The conference ends before it starts.", "ENDS_BEFORE_START");
   }
   checkUnique(
     found,
@@ -20,7 +20,7 @@ export function checkConference(found: Findings, file: LooseFile): void {
   for (const [index, { names }] of readableItems(file.regions)) {
     for (const [, language] of names ? readableItems(workingLanguages) : []) {
       if (!names || language in names) continue;
-      found.add(["regions", index, "names", language], "The region needs a name in this working language.");
+      found.add(["regions", index, "names", language], "The region needs a name in this working language.", "MISSING");
     }
   }
 }
@@ -33,6 +33,7 @@ export function checkKindsOfRoundTables(found: Findings, file: LooseFile): void 
     found.add(
       ["roundTables", index, "kind"],
       `The rule set has no rules for this kind of round table. Add them to ruleSet.bodies.${kind}.`,
+      "UNKNOWN_REFERENCE",
     );
   }
 }

@@ -20,7 +20,7 @@ export function checkConsultations(found: Findings, file: LooseFile): void {
 
 function checkQuestions(found: Findings, path: Path, { questions }: Consultation, file: LooseFile): void {
   const checkText = (at: Path, texts: object): void => {
-    if (Object.keys(texts).length === 0) found.add(at, "Write this text in at least one language.");
+    if (Object.keys(texts).length === 0) found.add(at, "Write this text in at least one language.", "MISSING");
     checkLanguages(found, at, texts, file);
   };
   for (const [index, { kind, text, options = [] }] of readableItems(questions)) {
@@ -35,7 +35,11 @@ function checkQuestions(found: Findings, path: Path, { questions }: Consultation
 function checkAnswers(found: Findings, path: Path, consultation: Consultation, file: LooseFile): void {
   const answers = readableItems(consultation.answers);
   if (answers.length > 0 && isIn(consultation, ["PREPARED"]))
-    found.add([...path, "answers"], "Bureaus cannot answer a consultation that is PREPARED. Set its state.");
+    found.add(
+      [...path, "answers"],
+      "Bureaus cannot answer a consultation that is PREPARED. Set its state.",
+      "CONFLICT",
+    );
   const places = answers.map(
     ([index, { delegation }]) => [[...path, "answers", index, "delegation"], delegation] as const,
   );
@@ -43,8 +47,8 @@ function checkAnswers(found: Findings, path: Path, consultation: Consultation, f
   for (const [place, ref] of places) {
     const delegation = file.delegations?.find((one) => one?.ref === ref);
     if (ref === undefined || !file.delegations) continue;
-    if (!delegation) found.add(place, "The file has no delegation with this ref.");
-    else if (isObserver(delegation)) found.add(place, "Only member delegations can answer.");
+    if (!delegation) found.add(place, "The file has no delegation with this ref.", "UNKNOWN_REFERENCE");
+    else if (isObserver(delegation)) found.add(place, "Only member delegations can answer.", "CONFLICT");
   }
   for (const [index, answer] of answers) checkParts(found, [...path, "answers", index, "parts"], answer, consultation);
 }
@@ -58,8 +62,10 @@ function checkParts(found: Findings, path: Path, { parts }: Answer, { questions 
   for (const [index, part] of readableItems(parts)) {
     const { question: number, text = "", choices = [] } = part;
     if (number === undefined || !questions) continue;
-    if (!("text" in part) && !("choices" in part)) found.add([...path, index], "An answer needs a text or choices.");
-    if (number > questions.length) found.add([...path, index, "question"], "The consultation has fewer questions.");
+    if (!("text" in part) && !("choices" in part))
+      found.add([...path, index], "An answer needs a text or choices.", "MISSING");
+    if (number > questions.length)
+      found.add([...path, index, "question"], "The consultation has fewer questions.", "UNKNOWN_REFERENCE");
     const { kind, options = [] } = questions[number - 1] ?? {};
     if (!kind || choices.includes(undefined)) continue;
     const problem = answerProblem({ kind, options }, { text, choices: choices as number[] });
@@ -70,7 +76,7 @@ function checkParts(found: Findings, path: Path, { parts }: Answer, { questions 
 function checkThemes(found: Findings, path: Path, consultation: Consultation, file: LooseFile): void {
   const themes = readableItems(consultation.themes);
   if (themes.length > 0 && isIn(consultation, ["PREPARED", "OPEN"]))
-    found.add([...path, "themes"], "Only a consultation that is CLOSED or PUBLISHED has themes.");
+    found.add([...path, "themes"], "Only a consultation that is CLOSED or PUBLISHED has themes.", "CONFLICT");
   const answered = new Set(readableItems(consultation.answers).map(([, { delegation }]) => delegation));
   for (const [index, { titles = {}, delegations }] of themes) {
     checkLanguages(found, [...path, "themes", index, "titles"], titles, file);
@@ -79,7 +85,7 @@ function checkThemes(found: Findings, path: Path, consultation: Consultation, fi
     );
     checkUnique(found, places, "This delegation is already listed.");
     for (const [place, ref] of places)
-      if (!answered.has(ref)) found.add(place, "This delegation has no answer to the consultation.");
+      if (!answered.has(ref)) found.add(place, "This delegation has no answer to the consultation.", "CONFLICT");
   }
 }
 

@@ -19,7 +19,11 @@ export function checkDelegations(found: Findings, file: LooseFile): void {
     checkRegion(found, index, delegation, regions, hasRegionalRoundTables);
     checkDelegates(found, index, delegation);
     if (file.conference?.requiresCredentials === false && (delegation.credentials ?? "ACCEPTED") !== "ACCEPTED")
-      found.add(["delegations", index, "credentials"], "The conference does without credentials. Leave this key out.");
+      found.add(
+        ["delegations", index, "credentials"],
+        "The conference does without credentials. Leave this key out.",
+        "CONFLICT",
+      );
   }
   checkUnique(
     found,
@@ -40,17 +44,27 @@ export function checkDelegations(found: Findings, file: LooseFile): void {
 function checkRepresented(found: Findings, index: number, delegation: Delegation): void {
   const country = "country" in delegation;
   const organisation = "organisation" in delegation;
-  if (!country && !organisation) found.add(["delegations", index], "A delegation needs a country or an organisation.");
+  if (!country && !organisation)
+    found.add(["delegations", index], "A delegation needs a country or an organisation.", "MISSING");
   if (country && organisation) {
     found.add(
       ["delegations", index, "organisation"],
       "A delegation can have a country or an organisation, but not both.",
+      "CONFLICT",
     );
   } else if (organisation && "names" in delegation) {
-    found.add(["delegations", index, "names"], "Only a country can have names. An organisation has one name.");
+    found.add(
+      ["delegations", index, "names"],
+      "Only a country can have names. An organisation has one name.",
+      "CONFLICT",
+    );
   }
   if (organisation && !country && isMember(delegation)) {
-    found.add(["delegations", index, "kind"], 'An organisation can only be an observer. Write "kind": "OBSERVER".');
+    found.add(
+      ["delegations", index, "kind"],
+      'An organisation can only be an observer. Write "kind": "OBSERVER".',
+      "CONFLICT",
+    );
   }
 }
 
@@ -64,9 +78,10 @@ function checkRegion(
   const { region } = delegation;
   const member = isMember(delegation) && !("organisation" in delegation);
   const path = ["delegations", index, "region"];
-  if (region != null && regions && !regions.has(region)) found.add(path, "The file has no region with this code.");
+  if (region != null && regions && !regions.has(region))
+    found.add(path, "The file has no region with this code.", "UNKNOWN_REFERENCE");
   if (!("region" in delegation) && hasRegionalRoundTables && member) {
-    found.add(path, "A member delegation needs a region, because the conference has regional round tables.");
+    found.add(path, "A member delegation needs a region, because the conference has regional round tables.", "MISSING");
   }
 }
 

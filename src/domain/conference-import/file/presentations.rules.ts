@@ -9,14 +9,14 @@ type Presentation = NonNullable<NonNullable<NonNullable<RoundTable["agenda"]>[nu
 export function checkPresentation(found: Findings, path: Path, presentation: Presentation, file: LooseFile): void {
   const { abstract, speakers } = presentation;
   if (abstract && Object.keys(abstract).length === 0)
-    found.add([...path, "abstract"], "Write the abstract in at least one language, or leave it out.");
+    found.add([...path, "abstract"], "Write the abstract in at least one language, or leave it out.", "MISSING");
   checkLanguages(found, [...path, "abstract"], abstract ?? {}, file);
   const people = peopleIn(file);
   const places = readableItems(speakers).map(([index, speaker]) => [[...path, "speakers", index], speaker] as const);
   for (const [place, speaker] of places) {
-    if ("ref" in speaker === "name" in speaker) found.add(place, "A speaker needs either a ref or a name.");
+    if ("ref" in speaker === "name" in speaker) found.add(place, "A speaker needs either a ref or a name.", "MISSING");
     if (people && speaker.ref !== undefined && !people.has(speaker.ref))
-      found.add([...place, "ref"], "The file has no delegate or member of staff with this ref.");
+      found.add([...place, "ref"], "The file has no delegate or member of staff with this ref.", "UNKNOWN_REFERENCE");
   }
   checkUnique(
     found,

@@ -57,12 +57,12 @@ function checkRoundTableRegion(found: Findings, index: number, roundTable: FileR
   const path = ["roundTables", index, "region"];
   const regions = namesIn(file.regions?.map((region) => region?.code));
   if (roundTable.kind === "REGIONAL" && !("region" in roundTable))
-    found.add(path, "A REGIONAL round table needs a region.");
+    found.add(path, "A REGIONAL round table needs a region.", "MISSING");
   if (roundTable.kind && roundTable.kind !== "REGIONAL" && "region" in roundTable) {
-    found.add(path, "Only a REGIONAL round table can have a region.");
+    found.add(path, "Only a REGIONAL round table can have a region.", "CONFLICT");
   }
   if (roundTable.region !== undefined && regions && !regions.has(roundTable.region)) {
-    found.add(path, "The file has no region with this code.");
+    found.add(path, "The file has no region with this code.", "UNKNOWN_REFERENCE");
   }
 }
 
@@ -70,18 +70,18 @@ function checkSeats(found: Findings, index: number, roundTable: FileRoundTable, 
   const path = ["roundTables", index, "seats"];
   const { kind, seats } = roundTable;
   if (kind && kind !== "REGIONAL" && seats === "REGION")
-    found.add(path, 'Only a REGIONAL round table can have the seats "REGION".');
+    found.add(path, 'Only a REGIONAL round table can have the seats "REGION".', "CONFLICT");
   if (kind === "REGIONAL" && seats === "ALL")
-    found.add(path, 'The seats of a REGIONAL round table must be "REGION" or a list of delegations.');
+    found.add(path, 'The seats of a REGIONAL round table must be "REGION" or a list of delegations.', "CONFLICT");
   if (!Array.isArray(seats)) return;
   const places = readableItems(seats).map(([seat, ref]) => [[...path, seat], ref] as const);
   checkUnique(found, places, "This delegation already has a seat at this round table.");
   for (const [place, ref] of places) {
     if (!file.delegations) continue;
     const delegation = file.delegations.find((one) => one?.ref === ref);
-    if (!delegation) found.add(place, "The file has no delegation with this ref.");
+    if (!delegation) found.add(place, "The file has no delegation with this ref.", "UNKNOWN_REFERENCE");
     else if (kind === "REGIONAL" && isFromOtherRegion(delegation, roundTable.region)) {
-      found.add(place, "This delegation belongs to another region.");
+      found.add(place, "This delegation belongs to another region.", "CONFLICT");
     }
   }
 }

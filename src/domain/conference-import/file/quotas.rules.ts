@@ -7,17 +7,22 @@ import { type Findings, readableItems } from "../../conference/checks/problem.ru
 export function checkQuotas(found: Findings, file: LooseFile): void {
   const delegates = readableItems(file.delegations).flatMap(([, one]) => one.delegates ?? []);
   if (delegates.length > QUOTAS.delegatesOfConference)
-    found.add(["delegations"], `A conference can have ${QUOTAS.delegatesOfConference} delegates.`);
+    found.add(["delegations"], `A conference can have ${QUOTAS.delegatesOfConference} delegates.`, "OUT_OF_RANGE");
   const single = readableItems(file.roundTables).filter(([, { room, startsAt }]) => room ?? startsAt);
   const listed = file.sittings?.length ?? 0;
   if (listed <= MOST.sittings && listed + single.length > MOST.sittings)
     found.add(
       ["sittings"],
       `A file can have ${MOST.sittings} sittings, with those that its round tables have themselves.`,
+      "OUT_OF_RANGE",
     );
   for (const [index, { agenda }] of readableItems(file.roundTables)) {
     const texts = readableItems(agenda).flatMap(([, item]) => item.recommendations ?? []);
     if (texts.length > QUOTAS.textsOfRoundTable)
-      found.add(["roundTables", index, "agenda"], `A round table can have ${QUOTAS.textsOfRoundTable} texts.`);
+      found.add(
+        ["roundTables", index, "agenda"],
+        `A round table can have ${QUOTAS.textsOfRoundTable} texts.`,
+        "OUT_OF_RANGE",
+      );
   }
 }

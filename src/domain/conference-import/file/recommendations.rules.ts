@@ -31,7 +31,11 @@ export function checkRecommendations(
         checkAmendments(found, path, one, text);
       }
       if (one.state === "ADOPTED" && (file.state ?? "PLANNED") === "PLANNED") {
-        found.add([...path, "state"], "A recommendation cannot be ADOPTED while the conference is PLANNED.");
+        found.add(
+          [...path, "state"],
+          "A recommendation cannot be ADOPTED while the conference is PLANNED.",
+          "CONFLICT",
+        );
       }
       checkSponsors(found, path, one, roundTable, file);
     }
@@ -62,10 +66,10 @@ function checkSponsors(
     if (ref === undefined) continue;
     const position = file.delegations.findIndex((delegation) => delegation?.ref === ref);
     const delegation = file.delegations[position];
-    if (!delegation) found.add(where, "The file has no delegation with this ref.");
-    else if (!seated.has(position)) found.add(where, "This delegation has no seat at this round table.");
+    if (!delegation) found.add(where, "The file has no delegation with this ref.", "UNKNOWN_REFERENCE");
+    else if (!seated.has(position)) found.add(where, "This delegation has no seat at this round table.", "CONFLICT");
     else if (isObserver(delegation))
-      found.add(where, "An observer delegation cannot propose, sponsor or amend a recommendation.");
+      found.add(where, "An observer delegation cannot propose, sponsor or amend a recommendation.", "CONFLICT");
   }
 }
 
@@ -86,11 +90,12 @@ function checkStructure(found: Findings, path: Path, { preambular, levels }: Rec
     found.add(
       where,
       `With ${levels ? "levels" : "preambular paragraphs"}, the text must have the same number of paragraphs in all languages, at most ${MAX_PARAGRAPHS}. Separate paragraphs with empty lines.`,
+      "CONFLICT",
     );
   } else if (text.count < (preambular ?? 0)) {
-    found.add([...path, "preambular"], "The text has fewer paragraphs than this number.");
+    found.add([...path, "preambular"], "The text has fewer paragraphs than this number.", "UNKNOWN_REFERENCE");
   } else if (levels && levels.length !== text.count) {
-    found.add(where, `The text has ${text.count} paragraphs. Give one level for each.`);
+    found.add(where, `The text has ${text.count} paragraphs. Give one level for each.`, "CONFLICT");
   } else if (levels) {
     const kindAt = (index: number): ParagraphKind =>
       index < (preambular ?? 0) ? ParagraphKind.PREAMBULAR : text.rows[index]!.kind;
@@ -109,16 +114,23 @@ function checkAmendments(found: Findings, path: Path, { amendments, state }: Rec
     found.add(
       [...path, "amendments"],
       `The text and its amendments have more than ${MAX_AMENDED_CHARACTERS} characters.`,
+      "OUT_OF_RANGE",
     );
   for (const [at, { paragraph, text }] of readableItems(amendments)) {
     const where = [...path, "amendments", at];
-    if (state !== undefined && state !== "PROPOSED") found.add(where, "Only a PROPOSED text can have amendments.");
+    if (state !== undefined && state !== "PROPOSED")
+      found.add(where, "Only a PROPOSED text can have amendments.", "CONFLICT");
     else if (read.count > MAX_PARAGRAPHS)
-      found.add(where, `A text with more than ${MAX_PARAGRAPHS} paragraphs cannot have amendments.`);
+      found.add(where, `A text with more than ${MAX_PARAGRAPHS} paragraphs cannot have amendments.`, "CONFLICT");
     else if (!read.isDivided)
-      found.add(where, "With amendments, the text must have the same number of paragraphs in all languages.");
+      found.add(
+        where,
+        "With amendments, the text must have the same number of paragraphs in all languages.",
+        "CONFLICT",
+      );
     else if (paragraph === undefined || text === undefined) continue;
-    else if (paragraph > original.length) found.add([...where, "paragraph"], "The text has fewer paragraphs.");
+    else if (paragraph > original.length)
+      found.add([...where, "paragraph"], "The text has fewer paragraphs.", "UNKNOWN_REFERENCE");
     else if (splitText(text).length > 1) found.add([...where, "text"], "This must be one paragraph.");
     else if (
       proposedEdits(
@@ -135,7 +147,7 @@ function checkAmendments(found: Findings, path: Path, { amendments, state }: Rec
 function checkTexts(found: Findings, path: Path, { texts }: Recommendation, file: LooseFile): void {
   if (!texts) return;
   if (Object.keys(texts).length === 0) {
-    found.add([...path, "texts"], "A recommendation needs a text in at least one language.");
+    found.add([...path, "texts"], "A recommendation needs a text in at least one language.", "MISSING");
   }
   checkLanguages(found, [...path, "texts"], texts, file);
 }

@@ -8,7 +8,7 @@ export function checkLanguages(found: Findings, path: Path, texts: object, file:
   if (!working || working.includes(undefined)) return;
   for (const language of LANGUAGES)
     if (language in texts && !working.includes(language))
-      found.add([...path, language], "This is not a working language of the conference.");
+      found.add([...path, language], "This is not a working language of the conference.", "CONFLICT");
 }
 
 /**

@@ -20,16 +20,17 @@ export function checkSittings(found: Findings, file: LooseFile): void {
     if (!sitting.outsideDays) checkDay(found, [...path, "startsAt"], sitting.startsAt ?? undefined, file);
     const { roundTable, kind, startsAt, endsAt } = sitting;
     if (roundTable !== undefined && roundTables && !roundTables.has(roundTable))
-      found.add([...path, "roundTable"], "The file has no round table with this ref.");
+      found.add([...path, "roundTable"], "The file has no round table with this ref.", "UNKNOWN_REFERENCE");
     if ("roundTable" in sitting && kind && kind !== "MEETING")
-      found.add([...path, "kind"], "A sitting of a round table must be a MEETING.");
+      found.add([...path, "kind"], "A sitting of a round table must be a MEETING.", "CONFLICT");
     if ("roundTable" in sitting && (sitting.bilateralTables ?? 0) > 0)
-      found.add([...path, "bilateralTables"], "A sitting of a round table has no bilateral meetings.");
+      found.add([...path, "bilateralTables"], "A sitting of a round table has no bilateral meetings.", "CONFLICT");
     if (!("roundTable" in sitting) && !("title" in sitting))
-      found.add([...path, "title"], "A sitting without a round table needs a title.");
-    if (startsAt === null && endsAt) found.add([...path, "endsAt"], "A sitting without a start has no end.");
+      found.add([...path, "title"], "A sitting without a round table needs a title.", "MISSING");
+    if (startsAt === null && endsAt)
+      found.add([...path, "endsAt"], "A sitting without a start has no end.", "CONFLICT");
     if (startsAt && endsAt && Date.parse(endsAt) <= Date.parse(startsAt))
-      found.add([...path, "endsAt"], "This must be later than startsAt.");
+      found.add([...path, "endsAt"], "This must be later than startsAt.", "ENDS_BEFORE_START");
   }
   checkRoundTables(found, file, sittings);
   checkClashes(found, sittings);
@@ -44,7 +45,11 @@ export function checkDay(found: Findings, path: Path, time: string | undefined, 
   // The Swedish locale formats dates as in ISO 8601.
   const day = new Intl.DateTimeFormat("sv", { timeZone, dateStyle: "short" }).format(start);
   if (day >= startsOn && day <= endsOn) return;
-  found.add(path, "This is not during the conference. The days count in the time zone of the conference.");
+  found.add(
+    path,
+    "This is not during the conference. The days count in the time zone of the conference.",
+    "OUT_OF_RANGE",
+  );
 }
 
 /** Checks the sittings that agenda items name, and that a round table has its time and room in only one place. */
@@ -53,11 +58,15 @@ function checkRoundTables(found: Findings, file: LooseFile, sittings: readonly [
     const own = sittings.filter(([, { roundTable }]) => roundTable !== undefined && roundTable === ref);
     for (const [key, value] of Object.entries({ room, startsAt }))
       if (value !== undefined && own.length > 0)
-        found.add(["roundTables", index, key], "This round table has sittings. Set this value there.");
+        found.add(["roundTables", index, key], "This round table has sittings. Set this value there.", "CONFLICT");
     const refs = new Set(own.map(([, sitting]) => sitting.ref));
     for (const [item, { sitting }] of readableItems(agenda))
       if (sitting !== undefined && !refs.has(sitting))
-        found.add(["roundTables", index, "agenda", item, "sitting"], "The round table has no sitting with this ref.");
+        found.add(
+          ["roundTables", index, "agenda", item, "sitting"],
+          "The round table has no sitting with this ref.",
+          "UNKNOWN_REFERENCE",
+        );
   }
 }
 
@@ -77,6 +86,6 @@ function checkClashes(found: Findings, sittings: readonly [number, FileSitting][
       kind === "ROOM"
         ? ["room", "Another sitting is in this meeting room at the same time."]
         : ["roundTable", "This round table has another sitting at the same time."];
-    found.add(["sittings", later, key!], message!);
+    found.add(["sittings", later, key!], message!, "CONFLICT");
   }
 }

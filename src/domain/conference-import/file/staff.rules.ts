@@ -25,10 +25,14 @@ export function checkStaff(found: Findings, file: LooseFile): void {
   );
   for (const [place, own] of people)
     if (readableItems(own).filter(([, role]) => "roundTable" in role).length > QUOTAS.appointmentsOfPerson)
-      found.add([...place, "roles"], `A person can have ${QUOTAS.appointmentsOfPerson} roles at round tables.`);
+      found.add(
+        [...place, "roles"],
+        `A person can have ${QUOTAS.appointmentsOfPerson} roles at round tables.`,
+        "OUT_OF_RANGE",
+      );
   for (const { path, roundTable } of roles) {
     if (roundTable === undefined || !roundTables || roundTables.has(roundTable)) continue;
-    found.add([...path, "roundTable"], "The file has no round table with this ref.");
+    found.add([...path, "roundTable"], "The file has no round table with this ref.", "UNKNOWN_REFERENCE");
   }
   checkUnique(
     found,
@@ -40,7 +44,7 @@ export function checkStaff(found: Findings, file: LooseFile): void {
   for (const { path, member, roundTable } of facilitators) {
     if (roundTable === undefined) continue;
     if ((first.get(roundTable) ?? member) !== member) {
-      found.add([...path, "roundTable"], "This round table already has a facilitator.");
+      found.add([...path, "roundTable"], "This round table already has a facilitator.", "REPEATED");
     }
     first.set(roundTable, first.get(roundTable) ?? member);
   }

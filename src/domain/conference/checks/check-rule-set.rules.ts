@@ -13,12 +13,13 @@ export function checkRuleSet(found: Findings, ruleSet: Loose<RuleSet> | undefine
   checkUnique(found, names, "Another majority already has this name.");
   for (const [path, name] of names)
     if (name && RESERVED.includes(name))
-      found.add(path, "This name belongs to a standard majority. Choose another name.");
+      found.add(path, "This name belongs to a standard majority. Choose another name.", "REPEATED");
   for (const [index, { numerator = 0, denominator = Infinity, strict = false }] of defined)
     if (isImpossible(numerator, denominator, strict))
       found.add(
         ["ruleSet", "majorities", index],
         "This majority can never be reached. It requires more votes than there are.",
+        "UNREACHABLE",
       );
   const known: readonly string[] = [...MAJORITIES, ...names.flatMap(([, name]) => name ?? [])];
   for (const kind of BODY_KINDS) {
@@ -30,6 +31,7 @@ export function checkRuleSet(found: Findings, ruleSet: Loose<RuleSet> | undefine
         found.add(
           ["ruleSet", "bodies", kind, "majorities", index],
           `There is no majority ${name}. Define it in ruleSet.majorities, or use one of ${MAJORITIES.join(", ")}.`,
+          "UNKNOWN_REFERENCE",
         );
   }
 }
@@ -47,9 +49,14 @@ function checkQuorum(found: Findings, quorum: Loose<RuleSet["quorum"]>): void {
     found.add(
       ["ruleSet", "quorum"],
       'The quorum needs either "numerator", "denominator" and "strict", or only "number" for a fixed number.',
+      "MISSING",
     );
   else if (isImpossible(numerator ?? 0, denominator ?? Infinity, strict ?? false))
-    found.add(["ruleSet", "quorum"], "This quorum can never be reached. It requires more delegations than there are.");
+    found.add(
+      ["ruleSet", "quorum"],
+      "This quorum can never be reached. It requires more delegations than there are.",
+      "UNREACHABLE",
+    );
 }
 
 function checkBodyRules(found: Findings, path: Path, rules: { [Key in keyof BodyRules]?: unknown }): void {
@@ -60,7 +67,7 @@ function checkBodyRules(found: Findings, path: Path, rules: { [Key in keyof Body
     const allowed = rules[list];
     if (!Array.isArray(allowed)) continue;
     if (rules[value] !== undefined && !allowed.includes(rules[value])) {
-      found.add([...path, value], `This value must also be in the list "${list}".`);
+      found.add([...path, value], `This value must also be in the list "${list}".`, "CONFLICT");
     }
     checkUnique(
       found,
@@ -74,6 +81,7 @@ function checkBodyRules(found: Findings, path: Path, rules: { [Key in keyof Body
     found.add(
       [...path, "majority"],
       "The majority CONSENSUS is only possible with the mode CONSENSUS. Choose another majority.",
+      "CONFLICT",
     );
   }
 }

@@ -1,8 +1,11 @@
 import type { z } from "zod";
+import type { ProblemKind } from "./problem.enums.js";
 import type { Findings, Path } from "./problem.rules.js";
 
 type Issue = z.core.$ZodIssue;
 type RawIssue = z.core.$ZodRawIssue;
+
+const REQUIRED = "This is required.";
 
 /** Names of the types in messages. All numbers in the format are whole numbers. */
 const TYPE_NAMES: Record<string, string> = {
@@ -19,7 +22,7 @@ const TYPE_NAMES: Record<string, string> = {
  * defines.
  */
 export function messageFor(issue: RawIssue): string | null {
-  if (issue.input === undefined && issue.code !== "unrecognized_keys") return "This is required.";
+  if (issue.input === undefined && issue.code !== "unrecognized_keys") return REQUIRED;
   switch (issue.code) {
     case "invalid_type":
       return `This must be ${TYPE_NAMES[issue.expected] ?? issue.expected}.`;
@@ -48,15 +51,20 @@ export function reportIssues(found: Findings, issues: readonly Issue[], at: Path
   return issues.flatMap((issue) => {
     const path = [...at, ...issue.path];
     if (issue.code === "unrecognized_keys") {
-      for (const key of issue.keys) found.add([...path, key], "Unknown key. Check the spelling.");
+      for (const key of issue.keys) found.add([...path, key], "Unknown key. Check the spelling.", "UNKNOWN_KEY");
       return [];
     }
     const branch = issue.code === "invalid_union" ? intendedBranch(issue.errors) : undefined;
     if (branch) return reportIssues(found, branch, path);
-    found.add(path, issue.message);
+    found.add(path, issue.message, kindOf(issue));
     if (issue.code === "invalid_union" && issue.discriminator !== undefined) return [path.slice(0, -1)];
     return [path];
   });
+}
+
+function kindOf({ code, message }: Issue): ProblemKind {
+  if (message === REQUIRED) return "MISSING";
+  return code === "too_small" || code === "too_big" ? "OUT_OF_RANGE" : "INVALID";
 }
 
 /**

@@ -1,7 +1,10 @@
+import type { ProblemKind } from "./problem.enums.js";
+
 /** A problem in a conference file. `pointer`: JSON pointer (RFC 6901) to the value; "" means the whole file. */
 export interface Problem {
   pointer: string;
   message: string;
+  kind: ProblemKind;
 }
 
 /** Maximum number of reported problems. If there are more, the last entry says how many are not shown. */
@@ -24,8 +27,8 @@ export function pointerTo(path: Path): string {
 export class Findings {
   readonly problems: Problem[] = [];
 
-  add(path: Path, message: string): void {
-    if (this.problems.length < MOST_COUNTED) this.problems.push({ pointer: pointerTo(path), message });
+  add(path: Path, message: string, kind: ProblemKind = "INVALID"): void {
+    if (this.problems.length < MOST_COUNTED) this.problems.push({ pointer: pointerTo(path), message, kind });
   }
 
   /** Returns the problems without duplicates, at most MOST_PROBLEMS. `isComplete`: whether the whole file was checked. */
@@ -38,7 +41,7 @@ export class Findings {
     if (isComplete && unique.length <= MOST_PROBLEMS) return unique;
     const shown = unique.slice(0, MOST_PROBLEMS - 1);
     const more = isComplete ? unique.length - shown.length : "Many";
-    return [...shown, { pointer: "", message: `${more} more problems are not shown.` }];
+    return [...shown, { pointer: "", message: `${more} more problems are not shown.`, kind: "MORE" }];
   }
 }
 
@@ -53,7 +56,7 @@ export function checkUnique(
   const seen = new Set<string>();
   for (const [path, value] of places) {
     if (value === undefined) continue;
-    if (seen.has(value)) found.add(path, message);
+    if (seen.has(value)) found.add(path, message, "REPEATED");
     seen.add(value);
   }
 }

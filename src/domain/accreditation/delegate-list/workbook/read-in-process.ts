@@ -3,6 +3,7 @@ import { lowerPriority } from "../../../../platform/kernel/lower-priority.js";
 import { Semaphore } from "../../../../platform/kernel/semaphore.js";
 import type { Nameable } from "../../find-delegations.rules.js";
 import type { ListAnswers, ListReading } from "../delegate-list.rules.js";
+import type { ListProblem } from "../list-problem.rules.js";
 import type { WorkbookProblem } from "./workbook-refused.js";
 
 const SECONDS = 30;
@@ -20,7 +21,7 @@ export interface WorkbookTask {
   readonly answers: ListAnswers;
 }
 
-export type WorkbookResult = ListReading<Delegation> | WorkbookProblem | string;
+export type WorkbookResult = ListReading<Delegation> | WorkbookProblem | ListProblem;
 
 /** Reads the list in a workbook in a process of its own, so that no workbook can hold up the server or use up its memory. */
 export function readInProcess(task: WorkbookTask): Promise<WorkbookResult> {

@@ -2,6 +2,7 @@ import { useState } from "react";
 import { enumLabel } from "../../../parts/action.js";
 import { number } from "../../../messages/formats.js";
 import { isKey, t } from "../../../messages/messages.js";
+import { withEnglish } from "../../../parts/failure.js";
 import type { Line } from "../parts/types.js";
 
 interface EnrolmentTableProps {
@@ -126,5 +127,9 @@ function LineRow({ line, hasContacts, onToggleName }: LineRowProps) {
 /** Returns the problem of a line in the language of the page. A newer server can have kinds that the page does not know. */
 export function problemIn({ result }: Line): string {
   const key = `lineProblem.${result?.problem}`;
-  return isKey(key) ? t(key, { detail: result?.problemDetail ?? "" }) : (result?.message ?? "");
+  return isKey(key)
+    ? t(key, { detail: result?.problemDetail ?? "" })
+    : result?.message
+      ? withEnglish(t("refusal.INVALID_INPUT"), result.message)
+      : "";
 }

@@ -7,10 +7,11 @@ import { queryServer } from "../../../live/repeated-queries.js";
 import { useApp, useTimes } from "../../../parts/app-context.js";
 import { codeOf } from "../../../parts/failure.js";
 import { errorMessage } from "../../../parts/action.js";
-import { isKey, loadRefusals, locale, t } from "../../../messages/messages.js";
+import { loadRefusals, locale } from "../../../messages/messages.js";
 import { nameOf } from "../../../parts/names.js";
 import { type Question, questionsAbout, valueOf } from "./list-answers.js";
 import type { DelegateList, Line, ListAnswers, ListFile } from "../parts/types.js";
+import { listRefusal } from "./list-refusal.js";
 
 /** A list as the server has read it. */
 export interface Reading {
@@ -49,7 +50,10 @@ export function useDelegateList(id: string) {
     const { data, error } = await queryServer(client, SecretariatReadDelegateListDocument, variables);
     const result = data?.readDelegateList;
     if (!result) return errorMessage(codeOf(error) ?? "UNANSWERED", {}, times);
-    if (result.__typename !== "ReadDelegateListSuccess") return fileProblem(result);
+    if (result.__typename !== "ReadDelegateListSuccess") {
+      await loadRefusals();
+      return listRefusal(result, times);
+    }
     const { list } = result;
     const delegations = data.conference?.delegations ?? [];
     const questions = questionsAbout(list, delegations);
@@ -77,19 +81,4 @@ function rowOf(line: Line): DelegateRowInput {
   const row = { line: line.number, sheet, country, name, function: line.function, email, language };
   // Left out where possible, so that the longest list fits into one request.
   return line.isNameConfirmed ? { ...row, isNameConfirmed: true } : row;
-}
-
-/** The server's words are about the file, so they are more useful than the general message for INVALID_INPUT. */
-async function fileProblem({
-  reason,
-  message,
-}: {
-  readonly reason: string;
-  readonly message: string;
-}): Promise<string> {
-  if (!reason.startsWith("WORKBOOK")) return message;
-  await loadRefusals();
-  const key = `refusal.${reason}`;
-  if (!isKey(key)) return message;
-  return reason === "WORKBOOK_TOO_LARGE" ? `${t(key)} (${message})` : t(key);
 }

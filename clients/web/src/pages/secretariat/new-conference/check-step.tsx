@@ -37,12 +37,12 @@ export function CheckStep({ checked, file, isBusy, error, onOpen, onCheck, onCre
         <div className="notice is-wrong" role="alert">
           <p>{t("form.problems", { count: problems.length })}</p>
           <ul className="problems">
-            {problems.map(({ step, path, message, lang }) => (
+            {problems.map(({ step, path, message }) => (
               <li key={path + message}>
                 <button type="button" className="button is-small" onClick={() => onOpen(step, path)}>
                   {t("form.goTo", { step: t(`stage.${step}`) })}
                 </button>{" "}
-                <span lang={lang}>{message}</span>
+                {message}
               </li>
             ))}
           </ul>

@@ -228,8 +228,6 @@ export interface Problem {
   /** The path of the field in the form, such as `/conference/city`. */
   readonly path: string;
   readonly message: string;
-  /** The language of the message, if it is not that of the user. */
-  readonly lang?: "en";
 }
 
 /** Returns where in the form the problems of its file are. */
@@ -239,14 +237,13 @@ export function placeProblems(
 ): Problem[] {
   const staff = staffOf(draft);
   return problems.map(({ path, message }) => {
-    const problem = { message, lang: "en" } as const;
     const [, part, index] = path.split("/");
-    if (part !== "staff") return { ...problem, step: STEP_OF[part ?? ""] ?? "check", path };
+    if (part !== "staff") return { message, step: STEP_OF[part ?? ""] ?? "check", path };
     const ref = staff[Number(index)]?.ref;
     const place = draft.roundTables.findIndex((one) => ref === `facilitator-${one.ref}`);
-    if (place >= 0) return { ...problem, step: "roundTables", path: `/roundTables/${place}/facilitator` };
+    if (place >= 0) return { message, step: "roundTables", path: `/roundTables/${place}/facilitator` };
     const field = ref === "credentials-officer" ? "/credentialsOfficer" : "/secretariat";
-    return { ...problem, step: "delegations", path: field };
+    return { message, step: "delegations", path: field };
   });
 }
 

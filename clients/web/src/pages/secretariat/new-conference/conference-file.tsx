@@ -117,7 +117,7 @@ function FileProblems({ problems }: { readonly problems: readonly FileProblem[] 
       <ul className="problems">
         {problems.map(({ path, message }, place) => (
           <li key={place}>
-            <code dir="ltr">{path === "" ? "/" : path}</code> <span lang="en">{message}</span>
+            <code dir="ltr">{path === "" ? "/" : path}</code> {message}
           </li>
         ))}
       </ul>

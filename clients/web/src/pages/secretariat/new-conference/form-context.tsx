@@ -47,7 +47,7 @@ export function useField(path: string, isEmpty = false): readonly [FieldAttribut
   };
   const message = problem && (
     <span className="problem" id={id}>
-      {isEmpty ? t("form.empty") : <span lang={problem.lang}>{problem.message}</span>}
+      {isEmpty ? t("form.empty") : problem.message}
     </span>
   );
   return [attributes, message];

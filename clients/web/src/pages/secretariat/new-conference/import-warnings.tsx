@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
+import { withEnglish } from "../../../parts/failure.js";
 import type { Warning } from "./use-conference-import.js";
 
 interface ImportWarningsProps {
@@ -35,6 +36,6 @@ function sentenceOf(group: readonly Warning[]): ReactNode {
   if (kind === "NO_DELEGATES" || kind === "CREDENTIALS_PENDING")
     return t(`warning.${kind}`, { count: subjects.length });
   // Only the server's sentence says what is unclear.
-  if (kind === "TEXT_UNCLEAR") return <span lang="en">{message}</span>;
+  if (kind === "TEXT_UNCLEAR") return withEnglish(t("warning.TEXT_UNCLEAR", { title: subjects[0]! }), message);
   return t(`warning.${kind}`, { names: list(subjects) });
 }

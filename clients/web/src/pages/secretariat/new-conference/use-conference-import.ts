@@ -10,6 +10,7 @@ import type {
 import { errorMessage, type SuccessOf, useAction } from "../../../parts/action.js";
 import { useApp, useTimes } from "../../../parts/app-context.js";
 import { codeOf } from "../../../parts/failure.js";
+import { fileProblemSentence } from "./file-problem.js";
 
 type Result = SecretariatPreviewConferenceImportMutation["importConference"];
 export type Preview = NonNullable<Extract<Result, { __typename: "ImportConferenceSuccess" }>["preview"]> & {
@@ -49,7 +50,11 @@ export function useConferenceImport() {
     if (!result) return { kind: "unchecked", message: errorMessage(codeOf(error) ?? "UNANSWERED", {}, times) };
     if (result.__typename === "ImportConferenceSuccess")
       return { kind: "valid", preview: { ...result.preview!, asPracticeCopy } };
-    if (result.__typename === "ConferenceFileRejected") return { kind: "invalid", problems: result.problems };
+    if (result.__typename === "ConferenceFileRejected")
+      return {
+        kind: "invalid",
+        problems: result.problems.map((one) => ({ ...one, message: fileProblemSentence(one) })),
+      };
     return { kind: "unchecked", message: errorMessage(result.code, {}, times, result.message) };
   };
   /** Imports a file. Returns whether it was imported. */
