@@ -12,6 +12,7 @@ import { Confirmation } from "../../parts/confirmation.js";
 import { LimitedInput } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
+import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
 import { t } from "../../messages/messages.js";
 import { Results } from "./results.js";
 import { warningOf } from "./too-few-answers.js";
@@ -126,6 +127,7 @@ function PrepareForm({ presentationId, onClose }: { readonly presentationId: str
   const poll = JSON.parse(draft.text) as NewPoll;
   const { kind, question, options, allowsSeveral } = poll;
   const change = (next: Partial<NewPoll>): void => draft.write(JSON.stringify({ ...poll, ...next }));
+  const language = useWrittenLanguage(draft.name, `${question}\n${options}`);
   const prepare = useAction(FacilitatorPreparePollDocument);
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
@@ -136,10 +138,12 @@ function PrepareForm({ presentationId, onClose }: { readonly presentationId: str
       question: question.trim(),
       options: kind === "WORDS" ? [] : lines,
       allowsSeveral: kind === "CHOICE" && allowsSeveral,
-      idempotencyKey: draft.key,
+      locale: language.locale,
+      idempotencyKey: draft.key + language.locale,
     };
     if ((await prepare.run({ input }))?.kind !== "done") return;
     draft.remove();
+    language.remove();
     onClose();
   };
   return (
@@ -184,6 +188,7 @@ function PrepareForm({ presentationId, onClose }: { readonly presentationId: str
           {t("presentation.polls.several")}
         </label>
       )}
+      <LanguageChoice language={language} />
       <Problem message={prepare.problem} />
       <div className="row-of-buttons">
         <button type="button" className="button" onClick={onClose}>

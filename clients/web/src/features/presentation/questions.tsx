@@ -15,6 +15,7 @@ import { t } from "../../messages/messages.js";
 import { type Change, ownSupport } from "./presentation-changes.js";
 import type { Presentation, Question } from "./use-presentation.js";
 import { Confirmation } from "../../parts/confirmation.js";
+import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
 
 interface QuestionsProps {
   readonly presentation: Presentation;
@@ -84,15 +85,18 @@ function AskForm({ presentationId, onAsked }: { readonly presentationId: string;
   const draft = useDraft(questionDraft(presentationId), JSON.stringify(empty));
   const { text, isNamed } = JSON.parse(draft.text) as NewQuestion;
   const change = (next: Partial<NewQuestion>): void => draft.write(JSON.stringify({ text, isNamed, ...next }));
+  const language = useWrittenLanguage(draft.name, text);
   const field = useId();
   const ask = useAction(DelegateAskQuestionDocument);
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
-    const input = { presentationId, text: text.trim(), isNamed, idempotencyKey: draft.key };
+    const { locale } = language;
+    const input = { presentationId, text: text.trim(), isNamed, locale, idempotencyKey: draft.key + locale };
     const outcome = await ask.run({ input });
     if (outcome?.kind !== "done") return;
     setEmpty({ text: "", isNamed });
     draft.remove();
+    language.remove();
     onAsked();
   };
   return (
@@ -107,6 +111,7 @@ function AskForm({ presentationId, onAsked }: { readonly presentationId: string;
         value={text}
         onChange={({ target }) => change({ text: target.value })}
       />
+      <LanguageChoice language={language} />
       <label className="poll-option">
         <input type="checkbox" checked={isNamed} onChange={({ target }) => change({ isNamed: target.checked })} />
         {t("presentation.ask.named")}
