@@ -87,6 +87,24 @@ describe("a file with a list of delegates", () => {
     expect(await server.client().send(READ, { input: { file: lines(5_000) } })).toMatchObject({ status: 413 });
   });
 
+  it("says by a kind, a sheet and numbers why there is no list", async () => {
+    const problemOf = async (input: object) => {
+      const { data } = await secretariat.send(
+        `query($input: ReadDelegateListInput!) {
+          readDelegateList(input: $input) { ... on InvalidInput { reason listProblem { kind numbers sheet } } } }`,
+        { input: { conferenceId: conference.id, ...input } },
+      );
+      return data.readDelegateList;
+    };
+    expect(await problemOf({ file: "Country,Name\nZM,Ada\nKE,Ben\nGH,Cy\nName,Function,Country\nDi,Head,NG" })).toEqual(
+      {
+        reason: "VALUE_INVALID",
+        listProblem: { kind: "DIFFERENT_HEADINGS", numbers: [1, 5], sheet: null },
+      },
+    );
+    expect(await problemOf({})).toEqual({ reason: "VALUE_MISSING", listProblem: null });
+  });
+
   it("can be a workbook, unless it is cut off", async () => {
     const workbook = await workbookOf({
       Kenya: [
