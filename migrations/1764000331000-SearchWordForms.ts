@@ -10,6 +10,8 @@ const TABLES = [
   "idea_wording",
 ];
 
+const REBUILT = "With word forms";
+
 /** What Arabic writes in one word with the next: "and" or "so", then "by", "for" or "like", then the article. */
 const PARTICLES = ["", "و", "ف"].flatMap((first) =>
   ["", "ب", "ل", "ك", "ال", "بال", "كال", "لل"].map((second) => first + second),
@@ -93,8 +95,12 @@ export class SearchWordForms1764000331000 implements MigrationInterface {
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(searchVector(FURTHER_FORMS));
-    // A transaction that began earlier may still index with the old function. Each build waits for those of its table.
     for (const table of TABLES) {
+      // The comment lets an attempt that got no lock go on where it was.
+      const [{ note }] = (await runner.query("SELECT obj_description($1::regclass, 'pg_class') AS note", [
+        `${table}_search`,
+      ])) as [{ note: string | null }];
+      if (note === REBUILT) continue;
       const left = (await runner.query(
         `SELECT indexrelid::regclass::text AS name FROM pg_index
          WHERE indrelid = $1::regclass AND NOT indisvalid AND indexrelid::regclass::text ~ '_search_cc(new|old)'`,
@@ -103,11 +109,15 @@ export class SearchWordForms1764000331000 implements MigrationInterface {
       for (const { name } of left) await runner.query(`DROP INDEX CONCURRENTLY ${name}`); // of an interrupted attempt
       await runner.query(`REINDEX INDEX CONCURRENTLY ${table}_search`);
       await runner.query(`ALTER INDEX ${table}_search ALTER COLUMN 1 SET STATISTICS 0`);
+      await runner.query(`COMMENT ON INDEX ${table}_search IS '${REBUILT}'`);
     }
   }
 
   async down(runner: QueryRunner): Promise<void> {
     await runner.query(searchVector(""));
-    for (const table of TABLES) await runner.query(`REINDEX INDEX ${table}_search`);
+    for (const table of TABLES) {
+      await runner.query(`REINDEX INDEX ${table}_search`);
+      await runner.query(`COMMENT ON INDEX ${table}_search IS NULL`);
+    }
   }
 }

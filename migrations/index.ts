@@ -101,6 +101,7 @@ import { LeadDiscussion1764000320000 } from "./1764000320000-LeadDiscussion.js";
 import { CreateTranslation1764000330000 } from "./1764000330000-CreateTranslation.js";
 import { SearchWordForms1764000331000 } from "./1764000331000-SearchWordForms.js";
 import { SearchTopics1764000331100 } from "./1764000331100-SearchTopics.js";
+import { SearchTranslations1764000331200 } from "./1764000331200-SearchTranslations.js";
 import { KeepOutdatedTitles1764000332000 } from "./1764000332000-KeepOutdatedTitles.js";
 import { KeepPublishedTitles1764000332100 } from "./1764000332100-KeepPublishedTitles.js";
 import { CreateProposal1764000333000 } from "./1764000333000-CreateProposal.js";
@@ -210,6 +211,7 @@ export const MIGRATIONS = [
   CreateTranslation1764000330000,
   SearchWordForms1764000331000,
   SearchTopics1764000331100,
+  SearchTranslations1764000331200,
   KeepOutdatedTitles1764000332000,
   KeepPublishedTitles1764000332100,
   CreateProposal1764000333000,

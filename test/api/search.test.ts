@@ -18,7 +18,7 @@ const SEARCH = `query($conferenceId: ID!, $text: String!, $locale: Locale, $kind
     $withProposers: Boolean! = false, $withTopics: Boolean! = false) {
   search(conferenceId: $conferenceId, text: $text, locale: $locale, withProposers: $withProposers, withTopics: $withTopics) { counts { kind count }
     hits(kind: $kind, first: $first, after: $after) { totalCount pageInfo { hasNextPage endCursor } nodes {
-      kind locale paragraphId excerpt { text isMatch } recommendation { id } amendment { id } comment { id }
+      kind locale isByMachine paragraphId excerpt { text isMatch } recommendation { id } amendment { id } comment { id }
       idea { id delegation { id } } conclusion { id } topic { id } } } } }`;
 
 async function search(client: Client, text: string, more = {}): Promise<any> {
@@ -154,6 +154,35 @@ describe("the search", () => {
     expect(await found(await conference.as("head-ca"), "camel", withTopics)).toEqual([]);
     await expectSuccess(africa.chair.mutate("deleteIdeaTopic", { topicId }));
     expect(await found(kenya, "camel", withTopics)).toEqual([]);
+  });
+
+  it("finds the translations that readers get, exactly where the original can be read", async () => {
+    const translate = (id: string, original: string, text: string, isByMachine = true) =>
+      server.sql(
+        `INSERT INTO translation (subject_id, part, locale, is_by_machine, round_table_id, text, original, original_locale)
+         VALUES ($1, '', 'FR', $2, $3, $4, $5, 'EN')`,
+        [id, isByMachine, africa.id, text, original],
+      );
+    const ideaId = await postIdea(zambia, breakoutId, "Frogs");
+    const commentId = await comment("Frogs", { locale: "EN" });
+    const topicId = await createTopic(africa.chair, breakoutId, "Frogs");
+    for (const id of [ideaId, commentId, topicId, africa.recommendationId]) await translate(id, "Frogs", "Grenouilles");
+    const find = (text: string, client = kenya) => found(client, text, { withTopics: true });
+    expect(await find("grenouille")).toEqual(["IDEA [Grenouilles]", "COMMENT [Grenouilles]", "TOPIC [Grenouilles]"]);
+    expect((await search(kenya, "grenouille")).hits.nodes[0]).toMatchObject({ locale: "FR", isByMachine: true });
+    expect(await find("grenouille", await conference.as("observer-africa"))).toEqual([
+      "IDEA [Grenouilles]",
+      "TOPIC [Grenouilles]",
+    ]);
+    expect(await find("grenouille", await conference.as("head-ca"))).toEqual([]);
+
+    await translate(ideaId, "Frogs", "Rainettes", false);
+    await expectSuccess(africa.chair.mutate("renameIdeaTopic", { topicId, locale: "FR", title: "Rainettes" }));
+    await expectSuccess(kenya.mutate("editComment", { commentId, body: "Toads" }));
+    expect(await find("grenouille")).toEqual([]);
+    expect(await find("rainette")).toEqual(["IDEA [Rainettes]", "TOPIC [Rainettes]"]);
+    await expectSuccess(zambia.mutate("editIdea", { ideaId, kind: "REQUEST", body: "Toads", locale: "EN" }));
+    expect(await find("rainette")).toEqual(["TOPIC [Rainettes]"]);
   });
 
   it("finds a text once, by its title and its current paragraphs in all languages", async () => {

@@ -54,7 +54,7 @@ it("a search in a conference with 10,000 comments is answered from the indexes, 
       client.end(),
     ),
   );
-  expect(new Set(plan.match(/\w+_search\b/g)).size).toBe(8);
+  expect(new Set(plan.match(/\w+_search\b/g)).size).toBe(9);
 }, 120_000);
 
 it("the words of a text do not depend on the locale of the database, and the longest texts fit", async () => {

@@ -51,6 +51,17 @@ const isConformed = (locale: string): string =>
 const isNamed = (symbol: string, proposerId: string): string =>
   `(strpos('/' || upper(replace(${symbol}, '.', '')) || '/', t.symbol) > 0 OR ${proposerId} = t.proposer_id)`;
 
+/**
+ * Whether readers get the translation `t` for this wording: it is not out of date, and no current one by a person takes the
+ * place of a machine's. This follows `bestTranslation`. The rows of texts and amendments are copies or drafts, and never joined.
+ */
+const isCurrent = (wording: string, locale: string): string => `
+  t.original = ${wording} AND t.locale <> ${locale} AND (NOT t.is_by_machine OR t.original_locale = ${locale} AND NOT EXISTS (
+    SELECT FROM translation p WHERE (p.subject_id, p.locale, p.original) = (t.subject_id, t.locale, t.original) AND NOT p.is_by_machine))`;
+
+/** The language that the viewer prefers, then the original. */
+const WANTED_FIRST = "(m.locale = $6) IS TRUE DESC, m.locale NULLS FIRST";
+
 // Each of the first materialized parts has only the expression of an index as its condition. So the planner cannot choose to
 // read the texts of a round table instead. A text or an amendment may have the words in different places, such as its symbol
 // and a paragraph, and is therefore looked up for each term.
@@ -69,6 +80,9 @@ const FIND = `
   in_comment AS MATERIALIZED (
     SELECT id, round_table_id, recommendation_id, audience, edited_at, withdrawn_at FROM comment
     WHERE search_vector(body, locale) @@ $2::tsquery),
+  in_translation AS MATERIALIZED (
+    SELECT subject_id, locale, is_by_machine, original, original_locale FROM translation
+    WHERE search_vector(text, locale) @@ $2::tsquery),
   in_edit AS MATERIALIZED (SELECT comment_id, number FROM comment_edit WHERE search_vector(body, NULL) @@ $2::tsquery),
 
   readable AS MATERIALIZED (
@@ -117,22 +131,39 @@ const FIND = `
     UNION ALL
     (SELECT DISTINCT ON (id) 'AMENDMENT', id, m.locale, NULL FROM found_amendment m JOIN amendment a USING (id)
      WHERE a.recommendation_id IN (SELECT id FROM readable WHERE is_text)
-     ORDER BY id, word_count DESC, (m.locale = $6) IS TRUE DESC, m.locale NULLS FIRST)
+     ORDER BY id, word_count DESC, ${WANTED_FIRST})
     UNION ALL
-    SELECT 'IDEA', i.id, NULL, NULL FROM in_idea m JOIN idea i ON i.id = m.idea_id
-    WHERE i.round_table_id = ANY($3::uuid[]) AND i.withdrawn_at IS NULL
-      AND NOT EXISTS (SELECT FROM idea_wording later WHERE later.idea_id = m.idea_id AND later.number > m.number)
+    (SELECT DISTINCT ON (id) 'IDEA', id, m.locale, NULL FROM (
+       SELECT idea_id AS id, NULL AS locale FROM in_idea m
+       WHERE NOT EXISTS (SELECT FROM idea_wording later WHERE later.idea_id = m.idea_id AND later.number > m.number)
+       UNION ALL SELECT subject_id, t.locale FROM in_translation t,
+         LATERAL (SELECT body, locale FROM idea_wording WHERE idea_id = t.subject_id ORDER BY number DESC LIMIT 1) w
+       WHERE ${isCurrent("w.body", "w.locale")}
+     ) m JOIN idea i USING (id)
+     WHERE i.round_table_id = ANY($3::uuid[]) AND i.withdrawn_at IS NULL ORDER BY id, ${WANTED_FIRST})
     UNION ALL
-    SELECT 'COMMENT', id, NULL, NULL FROM (
-      SELECT id, round_table_id, recommendation_id, audience, withdrawn_at FROM in_comment WHERE edited_at IS NULL
-      UNION ALL SELECT id, round_table_id, recommendation_id, audience, withdrawn_at FROM in_edit m JOIN comment ON id = m.comment_id
-      WHERE NOT EXISTS (SELECT FROM comment_edit later WHERE later.comment_id = m.comment_id AND later.number > m.number)
-    ) c
-    WHERE withdrawn_at IS NULL AND (audience = 'PUBLIC' OR round_table_id = ANY($4::uuid[]))
-      AND recommendation_id IN (SELECT id FROM readable WHERE is_text)
+    (SELECT DISTINCT ON (id) 'COMMENT', id, m.locale, NULL FROM (
+       SELECT id, round_table_id, recommendation_id, audience, withdrawn_at, NULL AS locale FROM in_comment WHERE edited_at IS NULL
+       UNION ALL SELECT id, round_table_id, recommendation_id, audience, withdrawn_at, NULL FROM in_edit m JOIN comment ON id = m.comment_id
+       WHERE NOT EXISTS (SELECT FROM comment_edit later WHERE later.comment_id = m.comment_id AND later.number > m.number)
+       UNION ALL SELECT id, round_table_id, recommendation_id, audience, withdrawn_at, t.locale
+       FROM in_translation t, LATERAL (
+         SELECT *, coalesce((SELECT body FROM comment_edit WHERE comment_id = t.subject_id ORDER BY number DESC LIMIT 1), body) AS wording
+         FROM comment WHERE id = t.subject_id LIMIT 1) c
+       WHERE ${isCurrent("c.wording", "coalesce(c.locale, t.original_locale)")}
+     ) m
+     WHERE withdrawn_at IS NULL AND (audience = 'PUBLIC' OR round_table_id = ANY($4::uuid[]))
+       AND recommendation_id IN (SELECT id FROM readable WHERE is_text)
+     ORDER BY id, ${WANTED_FIRST})
     UNION ALL
-    SELECT 'TOPIC', id, NULL, NULL FROM in_topic JOIN idea_topic USING (id)
-    WHERE $9 AND round_table_id = ANY($3::uuid[]) AND NOT is_removed)
+    (SELECT DISTINCT ON (id) 'TOPIC', id, m.locale, NULL FROM (
+       SELECT id, NULL AS locale FROM in_topic
+       UNION ALL SELECT id, t.locale FROM in_translation t JOIN idea_topic r ON r.id = t.subject_id
+       WHERE ${isCurrent("r.title", "r.locale")}
+         AND NOT (r.title_translations ? lower(t.locale) AND (NOT t.is_by_machine OR NOT EXISTS (
+           SELECT FROM translation typed WHERE (typed.subject_id, typed.locale) = (r.id, t.locale) AND NOT typed.is_by_machine)))
+     ) m JOIN idea_topic USING (id)
+     WHERE $9 AND round_table_id = ANY($3::uuid[]) AND NOT is_removed ORDER BY id, ${WANTED_FIRST}))
 
   SELECT kind, id, locale, paragraph_id AS "paragraphId", total::int FROM (
     SELECT *, count(*) OVER (PARTITION BY kind) AS total, row_number() OVER (PARTITION BY kind ORDER BY id DESC) AS place FROM found

@@ -11,12 +11,15 @@ import { loadCorrigenda } from "../corrigenda/corrigendum.loaders.js";
 import { correctedTitles, correctedWords } from "../corrigenda/corrigendum.rules.js";
 import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { recommendationById, textsOf } from "../recommendation/recommendation.loaders.js";
+import { passagesOf } from "../translation/translation.loaders.js";
+import { bestTranslation } from "../translation/translation.rules.js";
 import { candidatesIn, excerptOf, matchesIn } from "./excerpt.rules.js";
 import { type Match, type SearchHit, SearchKind, type Term } from "./search.types.js";
 
 interface Wording {
   readonly text: string;
   readonly locale: Locale | null;
+  readonly isByMachine?: boolean;
 }
 
 /** So many characters count as one row, which limits what an operation with aliases can make the server read. */
@@ -39,8 +42,12 @@ export async function readHits(
     new Set(matchesIn(text, matching(locale)).map(({ word }) => word)).size;
   const hits: SearchHit[] = [];
   for (const [index, { id, kind, paragraphId }] of matches.entries()) {
-    const { text, locale } = wordings[index]!.reduce((best, one) => (countIn(one) > countIn(best) ? one : best));
-    hits.push({ id, kind, paragraphId, locale, excerpt: excerptOf(text, matching(locale)) });
+    const {
+      text,
+      locale,
+      isByMachine = false,
+    } = wordings[index]!.reduce((best, one) => (countIn(one) > countIn(best) ? one : best));
+    hits.push({ id, kind, paragraphId, locale, isByMachine, excerpt: excerptOf(text, matching(locale)) });
     await nextTurn(); // votes must not wait for long texts
   }
   return hits;
@@ -53,6 +60,11 @@ export const currentVersionOf = rowBy(RecommendationVersion, "recommendationId",
 
 /** Returns the wordings from which the excerpt can be taken: one, or for a title one for each language. */
 async function wordingsOf(context: Context, { kind, id, locale, paragraphId }: Match): Promise<Wording[]> {
+  if (locale && [SearchKind.IDEA, SearchKind.COMMENT, SearchKind.TOPIC].includes(kind)) {
+    const [passage] = await context.load(passagesOf, id);
+    const translation = passage && bestTranslation(passage, locale);
+    if (translation) return [translation];
+  }
   if (kind === SearchKind.IDEA) {
     const wording = (await context.load(wordingOf, id))!;
     return [{ text: wording.body, locale: wording.locale }];

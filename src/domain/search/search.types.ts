@@ -19,8 +19,8 @@ registerEnumType(SearchKind, {
   valuesConfig: {
     TEXT: { description: "A recommendation, by its symbol, its title and its current version in all languages." },
     AMENDMENT: { description: "An amendment, by its symbol and its text in all languages." },
-    IDEA: { description: "An idea, by its current wording." },
-    COMMENT: { description: "A comment, by its current wording." },
+    IDEA: { description: "An idea, by its current wording and the translations of that." },
+    COMMENT: { description: "A comment, by its current wording and the translations of that." },
     CONCLUSION: {
       description:
         "A published conclusion of an earlier conference of the series, or of this one if the viewer is not admitted to its plenary.",
@@ -58,6 +58,9 @@ export class SearchHit {
 
   @Field(() => Locale, { nullable: true, description: "The language of the excerpt; null if it is not known." })
   locale!: Locale | null;
+
+  @Field(() => Boolean, { description: "Whether the excerpt is from a machine translation." })
+  isByMachine!: boolean;
 
   @Field(() => ID, {
     nullable: true,

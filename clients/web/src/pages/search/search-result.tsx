@@ -32,7 +32,9 @@ export function SearchResult({ hit, takesFocus }: { readonly hit: Hit; readonly 
     ...place.details,
     number && t("search.paragraph", { number }),
     hit.amendment && numberOf(hit.amendment),
+    hit.isByMachine && t("search.byMachine"),
   ];
+  const repeatsTitle = excerpt === title && !hit.excerpt.some(({ isMatch }) => isMatch);
   const language = hit.locale?.toLowerCase();
   return (
     <li ref={item} tabIndex={-1} className="panel">
@@ -54,9 +56,11 @@ export function SearchResult({ hit, takesFocus }: { readonly hit: Hit; readonly 
           <bdi>{title}</bdi>
         )}
       </h2>
-      <p className="search-excerpt words" lang={language} dir="auto">
-        {hit.excerpt.map(({ text, isMatch }, index) => (isMatch ? <mark key={index}>{text}</mark> : text))}
-      </p>
+      {!repeatsTitle && (
+        <p className="search-excerpt words" lang={language} dir="auto">
+          {hit.excerpt.map(({ text, isMatch }, index) => (isMatch ? <mark key={index}>{text}</mark> : text))}
+        </p>
+      )}
       {conclusion && (conclusion.original.length > 1 || conclusion.original[0]?.text !== excerpt) && (
         <details>
           <summary>{t("search.whole")}</summary>
