@@ -76,7 +76,7 @@ const codeSplitting = {
       name: "dialogs",
       test: /\/(parts\/(dialog|reason-dialog|select|announcer|absent|use-polled-query)|generated\/private-drafts|lazy-table|amendment-words)\.tsx?$/,
     },
-    { name: "language", test: /\/parts\/(language-choice|detect-language)\.tsx?$/ },
+    { name: "language", test: /\/parts\/(language-choice|detect-language|written-in|topic-title)\.tsx?$/ },
     { name: "scenes", test: /\/hall\/(pagination|hall-languages|speaker-scene|subject|seats|figures)\.tsx$/ },
     // A group also takes what its modules import, so what other pages share with the chair must stand in an earlier group.
     {
