@@ -44,7 +44,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
         </p>
       )}
       {!roundTables && <LoadingContent error={error} retry={() => refetch()} />}
-      {roundTables?.length === 0 && <Empty title={t("lobby.noTable")}>{t("lobby.noTableWords")}</Empty>}
+      {roundTables?.length === 0 && <Empty title={t("overview.noTable")}>{t("overview.noTableWords")}</Empty>}
       {roundTables && roundTables.length > 0 && (
         <div className="sheet">
           <table className="list glance">
