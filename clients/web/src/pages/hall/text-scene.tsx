@@ -47,7 +47,7 @@ export function TextScene({ text }: { readonly text: Text }) {
 
 type Version = Text["currentVersion"];
 
-/** The original stands for the languages that lack the paragraph, once. */
+/** The original stands for the languages that lack the paragraph. Identical words are shown once. */
 function InLanguages({ paragraph, version }: { paragraph: Version["paragraphs"][number]; version: Version }) {
   const { paragraphId, level, texts } = paragraph;
   const languages = useHallLanguages();
@@ -60,10 +60,11 @@ function InLanguages({ paragraph, version }: { paragraph: Version["paragraphs"][
   const original = texts.find(({ locale }) => locale === version.originalLocale)!;
   const currentIn = (language: Language) =>
     !outdatedIn(language) && texts.find(({ locale }) => languageOf(locale) === language);
-  const shown = new Set(languages.map(({ language }) => currentIn(language) || original));
+  const all = languages.map(({ language }) => currentIn(language) || original);
+  const shown = all.filter(({ text }, place) => all.findIndex((one) => one.text === text) === place);
   return (
     <>
-      {[...shown].map(({ locale, text }, place) => (
+      {shown.map(({ locale, text }, place) => (
         <div key={locale} className={place === 0 ? "hall-first" : "hall-further"}>
           <ParagraphLine level={level} label={paragraph[languageOf(locale)]} lang={languageOf(locale)} headingLevel={2}>
             {text}
