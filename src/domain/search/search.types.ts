@@ -2,7 +2,6 @@ import { Field, ID, Int, ObjectType, registerEnumType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
-import type { SearchWord } from "./search-words.rules.js";
 
 /** Results come in this order. */
 export enum SearchKind {
@@ -84,8 +83,9 @@ export interface Term {
   /** A `tsquery`. */
   readonly query: string;
   readonly stems: readonly string[];
-  readonly symbol: SearchWord["symbol"];
-  readonly proposerId: SearchWord["proposerId"];
+  /** As in `SearchWord`. */
+  readonly symbol: string | null;
+  readonly proposerId: string | null;
 }
 
 /** The place in which something was found. */
