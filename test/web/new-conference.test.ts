@@ -45,6 +45,8 @@ describeInBrowser("a new conference", () => {
     await administrator.getByRole("radio", { name: /A template/ }).check();
     await administrator.getByLabel("Title", { exact: true }).fill("Meeting on Borders");
     await administrator.getByLabel("Code", { exact: true }).fill("border");
+    await administrator.getByText("The title in other languages").click();
+    await administrator.getByLabel("In French").fill("Réunion sur les frontières");
     await proceed("delegations");
     const city = administrator.getByLabel("City", { exact: true });
     await administrator.getByText("Please fill this in.").waitFor();
@@ -147,6 +149,8 @@ describeInBrowser("a new conference", () => {
     const seats = await server.sql(`SELECT coalesce(d.country_code, d.organisation) AS name FROM seat s
       JOIN round_table t ON t.id = s.round_table_id AND t.kind = 'PANEL' JOIN delegation d ON d.id = s.delegation_id ORDER BY 1`);
     expect(seats.map(({ name }) => name)).toEqual(["AO", "Customs Union", "PE"]);
+    const titles = await server.sql("SELECT title_translations AS titles FROM conference");
+    expect(titles).toEqual([{ titles: { fr: "Réunion sur les frontières" } }]);
   });
 
   it("lets the secretariat enrol two delegations from a list and issue their badges", async () => {

@@ -47,7 +47,6 @@ export function ConferenceStep({ editions, start, onStart }: ConferenceStepProps
         value={conference.title}
         onChange={(title) => set({ title })}
       />
-      <TitleTranslations />
       <div className="form-thirds">
         <TextField
           path="/conference/city"
@@ -99,6 +98,7 @@ export function ConferenceStep({ editions, start, onStart }: ConferenceStepProps
         onChange={(title) => ({ ...draft, series: { ...series, title } })}
       />
       <Languages chosen={conference.workingLanguages} onChange={(workingLanguages) => set({ workingLanguages })} />
+      <TitleTranslations />
     </>
   );
 }
@@ -214,7 +214,7 @@ function TitleTranslations() {
   const [isOpen] = useState(Object.values(conference.titles ?? {}).some(Boolean));
   if (conference.workingLanguages.length < 2) return null;
   return (
-    <details open={isOpen}>
+    <details className="form-titles" open={isOpen}>
       <summary>{t("form.titleTranslations")}</summary>
       {conference.workingLanguages.map((tag) => (
         <TextField
