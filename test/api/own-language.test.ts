@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
 import { readNode } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
-import { agree, amendmentOf, delegationIdOf, recordOf, replaceWords } from "../support/drafting.js";
+import { agree, amendmentOf, correctWords, delegationIdOf, recordOf, replaceWords } from "../support/drafting.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
 import { propose as proposeText } from "../support/plenary.js";
 import { expectSuccess } from "../support/presentation.js";
@@ -181,6 +181,12 @@ describe("the wording", () => {
     await desk.translateAt(room, URGES.replace("Urges", "Invites"), EXHORTE);
     const amendmentId = await word(early, THREE.replace("Urges", "Invites"));
     expect((await desk.tasksOf(room.translator, room.id)).map(({ subjectId }) => subjectId)).toContain(amendmentId);
+  });
+
+  it("is told of an editorial correction that the translation has not followed", async () => {
+    await expectSuccess(correctWords(room.chair, recommendationId, "reply", "answer"));
+    await propose({ expectedVersion: 2, startText: EXHORTE });
+    expect(changed((await tasks())[0].missedPieces)).toEqual(["reply", "answer"]);
   });
 
   it("does not let the delegation's words undo a corrected translation", async () => {

@@ -10,6 +10,8 @@ import { MAX_TITLE_LENGTH } from "../text-input.js";
 import type { CurrentText } from "../text-versions.js";
 import type { Proposal } from "./proposal.entity.js";
 import type { ProposeInOwnLanguageInput } from "./proposal.inputs.js";
+import { keptTranslationsOf } from "../kept-translations.loaders.js";
+import type { Reader } from "../../../platform/database/database.js";
 
 const MAX_PROPOSAL_LENGTH = 10_000;
 
@@ -65,12 +67,17 @@ async function readKnownTranslations(
   const { recommendationId, number } = version;
   const newest = await readTranslations(tx, { id: recommendationId, currentVersion: number });
   const current = newest.filter((one) => one.id === id && one.locale === locale && !one.isOutdated);
+  const reader: Reader = { read: (work) => work(tx) };
+  const isIt = (one: { paragraphId: string; locale: Locale }): boolean => one.paragraphId === id && one.locale === locale;
+  // After an editorial correction, the current translation can be that of the words before.
+  const [kept] = await keptTranslationsOf(reader, [version.id]);
   // These can also come from the text out of which this one was forwarded or copied.
-  const [outdated] = await outdatedTextsOf({ read: (work) => work(tx) }, [version.id]);
+  const [outdated] = await outdatedTextsOf(reader, [version.id]);
   const earlier: { text: string; original: string }[] = await tx.query(EARLIER, [recommendationId, id, locale]);
   return [
+    ...kept!.filter(isIt),
     ...current.map(({ text }) => ({ text, original })),
-    ...outdated!.filter((one) => one.paragraphId === id && one.locale === locale),
+    ...outdated!.filter(isIt),
     ...earlier,
   ];
 }
