@@ -116,7 +116,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "clients/web/src/parts/demo-visit.ts": "demo-start",
   "clients/web/src/parts/use-round-table-feed.ts": "structure-live",
   "clients/web/src/style/": "all-pages secretariat-access axe",
-  "clients/web/src/features/amendments/": "amendments structured-amendments typing drafting",
+  "clients/web/src/features/amendments/": "amendments structured-amendments typing drafting reading-texts",
   "clients/web/src/features/bilaterals/": "bilaterals",
   "clients/web/src/features/breakout/": "web/breakout",
   "clients/web/src/features/breakout/board-situation.ts": "sitting-walk",

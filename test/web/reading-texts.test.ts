@@ -2,7 +2,8 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { correctWords } from "../support/drafting.js";
 import { expectSuccess } from "../support/presentation.js";
-import { button, changeOn, DraftingRoundTable, PARAGRAPHS } from "./drafting-round-table.js";
+import { addTranslator, saveTask, tasksOf } from "../support/translation-desk.js";
+import { button, changeOn, DraftingRoundTable, LAPTOP, PARAGRAPHS, takeStep } from "./drafting-round-table.js";
 import {
   describeInBrowser,
   expectAccessible,
@@ -108,4 +109,74 @@ describeInBrowser("a text in the language of its readers", () => {
     await translate("FR", FRENCH.replace("six", "neuf"), { expectedVersion: 2 });
     await expectText(page.locator(".drafting-passage"), /neuf mois[^]+Traduit de l’anglais · voir l’original$/);
   });
+
+  it("is amended in that language, and the desk words the change", async () => {
+    await room.nextText(PARAGRAPHS.slice(5, 7));
+    const { paragraphId } = await room.paragraph(1);
+    const { id, chair: staff } = room.table.demo;
+    await expectSuccess(saveTask(staff, await taskAt(staff, id, "AR", "part", paragraphId), ARABIC));
+    await room.focus(1);
+    const { page: phone } = await room.table.visit("demo-delegate-zm", { ...SMALL_PHONE, language: "ar" });
+    const { page: chair } = await room.table.visit("demo-facilitator-africa", LAPTOP);
+    const [field, send] = [phone.locator(".amendment-form textarea"), phone.locator(".amendment-form [type=submit]")];
+    const [waiting, shown] = [phone.locator(".waiting-proposal"), chair.locator(".in-focus .waiting-proposal")];
+    const begin = () => phone.locator(".drafting-foot .pair button").first().click();
+
+    await begin();
+    await expectValue(() => field.inputValue(), ARABIC);
+    await field.fill(ARABIC.replace("ستة", "ثلاثة"));
+    await expectAccessible(phone, "the form in the delegate's own language");
+    await send.click();
+    await expectText(waiting.locator("ins"), "ثلاثة");
+    await expectCount(phone.locator(".drafting-change"), 0);
+    await expectText(shown, /^Zambia proposes a change in Arabic/);
+    await expectText(chair.locator(".steps"), /A proposal for this paragraph still waits[^]+Mark paragraph 1/);
+    await expectText(chair.locator(".in-focus"), /This round table has no translator/);
+    expect(await shown.getByRole("link").getAttribute("href")).toBe(`/en/desk/${id}`);
+    await expectAccessible(chair, "a waiting proposal");
+
+    const conferenceId = (await room.read("agendaItem { roundTable { conference { id } } }")).agendaItem.roundTable
+      .conference.id;
+    const { client: translator } = await addTranslator(
+      { signIn: (code) => environment.client(code) },
+      secretariat,
+      conferenceId,
+      id,
+      "Camille",
+    );
+    const task = await taskAt(translator, id, "EN", "kind", "PROPOSAL");
+    await expectSuccess(saveTask(translator, task, task.earlierText.replace("six", "three")));
+    await expectText(phone.locator(".drafting-changes"), /ثلاثة أشهر[^]+within three months[^]+Camille/);
+    await expectCount(waiting, 0);
+    await takeStep(chair, "Agree on “three”");
+    await expectText(phone.locator(".brackets .paragraph-line"), /ثلاثة أشهر/);
+
+    // Arabic words in the English sentence do not become an amendment.
+    await begin();
+    await button(phone, /الإنكليزية/).click();
+    const { text: agreed } = await room.paragraph(1);
+    await expectValue(() => field.inputValue(), agreed);
+    await field.fill(agreed.replace("busiest", "الرئيسية"));
+    await send.click();
+    await button(phone, "إرسالها إلى مكتب الترجمة").click();
+    await expectText(shown.locator("ins"), "الرئيسية");
+    await button(waiting, "سحب").click();
+    await button(waiting, "سحب").click();
+    await expectCount(shown, 0);
+
+    const more = { recommendationId: room.textId, expectedVersion: 2, locale: "AR", afterParagraphId: paragraphId };
+    for (const text of ["يرحب بالتقدم؛", "يطلب تقريراً؛"])
+      await room.table.asDelegate("zm", "proposeInOwnLanguage", { ...more, text });
+    await button(shown.first(), "Decline …").click();
+    await chair.getByRole("dialog").getByRole("textbox").fill("Paragraph 2 says this.");
+    await button(chair.getByRole("dialog"), "Decline").click();
+    await expectCount(waiting, 1);
+    await expectText(phone.locator(".latest-notice"), /يرحب بالتقدم[^]+Paragraph 2 says this/);
+    for (const step of ["Mark paragraph 1 as agreed", "Take up paragraph 2", "Mark paragraph 2 as agreed", /^Vote on/])
+      await takeStep(chair, step);
+    await expectText(chair.getByRole("dialog"), /A proposal still waits for its wording\. It lapses if you go on/);
+  });
 });
+
+const taskAt = async (client: Client, roundTableId: string, locale: string, field: string, value: string) =>
+  (await tasksOf(client, roundTableId, locale)).find((task) => task[field] === value);

@@ -37,6 +37,8 @@ export const QUESTIONS: Readonly<Record<string, string>> = {
   WithdrawOpenAmendment: "corrections.withdraw.final",
   FacilitatorRuleOnAmendment: "notAdmissible.explanation",
   FacilitatorRuleOnContradiction: "deciding.final",
+  WithdrawOwnProposal: "proposals.withdraw.sure",
+  DeclineWaitingProposal: "proposals.decline.explanation",
   DelegateDisownAmendment: "entered.disown.sure",
   FacilitatorReturnFromDraftingGroup: "group.returnExplanation",
 

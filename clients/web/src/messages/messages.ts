@@ -29,6 +29,7 @@ import type presentation from "../../messages/presentation/en.json";
 import type priorities from "../../messages/priorities/en.json";
 import type programme from "../../messages/programme/en.json";
 import type queue from "../../messages/queue/en.json";
+import type proposals from "../../messages/proposals/en.json";
 import type reading from "../../messages/reading/en.json";
 import type refusals from "../../messages/refusals/en.json";
 import type search from "../../messages/search/en.json";
@@ -92,6 +93,7 @@ export type Part =
   | "priorities"
   | "programme"
   | "queue"
+  | "proposals"
   | "reading"
   | "refusals";
 /** The key of a message. The texts are in clients/web/messages/PART/LANGUAGE.json. */
@@ -137,6 +139,7 @@ export type Key = keyof (typeof shell &
   typeof priorities &
   typeof programme &
   typeof queue &
+  typeof proposals &
   typeof reading &
   typeof refusals);
 export type Language = "ar" | "en" | "fr" | "es";

@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from "react";
+import { type FormEvent, Suspense, useState } from "react";
 import { DelegateProposeAmendmentDocument } from "../../api/generated/delegate.js";
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
@@ -7,7 +7,9 @@ import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { Select } from "../../parts/select.js";
 import { useDraft } from "../../parts/use-draft.js";
-import { AmendmentPart, draftNameOf, type Part, wordingBefore } from "./amendment-part.js";
+import { AmendmentPart } from "./amendment-part.js";
+import { OwnLanguageForm } from "./lazy-own-language.js";
+import { draftNameOf, type Part, targetOf, wordingBefore } from "./parts.js";
 import { showRevision } from "../../parts/text/revised-meanwhile.js";
 import type { Text } from "../delegation/text-query.js";
 
@@ -15,15 +17,42 @@ interface AmendmentFormProps {
   readonly text: Text;
   /** The paragraph with which the amendment begins, or the id of the text for its title. */
   readonly paragraphId: string;
-  /** Called with the id of the amendment, or null if none was proposed. */
+  /** Called with the id of the amendment or the proposal, or null if none was proposed. */
   readonly onClose: (amendmentId: string | null) => void;
 }
 
 /** The most changes that the server accepts in one amendment. */
 const MAX_PARTS = 50;
 
-/** Proposes to change, split, delete or add paragraphs, or to change the title. It marks the words that change. */
+/** Begins in the language of the page, if that is a working language. A deletion has no words, so it needs no desk. */
 export default function AmendmentForm({ text, paragraphId, onClose }: AmendmentFormProps) {
+  const { originalLocale, languages } = text.currentVersion;
+  const { parts, setParts, remove } = useParts(paragraphId);
+  const choice = useDraft(`amendment language ${paragraphId}`, locale());
+  const part = parts[0]!;
+  const mayUseOwn =
+    originalLocale !== locale() && languages.some((one) => one.locale === locale()) && parts.length === 1 && part.kind !== "DELETE";
+  const close = (id: string | null): void => {
+    if (id !== null) choice.remove();
+    onClose(id);
+  };
+  if (!mayUseOwn || choice.text === originalLocale)
+    return <OriginalForm text={text} paragraphId={paragraphId} onClose={close} onOwn={mayUseOwn ? choice.remove : null} />;
+  return (
+    <Suspense fallback={<p>{t("page.loading")}</p>}>
+      <OwnLanguageForm
+        text={text}
+        part={part}
+        onKind={(kind) => setParts([{ ...part, kind }])}
+        onOriginal={() => choice.write(originalLocale)}
+        onClose={(id) => (id !== null && remove(), close(id))}
+      />
+    </Suspense>
+  );
+}
+
+/** Proposes to change, split, delete or add paragraphs, or to change the title. It marks the words that change. */
+function OriginalForm({ text, paragraphId, onClose, onOwn }: AmendmentFormProps & { readonly onOwn: (() => void) | null }) {
   const { currentVersion: version, id, title } = text;
   const { parts, setParts, key, touch, remove } = useParts(paragraphId);
   const { drafts } = useApp().session;
@@ -46,17 +75,14 @@ export default function AmendmentForm({ text, paragraphId, onClose }: AmendmentF
     setParts(next);
     propose.reset();
   };
+  const leaveOut = (part: Part): void => change(parts.filter((one) => one !== part));
   const isIncomplete = parts.some((part) => wordingOf(part) === wordingBefore(text, part).trim());
   return (
     <form className="stack amendment-form" onSubmit={(event) => void submit(event)}>
       <button type="button" className="button is-plain is-small" onClick={() => onClose(null)}>
         <Icon name="back" /> <span dir="auto">{title}</span>
       </button>
-      {version.originalLocale !== locale() && (
-        <p className="small">
-          {t("delegate.propose.language", { language: enumLabel("language", version.originalLocale) })}
-        </p>
-      )}
+      {onOwn && <InOriginal language={version.originalLocale} onOwn={onOwn} />}
       {parts.map((part) => (
         <AmendmentPart
           key={part.paragraphId}
@@ -64,7 +90,8 @@ export default function AmendmentForm({ text, paragraphId, onClose }: AmendmentF
           part={part}
           onWrite={touch}
           onKind={(kind) => change(parts.map((one) => (one === part ? { ...one, kind } : one)))}
-          onRemove={parts.length > 1 ? () => change(parts.filter((one) => one !== part)) : null}
+          onSent={(proposalId) => (parts.length > 1 ? leaveOut(part) : (remove(), onClose(proposalId)))}
+          onRemove={parts.length > 1 ? () => leaveOut(part) : null}
         />
       ))}
       {parts.length < MAX_PARTS && <FurtherPart text={text} parts={parts} onAdd={(part) => change([...parts, part])} />}
@@ -79,6 +106,15 @@ export default function AmendmentForm({ text, paragraphId, onClose }: AmendmentF
   );
 }
 
+const InOriginal = ({ language, onOwn }: { readonly language: string; readonly onOwn: () => void }) => (
+  <p className="small">
+    {t("delegate.propose.language", { language: enumLabel("language", language) })}{" "}
+    <button type="button" className="button is-small" onClick={onOwn}>
+      {t("delegate.propose.inOwn")}
+    </button>
+  </p>
+);
+
 /** The parts of the amendment. They are stored like a draft, again after each keystroke, so that `key` covers all words. */
 function useParts(paragraphId: string) {
   const stored = useDraft(`amendment parts ${paragraphId}`);
@@ -88,17 +124,13 @@ function useParts(paragraphId: string) {
   return { parts, setParts, key: stored.key, touch: () => setParts(parts), remove: stored.remove };
 }
 
-function inputOf({ id, currentVersion }: Text, parts: readonly Part[], wordingOf: (part: Part) => string) {
+function inputOf(text: Text, parts: readonly Part[], wordingOf: (part: Part) => string) {
+  const { id, currentVersion } = text;
   const order = new Map(currentVersion.paragraphs.map(({ paragraphId }, index) => [paragraphId, index]));
   const ofParagraphs = parts.filter(({ paragraphId }) => paragraphId !== id);
   const changes = ofParagraphs
     .toSorted((one, other) => (order.get(one.paragraphId) ?? 0) - (order.get(other.paragraphId) ?? 0))
-    .map((part) => {
-      const { kind, paragraphId } = part;
-      const paragraphKind = currentVersion.paragraphs[order.get(paragraphId) ?? -1]?.kind ?? "OPERATIVE";
-      const target = kind === "ADD" ? { afterParagraphId: paragraphId, paragraphKind } : { paragraphId };
-      return { kind, ...target, ...(kind !== "DELETE" && { text: wordingOf(part) }) };
-    });
+    .map((part) => ({ kind: part.kind, ...targetOf(text, part), ...(part.kind !== "DELETE" && { text: wordingOf(part) }) }));
   const title = parts.find(({ paragraphId }) => paragraphId === id);
   return { changes, ...(title && { title: wordingOf(title) }) };
 }

@@ -1,30 +1,27 @@
-import { useId } from "react";
+import { Suspense, useId, useState } from "react";
 import { locale, t } from "../../messages/messages.js";
 import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { Difference, RevisedMeanwhile } from "../../parts/text/revised-meanwhile.js";
 import type { Text } from "../delegation/text-query.js";
 import { HyphenNotes } from "../reading/lazy-hyphen-notes.js";
-
-const KINDS = ["REPLACE", "DELETE", "ADD"] as const;
-
-/** One change of an amendment that is being written. */
-export interface Part {
-  /** The paragraph that it changes or follows, or the id of the text for its title. */
-  readonly paragraphId: string;
-  readonly kind: (typeof KINDS)[number];
-}
+import type { Locale } from "../../api/generated/types.js";
+import { OtherLanguage } from "./lazy-own-language.js";
+import { draftNameOf, headingOf, KINDS, type Part, wordingBefore } from "./parts.js";
+import { typedLanguage } from "./typed-language.js";
 
 interface AmendmentPartProps {
   readonly text: Text;
   readonly part: Part;
   readonly onWrite: () => void;
   readonly onKind: (kind: Part["kind"]) => void;
+  /** Called when the part has gone to the translation desk instead. */
+  readonly onSent: (proposalId: string) => void;
   /** Null for the only part. */
   readonly onRemove: (() => void) | null;
 }
 
-export function AmendmentPart({ text, part, onWrite, onKind, onRemove }: AmendmentPartProps) {
+export function AmendmentPart({ text, part, onWrite, onKind, onSent, onRemove }: AmendmentPartProps) {
   const { kind, paragraphId } = part;
   const version = text.currentVersion;
   const isTitle = paragraphId === text.id;
@@ -41,7 +38,7 @@ export function AmendmentPart({ text, part, onWrite, onKind, onRemove }: Amendme
   const translation = version.originalLocale !== locale() && kind !== "ADD" && paragraph?.text;
   return (
     <section className="stack amendment-part" aria-labelledby={`${id}-heading`}>
-      <h2 id={`${id}-heading`}>{isTitle ? t("delegate.propose.title") : headingOf(kind, paragraph?.number)}</h2>
+      <h2 id={`${id}-heading`}>{headingOf(text, part)}</h2>
       {!isTitle && !paragraph && (
         <p className="notice is-warning" role="alert">
           {t("delegate.propose.gone")}
@@ -62,6 +59,7 @@ export function AmendmentPart({ text, part, onWrite, onKind, onRemove }: Amendme
       {!isTitle && kind !== "DELETE" && (
         <LimitedTextarea {...field} rows={5} limit={300_000} onChange={({ target }) => write(target.value)} />
       )}
+      {kind !== "DELETE" && <OtherWords text={text} part={part} draft={draft} onSent={onSent} />}
       {!isTitle && kind !== "DELETE" && <HyphenNotes text={draft.text} before={before} />}
       {!isTitle && <p className="small quiet">{t(`delegate.propose.hint.${kind}`)}</p>}
       <div className="pair">
@@ -80,14 +78,27 @@ export function AmendmentPart({ text, part, onWrite, onKind, onRemove }: Amendme
   );
 }
 
-export const draftNameOf = ({ kind, paragraphId }: Part): string => `amendment ${kind} ${paragraphId}`;
-
-/** Returns the words that a part changes, in the original language. */
-export function wordingBefore({ id, currentVersion }: Text, { kind, paragraphId }: Part): string {
-  if (paragraphId === id) return currentVersion.title;
-  return kind === "ADD" ? "" : (currentVersion.original.find((one) => one.paragraphId === paragraphId)?.text ?? "");
-}
-
-function headingOf(kind: Part["kind"], number: string | null | undefined): string {
-  return number ? t(`delegate.propose.${kind}.at`, { number }) : t(`delegate.propose.${kind}`);
+/** Arabic in a text with Latin letters, or the reverse, is no wrong guess. So `showRevision()` then stops the form. */
+function OtherWords({
+  text,
+  part,
+  draft,
+  onSent,
+}: Pick<AmendmentPartProps, "text" | "part" | "onSent"> & { readonly draft: DraftField }) {
+  const [kept, keep] = useState<Locale | null>(null);
+  const { originalLocale, languages } = text.currentVersion;
+  const typed = typedLanguage(draft.before, draft.text, originalLocale);
+  if (typed === originalLocale || typed === kept || !languages.some((one) => one.locale === typed)) return null;
+  return (
+    <div
+      onFocus={({ target, currentTarget }) => target === currentTarget && target.scrollIntoView({ block: "center" })}
+      role="status"
+      tabIndex={-1}
+      data-revised={[typed, originalLocale].includes("AR") || undefined}
+    >
+      <Suspense>
+        <OtherLanguage text={text} part={part} draft={draft} typed={typed} onKeep={() => keep(typed)} onSent={onSent} />
+      </Suspense>
+    </div>
+  );
 }

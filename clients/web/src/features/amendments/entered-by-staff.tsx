@@ -10,13 +10,20 @@ import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
 type Amendment = Pick<
   Text["amendments"][number],
   "id" | "isEnteredByStaff" | "enteredBy" | "disownedAt" | "proposedBy"
->;
+> & { readonly proposal: OwnWords | null };
 
-/** Says that staff typed an amendment for a delegation. That delegation can answer that it has not proposed it. */
+interface OwnWords {
+  readonly locale: string;
+  readonly text: string;
+  /** Missing where the page shows the wording itself. */
+  readonly amendment?: { readonly text: string | null } | null;
+}
+
+/** Says that staff typed or worded an amendment for a delegation. That delegation can answer that it has not proposed it. */
 export function EnteredByStaff({ amendment, viewer }: { readonly amendment: Amendment; readonly viewer: Viewer }) {
   const disown = useAction(DelegateDisownAmendmentDocument);
   const [isAsking, ask] = useState(false);
-  const { id, isEnteredByStaff, enteredBy, disownedAt, proposedBy } = amendment;
+  const { id, isEnteredByStaff, enteredBy, disownedAt, proposedBy, proposal } = amendment;
   const name = nameOf(proposedBy);
   if (!isEnteredByStaff) return null;
   if (disownedAt) return <p className="small quiet">{t("entered.disowned", { name })}</p>;
@@ -31,14 +38,32 @@ export function EnteredByStaff({ amendment, viewer }: { readonly amendment: Amen
         {t("entered.disown.sure")}
       </Confirmation>
     );
+  const isOwn = proposedBy.id === viewer.delegation.id;
   return (
-    <p className="small quiet">
-      {enteredBy ? t("entered.by", { name, person: enteredBy }) : t("entered.byStaff", { name })}{" "}
-      {proposedBy.id === viewer.delegation.id && maySpeakForDelegation(viewer) && (
-        <button type="button" className="button is-small" onClick={() => ask(true)}>
-          {t("entered.disown")}
-        </button>
+    <>
+      {isOwn && proposal && (
+        <Words label={t("entered.ownWords")} text={proposal.text} lang={proposal.locale.toLowerCase()} />
       )}
-    </p>
+      {isOwn && proposal?.amendment?.text && <Words label={t("entered.wording")} text={proposal.amendment.text} />}
+      <p className="small quiet">
+        {enteredBy
+          ? t(proposal ? "entered.worded" : "entered.by", { name, person: enteredBy })
+          : t("entered.byStaff", { name })}{" "}
+        {isOwn && maySpeakForDelegation(viewer) && (
+          <button type="button" className="button is-small" onClick={() => ask(true)}>
+            {t("entered.disown")}
+          </button>
+        )}
+      </p>
+    </>
   );
 }
+
+const Words = ({ label, text, lang }: { readonly label: string; readonly text: string; readonly lang?: string }) => (
+  <div className="small quiet">
+    <b>{label}</b>
+    <p dir="auto" lang={lang}>
+      {text}
+    </p>
+  </div>
+);

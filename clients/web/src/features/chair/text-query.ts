@@ -13,7 +13,7 @@ export const changesText = (id: string | null) =>
   );
 
 /** These events do not say which text they are about. */
-const mayChangeAnyText = ofType(/^(DraftingGroup|Annulment)/);
+const mayChangeAnyText = ofType(/^(DraftingGroup|Annulment|Proposal)/);
 
 /** Loads a text with its amendments, and keeps it up to date. */
 export function useText(id: string | null) {

@@ -15,6 +15,7 @@ export function useText(id: string, pause = false) {
       // Events contain all that a ballot on the whole text changes. A ballot on an amendment changes the voting order.
       changedBy: (event) =>
         isOfDraftingGroup(event) ||
+        event.__typename.startsWith("Proposal") ||
         (textIdOf(event) === id && !("ballot" in event && "amendment" in event.ballot && !event.ballot.amendment)),
       pause,
       spread: LONG_SPREAD,

@@ -14,6 +14,7 @@ import type { Desk } from "./chair-context.js";
 import { type DraftingStep, draftingStep, isInterrupted, obstacleToDrafting, PLACES } from "./drafting-step.js";
 import { nameOfChange, numberIn } from "./labels.js";
 import { useChairActions } from "./use-chair-actions.js";
+import { proposalsAt, ProposalWarning } from "../amendments/lazy-proposals.js";
 
 interface DraftingStepsProps extends WithPageParts {
   readonly id: string;
@@ -30,6 +31,9 @@ export function DraftingSteps({ id, desk, page }: DraftingStepsProps) {
   if (!mayPreside || isInterrupted(roundTable, hasOpenPoll)) return <page.Steps roundTable={roundTable} />;
   return (
     <footer className="steps" aria-label={t("steps.title")}>
+      {desk?.outline.focus && (
+        <ProposalWarning count={proposalsAt(desk.outline.text, desk.outline.focus.id).length} before="agreeing" />
+      )}
       <page.OtherSteps roundTable={roundTable} ballot={null} text={text} first={first} ofBoard={undefined} />
       <ol className="track">{desk && <Track desk={desk} text={text} page={page} />}</ol>
       <LastChange />

@@ -23,6 +23,7 @@ import { type Passage, wordingOf } from "./outline.js";
 import { PositionDialog } from "./position-dialog.js";
 import { TitleNote } from "./reading.js";
 import { useChairActions } from "./use-chair-actions.js";
+import { proposalsAt, WaitingProposals } from "../amendments/lazy-proposals.js";
 
 /** The whole text with its brackets and comments. The paragraph in focus has the positions on its changes. */
 export function ChairText({ page }: WithPageParts) {
@@ -60,6 +61,7 @@ export function ChairText({ page }: WithPageParts) {
           <Corrected text={text} paragraphId={null} />
         </div>
         <TitleNote outline={outline} />
+        <WaitingProposals proposals={proposalsAt(text, text.id)} viewer={null} textId={text.id} />
         <page.StrawPolls />
         {details && <DraftingGroups text={details} mayPreside={mayPreside} />}
       </div>
@@ -100,6 +102,7 @@ function Passages({ isBeside, page }: WithPageParts & { readonly isBeside: boole
             <QuotedBrackets passage={passage} outline={desk.outline} />
             <Corrected text={text} paragraphId={passage.id} />
             {passage.isAgreed && <PassageState passage={passage} />}
+            <WaitingProposals proposals={proposalsAt(text, passage.id)} viewer={null} />
           </>
         )}
       </div>
@@ -153,6 +156,7 @@ function InFocus({ passage, page }: WithPageParts & { readonly passage: Passage 
         <QuotedBrackets passage={passage} outline={desk.outline} hasLabel={false} />
         <Corrected text={text} paragraphId={id} />
         {changes.length > 0 && <Positions changes={changes} next={next} page={page} />}
+        <WaitingProposals proposals={proposalsAt(text, id)} viewer={null} />
         <footer>
           <button type="button" className="button is-small" onClick={() => enter(false)}>
             <Icon name="speaker" /> {t("drafting.aloud.title")}

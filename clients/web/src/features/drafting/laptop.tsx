@@ -18,6 +18,7 @@ import { ChangeRow } from "./phone-change.js";
 import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
 import { TitleNote } from "./reading.js";
 import type { TextStore } from "./use-drafting.js";
+import { proposalsAt, WaitingProposals } from "../amendments/lazy-proposals.js";
 
 interface LaptopProps {
   readonly outline: Outline;
@@ -62,6 +63,7 @@ export function Laptop({ outline, store, viewer, read }: LaptopProps) {
             </h2>
             <TitleNote outline={outline} />
             <Corrected text={text} paragraphId={null} />
+            <WaitingProposals proposals={proposalsAt(text, text.id)} viewer={viewer} textId={text.id} />
             <ol className="commented">
               {passages.map((passage) => (
                 <Row
@@ -70,6 +72,7 @@ export function Laptop({ outline, store, viewer, read }: LaptopProps) {
                   outline={outline}
                   isShown={passage.id === shownId}
                   choose={choose}
+                  viewer={viewer}
                 >
                   <Positions passage={passage} outline={outline} store={store} viewer={viewer} />
                 </Row>
@@ -120,12 +123,13 @@ interface RowProps {
   /** Whether the form and the comments are about it. */
   readonly isShown: boolean;
   readonly choose: (id: string) => void;
+  readonly viewer: Viewer;
   /** The positions, which stand at this paragraph and at the one in focus. */
   readonly children: ReactNode;
 }
 
 /** A click chooses the paragraph. The keyboard does that in the list of paragraphs. */
-function Row({ passage, outline, isShown, choose, children }: RowProps) {
+function Row({ passage, outline, isShown, choose, viewer, children }: RowProps) {
   const isInFocus = passage === outline.focus;
   return (
     <li
@@ -142,6 +146,7 @@ function Row({ passage, outline, isShown, choose, children }: RowProps) {
       </div>
       {(passage.isAgreed || isInFocus) && <PassageState passage={passage} />}
       {(isInFocus || isShown) && passage.changes.length > 0 && children}
+      <WaitingProposals proposals={proposalsAt(outline.text, passage.id)} viewer={viewer} />
     </li>
   );
 }

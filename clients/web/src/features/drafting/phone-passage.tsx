@@ -20,6 +20,7 @@ import { LatestCorrection } from "./latest-correction.js";
 import { LeadIn } from "./lead-in.js";
 import type { Outline, Passage } from "./outline.js";
 import { ChangeRow } from "./phone-change.js";
+import { proposalsAt, WaitingProposals } from "../amendments/lazy-proposals.js";
 
 interface PassageViewProps {
   readonly passage: Passage;
@@ -55,6 +56,7 @@ export function PassageView({ passage, outline, store, viewer, amend, back }: Pa
           <ChangeRow key={change.amendment.id} change={change} textId={outline.text.id} store={store} viewer={viewer} />
         ))}
       </ul>
+      <WaitingProposals proposals={proposalsAt(outline.text, id)} viewer={viewer} />
       <Comments paragraphId={id} key={id} />
       {form}
       <div className="drafting-foot" hidden={form !== null}>

@@ -19,6 +19,7 @@ import { PassageView } from "./phone-passage.js";
 import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
 import { Brackets, TitleNote } from "./reading.js";
 import { type TextStore, useDrafting } from "./use-drafting.js";
+import { proposalsAt, WaitingProposals } from "../amendments/lazy-proposals.js";
 
 interface PhoneProps {
   readonly id: string;
@@ -105,7 +106,7 @@ function Reading({ outline, store, viewer }: { outline: Outline; store: TextStor
         <PassageView passage={shown} outline={outline} store={store} viewer={viewer} amend={amend} back={back} />
       ) : (
         <>
-          <WholeText outline={outline} open={go} />
+          <WholeText outline={outline} viewer={viewer} open={go} />
           {back && <div className="drafting-foot">{back}</div>}
         </>
       )}
@@ -113,7 +114,8 @@ function Reading({ outline, store, viewer }: { outline: Outline; store: TextStor
   );
 }
 
-function WholeText({ outline, open }: { readonly outline: Outline; readonly open: (id: string) => void }) {
+function WholeText({ outline, viewer, open }: { outline: Outline; viewer: Viewer; open: (id: string) => void }) {
+  const { text } = outline;
   return (
     <>
       <h2 tabIndex={-1} dir="auto">
@@ -121,11 +123,13 @@ function WholeText({ outline, open }: { readonly outline: Outline; readonly open
       </h2>
       <TitleNote outline={outline} />
       <Corrected text={outline.text} paragraphId={null} />
+      <WaitingProposals proposals={proposalsAt(text, text.id)} viewer={viewer} textId={text.id} />
       <ol className="whole-text">
         {outline.passages.map((passage) => (
           <li key={passage.id} aria-current={passage === outline.focus && "step"}>
             <Brackets passage={passage} outline={outline} />
             <Corrected text={outline.text} paragraphId={passage.id} />
+            <WaitingProposals proposals={proposalsAt(text, passage.id)} viewer={viewer} />
             <button type="button" className="button is-small is-plain" onClick={() => open(passage.id)}>
               {t("drafting.paragraph", { number: numberIn(passage) })} <PassageState passage={passage} />
             </button>

@@ -23,6 +23,7 @@ const URGENT = [
   "IDEA_EDITED",
   "PRIORITY_REMOVED",
   "CHANGED_BY_STAFF",
+  "PROPOSAL_ENDED",
 ];
 
 /**

@@ -14,8 +14,8 @@ interface NoticeContentProps {
 
 /** What a notice says. Its headline links to the place, unless the notice itself has the whole message. */
 export function NoticeContent({ notice, conferenceId, onFollow }: NoticeContentProps) {
-  const { comment, amendment, ballot, breakout, idea, announcement, sittings, sittingCount } = notice;
-  const text = (comment ?? amendment ?? ballot)?.recommendation ?? notice.recommendation;
+  const { comment, amendment, ballot, breakout, idea, proposal, announcement, sittings, sittingCount } = notice;
+  const text = (comment ?? amendment ?? proposal ?? ballot)?.recommendation ?? notice.recommendation;
   const place = text ?? breakout;
   const quoted = comment ?? idea;
   const href = place
@@ -37,6 +37,16 @@ export function NoticeContent({ notice, conferenceId, onFollow }: NoticeContentP
         <p className="notice-excerpt quiet" dir="auto" lang={quoted.locale?.toLowerCase()}>
           {quoted.body}
         </p>
+      )}
+      {proposal && (
+        <>
+          <p className="notice-excerpt quiet" dir="auto" lang={proposal.locale.toLowerCase()}>
+            {proposal.text}
+          </p>
+          <p>
+            {t(`notices.proposal.${proposal.lapseCause ?? "DECLINED"}`)} <bdi>{proposal.reason}</bdi>
+          </p>
+        </>
       )}
       {announcement && <AnnouncementText announcement={announcement} />}
       {sittings.map((sitting) => (

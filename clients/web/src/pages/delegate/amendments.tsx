@@ -12,6 +12,7 @@ import { AmendmentButtons } from "../../features/corrections/lazy-corrections.js
 import { EnteredByStaff } from "../../features/amendments/entered-by-staff.js";
 import type { Text } from "../../features/delegation/text-query.js";
 import { maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
+import { ProposalsOfText } from "../../features/amendments/lazy-proposals.js";
 
 type Amendment = Text["amendments"][number];
 
@@ -36,6 +37,7 @@ export function Amendments({ text, viewer, proposedId }: AmendmentsProps) {
   return (
     <section className="panel stack" aria-labelledby="amendments">
       <h2 id="amendments">{t("delegate.amendments.title")}</h2>
+      <ProposalsOfText viewer={viewer} text={text} proposedId={proposedId} />
       {amendments.length === 0 && <p className="quiet">{t("delegate.amendments.none")}</p>}
       <Dialogs>
         <ul className="stack" ref={list}>

@@ -23,6 +23,7 @@ import {
 } from "./ballot-terms.js";
 import { useChangedMeanwhile } from "./changed-meanwhile.js";
 import { trackOpenings } from "./track-openings.js";
+import { ProposalWarning } from "../../features/amendments/lazy-proposals.js";
 
 interface OpenBallotDialogProps {
   /** The text when the dialog was opened. */
@@ -130,11 +131,13 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
 
 /** What the vote is about, with the references that it affects. */
 function Subject({ text, amendmentId }: Pick<OpenBallotDialogProps, "text" | "amendmentId">) {
+  const { waitingProposals } = useCurrentText(text);
   return (
     <>
       <div className="passage">
         {amendmentId ? <AmendedText text={text} amendmentId={amendmentId} /> : <p dir="auto">{text.title}</p>}
       </div>
+      {!amendmentId && <ProposalWarning count={waitingProposals.length} before="vote" />}
       <References text={text} amendmentId={amendmentId} />
     </>
   );

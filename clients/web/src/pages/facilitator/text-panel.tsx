@@ -23,6 +23,7 @@ import type { TextDetails } from "../../features/chair/types.js";
 import { Correct, Resolution } from "./resolution.js";
 import { OutdatedTitleOf } from "../../features/translation/outdated.js";
 import { Versions } from "./versions.js";
+import { ProposalsOfText } from "../../features/amendments/lazy-proposals.js";
 
 /** The chosen text with its amendments in their places. */
 export default function TextPanel({ id }: { readonly id: string }) {
@@ -55,15 +56,7 @@ export default function TextPanel({ id }: { readonly id: string }) {
       {toConfirm.map((ballot) => (
         <BallotPanel key={ballot.id} id={ballot.id} />
       ))}
-      <p className="above small">
-        {originOf(text)}
-        {text.enteredBy && <> · {t("text.enteredBy", { name: text.enteredBy })}</>}
-        {text.disownedAt && <> · {t("text.disowned", { name: nameOf(text.enteredFor!) })}</>}
-        {text.sponsors.length > 1 && (
-          <> · {t("text.sponsors", { names: list(text.sponsors.map(({ delegation }) => nameOf(delegation))) })}</>
-        )}
-        {text.state !== "PROPOSED" && <> · {enumLabel("textState", text.state)}</>}
-      </p>
+      <Authors text={text} />
       <h1 id="text-title" dir="auto">
         {text.title}
       </h1>
@@ -76,6 +69,7 @@ export default function TextPanel({ id }: { readonly id: string }) {
       <DraftingGroups text={text} mayPreside={roundTable.myAdmission.mayPreside} />
       <Discussion textId={text.id} version={text.currentVersion} roundTable={roundTable} user={user}>
         <News amendments={text.amendments} />
+        <ProposalsOfText viewer={null} text={text} />
         <References text={text} />
         <Resolution text={text} />
         <TextComments className="stack" />
@@ -116,6 +110,18 @@ export default function TextPanel({ id }: { readonly id: string }) {
     </section>
   );
 }
+
+const Authors = ({ text }: { readonly text: TextDetails }) => (
+  <p className="above small">
+    {originOf(text)}
+    {text.enteredBy && <> · {t("text.enteredBy", { name: text.enteredBy })}</>}
+    {text.disownedAt && <> · {t("text.disowned", { name: nameOf(text.enteredFor!) })}</>}
+    {text.sponsors.length > 1 && (
+      <> · {t("text.sponsors", { names: list(text.sponsors.map(({ delegation }) => nameOf(delegation))) })}</>
+    )}
+    {text.state !== "PROPOSED" && <> · {enumLabel("textState", text.state)}</>}
+  </p>
+);
 
 /** A text of the plenary comes from the round tables that have adopted it, whoever proposed it there. */
 function originOf({ origins, isChairsText, proposedBy }: TextDetails): string {

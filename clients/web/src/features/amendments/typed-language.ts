@@ -1,0 +1,10 @@
+import type { Locale } from "../../api/generated/types.js";
+import { detectLanguage } from "../../parts/detect-language.js";
+import { compare } from "../../parts/text/compare.js";
+
+/** Returns the language of the words that an edit adds. Names and abbreviations in Latin letters belong to every language. */
+export function typedLanguage(before: string, after: string, expected: Locale): Locale {
+  const added = compare(before, after).flatMap(({ op, text }) => (op === "INSERT" ? text : []));
+  const words = added.join(" ").replace(/\p{Lu}\S*/gu, " ");
+  return detectLanguage(words, expected);
+}
