@@ -84,10 +84,11 @@ function startPolled(
   const stop = source.start({
     isReady: () => sink.isReady(),
     position: sink.position,
-    async send(root) {
+    async send(root, cursor) {
       try {
         const json = await renderEvent(operation, root, { contextFor, maskErrors });
-        return !hasLeft && sink.write([Buffer.from(`${json}}`)]);
+        const extensions = cursor ? `,"extensions":${JSON.stringify({ live: { cursor, previous: null } })}` : "";
+        return !hasLeft && sink.write([Buffer.from(`${json.slice(0, -1)}${extensions}}}`)]);
       } catch (error) {
         end.leave();
         end.fail(error as Error);

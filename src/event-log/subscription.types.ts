@@ -77,9 +77,9 @@ export interface Channel {
   isReady(): boolean;
   /**
    * Executes the client's document on a value and sends the result. Returns false if the client cannot receive it now. Never
-   * rejects: an error ends the subscription.
+   * rejects: an error ends the subscription. `cursor` names a whole state, so that the SDK can follow it.
    */
-  send(root: object): Promise<boolean>;
+  send(root: object, cursor?: string): Promise<boolean>;
   readonly position?: SinkPosition | undefined;
 }
 

@@ -1,4 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
+import { createClient } from "graphql-ws";
+import { WebSocket } from "ws";
+import { createLiveClient, overGraphqlWs } from "../../clients/sdk/graphql-ws.js";
+import { followState } from "../../clients/sdk/live.js";
 import { createTopic, openBreakout, openRanking, postIdea, readNode } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { agree, delegationIdOf, replaceWords } from "../support/drafting.js";
@@ -134,6 +138,25 @@ describe("a translator", () => {
 });
 
 describe("the queue", () => {
+  it.each(["websocket", "sse"] as const)("can be followed with the SDK over %s", async (transport) => {
+    const { id, translator, chair, agendaItemId } = await openDesk(server);
+    const url = translator.url.replace(/^http/, "ws");
+    const token = () => translator.token!;
+    const sockets = createLiveClient(createClient, { url, token, webSocketImpl: WebSocket, transport });
+    const counts: number[] = [];
+    const live = followState<any>({
+      subscribe: overGraphqlWs(sockets),
+      query: `subscription { desk: liveTranslationDesk(roundTableId: "${id}") { tasks(locales: FR) { part } } }`,
+      onEvent: ({ data }) => counts.push(data.desk.tasks.length),
+    });
+    await eventually(() => counts.length > 0);
+    await openBreakout(chair, agendaItemId, { question: "What holds us back?" });
+    await eventually(() => counts.at(-1) === counts[0]! + 1);
+    live.stop();
+    expect(await live.ended).toMatchObject({ reason: "STOPPED" });
+    await sockets.dispose();
+  });
+
   it("has what is on the screens first, then what readers ask for, and follows the room live", async () => {
     const room = await openDesk(server);
     const { chair, zambia, kenya, id } = room;

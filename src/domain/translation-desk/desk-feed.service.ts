@@ -56,7 +56,8 @@ export class DeskFeed {
     await Promise.all(
       followers.map(async (follower) => {
         const revision = revisions.get(follower.roundTableId)!;
-        if (revision !== follower.revision && follower.channel.isReady() && (await follower.channel.send({})))
+        const { channel } = follower;
+        if (revision !== follower.revision && channel.isReady() && (await channel.send({}, revision)))
           follower.revision = revision;
       }),
     );
