@@ -81,9 +81,9 @@ const codeSplitting = {
     // A group also takes what its modules import, so what other pages share with the chair must stand in an earlier group.
     {
       name: "chair",
-      test: /\/(chair\/(round-table-context|undo|text-query)|facilitator\/(vote-dialog|ballot-panel|use-go-to-item)|step-button)\.tsx?$/,
+      test: /\/(chair\/(round-table-context|undo|text-query|open-poll)|facilitator\/(vote-dialog|ballot-panel|use-go-to-item|lazy-dialogs)|step-button)\.tsx?$/,
     },
-    { name: "seat", test: /\/delegation\/(viewer|ballot-query|place|use-report|asked-facts)\.ts$/ },
+    { name: "seat", test: /\/delegation\/(viewer|ballot-query|place|use-report|asked-facts|use-fresh-result)\.ts$/ },
   ],
 };
 
@@ -130,6 +130,7 @@ export default ({ command }) => ({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false, resolveDependencies: (file, all) => (all.length > 0 ? all : [file]) },
     reportCompressedSize: false,
-    rolldownOptions: { output: { codeSplitting } },
+    // Scripts list the names of hundreds of files, and hexadecimal hashes compress better.
+    rolldownOptions: { output: { codeSplitting, hashCharacters: "hex" } },
   },
 });
