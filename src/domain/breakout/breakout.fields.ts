@@ -70,6 +70,15 @@ export class BreakoutResolver {
   }
 
   @shareable
+  @FieldResolver(() => Locale, {
+    nullable: true,
+    description: "The language in which the question was first written; null if the chair has asked none.",
+  })
+  questionLocale(@Root() { title, locale }: Breakout): Locale | null {
+    return title === null ? null : locale;
+  }
+
+  @shareable
   @FieldResolver(() => Int, { description: "The number of ideas, without withdrawn ones." })
   ideaCount(@Root() breakout: Breakout, @Ctx() context: Context): Promise<number> {
     return context.load(load.ideaCounts, breakout.id);

@@ -12,6 +12,8 @@ export const HARMLESS: Readonly<Record<string, string>> = {
   SecretariatPreviewConferenceImport: "It stores nothing.",
   SecretariatRedeliverWebhook: "Receivers must expect any delivery twice.",
   ContinueAsSecretariat: "It only signs the user in.",
+  DelegateSetLanguage: "It only tells the chair which language the user reads.",
+  AskForTranslation: "It only moves something up in the queue of the translation desk.",
   DeskTakeTask: "It only tells colleagues which task is open.",
   JoinAsk: "A request gives no access, and can be refused.",
   WebRequestMailLink: "It only sends a new link to the invited person.",

@@ -7,6 +7,7 @@ import { type Item, useRoundTable } from "../chair/round-table-context.js";
 import { writingLanguage } from "../chair/writing-language.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
+import { Unreadable } from "../translation/lazy-unreadable.js";
 
 /** Opens the breakout of an agenda item. One that was ended keeps its question and its ideas. */
 export default function AskDialog({ item, onClose }: Closable & { readonly item: Item }) {
@@ -42,6 +43,7 @@ export default function AskDialog({ item, onClose }: Closable & { readonly item:
             />
           </label>
           <LanguageChoice language={language} />
+          <Unreadable typedIn={question.text.trim() === "" ? null : language.locale} />
           <label className="radio">
             <input type="checkbox" checked={hidesNames} onChange={() => setHidesNames(!hidesNames)} />
             {t("board.hideNames")}

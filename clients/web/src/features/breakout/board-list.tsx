@@ -83,6 +83,9 @@ const isBusy = (list: HTMLElement): boolean =>
   list.querySelector(":scope > [data-taken]") !== null &&
   (dragged !== undefined || document.querySelector(".move-menu[open]") !== null);
 
+const isOnLabel = ({ target }: { readonly target: EventTarget }): boolean =>
+  (target as Element).matches(".translation-label button");
+
 function useList(all: readonly Idea[], limit: number, setLimit: (limit: number) => void) {
   const { mayGroup, placed } = useBoard();
   const openDialog = useDialogs();
@@ -106,6 +109,7 @@ function useList(all: readonly Idea[], limit: number, setLimit: (limit: number) 
     openDialog((close) => <MoveMenu idea={shown[place]!} row={row} onClose={close} />);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
+    if (isOnLabel(event)) return;
     const place = placeOf(event);
     const next = { ArrowDown: place + 1, ArrowUp: place - 1, Home: 0, End: shown.length - 1 }[event.key];
     if (event.key === "Enter" || event.key === " ") openMenu(place);
@@ -117,7 +121,7 @@ function useList(all: readonly Idea[], limit: number, setLimit: (limit: number) 
   };
   const handlers = {
     onKeyDown,
-    onClick: (event: React.MouseEvent) => openMenu(placeOf(event)),
+    onClick: (event: React.MouseEvent) => isOnLabel(event) || openMenu(placeOf(event)),
     onFocus: (event: React.FocusEvent) => setFocusedId(shown[placeOf(event)]?.id),
     onDragStart: (event: DragEvent): void => {
       dragged = shown[placeOf(event)];
@@ -185,7 +189,7 @@ const Card = memo(function Card({ idea, author, isInTopic, isTabStop, mayMove, m
   const supports = t("breakout.haveThisToo", { count: idea.supportCount });
   return (
     <li className="idea" tabIndex={isTabStop ? 0 : -1} draggable={mayMove}>
-      <IdeaText idea={idea} author={author}>
+      <IdeaText idea={idea} author={author} tabIndex={isTabStop ? 0 : -1}>
         {isInTopic ? (
           <>
             <span className="idea-supports" role="img" aria-label={supports}>

@@ -1,6 +1,6 @@
 import { BoardChangeBreakoutDocument, BoardReportPrioritiesDocument } from "../../api/generated/breakout-board.js";
 import { list } from "../../messages/formats.js";
-import { locale, t } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
@@ -9,11 +9,12 @@ import { Problem } from "../../parts/problem.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { useBoard } from "./board-context.js";
+import { attributesOf } from "../translation/translated.js";
 import { BoardList, KEYS_HINT } from "./board-list.js";
 import { BoardTimer } from "./board-timer.js";
 import { expectedAnswers, type Ranking } from "./breakout-state.js";
 import { AloudDialog, TakePartDialog } from "./idea-dialogs.js";
-import { BreakoutIcon, Stressed } from "./idea-parts.js";
+import { BreakoutIcon, Stressed, useQuestion } from "./idea-parts.js";
 import { RankingResult } from "./ranking-result.js";
 import { TopicCard } from "./topic-card.js";
 import { useGrouping } from "./use-grouping.js";
@@ -69,20 +70,21 @@ function Lead() {
   const { delegation } = useRoundTable().roundTable.myAdmission;
   const { createTopic } = useGrouping();
   const openDialog = useDialogs();
-  const question = breakout.question[locale()];
+  const question = useQuestion(breakout, item.title);
   const authors = new Set([...breakout.ideas.values()].map((idea) => idea.delegation?.id));
   const name = delegation?.kind === "MEMBER" && nameOf(delegation);
   return (
     <div className="board-lead">
       <div>
         <p className="small quiet">
-          {question
+          {breakout.questionLocale
             ? t("board.item", { number: item.position, title: item.title })
             : t("breakout.item", { number: item.position })}
         </p>
-        <h1 dir="auto" tabIndex={-1}>
-          {question ?? item.title}
+        <h1 tabIndex={-1} {...attributesOf(question.words)}>
+          {question.words.text}
         </h1>
+        {question.label}
       </div>
       <BoardTimer />
       <div className="board-tools">

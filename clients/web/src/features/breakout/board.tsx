@@ -11,6 +11,7 @@ import type { WithPageParts } from "../chair/page-parts.js";
 import { type Item, useRoundTable } from "../chair/round-table-context.js";
 import { currentItem } from "../chair/shown.js";
 import { BreakoutDownloads } from "../files/lazy-downloads.js";
+import { TranslationScope } from "../translation/scope.js";
 import { BoardContext, type BoardState } from "./board-context.js";
 import { Topics, Ungrouped } from "./board-main.js";
 import { Panel, type Part, StripButtons, Tabs } from "./board-panels.js";
@@ -38,6 +39,7 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
   const isUnderWay = item.id === current?.id && item.breakout!.isOpen;
   return (
     <BoardContext value={board}>
+      <TranslationScope of={{ agendaItemId: item.id }}>
       <Dialogs>
         <div className="facilitator board" data-phase-of-room={phase} data-part-shown={part}>
           <Header roundTable={roundTable}>
@@ -73,6 +75,7 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
           <Tabs part={part} show={show} />
         </div>
       </Dialogs>
+      </TranslationScope>
     </BoardContext>
   );
 }

@@ -49,6 +49,7 @@ export interface Breakout {
   readonly hidesNames: boolean;
   /** Null: the title of the agenda item is the question. */
   readonly question: Readonly<Record<Locale, string | null>>;
+  readonly questionLocale: Locale | null;
   /** Oldest first. */
   readonly ideas: ReadonlyMap<string, Idea>;
   readonly topics: readonly Topic[];
@@ -199,9 +200,10 @@ export function expectedAnswers(
 
 type EventWith<Field extends string> = Extract<BreakoutEvent, Record<Field, unknown>>;
 
-const settingsOf = ({ isOpen, hidesNames, AR, EN, ES, FR }: BreakoutSettingsFragment) => ({
+const settingsOf = ({ isOpen, hidesNames, questionLocale, AR, EN, ES, FR }: BreakoutSettingsFragment) => ({
   isOpen,
   hidesNames,
+  questionLocale,
   question: { AR, EN, ES, FR },
 });
 

@@ -3,7 +3,7 @@ import { t } from "../../messages/messages.js";
 import type { Breakout } from "./breakout-state.js";
 import { type Group, type Order, ORDERS } from "./idea-groups.js";
 import { IdeaList } from "./idea-list.js";
-import { TopicTitle } from "./idea-parts.js";
+import { TopicLabel, TopicTitle } from "./idea-parts.js";
 import type { Participant } from "./participant.js";
 import type { SteadyGroups } from "./use-steady-groups.js";
 
@@ -93,6 +93,7 @@ export function GroupCard({ participant, group }: { readonly participant: Partic
       <div className="idea-group-head">
         <h3 id={heading}>{topic ? <TopicTitle topic={topic} /> : t("board.notGroupedYet")}</h3>
         <span className="small quiet">{t("breakout.ideaCount", { count: ideas.length })}</span>
+        {topic && <TopicLabel topic={topic} />}
       </div>
       <IdeaList participant={participant} ideas={ideas} first={OF_TOPIC} />
     </div>
@@ -114,6 +115,7 @@ export function ShownCard({ participant, shown }: { participant: Participant; sh
           <TopicTitle topic={topic} />
         </h3>
       )}
+      {topic && <TopicLabel topic={topic} />}
       <IdeaList
         key={shown!.id}
         participant={participant}

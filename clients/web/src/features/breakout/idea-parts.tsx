@@ -3,9 +3,10 @@ import "./ranking.css";
 import { type ReactNode, useEffect, useState } from "react";
 import type { IdeaKind } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
-import { titleIn } from "../../parts/topic-title.js";
-import { writtenIn } from "../../parts/written-in.js";
-import type { Idea, Topic } from "./breakout-state.js";
+import type { Words } from "../translation/reading.js";
+import { InLine, Label, TranslatedParagraph, useTranslated } from "../translation/translated.js";
+import type { Breakout, Idea, Topic } from "./breakout-state.js";
+import { writtenQuestion, writtenTopic } from "./written.js";
 
 /** How long an idea is marked as new, in milliseconds. */
 const NEW_FOR = 20_000;
@@ -37,20 +38,34 @@ export function Kind({ kind }: { readonly kind: IdeaKind }) {
 }
 
 export function TopicTitle({ topic }: { readonly topic: Topic }) {
-  const { title, locale: language } = titleIn(topic, locale());
-  return <bdi {...writtenIn(language)}>{title}</bdi>;
+  return <InLine words={useTranslated(writtenTopic(topic)).parts[0]!} />;
+}
+
+/** Stands below a `TopicTitle`. */
+export function TopicLabel({ topic }: { readonly topic: Topic }) {
+  return <Label of={useTranslated(writtenTopic(topic))} isHeading />;
+}
+
+/** Returns the question to the room, or else the title of the agenda item, and the label that stands below it. */
+export function useQuestion(breakout: Breakout, title: string): { readonly words: Words; readonly label: ReactNode } {
+  const written = writtenQuestion(breakout);
+  const translated = useTranslated(written ?? { id: breakout.id, locale: locale(), texts: [title] });
+  const words = written ? translated.parts[0]! : { text: title, locale: null };
+  return { words, label: <Label of={translated} isHeading /> };
 }
 
 interface IdeaTextProps {
   readonly idea: Idea;
   /** Undefined if names are hidden. */
   readonly author: string | undefined;
+  /** Of the buttons in its label. */
+  readonly tabIndex?: number;
   /** Stands at the end of the first line, instead of "New". */
   readonly children?: ReactNode;
 }
 
 /** The author, the kind and the words of an idea. */
-export function IdeaText({ idea, author, children }: IdeaTextProps) {
+export function IdeaText({ idea, author, tabIndex, children }: IdeaTextProps) {
   const isNew = useIsNew(idea.arrivedAt);
   return (
     <>
@@ -60,9 +75,7 @@ export function IdeaText({ idea, author, children }: IdeaTextProps) {
         {idea.editedAt && <span>{t("breakout.edited")}</span>}
         {children ?? (isNew && <span className="idea-new">{t("breakout.new")}</span>)}
       </p>
-      <p className="idea-words" {...writtenIn(idea.locale)}>
-        {idea.body}
-      </p>
+      <TranslatedParagraph className="idea-words" id={idea.id} locale={idea.locale} text={idea.body} tabIndex={tabIndex} />
     </>
   );
 }

@@ -1,17 +1,18 @@
 import "./participation.css";
 import { type ReactNode, useEffect, useId, useRef, useState } from "react";
-import { locale, t } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { announce } from "../../parts/announcer.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { expectedAnswers, type Ranking, type Topic } from "./breakout-state.js";
 import { ideaDraft } from "./draft-names.js";
 import { GroupCard, IdeaGroups, IdeaTools, ShownCard, useOrder } from "./idea-board.js";
-import { Stressed } from "./idea-parts.js";
+import { Stressed, useQuestion } from "./idea-parts.js";
 import { LinkedIdea } from "./linked-idea.js";
 import { NewIdea } from "./new-idea.js";
 import type { Participant } from "./participant.js";
 import { Priorities } from "./priorities.js";
 import { RankingResult } from "./ranking-result.js";
+import { attributesOf, InLine } from "../translation/translated.js";
 import { BreakoutTimer } from "./timer.js";
 import { UnsentIdeas, UnsentTicks } from "./unsent.js";
 import { useSteadyGroups } from "./use-steady-groups.js";
@@ -36,7 +37,7 @@ export function Participation({ participant, isWide = false, report, actionFor }
   const [order, setOrder] = useOrder(isWide);
   const steady = useSteadyGroups(section, breakout, order, isWide);
   const ranking = showsIdeas ? null : latest;
-  const question = breakout.question[locale()] ?? item.title;
+  const question = useQuestion(breakout, item.title);
   const asked = ranking?.isOpen && t("breakout.rank.question", { count: ranking.priorityCount, name });
   const other = latest?.isOpen ? "breakout.toPriorities" : "breakout.toResult";
   const switchView = latest && (
@@ -66,9 +67,10 @@ export function Participation({ participant, isWide = false, report, actionFor }
           </p>
           {breakout.isOpen && <BreakoutTimer breakout={breakout} />}
         </div>
-        <h2 id={heading} tabIndex={-1} dir="auto">
-          {asked || (ranking ? t("breakout.result.title") : question)}
+        <h2 id={heading} tabIndex={-1} {...(!ranking && attributesOf(question.words))}>
+          {asked || (ranking ? t("breakout.result.title") : question.words.text)}
         </h2>
+        {!ranking && question.label}
         {!isWide && shown}
         {ranking?.isOpen && (
           <Priorities participant={participant} ranking={ranking} key={ranking.id}>
@@ -114,7 +116,7 @@ function Result({
   return (
     <>
       <p className="quiet">
-        <bdi>{breakout.question[locale()] ?? item.title}</bdi>
+        <InLine words={useQuestion(breakout, item.title).words} />
       </p>
       <UnsentTicks breakout={breakout} rankingId={ranking.id} />
       <RankingResult ranking={ranking} actionFor={actionFor} />

@@ -10,6 +10,7 @@ import { useView } from "../delegation/place.js";
 import type { Item, Viewer } from "../delegation/viewer.js";
 import type { Topic } from "./breakout-state.js";
 import { titleOf } from "../../parts/topic-title.js";
+import { TranslationScope } from "../translation/scope.js";
 import { Participation } from "./participation.js";
 import { useBreakout } from "./use-breakout.js";
 
@@ -74,6 +75,7 @@ export default function Phone({ viewer, item, maySpeak, isSittingOver, isWide = 
         </button>
       )}
       {breakout ? (
+        <TranslationScope of={{ agendaItemId: item.id }}>
         <Participation
           participant={{
             breakout,
@@ -89,6 +91,7 @@ export default function Phone({ viewer, item, maySpeak, isSittingOver, isWide = 
           report={breakout.ideas.size > 0 && <BreakoutDownloads id={breakout.id} />}
           actionFor={maySpeak && !isItemOver ? draftButton : undefined}
         />
+        </TranslationScope>
       ) : (
         <Loading error={error} retry={reload} />
       )}

@@ -6,7 +6,7 @@ import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { type Idea, ideasByTopic, type Ranking, type Topic } from "./breakout-state.js";
 import { titleOf } from "../../parts/topic-title.js";
-import { IdeaText, Stressed, TopicTitle } from "./idea-parts.js";
+import { IdeaText, Stressed, TopicLabel, TopicTitle } from "./idea-parts.js";
 import type { Participant } from "./participant.js";
 import { useAuthors } from "./use-authors.js";
 import { useTicks } from "./use-ticks.js";
@@ -136,6 +136,7 @@ function TopicChoice({ topic, ideas, authorOf, isChosen, toggle }: TopicChoicePr
           {count} <Icon name="down" />
         </button>
       )}
+      <TopicLabel topic={topic} />
       {limit > 0 && (
         <ul>
           {ideas.slice(0, limit).map((idea) => (

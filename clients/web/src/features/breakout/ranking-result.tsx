@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { t } from "../../messages/messages.js";
 import type { Ranking, Topic } from "./breakout-state.js";
-import { TopicTitle } from "./idea-parts.js";
+import { TopicLabel, TopicTitle } from "./idea-parts.js";
 
 interface RankingResultProps {
   readonly ranking: Ranking;
@@ -23,6 +23,7 @@ export function RankingResult({ ranking: { result, answerCount, priorityCount },
           <span className="ranked-bar" aria-hidden="true">
             <i style={{ inlineSize: `${(100 * count) / Math.max(1, answerCount)}%` }} />
           </span>
+          <TopicLabel topic={topic} />
           {actionFor?.(topic)}
         </li>
       ))}

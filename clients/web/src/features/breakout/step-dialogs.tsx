@@ -13,6 +13,7 @@ import { useReportChange } from "../chair/undo.js";
 import { useBoard } from "./board-context.js";
 import { expectedAnswers } from "./breakout-state.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
+import { Unreadable } from "../translation/lazy-unreadable.js";
 import { Stressed } from "./idea-parts.js";
 import { WordingsDialog } from "./wordings-dialog.js";
 
@@ -44,6 +45,7 @@ export function OpenRankingDialog({ onClose }: Closable) {
         />
       </label>
       {ungrouped > 0 && <p className="notice is-warning">{t("board.rank.ungrouped", { count: ungrouped })}</p>}
+      <Unreadable subjectIds={breakout.topics.map(({ id }) => id)} />
       {breakout.ranking && <p>{t("board.rank.replaces")}</p>}
       <p className="small quiet">{t("board.rank.noWayBack")}</p>
     </FormDialog>

@@ -6,7 +6,7 @@ import { useBoard } from "./board-context.js";
 import { BoardList } from "./board-list.js";
 import type { Topic } from "./breakout-state.js";
 import { titleOf } from "../../parts/topic-title.js";
-import { BreakoutIcon, TopicTitle } from "./idea-parts.js";
+import { BreakoutIcon, TopicLabel, TopicTitle } from "./idea-parts.js";
 import { TitleField } from "./title-field.js";
 import { DeleteDialog, MergeDialog, RenameDialog, SplitDialog, type TopicDialogProps } from "./topic-dialogs.js";
 import { useShowing } from "./use-showing.js";
@@ -14,9 +14,12 @@ import { useShowing } from "./use-showing.js";
 export function TopicCard({ topic }: { readonly topic: Topic }) {
   const { mayGroup, namedTopicId } = useBoard();
   const heading = (
+    <div className="topic-heading">
     <h2>
       <TopicTitle topic={topic} />
     </h2>
+    <TopicLabel topic={topic} />
+    </div>
   );
   return (
     <BoardList

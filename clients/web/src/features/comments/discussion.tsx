@@ -8,6 +8,7 @@ import { LONG_SPREAD } from "../../live/round-table-feed.js";
 import { locale } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { TranslationScope } from "../translation/scope.js";
 import { type Comment, type Thread, threadsByParagraph, type Wordings } from "./threads.js";
 import { type Reading, useReading } from "./use-reading.js";
 
@@ -103,7 +104,7 @@ export function Discussion({ textId, version, roundTable: { seats, state }, user
     setPages((before) => [...before.slice(0, index), page, ...before.slice(index + 1)]);
   return (
     <DiscussionContext value={value}>
-      {children}
+      <TranslationScope of={{ textId }}>{children}</TranslationScope>
       {cursors.map((after, index) => (
         <PageLoader
           key={index}

@@ -1,13 +1,14 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { CommentsSupportDocument, CommentsWithdrawDocument } from "../../api/generated/comments.js";
 import { list } from "../../messages/formats.js";
-import { t } from "../../messages/messages.js";
+import { locale as pageLocale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { UnsentWords } from "../../parts/unsent-words.js";
 import { useDraft } from "../../parts/use-draft.js";
+import { attributesOf, Label, useTranslated } from "../translation/translated.js";
 import { editDraft, EditForm } from "./comment-forms.js";
 import { useDiscussion } from "./discussion.js";
 import { anchorStateOf, type Comment, cutAt } from "./threads.js";
@@ -91,21 +92,25 @@ function Quote({ comment }: { readonly comment: Comment }) {
   );
 }
 
-function Body({ comment: { body, locale, mentions } }: { readonly comment: Comment }) {
+function Body({ comment: { id, body, locale, mentions } }: { readonly comment: Comment }) {
+  const translated = useTranslated({ id, locale: body === null ? pageLocale() : locale, texts: [body ?? ""] });
   if (body === null) return <p className="quiet">{t("comments.withdrawn")}</p>;
-  const direction = locale === "AR" ? "rtl" : "ltr";
+  const words = translated.parts[0]!;
   return (
-    <p dir={locale ? direction : "auto"} lang={locale?.toLowerCase()} className="remark-body">
-      {cutAt(body, mentions).map((piece, index) =>
-        index % 2 === 0 ? (
-          piece
-        ) : (
-          <bdi key={index} className="mention">
-            {piece}
-          </bdi>
-        ),
-      )}
-    </p>
+    <>
+      <p className="remark-body" {...attributesOf(words)}>
+        {cutAt(words.text, words.text === body ? mentions : []).map((piece, index) =>
+          index % 2 === 0 ? (
+            piece
+          ) : (
+            <bdi key={index} className="mention">
+              {piece}
+            </bdi>
+          ),
+        )}
+      </p>
+      <Label of={translated} mayAsk />
+    </>
   );
 }
 

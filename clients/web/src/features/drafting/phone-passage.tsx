@@ -3,6 +3,7 @@ import { t } from "../../messages/messages.js";
 import { paragraphDraft, ParagraphForm, quoteDraft } from "../comments/comment-forms.js";
 import { useDiscussion } from "../comments/discussion.js";
 import { type Quotation, selectedWords } from "../comments/selection.js";
+import { TranslatedLine } from "../translation/translated.js";
 import { Threads } from "../comments/thread.js";
 import { commentsIn } from "../comments/threads.js";
 import { Icon } from "../../parts/icon.js";
@@ -140,7 +141,7 @@ function Comments({ paragraphId }: { readonly paragraphId: string }) {
             <b>
               <bdi>{names.get(newest.author.delegation?.id ?? "") ?? newest.author.displayName}</bdi>
             </b>{" "}
-            <bdi>{newest.body}</bdi>
+            <TranslatedLine id={newest.id} locale={newest.locale} text={newest.body ?? ""} />
           </span>
         )}
         <Icon name={isOpen ? "down" : "forward"} />

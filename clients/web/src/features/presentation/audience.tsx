@@ -5,6 +5,7 @@ import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
 import { LONG_SPREAD } from "../../live/round-table-feed.js";
 import { t } from "../../messages/messages.js";
+import { TranslationScope } from "../translation/scope.js";
 import { About } from "./about.js";
 import { PollCard } from "./poll-card.js";
 import { PollControls } from "./poll-controls.js";
@@ -28,6 +29,7 @@ export default function Audience({ id, mayFold = false }: AudienceProps) {
   const cards = (polls: Presentation["polls"]) =>
     polls.map((poll) => <PollCard key={poll.id} poll={poll} answerCount={answerCountOf(poll)} change={change} />);
   return (
+    <TranslationScope of={{ agendaItemId: presentation.agendaItem.id }}>
     <div className="presentation stack">
       {cards(presentation.polls.filter(isOpen))}
       {mayFold && (
@@ -50,5 +52,6 @@ export default function Audience({ id, mayFold = false }: AudienceProps) {
         <Questions presentation={presentation} refetch={refetch} change={change} />
       </div>
     </div>
+    </TranslationScope>
   );
 }

@@ -19,6 +19,9 @@ import { useHeld } from "../../parts/use-held.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { useFeed } from "../../parts/app-context.js";
+import { Unreadable } from "../translation/lazy-unreadable.js";
+import { TranslationScope } from "../translation/scope.js";
+import { TranslatedLine, TranslatedParagraph } from "../translation/translated.js";
 import { About } from "./about.js";
 import { PollControls } from "./poll-controls.js";
 import { type Presentation, type Question, usePresentation } from "./use-presentation.js";
@@ -49,11 +52,13 @@ interface QuestionListProps {
 }
 
 export function Controls({ presentation, mayPreside }: QuestionListProps) {
+  const [prepared] = presentation.preparedPolls ?? [];
   return (
-    <>
+    <TranslationScope of={{ agendaItemId: presentation.agendaItem.id }}>
       <QuestionList presentation={presentation} mayPreside={mayPreside} />
       {presentation.mayRun && <PollControls presentation={presentation} />}
-    </>
+      {prepared?.locale && <Unreadable typedIn={prepared.locale} />}
+    </TranslationScope>
   );
 }
 
@@ -88,7 +93,13 @@ function QuestionList({ presentation, mayPreside }: QuestionListProps) {
       {waiting.length === 0 && <p className="quiet">{t("presentation.questions.none")}</p>}
       <ol className="stack" ref={list} onPointerLeave={release} onBlur={release}>
         {waiting.map((question) => (
-          <Waiting key={question.id} question={question} others={waiting} mayPreside={mayPreside} />
+          <Waiting
+            key={question.id}
+            question={question}
+            others={waiting}
+            itemId={presentation.agendaItem.id}
+            mayPreside={mayPreside}
+          />
         ))}
       </ol>
       {settled.length > 0 && (
@@ -126,10 +137,10 @@ interface RowProps {
   readonly mayPreside: boolean;
 }
 
-function Words({ question: { text, author, supportCount, isShown } }: Pick<RowProps, "question">) {
+function Words({ question: { id, locale, text, author, supportCount, isShown } }: Pick<RowProps, "question">) {
   return (
     <>
-      <p dir="auto">{text}</p>
+      <TranslatedParagraph id={id} locale={locale} text={text} />
       <p className="small quiet">
         <span className="number">▲ {number(supportCount)}</span> ·{" "}
         <bdi>{author?.displayName ?? t("presentation.question.unnamed")}</bdi>
@@ -139,7 +150,12 @@ function Words({ question: { text, author, supportCount, isShown } }: Pick<RowPr
   );
 }
 
-function Waiting({ question, others, mayPreside }: RowProps & { readonly others: readonly Question[] }) {
+interface WaitingProps extends RowProps {
+  readonly others: readonly Question[];
+  readonly itemId: string;
+}
+
+function Waiting({ question, others, itemId, mayPreside }: WaitingProps) {
   const openDialog = useDialogs();
   const show = useAction(FacilitatorShowQuestionDocument);
   const hide = useAction(FacilitatorHideQuestionDocument);
@@ -173,7 +189,11 @@ function Waiting({ question, others, mayPreside }: RowProps & { readonly others:
               type="button"
               className="button is-small is-plain"
               onClick={() =>
-                openDialog((onClose) => <MergeDialog question={question} others={others} onClose={onClose} />)
+                openDialog((onClose) => (
+                  <TranslationScope of={{ agendaItemId: itemId }}>
+                    <MergeDialog question={question} others={others} onClose={onClose} />
+                  </TranslationScope>
+                ))
               }
             >
               {t("presentation.question.merge")}
@@ -269,15 +289,15 @@ function MergeDialog({ question, others, onClose }: DialogProps & { readonly oth
       }
     >
       <form>
-        <p dir="auto">{question.text}</p>
+        <TranslatedParagraph {...question} />
         <fieldset>
           <legend>{t("presentation.question.mergeInto")}</legend>
           {others
             .filter(({ id }) => id !== question.id)
-            .map(({ id, text }) => (
+            .map(({ id, locale, text }) => (
               <label key={id} className="poll-option">
                 <input type="radio" name="into" checked={chosen === id} onChange={() => setChosen(id)} />
-                <bdi>{text}</bdi>
+                <TranslatedLine id={id} locale={locale} text={text} />
               </label>
             ))}
         </fieldset>

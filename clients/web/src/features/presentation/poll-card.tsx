@@ -8,7 +8,9 @@ import { useDraft } from "../../parts/use-draft.js";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { type Change, ownAnswer } from "./presentation-changes.js";
+import { attributesOf, Label, useTranslated } from "../translation/translated.js";
 import { Results } from "./results.js";
+import { inWords, writtenPoll } from "./translated-poll.js";
 import type { Presentation } from "./use-presentation.js";
 
 type AnsweredPoll = Presentation["polls"][number];
@@ -25,7 +27,9 @@ interface PollCardProps {
 }
 
 /** A poll for the people at the round table. The answer can be changed until the poll closes. */
-export function PollCard({ poll, answerCount, change }: PollCardProps) {
+export function PollCard({ poll: asked, answerCount, change }: PollCardProps) {
+  const translated = useTranslated(writtenPoll(asked));
+  const poll = inWords(asked, translated.parts);
   const answer = useAction(DelegateAnswerPollDocument);
   const heading = useId();
   const draft = useDraft(`poll answer ${poll.id}`);
@@ -48,9 +52,10 @@ export function PollCard({ poll, answerCount, change }: PollCardProps) {
           <> · {t("presentation.poll.answers", { count: answerCount })}</>
         )}
       </p>
-      <h3 id={heading} dir="auto">
+      <h3 id={heading} {...attributesOf(translated.parts[0]!)}>
         {poll.question}
       </h3>
+      <Label of={translated} />
       {poll.state === "OPEN" && <Form poll={poll} send={send} isBusy={answer.isBusy} {...entered} />}
       {poll.state !== "OPEN" && !answer.isBusy && unsentWords !== "" && (
         <UnsentWords text={unsentWords} onDiscard={draft.remove} />
@@ -89,7 +94,7 @@ function Form(props: FormProps) {
       <div className={isScale ? "poll-scale" : "stack"} role="group" aria-label={poll.question}>
         {labels.map((label, index) => (
           <button
-            key={label}
+            key={index}
             type="button"
             className="button is-wide"
             aria-pressed={poll.myAnswer?.choices.includes(index + 1) ?? false}
@@ -118,7 +123,7 @@ function SeveralChoices({ poll, send, isBusy, answer, write }: FormProps) {
   return (
     <form className="stack" onSubmit={submit}>
       {poll.options.map((label, index) => (
-        <label key={label} className="poll-option">
+        <label key={index} className="poll-option">
           <input
             type="checkbox"
             checked={chosen.includes(index + 1)}

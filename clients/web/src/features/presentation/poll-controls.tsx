@@ -14,7 +14,9 @@ import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
 import { t } from "../../messages/messages.js";
+import { Label, useTranslated } from "../translation/translated.js";
 import { Results } from "./results.js";
+import { inWords, writtenPoll } from "./translated-poll.js";
 import { warningOf } from "./too-few-answers.js";
 import { usePolls } from "./use-polls.js";
 import type { Poll, Presentation } from "./use-presentation.js";
@@ -69,6 +71,8 @@ function PollRow({ poll }: { readonly poll: Poll }) {
   const show = useAction(FacilitatorShowPollResultsDocument);
   const remove = useAction(FacilitatorDeletePollDocument);
   const actions = { open, close, show, delete: remove };
+  const translated = useTranslated(writtenPoll(poll));
+  const shown = inWords(poll, translated.parts);
   const offered = STEPS[poll.state];
   const [chosen, choose] = useState<Step | null>(null);
   /** The question ends when somebody else moves the poll on. */
@@ -76,13 +80,14 @@ function PollRow({ poll }: { readonly poll: Poll }) {
   return (
     <li className="remark">
       <p dir="auto">
-        <strong>{poll.question}</strong>
+        <strong>{shown.question}</strong>
       </p>
+      {poll.state !== "PREPARED" && <Label of={translated} />}
       <p className="small quiet">
         {enumLabel("pollState", poll.state)}
         {poll.state !== "PREPARED" && <> · {t("presentation.poll.answers", { count: poll.answerCount ?? 0 })}</>}
       </p>
-      {poll.state === "SHOWN" && <Results poll={poll} />}
+      {poll.state === "SHOWN" && <Results poll={shown} />}
       {asked ? (
         <Confirmation
           label={t(`presentation.polls.${asked}`)}

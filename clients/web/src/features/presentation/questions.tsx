@@ -12,6 +12,7 @@ import { UnsentWords } from "../../parts/unsent-words.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
+import { TranslatedParagraph } from "../translation/translated.js";
 import { type Change, ownSupport } from "./presentation-changes.js";
 import type { Presentation, Question } from "./use-presentation.js";
 import { Confirmation } from "../../parts/confirmation.js";
@@ -132,7 +133,7 @@ function OwnQuestion({ question, onChange }: { readonly question: Question; read
   const { id, text, state, isShown, supportCount, reason } = question;
   return (
     <li className="remark">
-      <p dir="auto">{text}</p>
+      <TranslatedParagraph id={id} locale={question.locale} text={text} />
       <p className="small quiet">
         {isShown ? t("presentation.question.shown") : enumLabel("questionState", state)}
         {reason && (
@@ -176,7 +177,7 @@ function OtherQuestion({ question, presentation, refetch, change }: { readonly q
   return (
     <li className="remark question-row">
       <div>
-        <p dir="auto">{text}</p>
+        <TranslatedParagraph id={id} locale={question.locale} text={text} />
         <p className="small quiet">
           <bdi>{author?.displayName ?? t("presentation.question.unnamed")}</bdi>
           {(isShown || state !== "OPEN") && (

@@ -13,8 +13,8 @@ export function Results({ poll }: { readonly poll: Pick<Poll, "question" | "resu
       <table className="poll-results figures">
         <caption className="unseen">{question}</caption>
         <tbody>
-          {results.map(({ label, count }) => (
-            <tr key={label}>
+          {results.map(({ label, count }, index) => (
+            <tr key={index}>
               <th scope="row" dir="auto">
                 {label}
               </th>

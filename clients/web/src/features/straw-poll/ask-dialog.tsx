@@ -7,6 +7,7 @@ import { Dialog } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { LanguageChoice, useWrittenLanguage, type WrittenLanguage } from "../../parts/language-choice.js";
+import { Unreadable } from "../translation/lazy-unreadable.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { Wording } from "./parts.js";
 
@@ -76,6 +77,11 @@ export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialo
           {t("strawPoll.own")}
         </label>
         {isOwn && <OwnWords question={question} options={options} language={language} />}
+        <Unreadable
+          subjectIds={paragraph ? [paragraph.input.recommendationId] : []}
+          paragraphId={paragraph?.input.paragraphId}
+          typedIn={isOwn ? language.locale : bracket && locale()}
+        />
         {replaces && <p className="notice is-warning">{t("strawPoll.replaces")}</p>}
         <Problem message={open.problem} />
       </form>
@@ -150,7 +156,6 @@ export function OwnWords({ question, options, language }: OwnWordsProps) {
         />
       </label>
       {language && <LanguageChoice language={language} />}
-      <p className="small quiet">{t("strawPoll.notTranslated")}</p>
     </>
   );
 }

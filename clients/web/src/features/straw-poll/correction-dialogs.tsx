@@ -11,7 +11,7 @@ import { useWrittenLanguage } from "../../parts/language-choice.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { optionsIn, OwnWords } from "./ask-dialog.js";
-import { languageOf, turnoutOf } from "./parts.js";
+import { turnoutOf } from "./parts.js";
 import type { StrawPoll } from "./straw-poll-store.js";
 import { useStrawPoll } from "./use-straw-poll.js";
 
@@ -64,7 +64,7 @@ export function DiscardDialog({ poll, onClose }: PollDialogProps) {
   const title = t("strawPoll.discardNow");
   return (
     <FormDialog title={title} label={title} action={discard} onSend={send} onClose={onClose}>
-      <p dir="auto" {...languageOf(poll)}>
+      <p dir="auto" lang={poll.questionLocale?.toLowerCase()}>
         <strong>{poll.question}</strong>
       </p>
       <p>{t("strawPoll.discardWords")}</p>

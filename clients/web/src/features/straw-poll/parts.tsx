@@ -2,7 +2,9 @@ import "../../parts/text/text.css";
 import "./straw-poll.css";
 import type { ReactNode } from "react";
 import { number } from "../../messages/formats.js";
-import { t } from "../../messages/messages.js";
+import { locale, t } from "../../messages/messages.js";
+import type { Words, Written } from "../translation/reading.js";
+import { attributesOf, Label, type Translated, useTranslated } from "../translation/translated.js";
 import type { StrawPoll } from "./straw-poll-store.js";
 
 interface Seat {
@@ -22,18 +24,31 @@ export const turnoutOf = (poll: StrawPoll, seats: readonly Seat[]): string =>
     ? t("strawPoll.turnout", { count: poll.answers.size, total: askedAmong(seats, poll).length })
     : t("strawPoll.closed", { count: poll.answers.size });
 
-/** The attributes of an element with the question or an option. The chair's own words keep their language. */
-export const languageOf = ({ questionLocale }: StrawPoll): { readonly lang?: string } =>
-  questionLocale ? { lang: questionLocale.toLowerCase() } : {};
+/** The chair's own words. The server has the standard question and options in every language. */
+export const writtenPoll = ({ id, questionLocale, question, options, hasOwnOptions }: StrawPoll): Written => ({
+  id,
+  locale: questionLocale ?? locale(),
+  texts: [question, ...(hasOwnOptions ? options : [])],
+});
+
+/** Returns the question and the options as the user reads them. */
+export function usePollWords(poll: StrawPoll): { translated: Translated; question: Words; options: readonly Words[] } {
+  const translated = useTranslated(writtenPoll(poll), { agendaItemId: poll.agendaItem.id });
+  const [question, ...own] = translated.parts;
+  const options = poll.options.map((text, index) => own[index] ?? { text, locale: locale() });
+  return { translated, question: question!, options };
+}
 
 /** What a straw poll is, its question, and the paragraph that it is about. */
 export function Question({ poll, headingId }: { readonly poll: StrawPoll; readonly headingId: string }) {
+  const { translated, question } = usePollWords(poll);
   return (
     <>
       <p className="small straw-kind">{t("strawPoll.kind")}</p>
-      <h2 id={headingId} tabIndex={-1} dir="auto" {...languageOf(poll)}>
-        {poll.question}
+      <h2 id={headingId} tabIndex={-1} {...attributesOf(question)}>
+        {question.text}
       </h2>
+      <Label of={translated} />
       <Wording number={poll.paragraphNumber} text={poll.wording} />
       <Correction poll={poll} />
     </>

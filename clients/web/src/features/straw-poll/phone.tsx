@@ -6,7 +6,8 @@ import { announce } from "../../parts/announcer.js";
 import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
 import type { Viewer } from "../delegation/viewer.js";
-import { askedAmong, Bar, Question, turnoutOf } from "./parts.js";
+import { InLine } from "../translation/translated.js";
+import { askedAmong, Bar, Question, turnoutOf, usePollWords } from "./parts.js";
 import { countsOf, type StrawPoll, type StrawPollStore } from "./straw-poll-store.js";
 import { useStrawPoll } from "./use-straw-poll.js";
 
@@ -21,10 +22,6 @@ interface PhoneProps {
 /** A straw poll for a delegation. It never takes the focus, because somebody may be typing. */
 export default function Phone({ id, viewer, maySpeak, onRefused }: PhoneProps) {
   const { poll, error, store } = useStrawPoll(id);
-  const asked = poll?.isOpen ? `${poll.isAskedAgain ? t("strawPoll.askedAgain") : ""} ${poll.question}`.trim() : null;
-  useEffect(() => {
-    if (asked) announce("say-politely", `${t("strawPoll.kind")}. ${asked}`);
-  }, [asked]);
   if (!poll) return <Loading error={error} retry={store.reload} />;
   if (poll.isDiscarded) return <Discarded poll={poll} />;
   return <Card poll={poll} store={store} viewer={viewer} maySpeak={maySpeak} onRefused={onRefused} />;
@@ -47,6 +44,11 @@ interface CardProps extends Pick<PhoneProps, "viewer" | "maySpeak" | "onRefused"
 function Card({ poll, store, viewer: { delegation, roundTable, seat }, maySpeak, onRefused }: CardProps) {
   const answer = useAction(DelegateAnswerStrawPollDocument);
   const heading = useId();
+  const { question, options } = usePollWords(poll);
+  const asked = poll.isOpen ? `${poll.isAskedAgain ? t("strawPoll.askedAgain") : ""} ${question.text}`.trim() : null;
+  useEffect(() => {
+    if (asked) announce("say-politely", `${t("strawPoll.kind")}. ${asked}`);
+  }, [asked]);
   const mayAnswer = maySpeak && seat !== undefined;
   const ours = poll.answers.get(delegation.id);
   const counts = countsOf(poll);
@@ -54,18 +56,18 @@ function Card({ poll, store, viewer: { delegation, roundTable, seat }, maySpeak,
   const send = (option: number): void =>
     void store.answer(delegation.id, option, async () => {
       const outcome = await answer.run({ input: { strawPollId: poll.id, option } });
-      if (outcome?.kind === "refused") onRefused(t("strawPoll.notCounted", { question: poll.question }));
+      if (outcome?.kind === "refused") onRefused(t("strawPoll.notCounted", { question: question.text }));
       return outcome?.kind === "done";
     });
   return (
     <section className="straw-poll" aria-labelledby={heading}>
       <Question poll={poll} headingId={heading} />
       <ul className="straw-options">
-        {poll.options.map((label, index) => {
+        {options.map((label, index) => {
           const bar = (
             <Bar count={counts[index]!} total={total}>
               {ours === index + 1 && <span aria-hidden="true">✓ </span>}
-              <bdi>{label}</bdi>
+              <InLine words={label} />
             </Bar>
           );
           return (
@@ -87,14 +89,14 @@ function Card({ poll, store, viewer: { delegation, roundTable, seat }, maySpeak,
         })}
       </ul>
       <Problem message={answer.problem} />
-      <p role="status">{statusOf(poll, ours, mayAnswer)}</p>
+      <p role="status">{statusOf(poll, options[(ours ?? 0) - 1]?.text, mayAnswer)}</p>
       <p className="small quiet">{turnoutOf(poll, roundTable.seats)}</p>
     </section>
   );
 }
 
-function statusOf({ options, isOpen }: StrawPoll, ours: number | undefined, mayAnswer: boolean): string {
+function statusOf({ isOpen }: StrawPoll, ours: string | undefined, mayAnswer: boolean): string {
   if (ours === undefined) return isOpen ? t(mayAnswer ? "strawPoll.tap" : "strawPoll.mayNot") : "";
-  const answer = t("strawPoll.ours", { option: options[ours - 1]! });
+  const answer = t("strawPoll.ours", { option: ours });
   return isOpen && mayAnswer ? `${answer} ${t("strawPoll.mayChange")}` : answer;
 }

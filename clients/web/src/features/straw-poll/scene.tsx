@@ -1,8 +1,9 @@
 import type { CSSProperties, ReactNode } from "react";
 import { t } from "../../messages/messages.js";
-import { Multilingual } from "../hall/hall-languages.js";
+import { type HallLanguage, Multilingual } from "../hall/hall-languages.js";
+import { useHallWords } from "../hall/hall-words.js";
 import type { HallRoundTable } from "../hall/types.js";
-import { askedAmong, Bar, languageOf, turnoutOf } from "./parts.js";
+import { askedAmong, Bar, turnoutOf, writtenPoll } from "./parts.js";
 import { countsOf } from "./straw-poll-store.js";
 import { useStrawPoll } from "./use-straw-poll.js";
 
@@ -18,8 +19,11 @@ interface HallProps {
 /** A straw poll on the hall screen. */
 export default function Hall({ id, seats, declaredAt, children }: HallProps) {
   const { poll } = useStrawPoll(id);
+  const wordsOf = useHallWords(poll?.questionLocale ? poll.agendaItem.id : null);
   if (!poll || poll.isDiscarded || (declaredAt && declaredAt > poll.openedAt)) return children;
   const { question, wording, options, paragraphNumber: number } = poll;
+  const own = (part: number, language: HallLanguage): string | undefined =>
+    poll.questionLocale ? wordsOf(writtenPoll(poll), language)[part]?.text : undefined;
   const counts = countsOf(poll);
   const total = poll.isOpen ? askedAmong(seats, poll).length : poll.answers.size;
   // The style sheet makes long texts smaller.
@@ -33,12 +37,8 @@ export default function Hall({ id, seats, declaredAt, children }: HallProps) {
         <Multilingual text={({ t }) => t("hall.strawPoll")} />
       </p>
       <div className="straw-asked">
-        <p className="straw-question" {...languageOf(poll)}>
-          {poll.questionLocale ? (
-            <bdi>{question}</bdi>
-          ) : (
-            <Multilingual text={({ language }) => poll[`${language}Question`]} />
-          )}
+        <p className="straw-question">
+          <Multilingual text={(one) => own(0, one) ?? poll[`${one.language}Question`]} />
         </p>
         {wording !== null && (
           <blockquote className="straw-wording">
@@ -52,7 +52,7 @@ export default function Hall({ id, seats, declaredAt, children }: HallProps) {
           {options.map((label, index) => (
             <li key={index}>
               <Bar count={counts[index]!} total={total}>
-                <Multilingual text={({ language }) => poll[`${language}Options`][index] ?? label} />
+                <Multilingual text={(one) => own(index + 1, one) ?? poll[`${one.language}Options`][index] ?? label} />
               </Bar>
             </li>
           ))}

@@ -14,12 +14,14 @@ interface TranslationLabelProps {
   readonly showsOriginal?: boolean;
   /** Changes between the two. Without it, or while the translation is waiting, no button is offered. */
   readonly onToggle?: (() => void) | undefined;
+  readonly tabIndex?: number | undefined;
   /** Further actions. A plain `button` gets the look of the label. */
   readonly children?: ReactNode;
 }
 
 /** The quiet line under words that were written in another language. Load the messages "translation" with its page. */
-export function TranslationLabel({ state, from, showsOriginal = false, onToggle, children }: TranslationLabelProps) {
+export function TranslationLabel(props: TranslationLabelProps) {
+  const { state, from, showsOriginal = false, onToggle, tabIndex, children } = props;
   const isWaiting = state === "waiting";
   const shown = showsOriginal && !isWaiting ? "original" : state;
   return (
@@ -33,7 +35,7 @@ export function TranslationLabel({ state, from, showsOriginal = false, onToggle,
       {onToggle && !isWaiting && (
         <>
           {" · "}
-          <button type="button" onClick={onToggle}>
+          <button type="button" tabIndex={tabIndex} onClick={onToggle}>
             {t(showsOriginal ? "translation.seeTranslation" : "translation.seeOriginal")}
           </button>
         </>

@@ -10,6 +10,7 @@ import { Loading } from "../../parts/loading.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useSend } from "../../parts/use-send.js";
+import { Unreadable } from "../translation/lazy-unreadable.js";
 import { type Item, useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { ColleaguesEdits } from "./colleagues-edits.js";
@@ -115,6 +116,7 @@ function Question({ draft, onClose }: Closable & { readonly draft: PrivateDraft 
       <div className="writing">
         <p>{t(isShown ? "writing.showWords" : "writing.proposeWords")}</p>
         {isShown && item.breakout?.isOpen && <p>{t("writing.endsBreakout")}</p>}
+        {isShown && <Unreadable typedIn={draft.locale} />}
         <ColleaguesEdits edit={work.edit} locale={draft.locale} />
         <div className="notice wording" dir="auto" lang={draft.locale.toLowerCase()}>
           <strong>{work.edit.title.text}</strong>

@@ -7,6 +7,7 @@ import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { titleOf } from "../../parts/topic-title.js";
 import type { DraftField } from "../../parts/use-draft.js";
+import { attributesOf, Label, useTranslated } from "../translation/translated.js";
 import { useTopicIdeas } from "./use-topic-ideas.js";
 
 /** How many ideas are shown at first, and how many more with each click. */
@@ -23,11 +24,11 @@ export function TopicIdeas({ topicId, text }: TopicIdeasProps) {
   const { data, error, retry } = useTopicIdeas(topicId);
   const [count, setCount] = useState(STEP);
   const heading = useId();
-  const take = (idea: Idea): void => {
+  const take = (words: string): void => {
     const [field] = document.getElementsByName(text.name) as NodeListOf<HTMLTextAreaElement>;
     if (!field || field.readOnly) return; // it is locked during a save
     const written = text.text.trimEnd();
-    text.write(written === "" ? paragraphOf(idea) : `${written}\n\n${paragraphOf(idea)}`);
+    text.write(written === "" ? words : `${written}\n\n${words}`);
     requestAnimationFrame(() => field.scrollTo(0, field.scrollHeight));
   };
   return (
@@ -37,7 +38,7 @@ export function TopicIdeas({ topicId, text }: TopicIdeasProps) {
       {data && <p className="small quiet">{t(data.ideas.length > 0 ? "writing.ideas.hint" : "writing.ideas.none")}</p>}
       <ul>
         {data?.ideas.slice(0, count).map((idea) => (
-          <IdeaRow key={idea.id} idea={idea} isTaken={text.text.includes(paragraphOf(idea))} onTake={take} />
+          <IdeaRow key={idea.id} idea={idea} agendaItemId={data.agendaItemId} draft={text.text} onTake={take} />
         ))}
       </ul>
       {data && data.ideas.length > count && (
@@ -49,22 +50,27 @@ export function TopicIdeas({ topicId, text }: TopicIdeasProps) {
   );
 }
 
-const paragraphOf = ({ body }: Idea): string => body.replace(/\s*\n\s*/g, " ");
-
 interface IdeaRowProps {
   readonly idea: Idea;
-  readonly isTaken: boolean;
-  readonly onTake: (idea: Idea) => void;
+  readonly agendaItemId: string;
+  readonly draft: string;
+  /** Gets the words that the user reads, which can be a translation. */
+  readonly onTake: (words: string) => void;
 }
 
-function IdeaRow({ idea, isTaken, onTake }: IdeaRowProps) {
-  const { body, locale, delegation, supportCount } = idea;
+function IdeaRow({ idea, agendaItemId, draft, onTake }: IdeaRowProps) {
+  const { id, body, locale, delegation, supportCount } = idea;
+  const translated = useTranslated({ id, locale, texts: [body] }, { agendaItemId });
+  const shown = translated.parts[0]!;
+  const paragraph = shown.text.replace(/\s*\n\s*/g, " ");
+  const isTaken = draft.includes(paragraph);
   const words = useId();
   return (
     <li>
-      <p id={words} dir="auto" lang={locale.toLowerCase()}>
-        {body}
+      <p id={words} {...attributesOf(shown)}>
+        {shown.text}
       </p>
+      <Label of={translated} />
       <p className="small quiet">
         {delegation && <bdi>{nameOf(delegation)}</bdi>}
         {delegation && " · "}
@@ -75,7 +81,7 @@ function IdeaRow({ idea, isTaken, onTake }: IdeaRowProps) {
         className={isTaken ? "button is-small is-plain" : "button is-small"}
         aria-describedby={words}
         aria-disabled={isTaken}
-        onClick={() => isTaken || onTake(idea)}
+        onClick={() => isTaken || onTake(paragraph)}
       >
         <Icon name={isTaken ? "check" : "plus"} /> {t(isTaken ? "writing.ideas.taken" : "writing.ideas.take")}
       </button>

@@ -13,6 +13,7 @@ import { useApp } from "../../parts/app-context.js";
 export interface TopicIdeas {
   /** After a merge, the topic that has the ideas now. */
   readonly topic: Topic;
+  readonly agendaItemId: string;
   /** The most supported first. */
   readonly ideas: readonly Idea[];
 }
@@ -57,6 +58,6 @@ async function loadIdeas(urql: Client, id: string): Promise<{ data?: TopicIdeas;
     if (topic.ideas.pageInfo.hasNextPage) continue;
     // Staff may read hidden names, but the room often sees the screen on which they write.
     const shown = topic.breakout.hidesNames ? ideas.map((idea) => ({ ...idea, delegation: null })) : ideas;
-    return { data: { topic, ideas: shown.sort((a, b) => b.supportCount - a.supportCount) } };
+    return { data: { topic, agendaItemId: topic.breakout.agendaItem.id, ideas: shown.sort((a, b) => b.supportCount - a.supportCount) } };
   }
 }

@@ -13,6 +13,7 @@ import { PageLoading } from "../../parts/page-loading.js";
 import { currentBallots, type Viewer, viewerIn } from "../../features/delegation/viewer.js";
 import { DelegatePage } from "./delegate-page.js";
 import { useColleagueNames, useDelegateFeed } from "./use-delegate-feed.js";
+import { useReadingLanguage } from "./use-reading-language.js";
 
 /**
  * Loads the delegate page, which is designed for phones: the current ballot, the text and the actions of a delegation.
@@ -33,6 +34,7 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   const data = useRoundTableData(DelegateRoundTableDocument);
   const viewer = data && viewerIn(data);
   useColleagueNames(viewer?.delegation.delegates);
+  useReadingLanguage();
   if (viewer && (ended === "REVOKED" || ended === "NOT_FOUND")) return <SeatEnded viewer={viewer} />;
   return (
     <TimesProvider conference={viewer?.roundTable.conference}>

@@ -10,6 +10,7 @@ import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.
 import { ballotToRepeat, numberOf } from "../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../features/chair/types.js";
 import { Problem } from "../../parts/problem.js";
+import { Unreadable } from "../../features/translation/lazy-unreadable.js";
 import {
   ApplicableRules,
   Deadlines,
@@ -93,6 +94,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
       <form id="opening" className="form" onSubmit={(event) => void submit(event)}>
         {notice}
         <Subject text={text} amendmentId={amendmentId} />
+        <Unreadable subjectIds={[amendmentId ?? text.id]} />
         {previous && <p className="notice">{t("opening.round", { round: previous.round + 1 })}</p>}
         {isChanging && (
           <Terms

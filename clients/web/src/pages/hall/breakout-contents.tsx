@@ -1,5 +1,8 @@
 import type { Locale } from "../../api/generated/types.js";
 import type { Breakout, Idea, Topic } from "../../features/breakout/breakout-state.js";
+import { writtenIdea, writtenTopic } from "../../features/breakout/written.js";
+import type { HallWords } from "../../features/hall/hall-words.js";
+import type { Written } from "../../features/translation/reading.js";
 import type { HallLanguage } from "../../features/hall/hall-languages.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import { type Language, t } from "../../messages/messages.js";
@@ -12,6 +15,7 @@ export interface PartProps {
   readonly roundTable: HallRoundTable;
   readonly breakout: Breakout;
   readonly languages: readonly HallLanguage[];
+  readonly wordsOf: HallWords;
 }
 
 export function IdeaBy({ idea, roundTable, breakout }: PartProps & { readonly idea: Idea }) {
@@ -25,25 +29,19 @@ export function IdeaBy({ idea, roundTable, breakout }: PartProps & { readonly id
   );
 }
 
-export function IdeaWords({ idea }: { readonly idea: Idea }) {
-  return <InLanguage text={idea.body} language={languageOf(idea.locale)} />;
-}
-
 export const languageOf = (locale: Locale): Language => locale.toLowerCase() as Language;
 
-/** Returns the titles in the order of the hall's languages, or else the first one that the topic got. */
-export function titlesOf({ titles }: Topic, languages: readonly HallLanguage[]): Wording[] {
-  const all = titles.map(({ title, locale }) => ({ text: title, language: languageOf(locale) }));
-  const shown = languages.flatMap(({ language }) => all.filter((one) => one.language === language));
-  return shown.length > 0 ? shown : all.slice(0, 1);
+/** Returns the wordings that exist, in the order of the hall's languages. An original in another language comes last. */
+export function wordingsOf(written: Written, { languages, wordsOf }: PartProps): Wording[] {
+  const all = languages.map((language) => wordsOf(written, language)[0]!);
+  const own = all.filter(({ locale }, index) => languageOf(locale!) === languages[index]!.language);
+  const shown = own.some(({ locale }) => locale === written.locale) ? own : [...own, { text: written.texts[0]!, locale: written.locale }];
+  return shown.map(({ text, locale }) => ({ text, language: languageOf(locale!) }));
 }
 
-/** The API repeats the first wording for languages that have none, so the language of a repeated one is not known. */
-export function questionOf({ question }: Breakout, languages: readonly HallLanguage[]): Wording[] | null {
-  const wordings = languages.flatMap(({ language }) => {
-    const text = question[language.toUpperCase() as Locale];
-    const isRepeated = Object.values(question).filter((other) => other === text).length > 1;
-    return text === null ? [] : [{ text, language: isRepeated ? undefined : language }];
-  });
-  return wordings.length > 0 ? wordings : null;
+export const titlesOf = (topic: Topic, props: PartProps): Wording[] => wordingsOf(writtenTopic(topic), props);
+
+/** An idea in the first language of the hall that has it, and smaller in the others. */
+export function IdeaWords({ idea, ...props }: PartProps & { readonly idea: Idea }) {
+  return wordingsOf(writtenIdea(idea), props).map((wording) => <InLanguage key={wording.language} {...wording} />);
 }

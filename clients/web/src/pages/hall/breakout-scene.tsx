@@ -2,11 +2,13 @@ import { lazy, Suspense } from "react";
 import { expectedAnswers, ideasByTopic, type Ranking } from "../../features/breakout/breakout-state.js";
 import { useBreakout } from "../../features/breakout/use-breakout.js";
 import { useLoadedLanguages } from "../../features/hall/hall-languages.js";
+import { writtenQuestion } from "../../features/breakout/written.js";
+import { useHallWords } from "../../features/hall/hall-words.js";
 import { Place, varsOf } from "../../features/priority-table/regions.js";
 import { number } from "../../messages/formats.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
-import { IdeaBy, IdeaWords, languageOf, type PartProps, questionOf, titlesOf } from "./breakout-contents.js";
+import { IdeaBy, IdeaWords, languageOf, type PartProps, titlesOf, wordingsOf } from "./breakout-contents.js";
 import { Head, Paged, Wordings } from "./breakout-parts.js";
 import { ShownScene, shownIn } from "./shown-scene.js";
 import { SpeakerScene } from "./speaker-scene.js";
@@ -22,9 +24,10 @@ const NEWEST_IDEAS = 4;
 export default function BreakoutScene({ item, roundTable }: Pick<PartProps, "item" | "roundTable">) {
   const { breakout, error } = useBreakout(item, null);
   const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "priorities");
+  const wordsOf = useHallWords(item.id);
   const scene =
     breakout && languages ? (
-      <StepScene item={item} roundTable={roundTable} breakout={breakout} languages={languages} />
+      <StepScene item={item} roundTable={roundTable} breakout={breakout} languages={languages} wordsOf={wordsOf} />
     ) : roundTable.speaker ? (
       <SpeakerScene roundTable={roundTable} />
     ) : (
@@ -56,10 +59,11 @@ function Gathering(props: PartProps) {
   const { item, roundTable, breakout, languages } = props;
   const { ideas, topics } = breakout;
   const groups = ideasByTopic(breakout);
+  const question = writtenQuestion(breakout);
   const newest = [...ideas.values()].slice(-NEWEST_IDEAS).reverse();
   return (
     <>
-      <Head title={questionOf(breakout, languages) ?? [{ text: item.title, language: undefined }]} breakout={breakout}>
+      <Head title={question ? wordingsOf(question, props) : [{ text: item.title, language: undefined }]} breakout={breakout}>
         <b>{number(ideas.size)}</b>
         <br />
         {t("priorities.hall.ideas", { count: ideas.size })}
@@ -75,18 +79,18 @@ function Gathering(props: PartProps) {
               <li key={idea.id}>
                 <IdeaBy idea={idea} {...props} />
                 <p className="hall-idea" style={varsOf({ letters: idea.body.length })}>
-                  <IdeaWords idea={idea} />
+                  <IdeaWords idea={idea} {...props} />
                 </p>
               </li>
             ))}
           </ul>
         )}
         {topics.length > 0 && (
-          <Paged of={JSON.stringify(topics)}>
+          <Paged of={allTitles(props)}>
             <ul className="hall-topics" aria-label={t("board.topics")}>
               {topics.map((topic) => (
                 <li key={topic.id}>
-                  <Wordings wordings={titlesOf(topic, languages)} />
+                  <Wordings wordings={titlesOf(topic, props)} />
                   <span className="hall-topic-size">
                     {t("breakout.ideaCount", { count: groups.get(topic.id)!.length })}
                   </span>
@@ -101,7 +105,8 @@ function Gathering(props: PartProps) {
   );
 }
 
-function OpenRanking({ roundTable, breakout, languages, ranking }: PartProps & { readonly ranking: Ranking }) {
+function OpenRanking({ ranking, ...props }: PartProps & { readonly ranking: Ranking }) {
+  const { roundTable, breakout, languages } = props;
   const expected = expectedAnswers(ranking, roundTable.seats);
   const title = languages.map(({ t, language }) => ({ text: t("priorities.hall.choose"), language }));
   return (
@@ -111,11 +116,11 @@ function OpenRanking({ roundTable, breakout, languages, ranking }: PartProps & {
         {t("priorities.hall.mayName", { count: ranking.priorityCount })}
       </Head>
       <Strokes count={ranking.answerCount} of={expected} />
-      <Paged of={JSON.stringify(breakout.topics)}>
+      <Paged of={allTitles(props)}>
         <ul className="hall-topics is-choice" aria-label={t("board.topics")}>
           {breakout.topics.map((topic) => (
             <li key={topic.id}>
-              <Wordings wordings={titlesOf(topic, languages)} />
+              <Wordings wordings={titlesOf(topic, props)} />
             </li>
           ))}
         </ul>
@@ -124,7 +129,8 @@ function OpenRanking({ roundTable, breakout, languages, ranking }: PartProps & {
   );
 }
 
-function Result({ roundTable, breakout, languages, ranking }: PartProps & { readonly ranking: Ranking }) {
+function Result({ ranking, ...props }: PartProps & { readonly ranking: Ranking }) {
+  const { roundTable, breakout, languages } = props;
   const { answerCount, expectedCount, priorityCount, result } = ranking;
   const title = languages.map(({ t, language }) => {
     const name = roundTable.region?.names.find(({ locale }) => languageOf(locale) === language)?.name;
@@ -136,12 +142,12 @@ function Result({ roundTable, breakout, languages, ranking }: PartProps & { read
         <Answers count={answerCount} of={expectedCount} />
         {t("priorities.hall.named", { count: priorityCount })}
       </Head>
-      <Paged of={JSON.stringify(result)}>
+      <Paged of={JSON.stringify(result) + allTitles(props)}>
         <ol className="hall-ranking">
           {result?.map(({ topic, rank, count }) => (
             <li key={topic.id}>
               <Place rank={rank} isTop={rank <= priorityCount && count > 0} />
-              <Wordings wordings={titlesOf(topic, languages)} />
+              <Wordings wordings={titlesOf(topic, props)} />
               <Strokes count={count} of={answerCount} />
               <span className="number">
                 {number(count)}
@@ -154,6 +160,8 @@ function Result({ roundTable, breakout, languages, ranking }: PartProps & { read
     </>
   );
 }
+
+const allTitles = (props: PartProps): string => JSON.stringify(props.breakout.topics.map((one) => titlesOf(one, props)));
 
 function Answers({ count, of }: { readonly count: number; readonly of: number }) {
   return (

@@ -3,6 +3,9 @@ import { type ReactNode, useEffect, useState } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
+import { type HallLanguage, Multilingual } from "../../features/hall/hall-languages.js";
+import { type HallWords, useHallWords } from "../../features/hall/hall-words.js";
+import { inWords, writtenPoll } from "../../features/presentation/translated-poll.js";
 import { useAnswerCounts } from "../../features/presentation/use-answer-counts.js";
 import {
   type Poll,
@@ -25,14 +28,15 @@ interface PresentationSceneProps {
 export default function PresentationScene({ id, roundTable }: PresentationSceneProps) {
   const { presentation } = usePresentation(id);
   const answerCountOf = useAnswerCounts(presentation);
+  const wordsOf = useHallWords(presentation?.agendaItem.id ?? null);
   if (!presentation) return null;
   const { polls, shownQuestion } = presentation;
   const open = polls.findLast(({ state }) => state === "OPEN");
-  if (open) return <OpenPoll poll={open} count={answerCountOf(open) ?? 0} />;
-  if (shownQuestion) return <ShownQuestion question={shownQuestion} />;
+  if (open) return <OpenPoll poll={open} count={answerCountOf(open) ?? 0} wordsOf={wordsOf} />;
+  if (shownQuestion) return <ShownQuestion question={shownQuestion} wordsOf={wordsOf} />;
   if (roundTable.speaker) return <SpeakerScene roundTable={roundTable} />;
   const shown = polls.findLast(hasShownResults);
-  return shown ? <PollResults poll={shown} /> : <Title presentation={presentation} />;
+  return shown ? <PollResults poll={shown} wordsOf={wordsOf} /> : <Title presentation={presentation} />;
 }
 
 interface PresentationFirstProps {
@@ -46,11 +50,12 @@ interface PresentationFirstProps {
 export function PresentationFirst({ id, step, children }: PresentationFirstProps) {
   const { presentation } = usePresentation(id);
   const answerCountOf = useAnswerCounts(presentation);
+  const wordsOf = useHallWords(presentation?.agendaItem.id ?? null);
   const results = useNewResults(presentation?.polls, step);
   const open = presentation?.polls.findLast(({ state }) => state === "OPEN");
-  if (open) return <OpenPoll poll={open} count={answerCountOf(open) ?? 0} />;
-  if (presentation?.shownQuestion) return <ShownQuestion question={presentation.shownQuestion} />;
-  return results ? <PollResults poll={results} /> : children;
+  if (open) return <OpenPoll poll={open} count={answerCountOf(open) ?? 0} wordsOf={wordsOf} />;
+  if (presentation?.shownQuestion) return <ShownQuestion question={presentation.shownQuestion} wordsOf={wordsOf} />;
+  return results ? <PollResults poll={results} wordsOf={wordsOf} /> : children;
 }
 
 /** Results stay shown for good. So only those count that have appeared on this screen a moment ago. */
@@ -68,12 +73,17 @@ function useNewResults(polls: readonly Poll[] | undefined, step: string): Poll |
 
 const hasShownResults = ({ state, results }: Poll): boolean => state === "SHOWN" && results !== null;
 
-function ShownQuestion({ question }: { readonly question: Question }) {
+interface WithWords {
+  readonly wordsOf: HallWords;
+}
+
+function ShownQuestion({ question, wordsOf }: WithWords & { readonly question: Question }) {
+  const { id, locale, text } = question;
   return (
     <div className="hall-item hall-question">
       <p className="hall-label">{t("presentation.questions")}</p>
-      <p className="hall-headline" dir="auto">
-        {question.text}
+      <p className="hall-headline">
+        <Multilingual text={(language) => wordsOf({ id, locale, texts: [text] }, language)[0]!.text} />
       </p>
       {question.author && (
         <p className="hall-label" dir="auto">
@@ -103,19 +113,20 @@ function Title({ presentation }: { readonly presentation: Presentation }) {
   );
 }
 
-function OpenPoll({ poll, count }: { readonly poll: Poll; readonly count: number }) {
+function OpenPoll({ poll, count, wordsOf }: WithWords & { readonly poll: Poll; readonly count: number }) {
+  const pollIn = (language: HallLanguage): Poll => inWords(poll, wordsOf(writtenPoll(poll), language));
   return (
     <div className="hall-item">
       <p className="hall-label">
         {t("presentation.hall.answer")} · {t("presentation.poll.answers", { count })}
       </p>
-      <p className="hall-headline" dir="auto">
-        {poll.question}
+      <p className="hall-headline">
+        <Multilingual text={(language) => pollIn(language).question} />
       </p>
       <ul>
-        {poll.options.map((option) => (
-          <li key={option} dir="auto">
-            {option}
+        {poll.options.map((option, index) => (
+          <li key={option}>
+            <Multilingual text={(language) => pollIn(language).options[index]!} />
           </li>
         ))}
       </ul>
@@ -123,19 +134,20 @@ function OpenPoll({ poll, count }: { readonly poll: Poll; readonly count: number
   );
 }
 
-function PollResults({ poll }: { readonly poll: Poll }) {
+function PollResults({ poll, wordsOf }: WithWords & { readonly poll: Poll }) {
+  const pollIn = (language: HallLanguage): Poll => inWords(poll, wordsOf(writtenPoll(poll), language));
   const results = poll.results ?? [];
   const total = Math.max(1, poll.answerCount ?? 0);
   return (
     <div className="hall-item">
       <p className="hall-label">{t("presentation.poll.answers", { count: poll.answerCount ?? 0 })}</p>
-      <p className="hall-headline" dir="auto">
-        {poll.question}
+      <p className="hall-headline">
+        <Multilingual text={(language) => pollIn(language).question} />
       </p>
       <ul className="hall-results">
-        {results.map(({ label, count }) => (
+        {results.map(({ label, count }, index) => (
           <li key={label}>
-            <bdi>{label}</bdi>
+            <Multilingual text={(language) => pollIn(language).results![index]!.label} />
             <span className="hall-bar" aria-hidden="true">
               <i style={{ inlineSize: `${(count / total) * 100}%` }} />
             </span>

@@ -1,10 +1,11 @@
 import { type Breakout, type Idea, ideasByTopic, type Topic } from "../../features/breakout/breakout-state.js";
 import { BreakoutTimer } from "../../features/breakout/timer.js";
+import { writtenIdea } from "../../features/breakout/written.js";
 import { delegationNameIn } from "../../features/hall/hall-languages.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import { number } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
-import { IdeaBy, IdeaWords, type PartProps, titlesOf } from "./breakout-contents.js";
+import { IdeaBy, IdeaWords, type PartProps, titlesOf, wordingsOf } from "./breakout-contents.js";
 import { Head, Paged } from "./breakout-parts.js";
 import { kindKey, SpeakerClock } from "./speaker-scene.js";
 
@@ -33,9 +34,9 @@ function ShownIdea({ idea, ...props }: PartProps & { readonly idea: Idea }) {
         <IdeaBy idea={idea} {...props} />
         <BreakoutTimer breakout={props.breakout} />
       </div>
-      <Paged of={idea.body} sizes={IDEA_SIZES}>
+      <Paged of={JSON.stringify(wordingsOf(writtenIdea(idea), props))} sizes={IDEA_SIZES}>
         <p className="hall-shown-idea">
-          <IdeaWords idea={idea} />
+          <IdeaWords idea={idea} {...props} />
         </p>
       </Paged>
     </>
@@ -45,10 +46,10 @@ function ShownIdea({ idea, ...props }: PartProps & { readonly idea: Idea }) {
 function ShownTopic({ topic, ...props }: PartProps & { readonly topic: Topic }) {
   const ideas = ideasByTopic(props.breakout).get(topic.id)!;
   // New support changes the order, but must not send the room back to the first page.
-  const versions = ideas.map(({ id, version }) => `${id} ${version}`).sort();
+  const versions = ideas.map((idea) => JSON.stringify(wordingsOf(writtenIdea(idea), props))).sort();
   return (
     <>
-      <Head title={titlesOf(topic, props.languages)} breakout={props.breakout}>
+      <Head title={titlesOf(topic, props)} breakout={props.breakout}>
         <b>{number(ideas.length)}</b>
         <br />
         {t("priorities.hall.ideas", { count: ideas.length })}
@@ -59,7 +60,7 @@ function ShownTopic({ topic, ...props }: PartProps & { readonly topic: Topic }) 
             <li key={idea.id}>
               <IdeaBy idea={idea} {...props} />
               <p>
-                <IdeaWords idea={idea} />
+                <IdeaWords idea={idea} {...props} />
               </p>
             </li>
           ))}

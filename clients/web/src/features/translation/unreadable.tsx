@@ -1,0 +1,49 @@
+import { useMemo } from "react";
+import { RoomLanguagesDocument } from "../../api/generated/room-languages.js";
+import type { Locale, RoomLanguagesSubscription } from "../../api/generated/types.js";
+import { Store } from "../../live/stores.js";
+import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
+import { list } from "../../messages/formats.js";
+import { language, t } from "../../messages/messages.js";
+import { useApp, useFeed } from "../../parts/app-context.js";
+import { useStore } from "../../parts/use-store.js";
+
+export interface UnreadableProps {
+  /** What the room is asked about: topics, a text or amendments. */
+  readonly subjectIds?: readonly string[];
+  /** Of a text, only this paragraph. */
+  readonly paragraphId?: string | undefined;
+  /** The language of words that the room gets only with this step, so that nobody has translated them. */
+  readonly typedIn?: Locale | null | undefined;
+}
+
+/** Tells the chair which part of the room cannot read what it is about to be asked. */
+export default function Unreadable({ subjectIds = [], paragraphId, typedIn }: UnreadableProps) {
+  const { api } = useApp();
+  const { roundTableId: id } = useFeed();
+  const ids = subjectIds.join(" ");
+  const store = useMemo(() => {
+    const variables = { id, subjectIds: ids.match(/\S+/g) ?? [], paragraphId };
+    const subscription = { subscribe: uncachedSubscribe(api), query: RoomLanguagesDocument, variables };
+    return new Store<RoomLanguagesSubscription>({ subscription });
+  }, [api, id, ids, paragraphId]);
+  const languages = useStore(store).data?.liveTranslationDesk.languages ?? [];
+  const left = languages.filter(
+    ({ locale, readerCount, unreadableCount }) =>
+      readerCount > 0 && (unreadableCount > 0 || (typedIn && typedIn !== locale)),
+  );
+  if (left.length === 0) return null;
+  const readers = list(
+    left.map(({ locale, readerCount: count }) => t("translation.readers", { language: t(`language.${locale}`), count })),
+  );
+  return (
+    <p className="notice is-warning unreadable" role="status">
+      {t(typedIn ? "translation.unreadableTyped" : "translation.unreadable", { readers })}{" "}
+      {!typedIn && (
+        <a href={`/${language()}/desk/${id}`} target="_blank" rel="noreferrer">
+          {t("translation.toDesk")}
+        </a>
+      )}
+    </p>
+  );
+}
