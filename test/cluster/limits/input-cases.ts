@@ -151,7 +151,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     await adopt(scene.roundTable, recommendationId as string);
     return { recommendationId, locale: "EN", changes: [{ text: "Another title" }] };
   },
-  proposeInOwnLanguage: async (scene) => ({ ...(await ownText(scene)), locale: "FR" }),
+  proposeInOwnLanguage: async (scene) => ({ ...(await ownText(scene)), locale: "FR", paragraphId: randomUUID() }),
   proposeRecommendation: async (scene) => ({ ...(await atItem(scene)), sender: scene.head }),
   revisePrivateDraft: async (scene) => {
     const input = { ...(await atItem(scene)), title: "Draft", isChairsText: true };
