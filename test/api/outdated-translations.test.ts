@@ -6,6 +6,7 @@ import { adopt, forward, openRegions, propose, type Regions } from "../support/p
 import { expectSuccess } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
 import { recommendationOf } from "../support/texts.js";
+import { tasksOf } from "../support/translation-desk.js";
 
 const server = useServer();
 let regions: Regions;
@@ -44,13 +45,17 @@ async function changedText(): Promise<string> {
 }
 
 /** Returns the outdated translations, the title's first, each with its version and the changed words of the original. */
-async function outdatedIn(id: string, locale = "FR"): Promise<[string, number, string][]> {
-  const fields = "{ text version pieces { op text } }";
-  const selection = `currentVersion { languages { locale isChecked outdatedTitle ${fields} outdated ${fields} } }`;
-  const { languages } = (await recommendationOf(secretariat, id, selection)).currentVersion;
-  const { outdatedTitle, outdated, isChecked } = languages.find((one: any) => one.locale === locale);
-  const all = [outdatedTitle ?? [], outdated].flat();
-  expect(isChecked).toBe(all.length === 0);
+async function outdatedIn(id: string, locale = "FR", reader = secretariat): Promise<[string, number, string][]> {
+  const fields = ["outdatedTitle", "outdated", "outdatedElsewhere"];
+  const lists = fields.map((field) => `${field} { text version pieces { op text } }`).join(" ");
+  const { currentVersion } = await recommendationOf(
+    reader,
+    id,
+    `currentVersion { languages { locale isChecked ${lists} } }`,
+  );
+  const language = currentVersion.languages.find((one: any) => one.locale === locale);
+  const all = fields.flatMap((field) => language[field] ?? []);
+  if (reader === secretariat) expect(language.isChecked).toBe(all.length === 0);
   return all.map(({ text, version, pieces }) => {
     const changed = pieces.flatMap((piece: any) => (piece.op === "EQUAL" ? [] : piece.text.trim()));
     return [text, version, changed.join(" ")];
@@ -102,7 +107,7 @@ it("include those that an editorial correction has kept, until somebody rewords 
   expect(await kept()).toEqual([]);
 });
 
-it("go with a text that is forwarded and then merged", async () => {
+it("go with a text that is forwarded and then merged, but only for those who could read them before", async () => {
   const other = await propose(regions.africa, "head-zm", { title: "A desk", text: "Opens a desk." });
   await translate(other, "Un bureau", "Ouvre un bureau.");
   const recommendationIds: string[] = [];
@@ -121,6 +126,17 @@ it("go with a text that is forwarded and then merged", async () => {
     regions.plenaryChair.mutate("mergeRecommendations", input, "recommendation { id }"),
   );
   expect(await outdatedIn(merged.recommendation.id)).toEqual(expected);
+  for (const id of [recommendationIds[0]!, merged.recommendation.id]) {
+    expect(await outdatedIn(id, "FR", regions.plenaryChair)).toEqual([]);
+    const brackets = "negotiatingText(locale: FR) { title { outdated { text } } paragraphs { outdated { text } } }";
+    expect(JSON.stringify(await recommendationOf(zambia, id, brackets))).not.toContain("Exhorte");
+  }
+  const { roundTable } = (
+    await recommendationOf(secretariat, merged.recommendation.id, "agendaItem { roundTable { id } }")
+  ).agendaItem;
+  const tasks = await tasksOf(regions.plenaryChair, roundTable.id);
+  expect(tasks.map(({ original }) => original)).toContain("Invites States to reply within six months.");
+  expect(JSON.stringify(tasks)).not.toMatch(/Urges|Exhorte|rapides/);
 });
 
 it("go to a drafting group, and the newer ones of the group come back", async () => {
@@ -134,6 +150,8 @@ it("go to a drafting group, and the newer ones of the group come back", async ()
     ["Réponses rapides", 0, "Quick Early"],
     [REPLY, 0, "Urges Invites"],
   ]);
+  const shared = "currentVersion { languages { outdated { text } } }";
+  expect(JSON.stringify(await recommendationOf(zambia, copy.id, shared))).toContain(REPLY);
   for (const head of [zambia, heads.get("head-ke")!]) await head.mutate("checkIn", { roundTableId: roundTable.id });
   await expectSuccess(chair.mutate("openRoundTable", { roundTableId: roundTable.id }));
   const newer = REPLY.replace("Exhorte", "Invite");
@@ -145,6 +163,8 @@ it("go to a drafting group, and the newer ones of the group come back", async ()
     ["Réponses précoces", 2, "replies answers"],
     [newer, 2, "six three"],
   ]);
+  const outsider = [...heads].find(([name]) => name !== "head-zm" && name !== "head-ke")![1];
+  expect(await outdatedIn(recommendationId, "FR", outsider)).toEqual([]);
   // The group's translation of the unchanged paragraph is current.
   expect((await outdatedIn(recommendationId, "ES")).map(([text]) => text)).toEqual([
     "Respuestas",

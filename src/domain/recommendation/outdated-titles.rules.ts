@@ -9,9 +9,12 @@ interface OutdatedTitle {
   readonly original: string;
   /** The last version with that title; 0 if the text had it at another round table, or before it was merged. */
   readonly version: number;
+  /** Where the text had that title. */
+  readonly roundTableId: string;
 }
 
 interface Titled {
+  readonly roundTableId: string;
   readonly title: string;
   readonly titleTranslations: Translations;
   readonly outdatedTitles: OutdatedTitles;
@@ -19,9 +22,10 @@ interface Titled {
 }
 
 /** Returns what a text keeps when it gets another title. */
-export function outdateTitles({ title, titleTranslations, outdatedTitles, currentVersion }: Titled): OutdatedTitles {
+export function outdateTitles(titled: Titled): OutdatedTitles {
+  const { roundTableId, title, titleTranslations, outdatedTitles, currentVersion } = titled;
   const present = Object.entries(titleTranslations).map(
-    ([tag, text]) => [tag, { text, original: title, version: currentVersion }] as const,
+    ([tag, text]) => [tag, { text, original: title, version: currentVersion, roundTableId }] as const,
   );
   return { ...outdatedTitles, ...Object.fromEntries(present) };
 }

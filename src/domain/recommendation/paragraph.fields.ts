@@ -8,9 +8,11 @@ import { derivedId } from "../../platform/kernel/ids.js";
 import { conferenceById } from "../conference/conference.loaders.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
+import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { keptTranslationsOf } from "./kept-translations.loaders.js";
 import { labelOf } from "./numbering.rules.js";
+import { allOutdatedTextsOf, outdatedTextsOf } from "./outdated-translations.loaders.js";
 import { compareVersionsCached } from "./version-diff.js";
 import { OutdatedTranslation, Paragraph, ParagraphChange, TextPiece, VersionLanguage } from "./paragraph.types.js";
 import { ParagraphChangeKind, ParagraphLevel, PieceOperation } from "./paragraph.enums.js";
@@ -18,7 +20,6 @@ import { paragraphsHash } from "./paragraphs.rules.js";
 import { readOriginal } from "./read-original.js";
 import { Recommendation } from "./recommendation.entity.js";
 import {
-  outdatedTextsOf,
   paragraphsOf,
   recommendationById,
   sponsorshipsOf,
@@ -167,7 +168,7 @@ export class VersionLanguageResolver {
   @shareable
   @FieldResolver(() => [OutdatedTranslation], {
     description:
-      "The earlier translations of those `missingParagraphs` whose original has changed since, also before the text came to this round table. A client can show them, marked as outdated.",
+      "The earlier translations of those `missingParagraphs` whose original has changed since. A client can show them, marked as outdated.",
   })
   async outdated(
     @Root() { versionId, locale }: VersionLanguage,
@@ -201,6 +202,20 @@ export class VersionLanguageResolver {
   ): Promise<OutdatedTranslation | null> {
     const outdated = await context.load(outdatedTextsOf, versionId);
     return outdated.find((one) => one.locale === locale && one.index === null) ?? null;
+  }
+
+  @FieldResolver(() => [OutdatedTranslation], {
+    description:
+      "Like `outdated` and `outdatedTitle`, for the wordings of the round table that has forwarded the text, or of a drafting group that has given it back. Only those from round tables to which the viewer is admitted.",
+  })
+  async outdatedElsewhere(
+    @Root() { versionId, locale }: VersionLanguage,
+    @Ctx() context: Context,
+  ): Promise<OutdatedTranslation[]> {
+    const all = await context.load(allOutdatedTextsOf, versionId);
+    const found = all.filter((one) => one.locale === locale && one.isElsewhere);
+    const roles = await Promise.all(found.map(({ roundTableId }) => viewerRoleIn(context, roundTableId)));
+    return found.filter((_, index) => roles[index] !== null);
   }
 }
 

@@ -4,12 +4,8 @@ import { amendmentById, amendmentTextsOf } from "../recommendation/amendments/am
 import { type AmendmentChange, changesOf } from "../recommendation/amendments/change.rules.js";
 import { inLanguage } from "../recommendation/amendments/merge-translations.js";
 import { joinText } from "../recommendation/paragraphs.rules.js";
-import {
-  outdatedTextsOf,
-  paragraphsOf,
-  type PlacedParagraph,
-  recommendationById,
-} from "../recommendation/recommendation.loaders.js";
+import { outdatedTextsOf } from "../recommendation/outdated-translations.loaders.js";
+import { paragraphsOf, type PlacedParagraph, recommendationById } from "../recommendation/recommendation.loaders.js";
 import { PassageKind } from "../translation/translation.enums.js";
 import { machinesTranslation, personsTranslation } from "../translation/translation.rules.js";
 import type { DeskPassage, Task } from "./tasks.rules.js";

@@ -11,7 +11,7 @@ import { changesOf } from "../amendments/change.rules.js";
 import { inLanguage } from "../amendments/merge-translations.js";
 import { keptTranslationsOf } from "../kept-translations.loaders.js";
 import { Recommendation } from "../recommendation.entity.js";
-import { outdatedTextsOf } from "../recommendation.loaders.js";
+import { outdatedTextsOf } from "../outdated-translations.loaders.js";
 import type { Option } from "./brackets.rules.js";
 import { negotiatingText, type Row } from "./negotiating-text.rules.js";
 import {

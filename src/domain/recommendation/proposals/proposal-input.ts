@@ -5,7 +5,7 @@ import { refuseInput } from "../../refusals.js";
 import { readTranslations } from "../amendments/merge-translations.js";
 import { withTitle } from "../amendments/title.rules.js";
 import { ParagraphKind } from "../paragraph.enums.js";
-import { outdatedTextsOf } from "../recommendation.loaders.js";
+import { outdatedTextsOf } from "../outdated-translations.loaders.js";
 import { MAX_TITLE_LENGTH } from "../text-input.js";
 import type { CurrentText } from "../text-versions.js";
 import type { Proposal } from "./proposal.entity.js";
@@ -68,7 +68,8 @@ async function readKnownTranslations(
   const newest = await readTranslations(tx, { id: recommendationId, currentVersion: number });
   const current = newest.filter((one) => one.id === id && one.locale === locale && !one.isOutdated);
   const reader: Reader = { read: (work) => work(tx) };
-  const isIt = (one: { paragraphId: string; locale: Locale }): boolean => one.paragraphId === id && one.locale === locale;
+  const isIt = (one: { paragraphId: string; locale: Locale }): boolean =>
+    one.paragraphId === id && one.locale === locale;
   // After an editorial correction, the current translation can be that of the words before.
   const [kept] = await keptTranslationsOf(reader, [version.id]);
   // These can also come from the text out of which this one was forwarded or copied.

@@ -76,10 +76,12 @@ export function rowsOf(
   const target = languages.find(({ locale }) => locale === to);
   const filedTitle = target?.title ?? "";
   const outdated = new Map(
-    [...(target?.outdated ?? []), ...(target?.keptAfterCorrection ?? [])].map((one) => [one.paragraphId, one]),
+    [target?.outdated, target?.keptAfterCorrection, target?.outdatedElsewhere]
+      .flatMap((list) => list ?? [])
+      .map((one) => [one.paragraphId, one]),
   );
   const rowOf = (key: string, place: Place, original: string, source: string, filed: string): Row => {
-    const earlier = key === TITLE ? target?.outdatedTitle : outdated.get(key);
+    const earlier = key === TITLE ? (target?.outdatedTitle ?? outdated.get(text.id)) : outdated.get(key);
     const mine = isEditable(key) ? typed[key] : undefined;
     const base = { key, ...place, original, source, filed, seen: mine?.seen ?? filed, other: null };
     if (mine) {
