@@ -103,6 +103,23 @@ describe("a proposal in a delegation's own language", () => {
     expect((await recordOf(room.chair, room.id)).join(" ")).toContain("translated by Camille");
   });
 
+  it("is no oral amendment in the record after a correction, or in a drafting group", async () => {
+    const amendmentId = await word(await propose(), THREE.replace("three", "tree"));
+    const [change] = (await amendmentOf(room.chair, amendmentId, "changes { changeId }")).changes;
+    const wordings = [{ changeId: change.changeId, text: THREE }];
+    await expectSuccess(room.chair.mutate("correctAmendment", { amendmentId, expectedVersion: 1, wordings }));
+    const delegationIds = [await delegationIdOf(room.zambia), await delegationIdOf(room.kenya)];
+    const fields = "draftingGroup { roundTable { id } }";
+    const formed = await expectSuccess(
+      room.chair.mutate("formDraftingGroup", { recommendationId, delegationIds }, fields),
+    );
+    for (const id of [room.id, formed.draftingGroup.roundTable.id]) {
+      const record = (await recordOf(room.chair, id)).join(" ");
+      expect(record).toMatch(/Kenya[^.]+three[^]+translated by/);
+      expect(record).not.toContain("orally");
+    }
+  });
+
   it("can change the title or add a paragraph, and be disowned", async () => {
     const title = await word(await propose({ paragraphId: recommendationId, text: "Réponses" }), "Replies");
     const added = await propose({ paragraphId: null, afterParagraphId: paragraphIds[1], text: "Salue les progrès ;" });

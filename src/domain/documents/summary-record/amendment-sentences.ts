@@ -16,7 +16,7 @@ import { erasureOfAmendment } from "./amendment-change.loaders.js";
 import { changesPhrase } from "./amendment-changes.js";
 import { isAdoptedByGroup } from "./drafting-sentences.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
-import { proposalOfAmendment } from "../../recommendation/proposal.loaders.js";
+import { comesFromProposal } from "../../recommendation/proposal.loaders.js";
 
 /**
  * Says for each amendment to a text who proposed what, and how it ended if no ballot explains that. Proposal and end are separate
@@ -87,7 +87,7 @@ class AmendmentWriter {
     const symbol = others && changes ? wording.text("amendment.asAmended", { symbol: own, others }) : own;
     const person = isEnteredByStaff ? (await context.load(participationById, submittedById!))!.displayName : "";
     const isChairs = (await context.load(delegationById, proposedById))!.position === CHAIR_POSITION;
-    const entered = isEnteredByStaff && (await context.load(proposalOfAmendment, id)) ? "translated" : "oral";
+    const entered = isEnteredByStaff && (await context.load(comesFromProposal, id)) ? "translated" : "oral";
     const way = isChairs ? "byChair" : isEnteredByStaff ? entered : "written";
     if (changes) return wording.text(`amendment.${way}`, { name, changes, symbol, person });
     const bare = wording.text(`amendment.${way}.bare`, { name, symbol, person });
