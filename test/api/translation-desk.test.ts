@@ -259,6 +259,9 @@ describe("the queue", () => {
       { locale: "FR", readerCount: 2, text: 2, one: 1 },
       { locale: "ES", readerCount: 0, text: 3, one: 1 },
     ]);
+    // What nobody reads comes last.
+    const locales = (await tasksOf(room.translator, room.id, null)).map(({ locale }) => locale);
+    expect(locales.join(" ")).toMatch(/^(FR )+((AR|ES) ?)+$/);
   });
 });
 

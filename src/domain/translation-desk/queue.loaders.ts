@@ -33,6 +33,7 @@ interface Keyed {
 
 interface QueueRow {
   readonly locales: Locale[];
+  readonly readLocales: Locale[];
   readonly isOver: boolean;
   readonly items: Record<string, number> | null;
   readonly requests: (Keyed & { readonly count: number })[] | null;
@@ -41,6 +42,7 @@ interface QueueRow {
 
 const CIRCUMSTANCES = `
   SELECT c.working_languages AS locales, t.state IN ('CLOSED', 'CANCELLED') OR c.state = 'CLOSED' AS "isOver",
+    ARRAY(SELECT DISTINCT locale FROM reading_language WHERE round_table_id = t.id) AS "readLocales",
     (SELECT json_object_agg(id, CASE state WHEN 'UNDER_DISCUSSION' THEN 0 WHEN 'PENDING' THEN 1 ELSE 2 END)
      FROM agenda_item WHERE round_table_id = t.id) AS items,
     (SELECT json_agg(r) FROM (SELECT subject_id AS "subjectId", part, locale, count(*) FROM translation_request
@@ -57,6 +59,7 @@ async function readQueue(tx: EntityManager, roundTableId: string): Promise<Queue
     claims.set(keyOf(claim, claim.locale), [...(claims.get(keyOf(claim, claim.locale)) ?? []), claim]);
   return {
     tasks: !row || row.isOver ? [] : tasksOf(await readPassages(tx, roundTableId), row.locales),
+    readLocales: row?.readLocales ?? [],
     itemRanks: new Map(Object.entries(row?.items ?? {})),
     requestCounts: new Map(row?.requests?.map((request) => [keyOf(request, request.locale), request.count])),
     claims,

@@ -95,6 +95,8 @@ export interface Circumstances {
   readonly requestCounts: ReadonlyMap<string, number>;
   /** By the id of the agenda item: 0 while it is under discussion, 1 before, 2 afterwards. */
   readonly itemRanks: ReadonlyMap<string, number>;
+  /** The languages in which delegates follow the round table. */
+  readonly readLocales: readonly Locale[];
 }
 
 export function urgencyOf({ passage, locale }: Task, { requestCounts }: Circumstances): TranslationUrgency {
@@ -135,6 +137,7 @@ function placeOf(task: Task, circumstances: Circumstances): (number | string)[] 
     // Nobody can even take a position on a proposal before it is worded.
     Number(!passage.proposal),
     -(circumstances.requestCounts.get(keyOf(passage, locale)) ?? 0) * Number(!passage.isOnScreen),
+    Number(!circumstances.readLocales.includes(locale)),
     circumstances.itemRanks.get(passage.agendaItemId) ?? 2,
     Number(isReadable),
     Number(isAmendment),

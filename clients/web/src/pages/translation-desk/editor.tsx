@@ -1,15 +1,15 @@
 import { type FormEvent, type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { DeskSaveTranslationDocument } from "../../api/generated/translation-desk.js";
-import { differingFigures } from "../../features/translation/figures.js";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
+import { aroundChanges } from "../../parts/text/around-changes.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { writtenIn } from "../../parts/written-in.js";
 import { TakenBy } from "./queue.js";
-import { type Desk, findTask, keyOf, LISTED_TASKS, nameOfTask, type Task } from "./tasks.js";
+import { type Desk, figuresToCheck, findTask, keyOf, LISTED_TASKS, nameOfTask, type Task } from "./tasks.js";
 import type { Work } from "./use-desk.js";
 
 interface EditorProps {
@@ -64,6 +64,14 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
             </p>
           </div>
         </div>
+        {task.missedPieces.length > 0 && (
+          <p className="notice is-warning">
+            {t("queue.missed")}{" "}
+            <bdi {...writtenIn(task.locale)}>
+              <Pieces pieces={aroundChanges(task.missedPieces)} />
+            </bdi>
+          </p>
+        )}
         <div role="status">
           {figures && (
             <p className="notice is-warning">
@@ -122,11 +130,8 @@ function useSaving(task: Task, work: Work) {
   };
 }
 
-function figuresOf({ original, originalLocale, locale }: Task, text: string): string | null {
-  const { onlyInOriginal, onlyInTranslation } = differingFigures(
-    { text: original, locale: originalLocale },
-    { text, locale },
-  );
+function figuresOf(task: Task, text: string): string | null {
+  const { onlyInOriginal, onlyInTranslation } = figuresToCheck(task, text);
   const sentences = [
     ...(onlyInOriginal.length > 0 ? [t("queue.figures.inOriginal", { figures: list(onlyInOriginal) })] : []),
     ...(onlyInTranslation.length > 0 ? [t("queue.figures.inTranslation", { figures: list(onlyInTranslation) })] : []),
@@ -149,12 +154,18 @@ function Heading({ task, desk }: Pick<EditorProps, "task" | "desk">) {
     <div className="translating-lead">
       <div>
         <p className="small quiet">
-          {t("queue.item", { number: itemPosition, title: itemTitle })} {symbol && <bdi>{symbol}</bdi>}
+          {t("queue.item", { number: itemPosition, title: itemTitle })}{" "}
+          {symbol && (
+            <>
+              · <bdi>{symbol}</bdi>
+            </>
+          )}
         </p>
         <h1>{nameOfTask(task)}</h1>
       </div>
       <p className="small">
-        {takenBy && <TakenBy name={takenBy} />} {urgency === "ON_SCREEN" && <b>{t("queue.group.ON_SCREEN")}</b>}{" "}
+        {takenBy && <TakenBy name={takenBy} />} {urgency === "ON_SCREEN" && <b>{t("queue.group.ON_SCREEN")}</b>}
+        {urgency === "ON_SCREEN" && readers > 0 ? " · " : " "}
         {readers > 0 && t("queue.readers", { count: readers, language: t(`language.${task.locale}`) })}
       </p>
     </div>
