@@ -366,7 +366,7 @@ describeInBrowser("the board of a breakout", () => {
     await button(page, "Presentation, questions and polls").click();
     const question = page.getByRole("listitem").filter({ hasText: "Who pays for it?" });
     await question.getByRole("button").first().click();
-    await expectText(hall.locator(".hall-question"), "Who pays for it?");
+    await expectText(hall.locator(".hall-asked"), "Who pays for it?");
     await page.getByText("A question or poll is on the hall screen").waitFor();
     await expectUsable(page, "the board with a presentation");
     await question.getByRole("button").first().click();

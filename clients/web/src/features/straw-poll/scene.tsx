@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactNode } from "react";
 import { t } from "../../messages/messages.js";
-import { type HallLanguage, Multilingual } from "../hall/hall-languages.js";
+import { type HallLanguage, Multilingual, useHallLanguages } from "../hall/hall-languages.js";
 import { useHallWords } from "../hall/hall-words.js";
 import type { HallRoundTable } from "../hall/types.js";
 import { askedAmong, Bar, turnoutOf, writtenPoll } from "./parts.js";
@@ -20,16 +20,20 @@ interface HallProps {
 export default function Hall({ id, seats, declaredAt, children }: HallProps) {
   const { poll } = useStrawPoll(id);
   const wordsOf = useHallWords(poll?.questionLocale ? poll.agendaItem.id : null);
+  const languages = useHallLanguages();
   if (!poll || poll.isDiscarded || (declaredAt && declaredAt > poll.openedAt)) return children;
   const { question, wording, options, paragraphNumber: number } = poll;
   const own = (part: number, language: HallLanguage): string | undefined =>
     poll.questionLocale ? wordsOf(writtenPoll(poll), language)[part]?.text : undefined;
+  // Further languages have letters of about half the size.
+  const lengthOfOthers = (part: number): number =>
+    [...new Set(languages.map((one) => own(part, one)))].slice(1).join("").length / 3;
   const counts = countsOf(poll);
   const total = poll.isOpen ? askedAmong(seats, poll).length : poll.answers.size;
   // The style sheet makes long texts smaller.
   const lengths = {
-    "--asked": question.length + (wording?.length ?? 0),
-    "--options": options.reduce((sum, option) => sum + 40 + option.length, 0),
+    "--asked": question.length + lengthOfOthers(0) + (wording?.length ?? 0),
+    "--options": options.reduce((sum, option, index) => sum + 40 + option.length + lengthOfOthers(index + 1), 0),
   };
   return (
     <div className="straw-hall" style={lengths as CSSProperties}>

@@ -3,8 +3,10 @@ import { type ReactNode, useEffect, useState } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { type HallLanguage, Multilingual } from "../../features/hall/hall-languages.js";
+import { type HallLanguage, Multilingual, useHallLanguages } from "../../features/hall/hall-languages.js";
 import { type HallWords, useHallWords } from "../../features/hall/hall-words.js";
+import { PageNumber, usePagination } from "../../features/hall/pagination.js";
+import type { Written } from "../../features/translation/reading.js";
 import { inWords, writtenPoll } from "../../features/presentation/translated-poll.js";
 import { useAnswerCounts } from "../../features/presentation/use-answer-counts.js";
 import {
@@ -77,10 +79,30 @@ interface WithWords {
   readonly wordsOf: HallWords;
 }
 
+/** In several languages, long words can need more than the screen. They then continue on further pages. */
+function Fitted({
+  written,
+  wordsOf,
+  children,
+}: WithWords & { readonly written: Written; readonly children: ReactNode }) {
+  const all = useHallLanguages().map((language) => wordsOf(written, language));
+  const { box, page, pages } = usePagination(JSON.stringify(all));
+  return (
+    <>
+      <div className="hall-paged">
+        <div ref={box} className="hall-text-columns hall-item hall-asked">
+          {children}
+        </div>
+      </div>
+      <PageNumber page={page} pages={pages} />
+    </>
+  );
+}
+
 function ShownQuestion({ question, wordsOf }: WithWords & { readonly question: Question }) {
   const { id, locale, text } = question;
   return (
-    <div className="hall-item hall-question">
+    <Fitted written={{ id, locale, texts: [text] }} wordsOf={wordsOf}>
       <p className="hall-label">{t("presentation.questions")}</p>
       <p className="hall-headline">
         <Multilingual text={(language) => wordsOf({ id, locale, texts: [text] }, language)[0]!.text} />
@@ -90,7 +112,7 @@ function ShownQuestion({ question, wordsOf }: WithWords & { readonly question: Q
           {question.author.displayName}
         </p>
       )}
-    </div>
+    </Fitted>
   );
 }
 
@@ -116,7 +138,7 @@ function Title({ presentation }: { readonly presentation: Presentation }) {
 function OpenPoll({ poll, count, wordsOf }: WithWords & { readonly poll: Poll; readonly count: number }) {
   const pollIn = (language: HallLanguage): Poll => inWords(poll, wordsOf(writtenPoll(poll), language));
   return (
-    <div className="hall-item">
+    <Fitted written={writtenPoll(poll)} wordsOf={wordsOf}>
       <p className="hall-label">
         {t("presentation.hall.answer")} · {t("presentation.poll.answers", { count })}
       </p>
@@ -130,7 +152,7 @@ function OpenPoll({ poll, count, wordsOf }: WithWords & { readonly poll: Poll; r
           </li>
         ))}
       </ul>
-    </div>
+    </Fitted>
   );
 }
 
@@ -139,7 +161,7 @@ function PollResults({ poll, wordsOf }: WithWords & { readonly poll: Poll }) {
   const results = poll.results ?? [];
   const total = Math.max(1, poll.answerCount ?? 0);
   return (
-    <div className="hall-item">
+    <Fitted written={writtenPoll(poll)} wordsOf={wordsOf}>
       <p className="hall-label">{t("presentation.poll.answers", { count: poll.answerCount ?? 0 })}</p>
       <p className="hall-headline">
         <Multilingual text={(language) => pollIn(language).question} />
@@ -155,6 +177,6 @@ function PollResults({ poll, wordsOf }: WithWords & { readonly poll: Poll }) {
           </li>
         ))}
       </ul>
-    </div>
+    </Fitted>
   );
 }
