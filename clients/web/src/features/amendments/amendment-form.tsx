@@ -31,13 +31,18 @@ export default function AmendmentForm({ text, paragraphId, onClose }: AmendmentF
   const choice = useDraft(`amendment language ${paragraphId}`, locale());
   const part = parts[0]!;
   const mayUseOwn =
-    originalLocale !== locale() && languages.some((one) => one.locale === locale()) && parts.length === 1 && part.kind !== "DELETE";
+    originalLocale !== locale() &&
+    languages.some((one) => one.locale === locale()) &&
+    parts.length === 1 &&
+    part.kind !== "DELETE";
   const close = (id: string | null): void => {
     if (id !== null) choice.remove();
     onClose(id);
   };
   if (!mayUseOwn || choice.text === originalLocale)
-    return <OriginalForm text={text} paragraphId={paragraphId} onClose={close} onOwn={mayUseOwn ? choice.remove : null} />;
+    return (
+      <OriginalForm text={text} paragraphId={paragraphId} onClose={close} onOwn={mayUseOwn ? choice.remove : null} />
+    );
   return (
     <Suspense fallback={<p>{t("page.loading")}</p>}>
       <OwnLanguageForm
@@ -52,7 +57,12 @@ export default function AmendmentForm({ text, paragraphId, onClose }: AmendmentF
 }
 
 /** Proposes to change, split, delete or add paragraphs, or to change the title. It marks the words that change. */
-function OriginalForm({ text, paragraphId, onClose, onOwn }: AmendmentFormProps & { readonly onOwn: (() => void) | null }) {
+function OriginalForm({
+  text,
+  paragraphId,
+  onClose,
+  onOwn,
+}: AmendmentFormProps & { readonly onOwn: (() => void) | null }) {
   const { currentVersion: version, id, title } = text;
   const { parts, setParts, key, touch, remove } = useParts(paragraphId);
   const { drafts } = useApp().session;
@@ -130,7 +140,11 @@ function inputOf(text: Text, parts: readonly Part[], wordingOf: (part: Part) => 
   const ofParagraphs = parts.filter(({ paragraphId }) => paragraphId !== id);
   const changes = ofParagraphs
     .toSorted((one, other) => (order.get(one.paragraphId) ?? 0) - (order.get(other.paragraphId) ?? 0))
-    .map((part) => ({ kind: part.kind, ...targetOf(text, part), ...(part.kind !== "DELETE" && { text: wordingOf(part) }) }));
+    .map((part) => ({
+      kind: part.kind,
+      ...targetOf(text, part),
+      ...(part.kind !== "DELETE" && { text: wordingOf(part) }),
+    }));
   const title = parts.find(({ paragraphId }) => paragraphId === id);
   return { changes, ...(title && { title: wordingOf(title) }) };
 }

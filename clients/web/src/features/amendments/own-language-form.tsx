@@ -155,7 +155,9 @@ function translationOf({ id, title, currentVersion: version }: Text, { kind, par
   const own = version.languages.find((one) => one.locale === locale());
   const isIt = (one: { readonly paragraphId: string }): boolean => one.paragraphId === paragraphId;
   const outdated =
-    paragraphId === id ? own?.outdatedTitle : [...(own?.outdated ?? []), ...(own?.keptAfterCorrection ?? [])].find(isIt);
+    paragraphId === id
+      ? own?.outdatedTitle
+      : [...(own?.outdated ?? []), ...(own?.keptAfterCorrection ?? [])].find(isIt);
   if (outdated) return { text: outdated.text, isCurrent: false };
   const current = paragraphId === id ? title !== version.title && title : version.paragraphs.find(isIt)?.text;
   return { text: current || "", isCurrent: Boolean(current) };

@@ -40,41 +40,41 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
   return (
     <BoardContext value={board}>
       <TranslationScope of={{ agendaItemId: item.id }}>
-      <Dialogs>
-        <div className="facilitator board" data-phase-of-room={phase} data-part-shown={part}>
-          <Header roundTable={roundTable}>
-            <StripButtons part={part} show={show} />
-          </Header>
-          {(part === "agenda" || part === "speakers") && <Panel page={page} part={part} show={show} />}
-          <ErrorBoundary>{board && <Ungrouped />}</ErrorBoundary>
-          <main className="board-main">
-            {roundTable.resumesAt && (
-              <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
-            )}
-            {!isUnderWay && (
-              <p className="notice board-notice">
-                {t(item.breakout!.isOpen ? "board.elsewhere" : "board.ended")}
-                <button type="button" className="button is-small" onClick={() => chooseText(null)}>
-                  {current ? t("text.back", { number: current.position }) : t("page.back")}
-                </button>
-              </p>
-            )}
-            <page.StrawPolls />
-            {isUnderWay && item.presentation && (
-              <ErrorBoundary>
-                <Suspense>
-                  <Presentation id={item.presentation.id} mayPreside={mayPreside} key={item.presentation.id} />
-                </Suspense>
-              </ErrorBoundary>
-            )}
-            <ErrorBoundary>{board ? <Topics /> : <Loading error={live.error} retry={live.reload} />}</ErrorBoundary>
-            {Boolean(live.breakout?.ideas.size) && <BreakoutDownloads id={item.breakout!.id} />}
-            <ErrorBoundary>{board && <OnAllScreens />}</ErrorBoundary>
-          </main>
-          {board && isUnderWay ? <BoardSteps page={page} /> : <Steps roundTable={roundTable} />}
-          <Tabs part={part} show={show} />
-        </div>
-      </Dialogs>
+        <Dialogs>
+          <div className="facilitator board" data-phase-of-room={phase} data-part-shown={part}>
+            <Header roundTable={roundTable}>
+              <StripButtons part={part} show={show} />
+            </Header>
+            {(part === "agenda" || part === "speakers") && <Panel page={page} part={part} show={show} />}
+            <ErrorBoundary>{board && <Ungrouped />}</ErrorBoundary>
+            <main className="board-main">
+              {roundTable.resumesAt && (
+                <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
+              )}
+              {!isUnderWay && (
+                <p className="notice board-notice">
+                  {t(item.breakout!.isOpen ? "board.elsewhere" : "board.ended")}
+                  <button type="button" className="button is-small" onClick={() => chooseText(null)}>
+                    {current ? t("text.back", { number: current.position }) : t("page.back")}
+                  </button>
+                </p>
+              )}
+              <page.StrawPolls />
+              {isUnderWay && item.presentation && (
+                <ErrorBoundary>
+                  <Suspense>
+                    <Presentation id={item.presentation.id} mayPreside={mayPreside} key={item.presentation.id} />
+                  </Suspense>
+                </ErrorBoundary>
+              )}
+              <ErrorBoundary>{board ? <Topics /> : <Loading error={live.error} retry={live.reload} />}</ErrorBoundary>
+              {Boolean(live.breakout?.ideas.size) && <BreakoutDownloads id={item.breakout!.id} />}
+              <ErrorBoundary>{board && <OnAllScreens />}</ErrorBoundary>
+            </main>
+            {board && isUnderWay ? <BoardSteps page={page} /> : <Steps roundTable={roundTable} />}
+            <Tabs part={part} show={show} />
+          </div>
+        </Dialogs>
       </TranslationScope>
     </BoardContext>
   );

@@ -75,7 +75,13 @@ export function IdeaText({ idea, author, tabIndex, children }: IdeaTextProps) {
         {idea.editedAt && <span>{t("breakout.edited")}</span>}
         {children ?? (isNew && <span className="idea-new">{t("breakout.new")}</span>)}
       </p>
-      <TranslatedParagraph className="idea-words" id={idea.id} locale={idea.locale} text={idea.body} tabIndex={tabIndex} />
+      <TranslatedParagraph
+        className="idea-words"
+        id={idea.id}
+        locale={idea.locale}
+        text={idea.body}
+        tabIndex={tabIndex}
+      />
     </>
   );
 }

@@ -76,21 +76,21 @@ export default function Phone({ viewer, item, maySpeak, isSittingOver, isWide = 
       )}
       {breakout ? (
         <TranslationScope of={{ agendaItemId: item.id }}>
-        <Participation
-          participant={{
-            breakout,
-            change,
-            sendAnswer,
-            item,
-            seats: roundTable.seats,
-            name: nameOf(delegation),
-            mayPost: isOpen && delegation.kind === "MEMBER",
-            mayRank: isOpen && maySpeak,
-          }}
-          isWide={isWide}
-          report={breakout.ideas.size > 0 && <BreakoutDownloads id={breakout.id} />}
-          actionFor={maySpeak && !isItemOver ? draftButton : undefined}
-        />
+          <Participation
+            participant={{
+              breakout,
+              change,
+              sendAnswer,
+              item,
+              seats: roundTable.seats,
+              name: nameOf(delegation),
+              mayPost: isOpen && delegation.kind === "MEMBER",
+              mayRank: isOpen && maySpeak,
+            }}
+            isWide={isWide}
+            report={breakout.ideas.size > 0 && <BreakoutDownloads id={breakout.id} />}
+            actionFor={maySpeak && !isItemOver ? draftButton : undefined}
+          />
         </TranslationScope>
       ) : (
         <Loading error={error} retry={reload} />

@@ -15,10 +15,10 @@ export function TopicCard({ topic }: { readonly topic: Topic }) {
   const { mayGroup, namedTopicId } = useBoard();
   const heading = (
     <div className="topic-heading">
-    <h2>
-      <TopicTitle topic={topic} />
-    </h2>
-    <TopicLabel topic={topic} />
+      <h2>
+        <TopicTitle topic={topic} />
+      </h2>
+      <TopicLabel topic={topic} />
     </div>
   );
   return (

@@ -14,5 +14,10 @@ export const writtenTopic = ({ id, titles }: Topic): Written => ({
 export function writtenQuestion({ id, question, questionLocale: locale }: Breakout): Written | null {
   const first = locale && question[locale];
   if (!first) return null;
-  return { id, locale, texts: [first], typed: Object.fromEntries(Object.entries(question).filter(([, one]) => one !== first)) };
+  return {
+    id,
+    locale,
+    texts: [first],
+    typed: Object.fromEntries(Object.entries(question).filter(([, one]) => one !== first)),
+  };
 }

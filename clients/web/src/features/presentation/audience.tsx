@@ -30,28 +30,28 @@ export default function Audience({ id, mayFold = false }: AudienceProps) {
     polls.map((poll) => <PollCard key={poll.id} poll={poll} answerCount={answerCountOf(poll)} change={change} />);
   return (
     <TranslationScope of={{ agendaItemId: presentation.agendaItem.id }}>
-    <div className="presentation stack">
-      {cards(presentation.polls.filter(isOpen))}
-      {mayFold && (
-        <button
-          type="button"
-          className="button is-small presentation-fold"
-          aria-expanded={isUnfolded}
-          onClick={() => unfold(!isUnfolded)}
-        >
-          {t("presentation.andQuestions")} <Icon name="down" />
-        </button>
-      )}
-      {/* It does not fold under the hands of somebody who writes a question. */}
-      <div className="stack" hidden={mayFold && !isUnfolded} onInput={() => unfold(true)}>
-        <section className="panel stack" aria-label={t("presentation.about")}>
-          <About presentation={presentation} />
-        </section>
-        {cards(presentation.polls.filter((poll) => !isOpen(poll)))}
-        {presentation.mayRun && <PollControls presentation={presentation} />}
-        <Questions presentation={presentation} refetch={refetch} change={change} />
+      <div className="presentation stack">
+        {cards(presentation.polls.filter(isOpen))}
+        {mayFold && (
+          <button
+            type="button"
+            className="button is-small presentation-fold"
+            aria-expanded={isUnfolded}
+            onClick={() => unfold(!isUnfolded)}
+          >
+            {t("presentation.andQuestions")} <Icon name="down" />
+          </button>
+        )}
+        {/* It does not fold under the hands of somebody who writes a question. */}
+        <div className="stack" hidden={mayFold && !isUnfolded} onInput={() => unfold(true)}>
+          <section className="panel stack" aria-label={t("presentation.about")}>
+            <About presentation={presentation} />
+          </section>
+          {cards(presentation.polls.filter((poll) => !isOpen(poll)))}
+          {presentation.mayRun && <PollControls presentation={presentation} />}
+          <Questions presentation={presentation} refetch={refetch} change={change} />
+        </div>
       </div>
-    </div>
     </TranslationScope>
   );
 }

@@ -34,7 +34,9 @@ export default function Unreadable({ subjectIds = [], paragraphId, typedIn }: Un
   );
   if (left.length === 0) return null;
   const readers = list(
-    left.map(({ locale, readerCount: count }) => t("translation.readers", { language: t(`language.${locale}`), count })),
+    left.map(({ locale, readerCount: count }) =>
+      t("translation.readers", { language: t(`language.${locale}`), count }),
+    ),
   );
   return (
     <p className="notice is-warning unreadable" role="status">

@@ -58,6 +58,12 @@ async function loadIdeas(urql: Client, id: string): Promise<{ data?: TopicIdeas;
     if (topic.ideas.pageInfo.hasNextPage) continue;
     // Staff may read hidden names, but the room often sees the screen on which they write.
     const shown = topic.breakout.hidesNames ? ideas.map((idea) => ({ ...idea, delegation: null })) : ideas;
-    return { data: { topic, agendaItemId: topic.breakout.agendaItem.id, ideas: shown.sort((a, b) => b.supportCount - a.supportCount) } };
+    return {
+      data: {
+        topic,
+        agendaItemId: topic.breakout.agendaItem.id,
+        ideas: shown.sort((a, b) => b.supportCount - a.supportCount),
+      },
+    };
   }
 }

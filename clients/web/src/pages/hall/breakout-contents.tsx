@@ -35,7 +35,9 @@ export const languageOf = (locale: Locale): Language => locale.toLowerCase() as 
 export function wordingsOf(written: Written, { languages, wordsOf }: PartProps): Wording[] {
   const all = languages.map((language) => wordsOf(written, language)[0]!);
   const own = all.filter(({ locale }, index) => languageOf(locale!) === languages[index]!.language);
-  const shown = own.some(({ locale }) => locale === written.locale) ? own : [...own, { text: written.texts[0]!, locale: written.locale }];
+  const shown = own.some(({ locale }) => locale === written.locale)
+    ? own
+    : [...own, { text: written.texts[0]!, locale: written.locale }];
   return shown.map(({ text, locale }) => ({ text, language: languageOf(locale!) }));
 }
 

@@ -63,7 +63,10 @@ function Gathering(props: PartProps) {
   const newest = [...ideas.values()].slice(-NEWEST_IDEAS).reverse();
   return (
     <>
-      <Head title={question ? wordingsOf(question, props) : [{ text: item.title, language: undefined }]} breakout={breakout}>
+      <Head
+        title={question ? wordingsOf(question, props) : [{ text: item.title, language: undefined }]}
+        breakout={breakout}
+      >
         <b>{number(ideas.size)}</b>
         <br />
         {t("priorities.hall.ideas", { count: ideas.size })}
@@ -161,7 +164,8 @@ function Result({ ranking, ...props }: PartProps & { readonly ranking: Ranking }
   );
 }
 
-const allTitles = (props: PartProps): string => JSON.stringify(props.breakout.topics.map((one) => titlesOf(one, props)));
+const allTitles = (props: PartProps): string =>
+  JSON.stringify(props.breakout.topics.map((one) => titlesOf(one, props)));
 
 function Answers({ count, of }: { readonly count: number; readonly of: number }) {
   return (
