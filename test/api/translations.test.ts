@@ -126,6 +126,18 @@ describe("a translation", () => {
     });
   });
 
+  it("of an option follows its words when a straw poll is corrected, and never stands for another option", async () => {
+    const asked = { agendaItemId: room.agendaItemId, question: "When?", options: ["One month", "Three months"] };
+    const { strawPoll } = await expectSuccess(room.chair.mutate("openStrawPoll", asked, "strawPoll { id }"));
+    await translateAt(room, "One month", "Un mois");
+    await translateAt(room, "Three months", "Trois mois");
+    const input = { strawPollId: strawPoll.id, question: "When?", options: ["Three months", "Six months"] };
+    const corrected = await expectSuccess(room.chair.mutate("correctStrawPoll", input, "strawPoll { id }"));
+    expect(await readNode(room.kenya, corrected.strawPoll.id, "StrawPoll", "translations { part text }")).toEqual({
+      translations: [{ part: "1", text: "Trois mois" }],
+    });
+  });
+
   it("of a topic or a question is also its title in that language, and typed titles are outdated like others", async () => {
     const topicId = await createTopic(room.chair, breakoutId, "Seized assets");
     const rename = (title: string, locale: string): Promise<any> =>
@@ -139,6 +151,11 @@ describe("a translation", () => {
       { locale: "ES", isOutdated: true },
       { locale: "FR", isOutdated: true },
     ]);
+    // A report cannot mark a title as outdated, so only the one that staff have typed stays a title.
+    expect(await readNode(room.kenya, topicId, "IdeaTopic", "FR: title(locale: FR) ES: title(locale: ES)")).toEqual({
+      FR: "Frozen assets",
+      ES: "Bienes incautados",
+    });
     await rename("Bienes congelados", "ES");
     await translateAt(room, "Frozen assets", "Avoirs saisis"); // the translator may find that the words still fit
     expect(await translationsOf(topicId, "IdeaTopic")).toMatchObject([

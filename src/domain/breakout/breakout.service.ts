@@ -74,7 +74,7 @@ export async function resumeBreakoutOf(tx: Transaction, agendaItemId: string): P
 
 async function openBreakout(tx: Transaction, breakout: Breakout, input: BreakoutSettingsInput): Promise<Breakout> {
   const { changes, settings } = readSettings(breakout, input);
-  if (changes.title ?? changes.titleTranslations) await noteTypedTitle(tx, breakout, settings.locale);
+  if (changes.title ?? changes.titleTranslations) await noteTypedTitle(tx, "breakout", breakout, settings.locale);
   await tx.update(Breakout, { id: breakout.id }, { ...changes, isOpen: true, resumesWithItem: false });
   tx.publish(BreakoutOpenedEvent, breakout.roundTableId, { ...keysOf(breakout), ...settings });
   return tx.findOneByOrFail(Breakout, { id: breakout.id });
@@ -96,7 +96,7 @@ async function createBreakout(tx: Transaction, { id: agendaItemId, roundTableId 
 async function changeSettings(tx: Transaction, breakout: Breakout, input: BreakoutSettingsInput): Promise<Breakout> {
   const { changes, settings } = readSettings(breakout, input);
   if (Object.keys(changes).length === 0) return breakout;
-  if (changes.title ?? changes.titleTranslations) await noteTypedTitle(tx, breakout, settings.locale);
+  if (changes.title ?? changes.titleTranslations) await noteTypedTitle(tx, "breakout", breakout, settings.locale);
   await tx.update(Breakout, { id: breakout.id }, changes);
   tx.publish(BreakoutChangedEvent, breakout.roundTableId, { ...keysOf(breakout), ...settings });
   return tx.findOneByOrFail(Breakout, { id: breakout.id });

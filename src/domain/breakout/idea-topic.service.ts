@@ -66,7 +66,7 @@ export class IdeaTopicService {
       requireNotRemoved(topic); // the title was meant for this topic, not for the one that it has become
       if (writtenTitle(topic, locale) === title) return topic;
 
-      await noteTypedTitle(tx, topic, locale);
+      await noteTypedTitle(tx, "idea_topic", topic, locale);
       await tx.update(IdeaTopic, { id: topic.id }, withTitle(topic, locale, title));
       const payload = { ...keysOf(access.breakout), topicId: topic.id, title, locale };
       tx.publish(events.IdeaTopicRenamedEvent, topic.roundTableId, payload);

@@ -116,7 +116,7 @@ export class StrawPollService {
       const { roundTableId, agendaItemId, versionId, paragraphId } = poll;
       const subject = { roundTableId, agendaItemId, versionId, paragraphId };
       const corrected = await ask(tx, { id: uuidv7(), ...subject, ...words, locale, replacesId: id });
-      await copyTranslationsTo(tx, poll, corrected.id);
+      await copyTranslationsTo(tx, poll, corrected.id, words.ownOptions ?? []);
       return corrected;
     });
   }

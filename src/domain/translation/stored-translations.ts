@@ -44,10 +44,12 @@ export async function forgetTranslations(
   await tx.query(FORGET, [subjectIds]);
 }
 
+// An option's translation follows its words to their new place. Under other words it would lead to wrong answers.
 const COPY = `
   INSERT INTO translation (subject_id, part, locale, is_by_machine, round_table_id, text, original, original_locale, wording_hash, saved_by_id, saved_at)
-  SELECT $2, part, locale, is_by_machine, round_table_id, text, original, original_locale, wording_hash, saved_by_id, saved_at
-  FROM translation WHERE subject_id = $1 RETURNING 1`;
+  SELECT $2, CASE WHEN part = '' THEN '' ELSE array_position($3::text[], original)::text END,
+    locale, is_by_machine, round_table_id, text, original, original_locale, wording_hash, saved_by_id, saved_at
+  FROM translation WHERE subject_id = $1 AND (part = '' OR original = ANY($3)) ON CONFLICT DO NOTHING RETURNING 1`;
 
 /** Gives the translations of an idea or a straw poll to the one that replaces it. */
 export async function copyTranslationsTo(
@@ -58,9 +60,10 @@ export async function copyTranslationsTo(
     agendaItemId,
   }: { readonly id: string; readonly roundTableId: string; readonly agendaItemId: string },
   subjectId: string,
+  options: readonly string[] = [],
 ): Promise<void> {
   await lockTranslations(tx, roundTableId);
-  const copies: unknown[] = await tx.query(COPY, [id, subjectId]);
+  const copies: unknown[] = await tx.query(COPY, [id, subjectId, options]);
   if (copies.length > 0)
     publishTranslations(tx, [{ subjectId, roundTableId, agendaItemId, recommendationId: null, audience: "PUBLIC" }]);
 }
@@ -79,14 +82,26 @@ const KEEP_TYPED = `
   ON CONFLICT (subject_id, part, locale, is_by_machine) DO UPDATE
   SET text = excluded.text, original = excluded.original, saved_by_id = NULL WHERE t.text <> excluded.text`;
 
+const takeFromTitles = (table: string): string => `
+  UPDATE ${table} SET title_translations = title_translations - ARRAY(
+    SELECT lower(locale) FROM translation WHERE subject_id = $1 AND NOT is_by_machine AND saved_by_id IS NOT NULL) WHERE id = $1`;
+
 /**
  * Call it before the title of a topic or a breakout is written in a language. A new original outdates the titles that were
- * typed in the other languages, and a typed one is current.
+ * typed in the other languages, and a typed one is current. What the desk has saved then stops being a title, because reports
+ * and records cannot mark it as outdated.
  */
-export async function noteTypedTitle(tx: EntityManager, row: Titled, locale: Locale): Promise<void> {
+export async function noteTypedTitle(
+  tx: EntityManager,
+  table: "idea_topic" | "breakout",
+  row: Titled,
+  locale: Locale,
+): Promise<void> {
   const { id, roundTableId, title, titleTranslations } = row;
   if (title === null || Object.keys(titleTranslations).length === 0) return;
-  if (locale === row.locale) await tx.query(KEEP_TYPED, [id, roundTableId, title, locale, titleTranslations]);
-  else
+  if (locale === row.locale) {
+    await tx.query(KEEP_TYPED, [id, roundTableId, title, locale, titleTranslations]);
+    await tx.query(takeFromTitles(table), [id]);
+  } else
     await tx.query("DELETE FROM translation WHERE subject_id = $1 AND locale = $2 AND NOT is_by_machine", [id, locale]);
 }
