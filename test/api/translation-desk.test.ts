@@ -302,6 +302,31 @@ describe("a text at the desk", () => {
     expect((await frenchOf(room.kenya, id)).paragraphs[1]).toBe("Prie de faire rapport.");
   });
 
+  it("leaves the title of a checked language to the secretariat", async () => {
+    const room = await openDesk(server);
+    const recommendationId = await propose(room);
+    const title = await taskFor(room.translator, room.id, "Quick replies");
+    const input = { recommendationId, expectedVersion: 1, locale: "FR", text: `${EXHORTE}\n\nDemande un rapport.` };
+    await expectSuccess(room.secretariat.mutate("fileTranslation", { ...input, isConformed: true }));
+    expect(await taskFor(room.translator, room.id, "Quick replies")).toBeUndefined();
+    expect(await saveTask(room.translator, title, "Réponses")).toMatchObject({ reason: "TRANSLATION_CONFORMED" });
+  });
+
+  it("does not let an amendment's translation undo a colleague's correction of its paragraph", async () => {
+    const room = await openDesk(server);
+    await replaceWords(room.kenya, await propose(room), "six", "three");
+    const paragraph = await taskFor(room.translator, room.id, URGES);
+    await expectSuccess(saveTask(room.translator, paragraph, EXHORTE.replace("Exhorte", "Invite")));
+    const amendment = (): Promise<any> => taskFor(room.translator, room.id, URGES.replace("six", "three"));
+    const opened = await amendment();
+    await translateAt(room, URGES, "Insta a los Estados a responder en seis meses;", "ES");
+    expect((await amendment()).wordingHash).toBe(opened.wordingHash);
+    await expectSuccess(saveTask(room.chair, paragraph, EXHORTE));
+    const stale = opened.earlierText.replace("six", "trois");
+    expect(await saveTask(room.translator, opened, stale)).toMatchObject({ reason: "ORIGINAL_CHANGED" });
+    await expectSuccess(saveTask(room.translator, await amendment(), EXHORTE.replace("six", "trois")));
+  });
+
   it("offers an amendment as a change of its paragraph's translation, and the changed paragraph after an agreement", async () => {
     const room = await openDesk(server);
     const id = await propose(room);

@@ -117,9 +117,12 @@ describeInBrowser("a room that shares no language", () => {
     await button(fr, "Enregistrer la modification").click();
     await expectText(idea(en, LABORATORY.en), "Translation out of date");
     await expectText(hall.locator(".hall-ideas"), `${LABORATORY.en} (out of date)`);
+    await desk.getByRole("button", { name: /deux laboratoires Into English/ }).click();
+    await expectValue(() => desk.getByLabel("Into English").inputValue(), LABORATORY.en);
     await button(fr, "Retirer").click();
     await button(fr, "Retirer l’idée").click();
     await expectCount(idea(en, LABORATORY.en), 0);
+    await expectText(desk.getByRole("alert"), "This is no longer in your queue");
 
     // Topics, priorities and a straw poll
     const [{ id: ideaId }] = await table.readIdeas("id");

@@ -61,7 +61,7 @@ export class DeskService {
       const passage = await requirePassage(tx, input);
       const { subjectId, part, original, originalLocale } = passage;
       requireTarget(conference, passage, locale);
-      requireSameWording(passage, input.wordingHash);
+      requireSameWording(passage, input);
       const sent = requireText("text", input.text, lengthLimitOf(passage));
       const task = taskOf(passage, locale);
       const isDraft = isByMachine && passage.inText !== undefined;
@@ -163,12 +163,12 @@ async function lockTask(tx: Transaction, viewer: Viewer, input: TranslationTaskI
   return { ...desk, proposal: proposal && (await tx.findOneByOrFail(Proposal, { id })) };
 }
 
-function requireSameWording(passage: DeskPassage, wordingHash: string): void {
-  if (wordingHash !== wordingHashOf(passage))
+function requireSameWording(passage: DeskPassage, { locale, wordingHash }: SaveTranslationInput): void {
+  if (wordingHash !== wordingHashOf(passage, locale))
     refuseState(
       "ORIGINAL_CHANGED",
       "CHANGED",
-      "The original has changed meanwhile. Compare your translation with it, and save again.",
+      "The original, or the translation that an amendment changes, has changed meanwhile. Compare your translation with it, and save again.",
     );
 }
 

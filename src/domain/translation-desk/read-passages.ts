@@ -46,6 +46,15 @@ const touchesFocus = (a: string): string => `(
   r.focus_id IN (${a}.paragraph_id, ${a}.after_paragraph_id)
   OR ${a}.changes @> jsonb_build_array(jsonb_build_object('paragraphId', r.focus_id::text)) AND r.focus_id IS NOT NULL)`;
 
+/** What the amendment `a` to the text `r` changes, as `inText.bases`. */
+const BASES = `(
+  SELECT json_object_agg(locale, digest) FROM (
+    SELECT locale, md5(string_agg(text, ' ' ORDER BY text)) AS digest FROM (
+      SELECT locale, text FROM paragraph_text WHERE version_id = r.version_id AND paragraph_id = ANY(
+        ARRAY(SELECT (c ->> 'paragraphId')::uuid FROM jsonb_array_elements(a.changes) c) || a.paragraph_id)
+      UNION ALL SELECT locale, text FROM amendment_text WHERE amendment_id = a.parent_id
+    ) t GROUP BY locale) d)`;
+
 /** The titles, paragraphs and open amendments of texts that await a decision. `typed` has their current translations. */
 const textPassages = (ofText: string, ofPassage: string): string => `
   WITH r AS (
@@ -63,22 +72,23 @@ const textPassages = (ofText: string, ofPassage: string): string => `
     p.id AS "recommendationId", p.words AS original, p.original_locale AS "originalLocale", coalesce(p.typed, '{}') AS typed,
     'PUBLIC' AS audience, true AS "isWanted", coalesce(p.is_on_screen, false) AS "isOnScreen", p.delegation_id AS "delegationId",
     p.written_at AS "writtenAt", ${STORED_WORDS} AS stored,
-    json_build_object('symbol', p.symbol, 'versionId', p.version_id, 'position', p.position, 'conformed', p.conformed) AS "inText"
+    json_build_object('symbol', p.symbol, 'versionId', p.version_id, 'position', p.position, 'conformed', p.conformed, 'bases', p.bases) AS "inText"
   FROM (
     SELECT r.*, 'TITLE' AS kind, r.id AS subject_id, '' AS part, r.title AS words, r.title_translations AS typed,
-      r.is_shown OR r.is_voted_on AS is_on_screen, NULL::uuid AS delegation_id, r.created_at AS written_at, 0 AS position
+      r.is_shown OR r.is_voted_on AS is_on_screen, NULL::uuid AS delegation_id, r.created_at AS written_at, 0 AS position, NULL::json AS bases
     FROM r
     UNION ALL
     SELECT r.*, 'PARAGRAPH', r.id, g.paragraph_id::text, o.text,
       (SELECT jsonb_object_agg(lower(locale), text) FROM paragraph_text
        WHERE version_id = r.version_id AND paragraph_id = g.paragraph_id AND locale <> r.original_locale),
-      r.focus_id = g.paragraph_id OR r.is_voted_on, NULL, r.created_at, g.position
+      r.focus_id = g.paragraph_id OR r.is_voted_on, NULL, r.created_at, g.position, NULL
     FROM r JOIN recommendation_paragraph g ON g.version_id = r.version_id
     JOIN paragraph_text o ON o.version_id = r.version_id AND o.paragraph_id = g.paragraph_id AND o.locale = r.original_locale
     UNION ALL
     SELECT r.*, 'AMENDMENT', a.id, '', coalesce(a.amended_text, a.text),
       (SELECT jsonb_object_agg(lower(locale), text) FROM amendment_text WHERE amendment_id = a.id),
-      ${touchesFocus("a")} OR ${touchesFocus("b")} OR a.state = 'PUT_TO_VOTE', a.proposed_by_id, a.proposed_at, a.number
+      ${touchesFocus("a")} OR ${touchesFocus("b")} OR a.state = 'PUT_TO_VOTE', a.proposed_by_id, a.proposed_at, a.number,
+      ${BASES}
     FROM r JOIN amendment a ON a.recommendation_id = r.id LEFT JOIN amendment b ON b.id = a.parent_id
     WHERE a.settled_at IS NULL AND a.text IS NOT NULL AND (a.changes IS NULL OR EXISTS (
       SELECT FROM jsonb_array_elements(a.changes) c WHERE c ->> 'text' IS NOT NULL AND NOT c ? 'lost'))

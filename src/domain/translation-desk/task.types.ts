@@ -95,7 +95,7 @@ export class TranslationTask {
     this.locale = locale;
     this.original = passage.original;
     this.originalLocale = passage.originalLocale;
-    this.wordingHash = wordingHashOf(passage);
+    this.wordingHash = wordingHashOf(passage, task.locale);
     this.text = task.text;
     this.machineText = task.machineText;
     this.urgency = urgencyOf(task, queue);

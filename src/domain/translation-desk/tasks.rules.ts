@@ -11,6 +11,8 @@ export interface DeskPassage extends Passage {
     readonly versionId: string;
     readonly position: number;
     readonly conformed: readonly Locale[];
+    /** For an amendment: a digest of the translations that it changes, by language. */
+    readonly bases?: Readonly<Partial<Record<Locale, string>>> | null;
   };
   readonly proposal?: ProposedWords;
 }
@@ -53,7 +55,14 @@ export interface Task {
 }
 
 export function tasksOf(passages: readonly DeskPassage[], locales: readonly Locale[]): Task[] {
-  return passages.flatMap((passage) => targetsOf(passage, locales).map((locale) => taskOf(passage, locale)));
+  return passages.flatMap((passage) =>
+    targetsOf(passage, locales).flatMap((locale) => (isChecked(passage, locale) ? [] : taskOf(passage, locale))),
+  );
+}
+
+/** A checked translation of a text changes only on the secretariat's page, also if it lacks its title. */
+function isChecked({ kind, inText }: DeskPassage, locale: Locale): boolean {
+  return kind !== PassageKind.AMENDMENT && inText?.conformed.includes(locale) === true;
 }
 
 export function taskOf(passage: DeskPassage, locale: Locale): Task {
@@ -84,9 +93,10 @@ export const keyOf = ({ subjectId, part }: Pick<Passage, "subjectId" | "part">, 
   `${subjectId} ${part} ${locale}`;
 
 /** Identifies the words of a passage, so that no translation is saved for others than those that were read. */
-export function wordingHashOf({ original, proposal }: DeskPassage): string {
-  // The wording of a proposal replaces the whole paragraph, so it holds only for the one that was read.
-  return hash("sha256", proposal ? JSON.stringify([original, proposal.currentOriginal]) : original, "base64url");
+export function wordingHashOf({ original, proposal, inText }: DeskPassage, locale: Locale): string {
+  // A proposal's wording and an amendment's translation replace the whole paragraph, so they hold only for the one that was read.
+  const base = proposal ? proposal.currentOriginal : inText?.bases?.[locale];
+  return hash("sha256", JSON.stringify([original, base]), "base64url");
 }
 
 /** What decides the place of a task besides the task itself. */
@@ -111,7 +121,7 @@ export function selectTasks(
   circumstances: Circumstances,
 ): Task[] {
   if (filter === TranslationTaskFilter.DONE)
-    return tasks.filter(canBeCorrected).sort((a, b) => b.savedAt! - a.savedAt!);
+    return tasks.filter(({ savedAt }) => savedAt !== null).sort((a, b) => b.savedAt! - a.savedAt!);
   const open = tasks.filter((task) =>
     filter === TranslationTaskFilter.OPEN ? task.text === null : needsMachine(task),
   );
@@ -119,11 +129,6 @@ export function selectTasks(
     .map((task) => ({ task, place: placeOf(task, circumstances) }))
     .sort((a, b) => comparePlaces(a.place, b.place))
     .map(({ task }) => task);
-}
-
-/** A checked translation of a text changes only on the secretariat's page. */
-function canBeCorrected({ passage, locale, savedAt }: Task): boolean {
-  return savedAt !== null && (passage.kind === PassageKind.AMENDMENT || !passage.inText?.conformed.includes(locale));
 }
 
 const URGENCIES = Object.values(TranslationUrgency);

@@ -1,6 +1,6 @@
 /** Files a translation part by part, so that readers get each paragraph at once. The recommendation must be locked and votable. */
 import type { Transaction } from "../../../event-log/transactions.js";
-import { languageTag, type Locale } from "../../../platform/graphql/locale.js";
+import type { Locale } from "../../../platform/graphql/locale.js";
 import {
   readConformity,
   readFiledParagraphs,
@@ -11,7 +11,7 @@ import {
 } from "../filed-translations.js";
 import { joinText } from "../paragraphs.rules.js";
 import { withoutTypedNumbers } from "../reading/read-paragraphs.rules.js";
-import { Conformity, RecommendationVersion } from "../recommendation-version.entity.js";
+import { RecommendationVersion } from "../recommendation-version.entity.js";
 import { PARAGRAPHS_CONTENT, TEXT_ROWS } from "../recommendation.audit.js";
 import type { Recommendation } from "../recommendation.entity.js";
 import { TranslationFiledEvent } from "../recommendation.events.js";
@@ -52,21 +52,19 @@ export async function fileParagraph(
     await saveTranslation(tx, versionId, locale, paragraphs, false, by);
     await tx.audit(TEXT_ROWS, { version_id: versionId, locale });
   }
-  announce(tx, recommendation, locale, false);
+  announce(tx, recommendation, locale);
   return text;
 }
 
-/** A conformed translation can get a title only if it has none. */
 export async function fileTitle(
   tx: Transaction,
   recommendation: Recommendation,
   locale: Locale,
   title: string,
 ): Promise<string> {
-  const conformity = await readConformity(tx, await currentVersionId(tx, recommendation), locale);
-  if (recommendation.titleTranslations[languageTag(locale)] !== undefined) requireDraft(conformity);
+  requireDraft(await readConformity(tx, await currentVersionId(tx, recommendation), locale));
   await saveTitle(tx, recommendation, locale, title);
-  announce(tx, recommendation, locale, conformity === Conformity.CONFORMED);
+  announce(tx, recommendation, locale);
   return title;
 }
 
@@ -74,11 +72,11 @@ async function currentVersionId(tx: Transaction, { id, currentVersion }: Recomme
   return (await tx.findOneByOrFail(RecommendationVersion, { recommendationId: id, number: currentVersion })).id;
 }
 
-function announce(
-  tx: Transaction,
-  { id, roundTableId, currentVersion }: Recommendation,
-  locale: Locale,
-  conformed: boolean,
-): void {
-  tx.publish(TranslationFiledEvent, roundTableId, { recommendationId: id, version: currentVersion, locale, conformed });
+function announce(tx: Transaction, { id, roundTableId, currentVersion }: Recommendation, locale: Locale): void {
+  tx.publish(TranslationFiledEvent, roundTableId, {
+    recommendationId: id,
+    version: currentVersion,
+    locale,
+    conformed: false,
+  });
 }

@@ -5,6 +5,7 @@ import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
 import { aroundChanges } from "../../parts/text/around-changes.js";
+import { compare, type Piece } from "../../parts/text/compare.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { writtenIn } from "../../parts/written-in.js";
@@ -27,7 +28,7 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
     live !== undefined &&
     (live.wordingHash !== opened.wordingHash || (live.text !== null && live.text !== opened.text));
   const task = live && !isChanged && live.text === opened.text ? live : opened;
-  const isGone = !live && opened.text === null && desk.open.length < LISTED_TASKS;
+  const isGone = work.isGone || (!live && opened.text === null && desk.open.length < LISTED_TASKS);
   const { draft, figures, isAsking, problem, isBusy, submit } = useSaving(task, work);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
@@ -64,13 +65,9 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
             </p>
           </div>
         </div>
-        {task.missedPieces.length > 0 && (
-          <p className="notice is-warning">
-            {t("queue.missed")}{" "}
-            <bdi {...writtenIn(task.locale)}>
-              <Pieces pieces={aroundChanges(task.missedPieces)} />
-            </bdi>
-          </p>
+        {task.missedPieces.length > 0 && <Missed task={task} words={t("queue.missed")} pieces={task.missedPieces} />}
+        {draft.before !== "" && draft.before !== draft.present && (
+          <Missed task={task} words={t("queue.startChanged")} pieces={compare(draft.before, draft.present)} />
         )}
         <div role="status">
           {figures && (
@@ -97,6 +94,26 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
         </button>
       </div>
     </form>
+  );
+}
+
+/** Changes that the words in the field must keep. */
+function Missed({
+  task,
+  words,
+  pieces,
+}: {
+  readonly task: Task;
+  readonly words: string;
+  readonly pieces: readonly Piece[];
+}) {
+  return (
+    <p className="notice is-warning">
+      {words}{" "}
+      <bdi {...writtenIn(task.locale)}>
+        <Pieces pieces={aroundChanges(pieces)} />
+      </bdi>
+    </p>
   );
 }
 

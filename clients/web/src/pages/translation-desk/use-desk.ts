@@ -7,7 +7,7 @@ import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { locale, LOCALES } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { useStore } from "../../parts/use-store.js";
-import { type Desk, keyOf, nextTask, type Task } from "./tasks.js";
+import { type Desk, findTask, keyOf, nextTask, type Task } from "./tasks.js";
 
 const LANGUAGES_KEY = "rotunda.translatesInto";
 /** The server forgets a claim after a minute. */
@@ -47,6 +47,8 @@ export function useDesk(id: string, into: readonly Locale[] | null) {
 export interface Work {
   /** As it was when it was opened, so that nothing changes under the translator's hands. */
   readonly task: Task | null;
+  /** Whether the server has said that the task no longer exists. A long queue does not show that. */
+  readonly isGone: boolean;
   /** What the user has saved last, with the saved words. */
   readonly saved: Task | null;
   readonly open: (task: Task) => void;
@@ -70,9 +72,10 @@ export function useWork(roundTableId: string, desk: Desk): Work {
     const timer = setTimeout(() => setWaited(true), QUEUE_WAIT_MS);
     return () => clearTimeout(timer);
   }, [saved]);
-  useClaim(roundTableId, task);
+  const isGone = useClaim(roundTableId, task, task !== null && findTask(desk, task) !== undefined);
   return {
     task,
+    isGone,
     saved,
     open,
     skip: () => {
@@ -88,20 +91,27 @@ export function useWork(roundTableId: string, desk: Desk): Work {
   };
 }
 
-/** A claim is only a courtesy, so a failure is not shown. A hidden tab lets it lapse. */
-function useClaim(roundTableId: string, task: Task | null): void {
+/** A claim is only a courtesy, so a failure is not shown. A hidden tab lets it lapse. Returns whether the task has gone. */
+function useClaim(roundTableId: string, task: Task | null, isListed: boolean): boolean {
+  const [goneId, setGoneId] = useState<string>();
   const { urql } = useApp().api.uncached;
   const { subjectId, part = "", locale: into } = task ?? {};
   useEffect(() => {
     if (!subjectId || !into) return;
     const input = { roundTableId, task: { subjectId, part, locale: into } };
-    const take = (): void => void (document.hidden || urql.mutation(DeskTakeTaskDocument, { input }).toPromise());
+    const take = (): void => {
+      if (document.hidden) return;
+      void urql.mutation(DeskTakeTaskDocument, { input }).then(({ data }) => {
+        if (data?.takeTranslationTask.__typename === "NotFound") setGoneId(subjectId + part);
+      });
+    };
     const timer = setInterval(take, CLAIM_AGAIN_MS);
     take();
     return () => clearInterval(timer);
-  }, [urql, roundTableId, subjectId, part, into]);
+  }, [urql, roundTableId, subjectId, part, into, isListed]);
   useEffect(
     () => () => void urql.mutation(DeskTakeTaskDocument, { input: { roundTableId } }).toPromise(),
     [urql, roundTableId],
   );
+  return !isListed && goneId === `${subjectId}${part}`;
 }
