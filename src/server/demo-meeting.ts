@@ -64,7 +64,7 @@ export class DemoMeeting {
 
   constructor(private readonly dependencies: Dependencies) {}
 
-  /** Returns the meeting that is under way, or begins one. From now on its delegations write in the chosen language. */
+  /** Returns the meeting that is under way, or begins one. From now on its texts are drafted in the chosen language. */
   enter(chosen?: DemoLanguage): Promise<ReadyMeeting> {
     const entry = this.entries.then(async () => {
       const language = chosen ?? this.language;

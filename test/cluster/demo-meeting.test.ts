@@ -1,11 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
+import { languageOf } from "../../clients/rehearsal/demo/languages.js";
 import { Visitor } from "../support/demo-meeting.js";
 import { eventually } from "../support/eventually.js";
 import { useProductionServer } from "../support/production-server.js";
 import { volume } from "../support/quick.mjs";
 import { type TestServer, useServer } from "../support/server.js";
 import { step } from "../support/step.js";
+import { tasksOf } from "../support/translation-desk.js";
 
 const FAST = { demoSecond: 100, checkDemoAudience: 50, demoIdle: 2_000 };
 const LONG = 600_000;
@@ -36,7 +38,7 @@ describe("the live meeting of the demo", () => {
   });
 
   it(
-    "plays while somebody watches, in their language, from ideas to adopted texts, and can be repeated",
+    "plays while somebody watches, from ideas to adopted texts, and can be repeated",
     async () => {
       const [hall, desk] = await Promise.all([
         Visitor.enter(server, "hall", "fr"),
@@ -61,14 +63,30 @@ describe("the live meeting of the demo", () => {
         const text = await hall.until("a decision", ({ agendaItems }) =>
           agendaItems[0].recommendations.find(({ state }: any) => state === "FORWARDED"),
         );
-        const [first] = (await hall.read()).agendaItems;
-        expect(first.breakout.ideas.nodes.map(({ body }: any) => body)).toContain(
-          "Les postes isolés sont privés de courant plusieurs heures par jour.",
-        );
         expect(text.comments.nodes).toHaveLength(3);
         expect(text.amendments.map(({ state }: any) => state).sort()).toEqual(["ADOPTED", "ADOPTED", "WITHDRAWN"]);
         expect(text.currentVersion.text).toContain("dans un délai de douze mois");
         expect(text.ballots.at(-1)).toMatchObject({ turnout: { voted: 46 }, decision: { outcome: "ADOPTED" } });
+      });
+
+      await step("delegations write and read in their own languages, and everything is translated", async () => {
+        const isTranslated = ({ translations }: any) => translations.length === 3;
+        const { breakout, recommendations } = await hall.until(
+          "translations",
+          ({ agendaItems: [first] }) =>
+            [...first.breakout.ideas.nodes, ...first.recommendations[0].comments.nodes].every(isTranslated) && first,
+        );
+        const ideas: any[] = breakout.ideas.nodes;
+        expect(ideas.map(({ locale }) => locale)).toEqual(ideas.map((one) => languageOf(one.delegation.country.code)));
+        expect(new Set(ideas.map(({ locale }) => locale)).size).toBeGreaterThanOrEqual(3);
+        expect(new Set(recommendations[0].comments.nodes.map(({ locale }: any) => locale)).size).toBeGreaterThan(1);
+        const inFrench = ideas.map(
+          ({ body, translations }) => translations.find((one: any) => one.locale === "FR")?.text ?? body,
+        );
+        expect(inFrench).toContain("Les postes isolés sont privés de courant plusieurs heures par jour.");
+        const query = "query ($id: ID!) { translationDesk(roundTableId: $id) { languages { readerCount } } }";
+        const { languages } = (await desk.client.send(query, { id: desk.roundTableId })).data.translationDesk;
+        expect(languages.reduce((sum: number, { readerCount }: any) => sum + readerCount, 0)).toBe(46);
       });
 
       await step("bilateral meetings have tables, and countries have reported on the last conclusion", async () => {
@@ -107,8 +125,9 @@ describe("the live meeting of the demo", () => {
         const next = await Visitor.enter(server, "hall", "ar");
         watch = next.follow();
         expect(next.conferenceId).not.toBe(hall.conferenceId);
-        await next.until("an Arabic idea", ({ agendaItems }) =>
-          /[\u0600-\u06ff]/.test(agendaItems[0].breakout?.ideas.nodes[0]?.body),
+        await next.until(
+          "an Arabic text",
+          ({ agendaItems }) => agendaItems[0].recommendations[0]?.currentVersion.originalLocale === "AR",
         );
         expect((await hall.read()).agendaItems[0].recommendations).toMatchObject([{ state: "FORWARDED" }]);
         expect(await demoCount()).toBe(3);
@@ -190,6 +209,17 @@ describe("the simulated delegations", () => {
           item.recommendations[0].comments.nodes.some(({ parentId }: any) => parentId === comment.id),
         );
         text = proposed;
+      });
+
+      await step("only the words of the visitor wait at the desk", async () => {
+        const waiting = async () => {
+          await sleep(300);
+          const tasks = await tasksOf(chair.client, chair.roundTableId, null);
+          const ofItem = tasks.filter(({ itemPosition }) => itemPosition === 4);
+          return ofItem.map(({ original }) => original).sort();
+        };
+        await eventually(async () => (await waiting()).length <= 6, 60_000, "the prepared translations");
+        expect(await waiting()).toEqual([...Array(3).fill("More scanners."), ...Array(3).fill("Who pays?")]);
       });
 
       await step("they take positions on the amendment of a visitor", async () => {

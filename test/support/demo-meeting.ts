@@ -8,10 +8,12 @@ const STATE = `query ($id: ID!) {
     agendaItems {
       id state
       speakersList { interventions { id state } }
-      breakout { id isOpen ranking { isOpen } ideas(first: 100) { nodes { id body supportCount topic { title } } } }
+      breakout { id isOpen ranking { isOpen } ideas(first: 100) { nodes {
+        id body locale delegation { country { code } } translations { locale text } supportCount topic { title }
+      } } }
       recommendations {
-        id state title(locale: EN) currentVersion { number text(locale: FR) paragraphs { paragraphId } }
-        comments(first: 100) { nodes { id body parentId } }
+        id state title(locale: EN) currentVersion { number originalLocale text(locale: FR) paragraphs { paragraphId } }
+        comments(first: 100) { nodes { id body locale translations { locale } parentId } }
         amendments { id state supporterIds }
         ballots { id state turnout { voted } decision { outcome } }
       }

@@ -106,6 +106,8 @@ describeInBrowser("the demo", () => {
           await eventually("moving votes", async () => counts.add(await marks.count()).size > 3, PATIENCE);
           for (const words of ["posts an idea", "comments", "proposes a change"])
             await page.locator(".watch-side li").getByText(words, { exact: true }).first().waitFor();
+          const fromArabic = page.locator(".watch-side li", { hasText: "Translated from Arabic" }).last();
+          await fromArabic.locator('p[lang="en"]:not(.translation-label)').waitFor();
           await expectAccessible(page, "the page that watches");
         });
 

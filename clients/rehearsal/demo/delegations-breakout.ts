@@ -17,12 +17,11 @@ export function breakoutActivities(scene: Scene): Activity[] {
 }
 
 function postIdeas(scene: Scene, { id: breakoutId, ideas }: Breakout): Action[] {
-  const { locale } = scene;
   const authorIds = new Set(nodesOf(ideas).map(({ delegation }) => delegation?.id));
   return ideasOfStory(scene)
     .filter(({ author }) => !authorIds.has(author.delegationId))
-    .map(({ author, kind, body }) =>
-      action(scene, author.head, "PostIdea", { breakoutId, kind, locale, body: textIn(body, locale) }),
+    .map(({ author: { head, locale }, kind, body }) =>
+      action(scene, head, "PostIdea", { breakoutId, kind, locale, body: textIn(body, locale) }),
     );
 }
 

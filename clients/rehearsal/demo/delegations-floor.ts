@@ -5,10 +5,12 @@ import { opponentsOf } from "./delegations-text.js";
 import { type Activity, action, type Action, inTurn, type Member, type Scene } from "./scene.js";
 import type { Ballot } from "./state.js";
 
-/** Returns what the delegations do when the chair turns to them: they ask for the floor, answer a straw poll and vote. */
+/** Returns what the delegations do in the room: they name their language, ask for the floor, answer a straw poll and vote. */
 export function floorActivities(scene: Scene): Activity[] {
-  const { ballot, cast } = scene;
+  const { ballot, cast, roundTableId } = scene;
+  const languages = cast.map(({ head, locale }) => action(scene, head, "SetReadingLanguage", { roundTableId, locale }));
   return [
+    { name: "languages", seconds: 0.02, actions: languages },
     { name: "floor", seconds: 0.5, actions: requestFloor(scene) },
     { name: "straw poll", seconds: 6 / cast.length, actions: answerStrawPoll(scene) },
     {

@@ -86,10 +86,10 @@ function sponsor(scene: Scene, { id: recommendationId, sponsors, ballots }: Text
 }
 
 function postRemarks(scene: Scene, { id: recommendationId, comments, currentVersion }: Text): Action[] {
-  const { locale, cast } = scene;
+  const { cast } = scene;
   const authorIds = new Set(nodesOf(comments).map(({ author }) => author.delegation?.id));
   return REMARKS.flatMap(({ paragraph, body }, index) => {
-    const { delegationId, head } = cast[FIRST_COMMENTER + index]!;
+    const { delegationId, head, locale } = cast[FIRST_COMMENTER + index]!;
     const { paragraphId } = currentVersion.paragraphs[paragraph]!;
     // The page that watches the meeting is an observer, and reads only public comments.
     const input = { recommendationId, paragraphId, locale, body: textIn(body, locale), audience: "PUBLIC" };
@@ -124,7 +124,8 @@ function proposeChanges(scene: Scene, { id: recommendationId, amendments, curren
 
 /** Each comment that begins a thread finds support, and that of a visitor gets a reply too. */
 function answerComments(scene: Scene, { id: recommendationId, comments }: Text): Action[] {
-  const { locale, cast } = scene;
+  const { cast } = scene;
+  const { head: proposer, locale } = cast[0]!;
   const all = nodesOf(comments);
   return all.toReversed().flatMap(({ id, parentId, author, supportCount }) => {
     if (parentId !== null) return [];
@@ -133,7 +134,7 @@ function answerComments(scene: Scene, { id: recommendationId, comments }: Text):
     const reply = { recommendationId, parentId: id, locale, body: textIn(REPLY, locale) };
     const supporters = cast.slice(-2).slice(supportCount);
     return [
-      ...(needsReply ? [action(scene, cast[0]!.head, "CommentOnParagraph", reply)] : []),
+      ...(needsReply ? [action(scene, proposer, "CommentOnParagraph", reply)] : []),
       ...supporters.map(({ head }) => action(scene, head, "SupportComment", { commentId: id, isSupported: true })),
     ];
   });

@@ -38,6 +38,13 @@ query DemoBallot($id: ID!) {
     eligibleDelegations { hasVoted delegation { id } }
   }
 }
+query DemoTasks($roundTableId: ID!) {
+  translationDesk(roundTableId: $roundTableId) {
+    ar: tasks(locales: [AR], limit: 100) { ...DemoTask } en: tasks(locales: [EN], limit: 100) { ...DemoTask }
+    fr: tasks(locales: [FR], limit: 100) { ...DemoTask } es: tasks(locales: [ES], limit: 100) { ...DemoTask }
+  }
+}
+fragment DemoTask on TranslationTask { subjectId part locale original originalLocale wordingHash }
 query DemoFollowUp($id: ID!) {
   conference(id: $id) { followUp { conclusions { id actions(first: 1) { edges { node { id } } } } } }
 }

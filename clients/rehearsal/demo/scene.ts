@@ -11,7 +11,7 @@ export interface Scene extends State {
   readonly simulation: Simulation;
   readonly roundTableId: string;
   readonly chair: Person;
-  /** The language in which the delegations write. */
+  /** The language of the visitor. Texts are drafted in it, so that the visitor can amend them without a translator. */
   readonly locale: Locale;
   /** The story of the item under discussion. */
   readonly story: Story;
@@ -28,6 +28,8 @@ export interface Scene extends State {
 export interface Member {
   readonly delegationId: string;
   readonly head: Person;
+  /** The language in which it reads, and writes ideas and comments. */
+  readonly locale: Locale;
 }
 
 /** Something that a simulated person does once. */
@@ -59,6 +61,15 @@ export function inTurn({ cast }: Scene, subjectId: string): Member[] {
 /** Returns the wordings in all languages but one. */
 export function otherLanguages(words: Translations, locale: Locale): [Locale, string][] {
   return LOCALES.filter((other) => other !== locale).map((other) => [other, textIn(words, other)]);
+}
+
+/** Returns the delegations so that their languages take turns. Otherwise the few who write would seldom use a rare one. */
+export function mixLanguages(members: readonly Member[]): Member[] {
+  const turnOf = (member: Member): number => members.filter(({ locale }) => locale === member.locale).indexOf(member);
+  return members
+    .map((member) => ({ member, turn: turnOf(member) }))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ member }) => member);
 }
 
 /** Returns the ideas of the story with their authors, so that ideas of different topics alternate. */

@@ -7,9 +7,11 @@ import { assistance, chairSteps, preparations, type Step } from "./chair.js";
 import { breakoutActivities } from "./delegations-breakout.js";
 import { floorActivities } from "./delegations-floor.js";
 import { textActivities } from "./delegations-text.js";
-import type { Activity, Action, Member, Scene } from "./scene.js";
+import { languageOf } from "./languages.js";
+import { type Activity, type Action, type Member, mixLanguages, type Scene } from "./scene.js";
 import type { Story } from "./script.js";
 import { readState } from "./state.js";
+import { Translator } from "./translator.js";
 
 /** The delegation that visitors play. It is present, and the simulation never acts for it in a sitting. */
 export const VISITORS_DELEGATION = "zm";
@@ -58,10 +60,13 @@ export class Sitting {
   private next: { readonly key: string; readonly since: number } | null = null;
   private restsUntil = 0;
   private failedReads = 0;
+  private readonly translator: Translator;
   readonly chair: Person;
 
   constructor(private readonly setting: Setting) {
-    this.chair = setting.simulation.person(`facilitator-${setting.region.roundTableRef}`);
+    const { simulation, region, stories } = setting;
+    this.chair = simulation.person(`facilitator-${region.roundTableRef}`);
+    this.translator = new Translator(simulation.person(`translator-${region.roundTableRef}`), stories);
   }
 
   /** Calls the roll and opens the sitting, unless that has happened. */
@@ -72,7 +77,11 @@ export class Sitting {
     for (const { delegation } of seats) this.delegationIds.set(delegation.country.code.toLowerCase(), delegation.id);
     const simulated = [...this.delegationIds].filter(([ref]) => ref !== VISITORS_DELEGATION).sort();
     const present = SeededRandom.forPart(1, roundTableId).sample(simulated, simulated.length - ABSENT_COUNT);
-    this.members = present.map(([ref, delegationId]) => ({ delegationId, head: simulation.head(ref) }));
+    this.members = present.map(([ref, delegationId]) => ({
+      delegationId,
+      head: simulation.head(ref),
+      locale: languageOf(ref),
+    }));
     if (state !== "SCHEDULED") return;
     const presentIds = [...present.map(([, id]) => id), this.delegationIds.get(VISITORS_DELEGATION)];
     const entries = seats.map(({ delegation: { id } }) => ({ delegationId: id, isPresent: presentIds.includes(id) }));
@@ -86,7 +95,8 @@ export class Sitting {
     for (let count = 0; count < times && !isStopping();) {
       const scene = await this.readScene();
       if (!scene) return;
-      const actions = this.activities(scene).flatMap((activity) => activity.actions);
+      await this.translator.look(scene, 0);
+      const actions = this.activities(scene, Infinity).flatMap((activity) => activity.actions);
       await Promise.all(actions.map((one) => this.perform(one)));
       if (actions.length > 0) continue;
       const step = this.nextStep(scene);
@@ -101,7 +111,8 @@ export class Sitting {
     const scene = await this.readScene();
     if (!scene) return;
     const now = (performance.now() / 1_000) * this.setting.simulation.pace.speed;
-    const activities = this.activities(scene).filter(({ actions }) => actions.length > 0);
+    await this.translator.look(scene, now);
+    const activities = this.activities(scene, now).filter(({ actions }) => actions.length > 0);
     const due = activities.flatMap((activity) => this.takeDue(activity, now));
     await Promise.all(due.map((one) => this.perform(one)));
     const step = this.nextStep(scene);
@@ -116,11 +127,11 @@ export class Sitting {
     if (step.name === "ResumeRoundTable") this.tried.delete(step.key);
   }
 
-  private activities(scene: Scene): Activity[] {
+  private activities(scene: Scene, now: number): Activity[] {
     if (scene.state !== "OPEN") return [];
     // While a vote is open, the delegations do nothing else.
     const others = scene.ballot ? [] : [...breakoutActivities(scene), ...textActivities(scene)];
-    return [...floorActivities(scene), ...others].map((activity) => ({
+    return [...floorActivities(scene), ...others, this.translator.activity(now)].map((activity) => ({
       ...activity,
       actions: activity.actions.filter(({ key }) => !this.tried.has(key)),
     }));
@@ -166,7 +177,7 @@ export class Sitting {
       chair: this.chair,
       locale,
       story: stories[position % stories.length]!,
-      cast: SeededRandom.forPart(1, state.item?.id ?? "").shuffled(this.members),
+      cast: mixLanguages(SeededRandom.forPart(1, state.item?.id ?? "").shuffled(this.members)),
       speechCount,
       visitorId: isVisited ? (this.delegationIds.get(VISITORS_DELEGATION) ?? null) : null,
       isChairedByVisitor: visitors.includes(this.chair.ref),

@@ -8,7 +8,7 @@ export interface LiveDemoTexts {
   readonly title: Words;
   readonly theme: Words;
   readonly organisation: Words;
-  readonly names: Readonly<Record<"head" | "facilitator" | "secretariat", Words>>;
+  readonly names: Readonly<Record<"head" | "facilitator" | "translator" | "secretariat", Words>>;
   readonly bilateralMeetings: Words;
   readonly earlierText: { readonly title: Words; readonly text: Words };
   readonly stories: readonly { readonly subject: Words }[];
@@ -98,14 +98,16 @@ function edition(
     })),
     staff: [
       { ref: "secretariat", name: texts.names.secretariat[language], roles: [{ role: "SECRETARIAT" }] },
-      ...model.roundTables.map(({ ref, region, title, titles }) => ({
-        ref: `facilitator-${ref}`,
-        name: named(
-          texts.names.facilitator,
-          model.regions.find(({ code }) => code === region)?.names[language] ?? titles?.[language] ?? title,
-        ),
-        roles: [{ role: "FACILITATOR", roundTable: ref }],
-      })),
+      ...(["facilitator", "translator"] as const).flatMap((role) =>
+        model.roundTables.map(({ ref, region, title, titles }) => ({
+          ref: `${role}-${ref}`,
+          name: named(
+            texts.names[role],
+            model.regions.find(({ code }) => code === region)?.names[language] ?? titles?.[language] ?? title,
+          ),
+          roles: [{ role: role.toUpperCase(), roundTable: ref }],
+        })),
+      ),
     ],
   };
 }

@@ -1,5 +1,7 @@
 import { DemoContributionsDocument } from "../../api/generated/demo.js";
-import type { DemoContributionsQuery } from "../../api/generated/types.js";
+import type { DemoContributionsQuery, Locale } from "../../api/generated/types.js";
+import { attributesOf, Label, useTranslated } from "../../features/translation/translated.js";
+import type { Parent } from "../../features/translation/translation-store.js";
 import { locale, t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
@@ -14,6 +16,8 @@ interface Contribution {
   readonly at: string;
   readonly by: Parameters<typeof nameOf>[0] | null;
   readonly words: string | null;
+  /** The language of an idea or a comment, and where its translations are. */
+  readonly written?: { readonly locale: Locale | null; readonly parent: Parent };
   /** Whether a change that is settled was adopted. */
   readonly isAdopted?: boolean | undefined;
   readonly positions?: { readonly support: number; readonly oppose: number };
@@ -51,12 +55,12 @@ export function Contributions({ roundTableId }: { readonly roundTableId: string 
       <h2 id="watch-said">{t("demo.said")}</h2>
       <p className="watch-note">{t(shown.length === 0 ? "demo.nothingYet" : "demo.invented")}</p>
       <ol>
-        {shown.map(({ id, kind, by, words, positions, isAdopted }) => (
+        {shown.map(({ id, kind, by, words, written, positions, isAdopted }) => (
           <li key={id} data-kind={kind}>
             <p>
               {by && <b>{nameOf(by)}</b>} <span>{t(`demo.kind.${kind}`)}</span>
             </p>
-            <p dir="auto">{words}</p>
+            {written && words ? <TranslatedWords id={id} text={words} {...written} /> : <p dir="auto">{words}</p>}
             {positions && (
               <p className="watch-note">
                 {t("demo.positions", positions)}
@@ -70,13 +74,30 @@ export function Contributions({ roundTableId }: { readonly roundTableId: string 
   );
 }
 
-function contributionsTo({ breakout, recommendations }: Item): Contribution[] {
+function TranslatedWords({
+  id,
+  text,
+  locale: language,
+  parent,
+}: { readonly id: string; readonly text: string } & NonNullable<Contribution["written"]>) {
+  const translated = useTranslated({ id, locale: language, texts: [text] }, parent);
+  const words = translated.parts[0]!;
+  return (
+    <>
+      <p {...attributesOf(words)}>{words.text}</p>
+      <Label of={translated} />
+    </>
+  );
+}
+
+function contributionsTo({ id: agendaItemId, breakout, recommendations }: Item): Contribution[] {
   const ideas = (breakout?.ideas.edges ?? []).map(({ node }): Contribution => ({
     id: node.id,
     kind: "idea",
     at: node.postedAt,
     by: node.delegation,
     words: node.body,
+    written: { locale: node.locale, parent: { agendaItemId } },
   }));
   return [...ideas, ...recommendations.flatMap(contributionsToText)];
 }
@@ -97,6 +118,7 @@ function contributionsToText({
       at: node.postedAt,
       by: node.author.delegation,
       words: node.body,
+      written: { locale: node.locale, parent: { textId: id } },
     })),
     ...amendments.map((one): Contribution => ({
       id: one.id,
