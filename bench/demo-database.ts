@@ -12,7 +12,7 @@ import { type DataLocation, openBenchInfrastructure } from "./rotunda-app.js";
  * Creates a database with the demo conferences, runs `work`, and deletes the database. Uses the embedded PostgreSQL if
  * no other server is available.
  */
-export async function withDemoDatabase(work: (location: DataLocation) => Promise<void>): Promise<void> {
+export async function withDemoDatabase<T>(work: (location: DataLocation) => Promise<T>): Promise<T> {
   const dataDir = mkdtempSync(join(tmpdir(), "rotunda-bench-"));
   const database = await makeDatabase();
   const cleanUp = async (): Promise<void> => {
@@ -21,19 +21,19 @@ export async function withDemoDatabase(work: (location: DataLocation) => Promise
   };
   const cancelCleanUp = onInterrupt(cleanUp);
   try {
-    await withDemo({ databaseUrl: database?.url ?? null, dataDir }, work);
+    return await withDemo({ databaseUrl: database?.url ?? null, dataDir }, work);
   } finally {
     cancelCleanUp();
     await cleanUp();
   }
 }
 
-async function withDemo(location: DataLocation, work: (location: DataLocation) => Promise<void>): Promise<void> {
+async function withDemo<T>(location: DataLocation, work: (location: DataLocation) => Promise<T>): Promise<T> {
   const infrastructure = await openBenchInfrastructure(location);
   try {
     const { transactions, codes } = infrastructure;
     await loadDemo(new ConferenceLoader(transactions, codes), packageRoot());
-    await work({ ...location, databaseUrl: infrastructure.databaseUrl });
+    return await work({ ...location, databaseUrl: infrastructure.databaseUrl });
   } finally {
     await infrastructure.close();
   }

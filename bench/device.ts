@@ -71,16 +71,18 @@ export class Device {
     });
     const ping = (): void => {
       socket.send('{"type":"ping"}');
-      this.pingTimer = setTimeout(ping, PING_MS);
+      this.pingTimer = setTimeout(ping, PING_MS).unref();
     };
-    this.pingTimer = setTimeout(ping, Math.random() * PING_MS);
+    this.pingTimer = setTimeout(ping, Math.random() * PING_MS).unref();
   }
 
-  subscribe(name: string, variables: object, onMessage?: (message: string) => void): void {
+  /** Returns a function that ends the subscription. */
+  subscribe(name: string, variables: object, onMessage?: (message: string) => void): () => void {
     const { query, operationName } = webRequest(name, variables);
     const id = String((this.lastId += 1));
     if (onMessage) this.listeners.set(id, onMessage);
     this.socket!.send(JSON.stringify({ id, type: "subscribe", payload: { query, operationName, variables } }));
+    return () => this.socket!.send(JSON.stringify({ id, type: "complete" }));
   }
 
   close(): void {

@@ -124,10 +124,10 @@ export class Child {
 }
 
 /** Runs `work` with a child process and stops it afterwards. */
-export async function withChild(file: string, options: object, work: (child: Child) => Promise<void>): Promise<void> {
+export async function withChild<T>(file: string, options: object, work: (child: Child) => Promise<T>): Promise<T> {
   const child = await Child.start(file, options);
   try {
-    await work(child);
+    return await work(child);
   } finally {
     await child.stop();
   }

@@ -21,6 +21,8 @@ export interface RotundaOptions extends DataLocation {
   /** False: each request is executed separately. */
   readonly sharedReads?: boolean;
   readonly metrics?: boolean;
+  /** Further environment variables. */
+  readonly variables?: Readonly<Record<string, string>>;
 }
 
 /** Rotunda's schema and services, without an HTTP server. */
@@ -61,7 +63,7 @@ export function prepareContext(context: Context, document: DocumentNode, operati
   if (wantsSnapshot(document, operation)) context.useSnapshot();
 }
 
-function configOf({ databaseUrl, dataDir, sharedReads = true, metrics = false }: RotundaOptions): Config {
+function configOf({ databaseUrl, dataDir, sharedReads = true, metrics = false, variables }: RotundaOptions): Config {
   return readConfig({
     DATA_DIR: dataDir,
     ...(databaseUrl ? { DATABASE_URL: databaseUrl } : {}),
@@ -71,5 +73,6 @@ function configOf({ databaseUrl, dataDir, sharedReads = true, metrics = false }:
     METRICS: metrics ? "on" : "off", // the other servers have neither metrics nor a request log
     PLAYGROUND: "off",
     SHARED_READS: sharedReads ? "on" : "off",
+    ...variables,
   });
 }

@@ -15,6 +15,7 @@ import { memory } from "./scenarios/memory.js";
 import { requests } from "./scenarios/requests.js";
 import { secret } from "./scenarios/secret.js";
 import { drafting } from "./scenarios/sitting-drafting.js";
+import { languages } from "./scenarios/sitting-languages.js";
 import { breakouts, comments, plenaryVote } from "./scenarios/sitting.js";
 import { stalled } from "./scenarios/stalled.js";
 import { texts } from "./scenarios/texts.js";
@@ -38,6 +39,7 @@ const SCENARIOS: readonly Scenario[] = [
   drafting,
   plenaryVote,
   comments,
+  languages,
   plenaryLoad,
   wifi,
   breakouts,

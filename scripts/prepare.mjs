@@ -32,6 +32,8 @@ function hashOf(...contents) {
 }
 
 const COMPILED = ["src", "migrations", "scripts", "bench", "clients/rehearsal", "clients/sdk"];
+/** The benchmarks use the translation engine of the tests. */
+const COMPILED_FILES = ["ormconfig.ts", "test/support/translation-engine.ts"];
 const TYPES = {
   title: "the types of the web app",
   program: "clients/web/generate.mjs",
@@ -184,7 +186,7 @@ async function loadCompiler() {
 }
 
 function outdatedSources() {
-  const sources = [...COMPILED.flatMap((folder) => filesIn(folder)), "ormconfig.ts"];
+  const sources = [...COMPILED, ...COMPILED_FILES].flatMap((path) => filesIn(path));
   return sources.filter((source) => {
     if (!source.endsWith(".ts") || source.endsWith(".d.ts") || !existsSync(at(source))) return false;
     return !textOf(at(outputOf(source))).endsWith(endOf(source, readFileSync(at(source))));

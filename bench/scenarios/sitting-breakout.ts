@@ -9,7 +9,15 @@ export interface BreakoutSize {
   readonly milliseconds: number;
 }
 
-const IDEA = "Many of our land posts cannot query the databases. They telephone the bureau, and travellers wait.";
+const IDEA: Readonly<Record<string, string>> = {
+  EN: "Many of our land posts cannot query the databases. They telephone the bureau, and travellers wait.",
+  FR: "Beaucoup de nos postes ne peuvent pas interroger les bases. Ils appellent le bureau, et les voyageurs attendent.",
+  ES: "Muchos de nuestros puestos no pueden consultar las bases de datos. Llaman a la oficina, y los viajeros esperan.",
+  AR: "لا تستطيع مراكز برية كثيرة لدينا البحث في قواعد البيانات، فتتصل بالمكتب وينتظر المسافرون.",
+};
+
+/** Numbers the ideas of all breakouts, so that no wording occurs twice. */
+let ideaCount = 0;
 
 /** After its user has done something, a phone waits this long and then marks the ideas as read, in milliseconds. */
 const READ_DELAY = 2_000;
@@ -31,6 +39,7 @@ export class BreakoutRun {
   private readonly readMarks = new Map<Device, Promise<unknown>>();
   private newestIdeaId = "";
   private readonly messageCounts = new Map<Device, number>();
+  private readonly subscriptions: (() => void)[] = [];
 
   private constructor(
     private readonly room: Room,
@@ -50,10 +59,11 @@ export class BreakoutRun {
         id: breakout.id,
       });
       const variables = { roundTableId: room.id, agendaItemId, after: agendaItem.roundTable.liveCursor };
-      device.subscribe("BreakoutEvents", variables, (message) => {
+      const stop = device.subscribe("BreakoutEvents", variables, (message) => {
         run.messageCounts.set(device, (run.messageCounts.get(device) ?? 0) + 1);
         if (device === chair) run.receive(message);
       });
+      run.subscriptions.push(stop);
     }
     return run;
   }
@@ -85,9 +95,13 @@ export class BreakoutRun {
     await this.check(expected);
   }
 
+  /** The devices leave the breakout. */
+  readonly stop = (): void => this.subscriptions.forEach((stop) => stop());
+
   private post(index: number): Promise<string> {
-    const body = `${index}: ${IDEA}`;
-    const input = { breakoutId: this.breakoutId, kind: "CHALLENGE", body, locale: "EN", idempotencyKey: randomUUID() };
+    const { locale } = this.room.phones[index % this.room.phones.length]!;
+    const body = `${(ideaCount += 1)}: ${IDEA[locale]}`;
+    const input = { breakoutId: this.breakoutId, kind: "CHALLENGE", body, locale, idempotencyKey: randomUUID() };
     const id = this.send(index, body, "BreakoutPostIdea", input).then(({ idea }) => (this.newestIdeaId = idea.id));
     id.catch(() => undefined); // thrown by play()
     return id;

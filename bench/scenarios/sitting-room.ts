@@ -4,7 +4,7 @@ import { DemoClient, headCodesOf } from "../demo-client.js";
 import { Device } from "../device.js";
 import { MAIN_FILTER } from "../operations.js";
 
-const LOCALES = ["EN", "FR", "ES", "AR"];
+export const LOCALES = ["EN", "FR", "ES", "AR"];
 const COMMENT =
   "Our bureau supports this paragraph, but asks for more time to connect the smaller border posts, as discussed last year.";
 
@@ -87,15 +87,15 @@ export class Room extends Crowd {
   private constructor(
     phones: readonly Device[],
     private readonly chair: Device,
-    private readonly hall: Device,
-    private readonly secretariat: Device,
+    readonly hall: Device,
+    readonly secretariat: Device,
     readonly id: string,
     private readonly agendaItemId: string,
   ) {
     super(phones, [chair, hall]);
   }
 
-  static async open(port: number, region: string, size: number): Promise<Room> {
+  static async open(port: number, region: string, size: number, locales: readonly string[] = LOCALES): Promise<Room> {
     const client = new DemoClient(port);
     const roundTable = await client.roundTable(region);
     const { id } = roundTable;
@@ -106,7 +106,7 @@ export class Room extends Crowd {
     const phones: Device[] = [];
     for (const [index, code] of headCodesOf(roundTable).entries()) {
       // All are present, because a ballot needs a quorum.
-      const phone = new Device(port, await client.token(code), LOCALES[index % LOCALES.length]);
+      const phone = new Device(port, await client.token(code), locales[index % locales.length]);
       await phone.send("DelegateCheckIn", { input: { roundTableId: id } });
       if (index < size) phones.push(phone);
       else phone.close();
@@ -114,7 +114,7 @@ export class Room extends Crowd {
     const { accessCode } = await chair.send<{ accessCode: string }>("FacilitatorOpenHallScreen", {
       input: { roundTableId: id },
     });
-    const hall = new Device(port, await client.token(accessCode), "FR");
+    const hall = new Device(port, await client.token(accessCode), locales[1]);
     const room = new Room(phones, chair, hall, new Device(port, await client.token("demo-secretariat")), id, item.id);
     await room.follow(chair, "FacilitatorRoundTable", { withOutlook: true, withVoters: true });
     await room.follow(hall, "HallRoundTable", { withOutlook: false, withVoters: true });
@@ -122,6 +122,7 @@ export class Room extends Crowd {
       const after = await room.follow(phone, "DelegateRoundTable", { withOutlook: false, withVoters: false });
       phone.subscribe("DelegateOwnEvents", { roundTableId: id, after });
       phone.subscribe("OwnNoticeChanges", { locale: phone.locale });
+      await phone.send("DelegateSetLanguage", { input: { roundTableId: id, locale: phone.locale } });
     }
     return room;
   }

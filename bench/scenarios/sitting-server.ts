@@ -18,12 +18,15 @@ export interface Cpu {
   readonly postgres: number;
 }
 
-/** Runs `work` with the complete server on new demo data. */
-export function withSittingServer(work: (environment: Environment) => Promise<void>): Promise<void> {
+/** Runs `work` with the complete server on new demo data. `variables` add to its configuration. */
+export function withSittingServer<T>(
+  work: (environment: Environment) => Promise<T>,
+  variables: Record<string, string> = {},
+): Promise<T> {
   return withDemoDatabase((location) =>
-    withChild("servers/requests/rotunda.js", { ...location, metrics: true }, async (server) => {
+    withChild("servers/requests/rotunda.js", { ...location, metrics: true, variables }, async (server) => {
       const postgres = await PostgresCpu.connect(location.databaseUrl!);
-      await work({ server, postgres, location }).finally(() => postgres.close());
+      return work({ server, postgres, location }).finally(() => postgres.close());
     }),
   );
 }
