@@ -90,6 +90,7 @@ const demoHints = (address: string): string[] => [
   "    demo-delegate-zm            head of Zambia's delegation; other member countries by their two letters (-ca, -bt, -jo …)",
   "    demo-alternate-zm           alternate who may vote for Zambia; demo-adviser-zm may not vote; also -bt, -ca, -fr, -jo, -ke",
   "    demo-vice-chair-africa      and demo-rapporteur-africa; also for the other round tables",
+  "    demo-translator-africa      translates for the African round table",
   "    demo-observer               watches the plenary",
   "    demo-secretariat            secretariat of the conference; demo-credentials-officer checks credentials",
   "    demo-delegate-jo-12         answers a consultation for Jordan; demo-secretariat-12 closes it and reads the answers",

@@ -1,5 +1,6 @@
 import { expect, it } from "@jest/globals";
 import { useServer } from "../support/server.js";
+import { tasksOf } from "../support/translation-desk.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
 const server = useServer({ DEMO: "on" });
@@ -27,6 +28,22 @@ it("the demo has an open breakout, comments on paragraphs, positions, and the re
   expect(plenary.priorityTable.rows[0]).toEqual({ title: "Cybercrime units", total: 83 });
   expect(await server.sql("SELECT FROM ranking_answer WHERE cardinality(topic_ids) NOT BETWEEN 1 AND 3")).toEqual([]);
   expect((await verifiedTrail(server, id)).findings).toEqual([]);
+});
+
+it("the translator of Africa finds nothing left to translate", async () => {
+  const translator = await server.signIn("demo-translator-africa");
+  const { translationDesks } = (await translator.send("{ translationDesks { roundTableId title } }")).data;
+  expect(translationDesks).toMatchObject([{ title: "Regional round table: Africa" }]);
+  expect(await tasksOf(translator, translationDesks[0].roundTableId, null)).toEqual([]);
+  const query = `query ($id: ID!) { roundTable(id: $id) { agendaItems {
+    breakout { ideas { nodes { body translations(locale: EN) { text isOutdated } } } } } } }`;
+  const { data } = await (
+    await server.signIn("demo-delegate-zm")
+  ).send(query, { id: translationDesks[0].roundTableId });
+  expect(data.roundTable.agendaItems[1].breakout.ideas.nodes[1]).toEqual({
+    body: "Des terminaux solaires ont relié quatre postes isolés en un an.",
+    translations: [{ text: "Solar terminals connected four remote posts in one year.", isOutdated: false }],
+  });
 });
 
 it("each conference of the demo has its own content in its audit trail", async () => {

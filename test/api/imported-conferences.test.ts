@@ -47,11 +47,11 @@ describe("the demo conferences", () => {
       region: 5 + 5 + 5,
       rule_set: 2,
       conference: 3,
-      account: 13 + 1 + 206 + 21 + 28 + 1 + 1,
-      participation: 13 + 206 + 21 + 28 + 1,
+      account: 13 + 1 + 206 + 22 + 28 + 1 + 1,
+      participation: 13 + 206 + 22 + 28 + 1,
       delegation: 13 + 194 + 15,
       delegate: 13 + 206 + 20,
-      access_code: 14 + 206 + 21 + 28 + 1 + 1,
+      access_code: 14 + 206 + 22 + 28 + 1 + 1,
       round_table: 7 + 6,
       live_topic: 7 + 6 + 3,
       live_event: 3,
@@ -151,7 +151,7 @@ describe("the demo conferences", () => {
     const documented = [
       ...["bt", "ca", "fr", "jo", "ke", "zm"].flatMap((country) => [`adviser-${country}`, `alternate-${country}`]),
       ...tables.flatMap((table) => ["facilitator", "vice-chair", "rapporteur"].map((role) => `${role}-${table}`)),
-      ...["observer", "secretariat", "secretariat-12", "credentials-officer", "admin"],
+      ...["observer", "secretariat", "secretariat-12", "translator-africa", "credentials-officer", "admin"],
     ];
     await Promise.all(documented.map((name) => server.signIn(`demo-${name}`)));
     // All other codes belong to heads of delegation, of the 15th or 12th conference (demo-delegate-zm, demo-delegate-zm-12) or of the

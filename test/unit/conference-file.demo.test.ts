@@ -56,7 +56,7 @@ describe("the conference files in data/", () => {
     );
     expect(fifteenth().staff.map(({ ref }) => ref)).toEqual([
       ...["secretariat", ...facilitators, "observer"],
-      ...[...others, "credentials-officer"],
+      ...[...others, "translator-africa", "credentials-officer"],
     ]);
     expect(twelfth().staff.map(({ ref }) => ref)).toEqual(["secretariat"]);
   });

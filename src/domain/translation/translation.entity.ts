@@ -42,7 +42,7 @@ export class StoredTranslation {
   @Column({ type: "text", nullable: true })
   wordingHash!: string | null;
 
-  /** Null for the server's own engine, and for a title that was typed with the topic or the question. */
+  /** Null for the server's own engine, for demo data, and for a title that was typed with the topic or the question. */
   @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })

@@ -11,6 +11,7 @@ import { Region } from "../../conference/region.entity.js";
 import { Comment, CommentAudience } from "../../comments/comment.entity.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
+import { storeTranslations } from "../../translation/stored-translations.js";
 import { type DemoPositions, insertPositions } from "./demo-positions.js";
 
 /** data/demo/hncb-15-discussions.json. Conference files prepare a conference, so they have no place for what is said at it. */
@@ -32,6 +33,7 @@ interface Words {
   readonly country: string;
   readonly locale: Locale;
   readonly body: string;
+  readonly translations: Readonly<Partial<Record<Locale, string>>>;
 }
 
 interface DemoBreakout {
@@ -114,7 +116,7 @@ async function insertIdeas(
   { roundTable, heads, breakoutId, topicIds }: Room,
   { ideas }: DemoBreakout,
 ): Promise<void> {
-  for (const [index, { country, topic, supportCount, ...wording }] of ideas.entries()) {
+  for (const [index, { country, topic, supportCount, translations, ...wording }] of ideas.entries()) {
     const id = uuidv7();
     const { delegationId, participationId: authorId } = heads.find((head) => head.country === country)!;
     const topicId = topic === null ? null : topicIds.get(topic)!;
@@ -127,12 +129,34 @@ async function insertIdeas(
       topicId,
     });
     await tx.insert(IdeaWording, { id: uuidv7(), ideaId: id, number: 1, authorId, ...wording });
+    await insertTranslations(tx, roundTable.id, id, { ...wording, translations });
     const supporters = heads.filter((head) => head.country !== country).slice(2 * index, 2 * index + supportCount);
     await tx.insert(
       IdeaSupport,
       supporters.map((head) => ({ ideaId: id, delegationId: head.delegationId })),
     );
   }
+}
+
+function insertTranslations(
+  tx: EntityManager,
+  roundTableId: string,
+  subjectId: string,
+  { body, locale, translations }: Omit<Words, "country">,
+): Promise<void> {
+  const rows = Object.entries(translations).map(([into, text]) => ({
+    subjectId,
+    part: "",
+    locale: into as Locale,
+    isByMachine: false,
+    roundTableId,
+    text,
+    original: body,
+    originalLocale: locale,
+    wordingHash: null,
+    savedById: null,
+  }));
+  return storeTranslations(tx, rows);
 }
 
 /** Deals the priorities out to the delegations like cards, so that none gets a topic twice or more than three. */
@@ -219,7 +243,7 @@ async function insertComments(
     );
   const heads = await headsOf(tx, paragraphs[0]!.roundTableId);
   let parentId: string | null = null;
-  for (const { country, locale, body, paragraph, quote, isReply } of comments) {
+  for (const { country, locale, body, translations, paragraph, quote, isReply } of comments) {
     const { text, paragraphId, ...place } = paragraphs[paragraph - 1]!;
     const id = uuidv7();
     await tx.insert(Comment, {
@@ -232,6 +256,7 @@ async function insertComments(
       locale,
       audience: CommentAudience.BODY,
     });
+    await insertTranslations(tx, place.roundTableId, id, { locale, body, translations });
     if (!isReply) parentId = id;
   }
 }
