@@ -114,6 +114,9 @@ describeInBrowser("a text in the language of its readers", () => {
     await room.nextText(PARAGRAPHS.slice(5, 7));
     const { paragraphId } = await room.paragraph(1);
     const { id, chair: staff } = room.table.demo;
+    const { data } = await staff.send("query ($id: ID!) { roundTable(id: $id) { translators { id } } }", { id });
+    const dismissal = { roundTableId: id, participationId: data.roundTable.translators[0].id, isAssigned: false };
+    await expectSuccess(secretariat.mutate("assignTranslator", dismissal));
     await expectSuccess(saveTask(staff, await taskAt(staff, id, "AR", "part", paragraphId), ARABIC));
     await room.focus(1);
     const { page: phone } = await room.table.visit("demo-delegate-zm", { ...SMALL_PHONE, language: "ar" });
