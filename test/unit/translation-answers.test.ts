@@ -52,11 +52,18 @@ it.each([
   ["half a character", `${FRENCH}\ud83d`],
   ["Arabic", "نحتاج إلى مزيد من التدريب"],
   ["a Chinese word", "Il nous faut plus de 培训 aux frontières."],
+  ["English", "This is a request that needs more context for the translator."],
+  ["Spanish", "Lo siento, pero no puedo traducir esto."],
   ["the original", ENGLISH],
   ["the original with other signs", "we need more training at the borders!"],
   ["the original beside the translation", `${ENGLISH}\n${FRENCH}`],
 ])("rejects %s", (_name, content) => {
   expect(usable(content)).toBeNull();
+});
+
+it("rejects a refusal also where English is wanted", () => {
+  expect(usable("I'm sorry, but I cannot help with that request.", FRENCH, EN)).toBeNull();
+  expect(usable("I am sorry that we have no laboratory.", FRENCH, EN)).not.toBeNull();
 });
 
 it("rejects an answer that was cut off, or that leaves most of the text out", () => {

@@ -26,6 +26,8 @@ export function usableTranslation({ text, to }: TranslationRequest, { content, f
     DEBRIS.some((pattern) => pattern.test(answer) && !pattern.test(original)) ||
     (hasLoop(answer) && !hasLoop(original)) ||
     hasWrongScript(answer, original, to) ||
+    isInOtherLanguage(answer, to) ||
+    (REFUSAL.test(answer) && !REFUSAL.test(original)) ||
     isUnchanged(answer, original);
   return isBabble ? null : answer;
 }
@@ -33,6 +35,8 @@ export function usableTranslation({ text, to }: TranslationRequest, { content, f
 const CONTROL_CHARACTER = /(?![\n\t])\p{Cc}/u;
 /** Broken bytes and overrides of the direction, thoughts without an end, and tokens of a chat template. */
 const DEBRIS = [/[\uFFFD\u202D\u202E]/, /<think>/, /<\|\w+\|>|<(start|end)_of_turn>/];
+const REFUSAL =
+  /^(I['’]m sorry|I am sorry|Sorry|I apologize)?[,. ]*(but )?(I (cannot|can['’]t|am unable to) (help|assist|translate|comply|fulfill?)|as an AI)\b/i;
 const QUOTED = /^(?:"([^"]*)"|“([^“”]*)”|«([^«»]*)»)$/;
 const FENCED = /^```(?:[\w-]*\n)?([^]*?)```$/;
 const INTRODUCTION = /^[^\n]{0,60}(translation|traduction|traducción|ترجمة)[^\n]{0,40}:\n/i;
@@ -67,6 +71,21 @@ function hasWrongScript(answer: string, original: string, to: `${Locale}`): bool
   const names = new Set(wordsOf(original).filter((word) => !isCommonWord(word)));
   const words = wordsOf(answer).filter((word) => /\p{L}/u.test(word) && !names.has(word));
   return words.filter((word) => script.test(word)).length < words.length / 2;
+}
+
+/** Frequent words that only one of the languages has. */
+const OWN_WORDS: Readonly<Record<string, RegExp>> = {
+  EN: /^(the|and|of|to|is|are|that|this|with|for|but|not|cannot|i|you|we|it|please)$/,
+  FR: /^(et|est|sont|des|du|une|pour|dans|avec|pas|je|ne|nous|vous|ce|cette|qui|mais|aux?)$/,
+  ES: /^(el|los|las|del|una|para|con|por|pero|esto|esta|puedo|lo|su|sus|como|más)$/,
+};
+
+/** A few words of another language may be a name or a quotation. */
+function isInOtherLanguage(answer: string, to: `${Locale}`): boolean {
+  const words = wordsOf(answer.replaceAll(/"[^"]*"|“[^”]*”|«[^»]*»/g, " ").toLowerCase());
+  const countIn = (pattern: RegExp): number => words.filter((word) => pattern.test(word)).length;
+  const own = OWN_WORDS[to];
+  return own !== undefined && Object.values(OWN_WORDS).some((other) => countIn(other) >= 3 + 2 * countIn(own));
 }
 
 /** True if most of the original has come back as it was. Less may be a quotation in the reader's language. */
