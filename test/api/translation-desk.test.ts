@@ -302,6 +302,17 @@ describe("a text at the desk", () => {
     expect((await frenchOf(room.kenya, id)).paragraphs[1]).toBe("Prie de faire rapport.");
   });
 
+  it("is no longer on the screens when the chair has gone to another item", async () => {
+    const room = await openDesk(server);
+    const recommendationId = await propose(room);
+    const urgency = async (): Promise<string> => (await taskFor(room.translator, room.id, URGES)).urgency;
+    const { part: paragraphId } = await taskFor(room.translator, room.id, URGES);
+    await expectSuccess(room.chair.mutate("focusParagraph", { recommendationId, paragraphId }));
+    expect(await urgency()).toBe("ON_SCREEN");
+    await expectSuccess(room.chair.mutate("suspendAgendaItem", { agendaItemId: room.agendaItemId }));
+    expect(await urgency()).toBe("OTHER");
+  });
+
   it("leaves the title of a checked language to the secretariat", async () => {
     const room = await openDesk(server);
     const recommendationId = await propose(room);
@@ -380,9 +391,9 @@ describe("a text at the desk", () => {
   it("takes a program's words as a draft only, shows those for an idea as a machine's, and forgets erased ones", async () => {
     const room = await openDesk(server);
     const program = await translationToken(server, room);
-    const id = await propose(room, "Quokka", "Notes the quokka.");
+    const id = await propose(room, "Quokka", "Notes the dunnart.");
     const amendmentId = await replaceWords(room.kenya, id, "Notes", "Numbat sees");
-    await room.zambia.mutate("postComment", { recommendationId: id, body: "A quokka comment", locale: "EN" });
+    await room.zambia.mutate("postComment", { recommendationId: id, body: "A dunnart comment", locale: "EN" });
     await postIdea(room.zambia, await openBreakout(room.chair, room.agendaItemId), "An idea");
     const results = [];
     for (const task of await tasksOf(program, room.id, "FR", "FOR_MACHINE"))
@@ -396,12 +407,12 @@ describe("a text at the desk", () => {
     });
     expect(await tasksOf(program, room.id, "FR", "FOR_MACHINE")).toEqual([]);
     expect(await frenchOf(room.kenya, id)).toEqual({ title: "Quokka", paragraphs: [null], conformity: null });
-    expect(await taskFor(room.translator, room.id, "Notes the quokka.")).toMatchObject({
+    expect(await taskFor(room.translator, room.id, "Notes the dunnart.")).toMatchObject({
       state: "MISSING",
-      machineText: "FR Notes the quokka.",
+      machineText: "FR Notes the dunnart.",
     });
     expect(await listedTranslations(room.kenya, room.id, room.agendaItemId)).toEqual(["*FR An idea"]);
-    expect(await listedTranslations(room.kenya, room.id, id)).toEqual(["*FR A quokka comment"]);
+    expect(await listedTranslations(room.kenya, room.id, id)).toEqual(["*FR A dunnart comment"]);
 
     const idea = await taskFor(room.translator, room.id, "An idea");
     expect(idea.state).toBe("BY_MACHINE");
@@ -413,7 +424,7 @@ describe("a text at the desk", () => {
     await expectSuccess(room.secretariat.mutate("eraseText", { textId: amendmentId }));
     expect(await tablesWith(server, "numbat")).toEqual([]);
     await expectSuccess(room.secretariat.mutate("eraseText", { textId: id }));
-    expect(await tablesWith(server, "quokka")).toEqual([]);
+    expect(await tablesWith(server, "dunnart")).toEqual([]);
   });
 });
 

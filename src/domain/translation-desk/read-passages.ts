@@ -66,6 +66,7 @@ const textPassages = (ofText: string, ofPassage: string): string => `
     FROM recommendation r JOIN recommendation_version v ON v.recommendation_id = r.id AND v.number = r.current_version
     JOIN round_table t ON t.id = r.round_table_id JOIN conference c ON c.id = t.conference_id
     LEFT JOIN paragraph_focus f ON f.round_table_id = r.round_table_id AND f.recommendation_id = r.id
+      AND EXISTS (SELECT FROM agenda_item WHERE id = r.agenda_item_id AND state = 'UNDER_DISCUSSION')
     WHERE ${ofText} AND r.state IN ('PROPOSED', 'UNDER_CONSIDERATION')
   )
   SELECT p.kind, p.subject_id AS "subjectId", p.part, p.round_table_id AS "roundTableId", p.agenda_item_id AS "agendaItemId",
