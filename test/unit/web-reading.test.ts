@@ -1,6 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
 import { isForeign, readingOf, withTranslations } from "../../clients/web/src/features/translation/reading.js";
-import { figuresToCheck } from "../../clients/web/src/pages/translation-desk/tasks.js";
 
 const idea = { id: "a", locale: "FR", texts: ["Bonjour"] } as const;
 const english = (more: object = {}): any => ({
@@ -64,16 +63,4 @@ it("replaces a translation by a newer one of the same part and language only", (
   const after = withTranslations(before, [newer]);
   expect(after.get("a")).toEqual([option, spanish, newer]);
   expect(after.get("b")).toBe(before.get("b"));
-});
-
-it("expects the figures that were agreed since a delegation began its proposal", () => {
-  const missedPieces = [
-    { op: "DELETE", text: "six" },
-    { op: "INSERT", text: "nine" },
-  ];
-  const task: any = { original: "Invite sous six mois 20 bureaux", originalLocale: "FR", locale: "EN", missedPieces };
-  const check = (text: string) => Object.values(figuresToCheck(task, text));
-  expect(check("Invites 20 bureaus within nine months")).toEqual([[], []]);
-  expect(check("Invites 20 bureaus within six months")).toEqual([["nine"], []]);
-  expect(check("Invites 30 bureaus within nine months")).toEqual([["20"], ["30"]]);
 });

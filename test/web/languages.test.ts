@@ -122,7 +122,7 @@ describeInBrowser("a room that shares no language", () => {
     await button(fr, "Retirer").click();
     await button(fr, "Retirer l’idée").click();
     await expectCount(idea(en, LABORATORY.en), 0);
-    await expectText(desk.getByRole("alert"), "This is no longer in your queue");
+    await expectText(desk.locator("main").getByRole("alert"), "This is no longer in your queue");
 
     // Topics, priorities and a straw poll
     const [{ id: ideaId }] = await table.readIdeas("id");
@@ -149,7 +149,7 @@ describeInBrowser("a room that shares no language", () => {
     room.textId = (await kenya.mutate("proposeRecommendation", proposal, "recommendation { id }")).recommendation.id;
     await table.asChair("closeBreakout", { breakoutId: table.breakoutId });
     await room.focus(1);
-    await expectText(chair.locator(".drafted-passage .unreadable"), "cannot read this yet");
+    await expectText(chair.locator(".steps .unreadable"), "cannot read this yet");
     await translateAll(desk, TITLE, "en");
     await translateAll(desk, PARAGRAPH, "en");
     await expectOnPhones(".brackets", PARAGRAPH);
@@ -157,6 +157,10 @@ describeInBrowser("a room that shares no language", () => {
     const { paragraphId } = await room.paragraph(1);
     const comment = { recommendationId: room.textId, paragraphId, body: COMMENT.fr, locale: "FR" };
     await table.asDelegate("sn", "postComment", comment);
+    await desk.getByRole("button", { name: new RegExp(`${COMMENT.fr} Into English`) }).click();
+    await desk.getByLabel("Into English").fill("This is");
+    await desk.reload();
+    await expectValue(() => desk.getByLabel("Into English").inputValue(), "This is");
     await translateAll(desk, COMMENT, "fr");
     await expectOnPhones("main", COMMENT);
     await button(ar, "اقتراح تعديل").click();
@@ -166,7 +170,10 @@ describeInBrowser("a room that shares no language", () => {
     await expectValue(() => desk.getByLabel("Into English").inputValue(), PARAGRAPH.en);
     await expectText(desk.locator(".notice"), /Only the original says .ثلاثة.\. Only the translation says six/);
     await expectUsable(desk, "the desk with a proposal");
-    await translateAtDesk(desk, AMENDED.ar, "en", AMENDED.en);
+    await desk.getByLabel("Into English").fill(AMENDED.en);
+    await button(desk, /^Save and next/).click();
+    await expectText(desk.locator(".notice"), "only the chair can correct it");
+    await button(desk, /^Save anyway/).click();
     await translateAtDesk(desk, AMENDED.en, "fr", AMENDED.fr);
     await expectOnPhones(".brackets", { en: "three", fr: "trois", ar: "ثلاثة" });
     await takeStep(chair, "Agree on “three”");

@@ -10,6 +10,7 @@ import { useRoundTable } from "../chair/round-table-context.js";
 import { openAmendments, useText } from "../chair/text-query.js";
 import type { OtherStep, TextDetails } from "../chair/types.js";
 import { LastChange } from "../chair/undo.js";
+import { Unreadable } from "../translation/lazy-unreadable.js";
 import type { Desk } from "./chair-context.js";
 import { type DraftingStep, draftingStep, isInterrupted, obstacleToDrafting, PLACES } from "./drafting-step.js";
 import { nameOfChange, numberIn } from "./labels.js";
@@ -28,11 +29,13 @@ export function DraftingSteps({ id, desk, page }: DraftingStepsProps) {
   const { text } = useText(mayPreside ? id : null);
   const first = useOtherSteps(id, desk);
   const hasOpenPoll = use(OpenPollContext);
+  const focus = desk?.outline.focus;
   if (!mayPreside || isInterrupted(roundTable, hasOpenPoll)) return <page.Steps roundTable={roundTable} />;
   return (
     <footer className="steps" aria-label={t("steps.title")}>
-      {desk?.outline.focus && (
-        <ProposalWarning count={proposalsAt(desk.outline.text, desk.outline.focus.id).length} before="agreeing" />
+      {focus && <ProposalWarning count={proposalsAt(desk.outline.text, focus.id).length} before="agreeing" />}
+      {focus && (
+        <Unreadable subjectIds={[id, ...focus.changes.map(({ amendment }) => amendment.id)]} paragraphId={focus.id} />
       )}
       <page.OtherSteps roundTable={roundTable} ballot={null} text={text} first={first} ofBoard={undefined} />
       <ol className="track">{desk && <Track desk={desk} text={text} page={page} />}</ol>

@@ -5,7 +5,6 @@ import { NewComments, TextComments } from "../comments/text-comments.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { Corrected } from "../../parts/text/corrected.js";
-import { Unreadable } from "../translation/lazy-unreadable.js";
 import { CorrectButton } from "../corrections/lazy-corrections.js";
 import { DraftingGroups } from "../drafting-group/lazy-groups.js";
 import type { WithPageParts } from "../chair/page-parts.js";
@@ -97,14 +96,7 @@ function Passages({ isBeside, page }: WithPageParts & { readonly isBeside: boole
     <Fragment key={passage.id}>
       <div className="drafted-passage" id={`passage-${passage.id}`} tabIndex={-1}>
         {passage === focus ? (
-          <>
-            <InFocus passage={passage} page={page} />
-            {/* It stands last, so that no button moves when a translation arrives. */}
-            <Unreadable
-              subjectIds={[text.id, ...passage.changes.map(({ amendment }) => amendment.id)]}
-              paragraphId={passage.id}
-            />
-          </>
+          <InFocus passage={passage} page={page} />
         ) : (
           <>
             <QuotedBrackets passage={passage} outline={desk.outline} />

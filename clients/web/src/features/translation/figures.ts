@@ -1,7 +1,7 @@
 import type { Locale } from "../../api/generated/types.js";
 import { type Figure, readFigures } from "./read-figures.js";
 
-interface Wording {
+export interface Wording {
   readonly text: string;
   readonly locale: Locale;
 }

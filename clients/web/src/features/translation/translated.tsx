@@ -112,7 +112,14 @@ export function TranslatedParagraph({ id, locale: language, text, className, tab
   );
 }
 
-/** For a preview or a choice, beside which no label has room. */
+/** For a preview or a choice, which has room only for a short mark of doubtful words. */
 export function TranslatedLine({ id, locale: language, text }: ParagraphProps) {
-  return <InLine words={useTranslated({ id, locale: language, texts: [text] }).parts[0]!} />;
+  const { parts, state, showsOriginal } = useTranslated({ id, locale: language, texts: [text] });
+  const isDoubtful = (state === "machine" || state === "outdated") && !showsOriginal;
+  return (
+    <>
+      {isDoubtful && <span className="quiet">{t(`translation.mark.${state}`)} </span>}
+      <InLine words={parts[0]!} />
+    </>
+  );
 }

@@ -43,7 +43,7 @@ export default function DeskPage({ id }: { readonly id: string }) {
         </p>
         <AccountMenu who={person?.viewer.displayName ?? "…"} />
       </Strip>
-      <Workplace id={id} desk={desk}>
+      <Workplace id={id} desk={desk} into={into}>
         <RoundTableMenu id={id} desk={desk} />
         <LanguageMenu desk={desk} into={into} choose={chooseLanguages} />
       </Workplace>
@@ -54,10 +54,12 @@ export default function DeskPage({ id }: { readonly id: string }) {
 function Workplace({
   id,
   desk,
+  into,
   children,
 }: {
   readonly id: string;
   readonly desk: Desk;
+  readonly into: readonly Locale[] | null;
   readonly children: React.ReactNode;
 }) {
   const work = useWork(id, desk);
@@ -84,14 +86,16 @@ function Workplace({
         ) : (
           <div className="translating-task">
             <h1 className="unseen">{t("queue.desk")}</h1>
-            <Empty title={t(desk.isOver ? "queue.over" : desk.open.length > 0 ? "queue.allTaken" : "queue.empty")}>
-              {t(desk.isOver ? "queue.overWords" : "queue.emptyWords")}
-            </Empty>
+            {!work.isChoosing && (
+              <Empty title={t(desk.isOver ? "queue.over" : desk.open.length > 0 ? "queue.allTaken" : "queue.empty")}>
+                {t(desk.isOver ? "queue.overWords" : "queue.emptyWords")}
+              </Empty>
+            )}
             {!desk.isOver && note}
           </div>
         )}
       </main>
-      <Queue desk={desk} current={task} onOpen={work.open}>
+      <Queue desk={desk} into={into} current={task} onOpen={work.open}>
         {children}
       </Queue>
     </div>

@@ -5,12 +5,13 @@ import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
 import { aroundChanges } from "../../parts/text/around-changes.js";
-import { compare, type Piece } from "../../parts/text/compare.js";
+import { compare } from "../../parts/text/compare.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { writtenIn } from "../../parts/written-in.js";
 import { TakenBy } from "./queue.js";
-import { type Desk, figuresToCheck, findTask, keyOf, LISTED_TASKS, nameOfTask, type Task } from "./tasks.js";
+import { type Doubt, doubtsAbout } from "./doubts.js";
+import { type Desk, draftOf, findTask, LISTED_TASKS, nameOfTask, type Task } from "./tasks.js";
 import type { Work } from "./use-desk.js";
 
 interface EditorProps {
@@ -29,10 +30,14 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
     (live.wordingHash !== opened.wordingHash || (live.text !== null && live.text !== opened.text));
   const task = live && !isChanged && live.text === opened.text ? live : opened;
   const isGone = work.isGone || (!live && opened.text === null && desk.open.length < LISTED_TASKS);
-  const { draft, figures, isAsking, problem, isBusy, submit } = useSaving(task, work);
+  const { draft, warning, isAsking, problem, isBusy, submit } = useSaving(task, work);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
-  useEffect(() => field.current?.focus(), []);
+  useEffect(() => {
+    // On a phone, the original stands above the field, and the queue below it.
+    field.current?.focus({ preventScroll: true });
+    scrollTo(0, 0);
+  }, []);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === "Enter" && (event.ctrlKey || event.metaKey) && !event.repeat && !isChanged) submit(event);
   };
@@ -70,10 +75,9 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
           <Missed task={task} words={t("queue.startChanged")} pieces={compare(draft.before, draft.present)} />
         )}
         <div role="status">
-          {figures && (
+          {warning && (
             <p className="notice is-warning">
-              <strong>{t("queue.figures.differ")}</strong> {figures}{" "}
-              {isAsking && <strong>{t("queue.figures.ask")}</strong>}
+              {warning} {isAsking && <strong>{t("queue.figures.ask")}</strong>}
             </p>
           )}
         </div>
@@ -81,7 +85,7 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
         <Problem message={problem} />
       </div>
       <div className="translating-steps">
-        {note}
+        {problem ? <p className="translating-saved" /> : note}
         <button type="button" className="button is-plain" onClick={work.skip}>
           {t("queue.skip")}
         </button>
@@ -105,7 +109,7 @@ function Missed({
 }: {
   readonly task: Task;
   readonly words: string;
-  readonly pieces: readonly Piece[];
+  readonly pieces: ReturnType<typeof compare> | Task["pieces"];
 }) {
   return (
     <p className="notice is-warning">
@@ -117,17 +121,19 @@ function Missed({
   );
 }
 
-/** With differing figures, the first press only asks. */
+/** With a doubt, the first press only asks. Differing figures are shown while the user types. */
 function useSaving(task: Task, work: Work) {
-  const draft = useDraft(`translation ${keyOf(task)}`, task.text ?? task.earlierText ?? "");
+  const draft = useDraft(draftOf(task), task.text ?? task.earlierText ?? "");
   const save = useAction(DeskSaveTranslationDocument);
   const [asked, setAsked] = useState<string | null>(null);
   const text = draft.text.trim();
-  const figures = text === "" ? null : figuresOf(task, text);
+  const doubts = text === "" ? [] : doubtsAbout(task, text);
+  const all = doubts.map((doubt) => wordsFor(doubt, task)).join(" ");
+  const isAsking = all !== "" && asked === all;
   const submit = (event: FormEvent | KeyboardEvent): void => {
     event.preventDefault();
     if (text === "" || task.isBlocked) return;
-    if (figures && asked !== figures) return setAsked(figures);
+    if (all !== "" && !isAsking) return setAsked(all);
     const { subjectId, part, locale, wordingHash } = task;
     void save
       .run({ input: { subjectId, part, locale, wordingHash, text, expectedText: task.text ?? "" } })
@@ -139,21 +145,24 @@ function useSaving(task: Task, work: Work) {
   };
   return {
     draft,
-    figures,
-    isAsking: figures !== null && asked === figures,
+    warning: isAsking ? all : doubts[0]?.kind === "figures" && wordsFor(doubts[0], task),
+    isAsking,
     problem: save.problem,
     isBusy: save.isBusy,
     submit,
   };
 }
 
-function figuresOf(task: Task, text: string): string | null {
-  const { onlyInOriginal, onlyInTranslation } = figuresToCheck(task, text);
-  const sentences = [
+function wordsFor(doubt: Doubt, { locale }: Task): string {
+  if (doubt.kind === "language")
+    return t("queue.doubt.language", { detected: t(`language.${doubt.detected}`), wanted: t(`language.${locale}`) });
+  if (doubt.kind !== "figures") return t(`queue.doubt.${doubt.kind}`);
+  const { onlyInOriginal, onlyInTranslation } = doubt;
+  return [
+    t("queue.figures.differ"),
     ...(onlyInOriginal.length > 0 ? [t("queue.figures.inOriginal", { figures: list(onlyInOriginal) })] : []),
     ...(onlyInTranslation.length > 0 ? [t("queue.figures.inTranslation", { figures: list(onlyInTranslation) })] : []),
-  ];
-  return sentences.join(" ") || null;
+  ].join(" ");
 }
 
 function hintOf({ kind, state, isBlocked, earlierText }: Task): string {

@@ -13,16 +13,18 @@ const PREVIEW_LENGTH = 120;
 
 interface QueueProps {
   readonly desk: Desk;
+  /** Null for all languages. */
+  readonly into: readonly Task["locale"][] | null;
   readonly current: Task | null;
   readonly onOpen: (task: Task) => void;
   /** The choice of the round table and the languages. */
   readonly children: ReactNode;
 }
 
-export function Queue({ desk, children, ...props }: QueueProps) {
+export function Queue({ desk, into, children, ...props }: QueueProps) {
   const heading = useId();
-  const listed = new Set(desk.open.map(({ locale }) => locale));
-  const count = desk.languages.reduce((sum, { locale, openCount }) => sum + (listed.has(locale) ? openCount : 0), 0);
+  const chosen = desk.languages.filter(({ locale }) => into?.includes(locale) ?? true);
+  const count = chosen.reduce((sum, { openCount }) => sum + openCount, 0);
   return (
     <nav className="translating-queue" aria-labelledby={heading}>
       <div className="translating-choices">{children}</div>

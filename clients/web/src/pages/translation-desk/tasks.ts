@@ -1,5 +1,4 @@
 import type { LiveTranslationDeskSubscription, TranslationTaskFieldsFragment } from "../../api/generated/types.js";
-import { type DifferingFigures, differingFigures } from "../../features/translation/figures.js";
 import { t } from "../../messages/messages.js";
 
 export type Desk = LiveTranslationDeskSubscription["liveTranslationDesk"];
@@ -9,6 +8,8 @@ export type Task = TranslationTaskFieldsFragment;
 export const LISTED_TASKS = 60;
 
 export const keyOf = ({ subjectId, part, locale }: Task): string => `${subjectId} ${part} ${locale}`;
+
+export const draftOf = (task: Task): string => `translation ${keyOf(task)}`;
 
 export function findTask({ open, done }: Desk, task: Task): Task | undefined {
   return [...open, ...done].find((one) => keyOf(one) === keyOf(task));
@@ -28,26 +29,4 @@ export function nameOfTask({ kind, part, paragraphKind, paragraphNumber: number 
   if (number === null) return name;
   const place = paragraphKind === "PREAMBULAR" ? t("queue.ofPreamble", { number }) : number;
   return kind === "PARAGRAPH" ? t("queue.paragraph", { place }) : t("queue.onParagraph", { name, place });
-}
-
-/** The original of a proposal lacks what was agreed since its author began. That counts as a part of it. */
-export function figuresToCheck(
-  { original, originalLocale, locale, missedPieces }: Task,
-  text: string,
-): DifferingFigures {
-  const source = { text: original, locale: originalLocale };
-  const [removed, added] = ["DELETE", "INSERT"].map((op) => ({
-    text: missedPieces.map((one) => (one.op === op ? ` ; ${one.text}` : "")).join(""),
-    locale,
-  }));
-  const agreed = differingFigures(added!, { text: "", locale }).onlyInOriginal;
-  return {
-    onlyInOriginal: [
-      ...differingFigures(source, { text: text + removed!.text, locale }).onlyInOriginal,
-      ...differingFigures(added!, { text, locale }).onlyInOriginal,
-    ],
-    onlyInTranslation: differingFigures(source, { text, locale }).onlyInTranslation.filter(
-      (one) => !agreed.includes(one),
-    ),
-  };
 }

@@ -7,7 +7,7 @@ import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { locale, LOCALES } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { useStore } from "../../parts/use-store.js";
-import { type Desk, findTask, keyOf, nextTask, type Task } from "./tasks.js";
+import { type Desk, draftOf, findTask, keyOf, nextTask, type Task } from "./tasks.js";
 
 const LANGUAGES_KEY = "rotunda.translatesInto";
 /** The server forgets a claim after a minute. */
@@ -49,6 +49,8 @@ export interface Work {
   readonly task: Task | null;
   /** Whether the server has said that the task no longer exists. A long queue does not show that. */
   readonly isGone: boolean;
+  /** Whether the next task is about to open. */
+  readonly isChoosing: boolean;
   /** What the user has saved last, with the saved words. */
   readonly saved: Task | null;
   readonly open: (task: Task) => void;
@@ -58,7 +60,9 @@ export interface Work {
 
 /** Chooses the task to work on, and tells colleagues of it. */
 export function useWork(roundTableId: string, desk: Desk): Work {
-  const [task, open] = useState<Task | null>(null);
+  const { drafts } = useApp().session;
+  // After a reload, the user goes on with what was begun.
+  const [task, open] = useState([...desk.open, ...desk.done].find((one) => drafts.get(draftOf(one))) ?? null);
   const [saved, setSaved] = useState<Task | null>(null);
   const [skipped, setSkipped] = useState<readonly string[]>([]);
   const [hasWaited, setWaited] = useState(true);
@@ -76,6 +80,7 @@ export function useWork(roundTableId: string, desk: Desk): Work {
   return {
     task,
     isGone,
+    isChoosing: !isSettled,
     saved,
     open,
     skip: () => {
