@@ -32,7 +32,9 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
   const isGone = work.isGone || (!live && opened.text === null && desk.open.length < LISTED_TASKS);
   const { draft, warning, isAsking, problem, isBusy, submit } = useSaving(task, work);
   const field = useRef<HTMLTextAreaElement>(null);
+  const warnings = useRef<HTMLDivElement>(null);
   const id = useId();
+  useEffect(() => void (isAsking && warnings.current?.scrollIntoView({ block: "center" })), [isAsking]);
   useEffect(() => {
     // On a phone, the original stands above the field, and the queue below it.
     field.current?.focus({ preventScroll: true });
@@ -74,7 +76,7 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
         {draft.before !== "" && draft.before !== draft.present && (
           <Missed task={task} words={t("queue.startChanged")} pieces={compare(draft.before, draft.present)} />
         )}
-        <div role="status">
+        <div role="status" ref={warnings}>
           {warning && (
             <p className="notice is-warning">
               {warning} {isAsking && <strong>{t("queue.figures.ask")}</strong>}
