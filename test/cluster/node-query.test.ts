@@ -11,7 +11,7 @@ import { announce } from "../support/notices.js";
 import { openMotion } from "../support/motions.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { adopt } from "../support/plenary.js";
-import { proposeText } from "../support/texts.js";
+import { proposeText, recommendationOf } from "../support/texts.js";
 import { ask, openPoll, openPresentation } from "../support/presentation.js";
 import { leafFields, publishedSchema, type RootField, rootFields, SOME_UUID } from "../support/published-schema.js";
 import { rawResponse } from "../support/raw-responses.js";
@@ -88,6 +88,19 @@ describe("the query node", () => {
       await expectSuccess(client.mutate("postComment", { recommendationId, body: "A comment", audience }));
     const amendment = { recommendationId, expectedVersion: 1, kind: "ADD", text: "More." };
     await expectSuccess(delegate.mutate("proposeAmendment", amendment));
+    const { currentVersion } = await recommendationOf(
+      delegate,
+      recommendationId,
+      "currentVersion { paragraphs { paragraphId } }",
+    );
+    const proposal = {
+      recommendationId,
+      expectedVersion: 1,
+      locale: "FR",
+      text: "Davantage.",
+      ...currentVersion.paragraphs[0],
+    };
+    await expectSuccess(delegate.mutate("proposeInOwnLanguage", proposal));
 
     // Only the delegation, the secretariat and credentials officers can see who decided on its credentials.
     const officer = viewers.as["facilitator of another region"];

@@ -84,7 +84,10 @@ describeInBrowser("the board of a breakout", () => {
     await button(step(page), "Close the ranking …").click();
     await expectText(page.getByRole("dialog"), "1 of 30 have answered");
     await button(page.getByRole("dialog"), "Close the ranking").click();
-    await expectText(page.locator(".ranked"), /1\s+Formation des enquêteurs\s+1 of 1\s+2\s+Borders\s+0 of 1/);
+    await expectText(
+      page.locator(".ranked"),
+      /1\s+Formation des enquêteurs\s+1 of 1\s+In French · translation waiting\s+2\s+Borders\s+0 of 1/,
+    );
     await button(step(page), "Report to the plenary").click();
     await button(page, "Send the report").click();
     await expectText(step(page), "Draft from the first priority");
@@ -95,7 +98,7 @@ describeInBrowser("the board of a breakout", () => {
     await chooseOther(page, "Rank again …");
     await button(page.getByRole("dialog"), "Ask for priorities").click();
     await expectText(step(page), "Close the ranking …");
-    expect(queries).toEqual([]);
+    expect(queries).toEqual(["Translations"]);
   });
 
   it("groups with the keyboard alone, and undoes a move", async () => {

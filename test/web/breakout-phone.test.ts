@@ -62,7 +62,8 @@ describeInBrowser("a breakout on the delegate page", () => {
     await button(page, "Withdraw").tap();
     await button(page, "Withdraw the idea").tap();
     await expectTexts(words(page), ["I-24/7 ينقطع"]);
-    expect(queries).toEqual([]);
+    // The first idea in another language makes the page load the translations, once.
+    expect(queries).toEqual(["Translations"]);
   });
 
   it("keeps a draft, cuts nothing, and posts once although a response was lost", async () => {

@@ -176,8 +176,8 @@ describeInBrowser("a whole breakout", () => {
         "BoardReportPriorities",
       ],
       rapporteur: ["BoardCreateIdeaTopic", "BoardMoveIdea"],
-      Zambia: ["BreakoutPostIdea", "BreakoutPostIdea", "BreakoutNamePriorities"],
-      Sudan: ["BreakoutPostIdea", "BreakoutSupportIdea", "BreakoutNamePriorities"],
+      Zambia: ["DelegateSetLanguage", "BreakoutPostIdea", "BreakoutPostIdea", "BreakoutNamePriorities"],
+      Sudan: ["DelegateSetLanguage", "BreakoutPostIdea", "BreakoutSupportIdea", "BreakoutNamePriorities"],
       hall: [],
       secretariat: [
         "PriorityCreateRow",
@@ -188,7 +188,7 @@ describeInBrowser("a whole breakout", () => {
       ],
       president: ["FacilitatorShowPriorityTable"],
       "plenary's hall": [],
-      "plenary's phone": [],
+      "plenary's phone": ["DelegateSetLanguage"],
     });
     for (const [who, { loads }] of requests) {
       // Private drafts have no events, so the chair's page asks for them where it offers them.

@@ -71,7 +71,14 @@ describeInBrowser("the frame of the pages, the lobby and the secretariat's overv
     await expectTexts(page.locator(".desk-groups a"), ["Overview", "Programme", "Documents", "People", "Set-up"]);
     await openDeskPage(page, "Documents", "Files");
     await page.getByRole("heading", { name: "Files and records" }).waitFor();
-    await expectTexts(page.locator(".desk-pages a"), ["Texts", "Priorities", "Conclusions", "Follow-up", "Files"]);
+    await expectTexts(page.locator(".desk-pages a"), [
+      "Texts",
+      "Translation",
+      "Priorities",
+      "Conclusions",
+      "Follow-up",
+      "Files",
+    ]);
     const places = {
       "": ["Overview", "Round tables"],
       "/announcements": ["Overview", "Announcements"],

@@ -188,6 +188,8 @@ describeInBrowser("a whole conference", () => {
 
     await step("it adopts the text by consensus and sends it to the plenary", async () => {
       await chair.getByRole("button", { name: "Vote on the text" }).waitFor();
+      // The new wording arrives after the result, and a dialog that was opened before it would be refused.
+      await chair.locator(".resolution", { hasText: /list of all stolen[^]+every day at/ }).waitFor();
       await chair.locator(".other-steps summary").click();
       await press(chair, "Adopt without a vote …");
       await press(dialogOf(chair), "Ask for consensus");
