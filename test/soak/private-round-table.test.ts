@@ -21,6 +21,7 @@ import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open
 import { ask, openPoll, openPresentation } from "../support/presentation.js";
 import { translateAt } from "../support/translation-desk.js";
 import { useServer } from "../support/server.js";
+import { recommendationOf } from "../support/texts.js";
 import { openMotion } from "../support/motions.js";
 
 /** Part of every text of the African round table, so that the tests find a leak anywhere. */
@@ -37,6 +38,7 @@ const ROUND_TABLE_IDS = [
   "appointmentId",
   "interventionId",
   "amendmentId",
+  "proposalId",
   "corrigendumId",
   "readInId",
   "presentationId",
@@ -181,6 +183,8 @@ describe("a round table that does not admit the viewer", () => {
         `{ ${MOTION_EVENTS.map(({ name }) => `... on ${name} { ballotEvent { ballot { question } } }`).join(" ")} }`,
       ],
       ["recommendation", "{ negotiatingText { paragraphs { pieces { options { amendments { text } } } } } }"],
+      ["amendment", "{ inLanguage(locale: FR) { originalLocale pieces { text } } }"],
+      ["conference", "{ titleOfConclusions(locale: FR) }"],
       ["readText", "{ problem { objects { id } } }"],
       ["conference", "{ setUpFile }"],
       ["conference", '{ participantByExternalId(externalId: "1") { id } }'],
@@ -291,6 +295,15 @@ describe("a round table that does not admit the viewer", () => {
     await expectSuccess(facilitator.mutate("cancelBallot", { ballotId: onMotion, reason: `${CANARY} reason` }));
     const motion = { recommendationId, expectedVersion: 2, kind: "ADD", text: `${CANARY} amendment` };
     const { amendment } = await expectSuccess(delegate.mutate("proposeAmendment", motion, "amendment { id }"));
+    const version = await recommendationOf(delegate, recommendationId, "currentVersion { paragraphs { paragraphId } }");
+    const words = {
+      recommendationId,
+      expectedVersion: 2,
+      locale: "FR",
+      text: `${CANARY} en français`,
+      ...version.currentVersion.paragraphs[0],
+    };
+    const { proposal } = await expectSuccess(delegate.mutate("proposeInOwnLanguage", words, "proposal { id }"));
     const ruling = { amendmentId: amendment.id, isInOrder: true, reason: `${CANARY} ruling` };
     await expectSuccess(facilitator.mutate("ruleOnAmendment", ruling));
     const { comment } = await expectSuccess(delegate.execute("PostComment", { recommendationId, body: "Between us" }));
@@ -324,6 +337,7 @@ describe("a round table that does not admit the viewer", () => {
       appointmentId: data.roundTable.appointments[0].id,
       interventionId: intervention.id,
       amendmentId: amendment.id,
+      proposalId: proposal.id,
       corrigendumId: await proposeCorrigendum(facilitator, roundTable.recommendationId),
       draftId: draft.id,
       readInId: readIn.id,
