@@ -14,6 +14,13 @@ import { startTestServer } from "./start-test-server.mjs";
 
 const dist = (path) => new URL(`../../dist/${path}`, import.meta.url);
 
+/**
+ * Connections outlive a file. A worker that is busy loading the next one would not notice that the server closes them.
+ * That includes connections without any request yet, which `fetch` opens after an abort: they would get status 408.
+ */
+const DAY = 86_400_000;
+const CONNECTIONS_STAY_OPEN = { keepAliveTimeout: DAY, headersTimeout: DAY, requestTimeout: DAY };
+
 /** Read by global-teardown.mjs, which runs in the same process. */
 const state = (globalThis.__rotundaTestRun = { servers: [] });
 
@@ -28,8 +35,7 @@ export default async function globalSetup({ maxWorkers, sharedServers = maxWorke
   process.env.ROTUNDA_TEST_PREFIX = state.prefix;
   try {
     await createTemplate(state.admin, `${state.prefix}_template`);
-    // Connections outlive a file. A worker that is busy loading the next one would not notice that the server closes them.
-    const start = () => startTestServer({}, { keepAliveTimeout: 86_400_000 });
+    const start = () => startTestServer({}, CONNECTIONS_STAY_OPEN);
     const starting = Array.from({ length: sharedServers }, async () => state.servers.push(await start()));
     const failure = (await Promise.allSettled(starting)).find(({ status }) => status === "rejected");
     if (failure) throw failure.reason;
