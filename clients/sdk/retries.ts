@@ -12,8 +12,11 @@ export interface RetrySettings {
   readonly backoff?: { readonly from: number; readonly to: number };
 }
 
-/** What a proxy or the server answers while the server cannot work. */
-const TEMPORARY_STATUSES = [502, 503, 504];
+/**
+ * What a proxy or the server answers while the server cannot work. 408 is for a request that came too slowly, or on a
+ * connection that `fetch` had opened in advance and left unused for too long.
+ */
+const TEMPORARY_STATUSES = [408, 502, 503, 504];
 
 /**
  * Whether a GraphQL request does no harm if it arrives twice: it is a query, or each of its mutations has an `idempotencyKey`.

@@ -122,10 +122,11 @@ describe("a session of the SDK", () => {
     faults.push(
       lost,
       () => new Response("Bad Gateway", { status: 502 }),
+      () => new Response(null, { status: 408 }),
       () => Response.json(unavailable),
     );
     expect(await session.request(VIEWER)).toHaveProperty("viewer.id");
-    expect(sent.length).toBe(4);
+    expect(sent.length).toBe(5);
     faults.push(lost, lost, lost, lost, lost);
     await expect(session.request(VIEWER)).rejects.toMatchObject({ code: "NO_RESPONSE" });
   });
