@@ -202,6 +202,13 @@ describeInBrowser("a room that shares no language", () => {
     await table.post("zm", OFFLINE.ar, { locale: "AR" });
     const { page: phone } = await table.visit("demo-delegate-ke", PHONE);
     await expectText(idea(phone, OFFLINE.ar), "In Arabic · translation waiting");
+    let tries = 0;
+    await phone.route("**/graphql", (route) =>
+      route.request().postData()?.includes("setReadingLanguage") && ++tries === 1 ? route.abort() : route.continue(),
+    );
+    await phone.reload();
+    await expectValue(async () => tries, 2);
+    await phone.unroute("**/graphql");
     const { page } = await environment.visit("demo-secretariat", `/conference/${conferenceId}/translation`, LAPTOP);
     await button(page, /^Turn it on/).click();
     await expectText(page.locator("main"), "will be sent to");
