@@ -43,7 +43,7 @@ export class TranslationDeskResolver {
   @guard(signedIn)
   @Subscription(() => TranslationDesk, {
     description:
-      "The desk of a round table, at once and again when it may have changed, usually within a second. The messages have no cursor, a state can repeat, and a slow client receives only the newest. Fails with NOT_FOUND if `translationDesk` would be null, and ends with REVOKED when it becomes null.",
+      "The desk of a round table, at once and again when it may have changed, usually within a second. Each message is the whole state, so there is no `after`; the SDK follows it with `followState`. A state can repeat, and a slow client receives only the newest. Fails with NOT_FOUND if `translationDesk` would be null, and ends with REVOKED when it becomes null.",
     subscribe: ({ args, context }: { args: { roundTableId: string }; context: Context }) =>
       follow(context, args.roundTableId),
   })
