@@ -75,7 +75,7 @@ for (const { name, programs, command, capabilities } of BROWSERS) {
       await expectSuccess(chair.mutate("focusParagraph", focus));
       try {
         await browser.visit(`${new URL(server.url).origin}/en${path}#code=demo-delegate-zm`);
-        expect(await browser.find(".drafting-passage")).toBeDefined();
+        expect(await browser.find(".drafting-sheet .drafting-on-screens")).toBeDefined();
       } finally {
         await chair.mutate("endFocus", { roundTableId: id });
       }
