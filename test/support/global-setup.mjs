@@ -14,11 +14,11 @@ import { startTestServer } from "./start-test-server.mjs";
 
 const dist = (path) => new URL(`../../dist/${path}`, import.meta.url);
 
+const DAY = 86_400_000;
 /**
  * Connections outlive a file. A worker that is busy loading the next one would not notice that the server closes them.
  * That includes connections without any request yet, which `fetch` opens after an abort: they would get status 408.
  */
-const DAY = 86_400_000;
 const CONNECTIONS_STAY_OPEN = { keepAliveTimeout: DAY, headersTimeout: DAY, requestTimeout: DAY };
 
 /** Read by global-teardown.mjs, which runs in the same process. */

@@ -202,6 +202,7 @@ describeInBrowser("a room that shares no language", () => {
     await table.post("zm", OFFLINE.ar, { locale: "AR" });
     const { page: phone } = await table.visit("demo-delegate-ke", PHONE);
     await expectText(idea(phone, OFFLINE.ar), "In Arabic · translation waiting");
+    // The page names its language again if the first request is lost.
     let tries = 0;
     await phone.route("**/graphql", (route) =>
       route.request().postData()?.includes("setReadingLanguage") && ++tries === 1 ? route.abort() : route.continue(),
