@@ -99,6 +99,8 @@ const server = {
     "/graphql": { target: API, ws: true, changeOrigin: true, headers: { origin: API } },
     "/files/": API,
     "/emblems/": API,
+    "/slides/": API,
+    "/text-files": API,
     "/personal-data.json": API,
     "/single-sign-on": API,
   },

@@ -11,21 +11,20 @@ import { ErrorBoundary } from "./parts/error-boundary.js";
 import { LazyMissingPage } from "./features/frame/lazy-missing-page.js";
 import { LoadingPage } from "./parts/page-loading.js";
 import { withMessages } from "./messages/messages.js";
+import { ignoreDroppedFiles } from "./parts/ignore-dropped-files.js";
 
 const Lobby = lazy(async () => ({ default: (await withMessages("lobby", import("./pages/lobby/lobby.js"))).Lobby }));
 const RoundTablePage = lazy(() => import("./pages/round-table-page.js"));
 const Hall = lazy(() => withMessages("hall", import("./pages/hall/hall.js")));
-const Watch = lazy(() => withMessages("demo", withMessages("hall", import("./pages/demo/watch-page.js"))));
-const ResultSheet = lazy(() => withMessages("files", import("./pages/result-sheet/result-sheet.js")));
-const OwnData = lazy(() => withMessages("privacy", import("./pages/own-data/own-data.js")));
-const Desk = lazy(() => withMessages("queue", import("./pages/translation-desk/desk-page.js")));
-const Search = lazy(() => withMessages("search", withMessages("corrigenda", import("./pages/search/search-page.js"))));
-const Start = lazy(() => withMessages("start", withMessages("conference", import("./pages/start/start.js"))));
+const otherPages = () => import("./pages/other-pages.js");
+const Watch = lazy(async () => (await otherPages()).loadWatch());
+const ResultSheet = lazy(async () => (await otherPages()).loadResultSheet());
+const OwnData = lazy(async () => (await otherPages()).loadOwnData());
+const Desk = lazy(async () => (await otherPages()).loadDesk());
+const Search = lazy(async () => (await otherPages()).loadSearch());
+const Start = lazy(async () => (await otherPages()).loadStart());
 const ConferencePage = lazy(() => import("./pages/conference-page.js"));
-const Agenda = lazy(() => {
-  const page = withMessages("planning", import("./pages/agenda/agenda-page.js"));
-  return withMessages("conference", withMessages("programme", page));
-});
+const Agenda = lazy(async () => (await otherPages()).loadAgenda());
 
 /** Everything that needs a signed-in user: the API client, the server's clock and the routes to the pages. */
 export default function SignedIn({ session }: { readonly session: Session }) {
@@ -33,6 +32,7 @@ export default function SignedIn({ session }: { readonly session: Session }) {
     const api = openApi(session);
     return { session, api, clock: new ServerClock(api.urql) };
   }, [session]);
+  useEffect(ignoreDroppedFiles, []);
   useEffect(keepFieldsInPlace, []);
   useEffect(() => {
     app.clock.start();

@@ -42,6 +42,7 @@ import type structure from "../../messages/structure/en.json";
 import type textPanel from "../../messages/textPanel/en.json";
 import type texts from "../../messages/texts/en.json";
 import type translation from "../../messages/translation/en.json";
+import type upload from "../../messages/upload/en.json";
 import type webhooks from "../../messages/webhooks/en.json";
 import type writing from "../../messages/writing/en.json";
 import { loadCatalogue } from "./catalogues.js";
@@ -77,6 +78,7 @@ export type Part =
   | "translation"
   | "privacy"
   | "tokens"
+  | "upload"
   | "webhooks"
   | "writing"
   | "breakout"
@@ -123,6 +125,7 @@ export type Key = keyof (typeof shell &
   typeof translation &
   typeof privacy &
   typeof tokens &
+  typeof upload &
   typeof webhooks &
   typeof writing &
   typeof breakout &
