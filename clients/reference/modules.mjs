@@ -38,6 +38,7 @@ const TITLES = {
   "follow-up": ["Follow-up", "What countries do at home about the conclusions."],
   search: ["Search", "Finding texts, amendments, ideas, comments and earlier conclusions by their words."],
   documents: ["Documents", "Notes for the summary record."],
+  "text-files": ["Word and PDF files", "Reading texts and amendments from files."],
   "conference-import": ["Importing a conference", "Creating a conference from a conference file."],
   joining: ["Starting and joining", "Starting one round table, and letting people join it with a QR code."],
   structure: [

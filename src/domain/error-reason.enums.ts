@@ -284,6 +284,25 @@ export const REASONS = {
   NEW_COUNTRY_WAITS: "A new country must wait until the result of the ballot is declared.",
   TOO_MANY_JOINING_CODES: "Too many wrong joining codes came from this network. Scan the QR code, or wait a minute.",
 
+  // Word and PDF files
+  TEXT_FILE_DAMAGED: "The file is damaged or incomplete. Open it and save it again.",
+  TEXT_FILE_EMPTY: "The file is empty: it has no text.",
+  TEXT_FILE_HAS_COLUMNS:
+    "The PDF has columns, so the order of its words cannot be trusted. Use the Word file, or paste each column.",
+  TEXT_FILE_IS_DOC: "This file has the format of Word 97–2003 (.doc). Save it as .docx.",
+  TEXT_FILE_IS_SCAN: "The file is a scan or a picture, without text. Use the original file, or type the text.",
+  TEXT_FILE_OTHER_FORMAT: "This is neither a Word file (.docx) nor a PDF. Save it as .docx, or paste its text.",
+  TEXT_FILE_PROTECTED: "The file is protected by a password. Save a copy without one.",
+  TEXT_FILE_TOO_COMPLEX:
+    "The file is too large inside: reading it needs too much time or memory. Copy its text into a new file.",
+  TEXT_FILE_TOO_LARGE: "The file is larger than 20 MB. Save a copy without its pictures.",
+  TEXT_FILE_TOO_MANY_PAGES: "The file has more than 200 pages. Save only the pages that you need.",
+  TEXT_FILE_TOO_MUCH_TEXT:
+    "The file has more than 2 million characters or 20,000 paragraphs. Save only the pages that you need.",
+  TEXT_FILE_UNKNOWN_LETTERS: "The fonts of this PDF do not say which letters they show. Use the Word file.",
+  TEXT_FILE_WORD_ORDER: "The Arabic letters of this PDF, or their order, cannot be trusted. Use the Word file.",
+  WRITERS_ONLY: "Only people who may write or translate a text may do this.",
+
   // Workbooks
   WORKBOOK_IS_ODS: "This is an OpenDocument spreadsheet (.ods). Save it as .xlsx.",
   WORKBOOK_IS_XLS: "This file has the format of Office 97–2003 (.xls). Save it as .xlsx.",

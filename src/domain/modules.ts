@@ -32,6 +32,7 @@ import { singleSignOnModule } from "./single-sign-on/module.js";
 import { speakersListModule } from "./speakers-list/module.js";
 import { strawPollsModule } from "./straw-polls/module.js";
 import { structureModule } from "./structure/module.js";
+import { textFilesModule } from "./text-files/module.js";
 import { translationModule } from "./translation/module.js";
 import { translationDeskModule } from "./translation-desk/module.js";
 import { webhooksModule } from "./webhooks/module.js";
@@ -80,6 +81,7 @@ export const MODULES: readonly DomainModule[] = [
   personalDataModule,
 
   // Ways in and out
+  textFilesModule,
   conferenceImportModule,
   structureModule,
   joiningModule,

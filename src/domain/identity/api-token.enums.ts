@@ -59,7 +59,7 @@ registerEnumType(ApiTokenScope, {
   valuesConfig: {
     COMMENTS: { description: `${allows(ApiTokenScope.COMMENTS)}.` },
     IDEAS: { description: `${allows(ApiTokenScope.IDEAS)}.` },
-    TRANSLATIONS: { description: `${allows(ApiTokenScope.TRANSLATIONS)}.` },
+    TRANSLATIONS: { description: `${allows(ApiTokenScope.TRANSLATIONS)} and reading Word and PDF files.` },
     PROGRAMME: { description: `${allows(ApiTokenScope.PROGRAMME)} and the upload of slides.` },
     DELEGATES: { description: `${allows(ApiTokenScope.DELEGATES)}.` },
     ANNOUNCEMENTS: { description: `${allows(ApiTokenScope.ANNOUNCEMENTS)}.` },

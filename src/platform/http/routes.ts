@@ -27,7 +27,7 @@ export interface HttpRoute {
    * their bodies yet.
    */
   readonly parallelRequests: number;
-  /** The scope that an API token needs for a PUT. Without it, only people can send one. */
+  /** The scope that an API token needs for a PUT or POST. Without it, only people can send one. */
   readonly scope?: string;
   /** How many milliseconds a client may take to send a request. Without it, the limit of the server applies. */
   readonly requestTimeout?: number;

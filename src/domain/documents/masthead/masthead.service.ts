@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Transactions } from "../../../event-log/transactions.js";
 import { requireTranslations } from "../../../platform/graphql/translations.js";
+import { readBody } from "../../../platform/http/read-body.js";
 import type { HttpRoute, RouteRequest } from "../../../platform/http/routes.js";
 import { Conference } from "../../conference/conference.entity.js";
 import { lockConference } from "../../conference/lock-conference.js";
@@ -67,15 +68,8 @@ export class MastheadService {
 
 /** Reads a file that starts like a PNG or JPEG file. Stops reading as soon as it is too large. */
 async function readPicture(message: IncomingMessage): Promise<Buffer> {
-  if (Number(message.headers["content-length"]) > MAX_EMBLEM_BYTES) throw emblemError("EMBLEM_TOO_LARGE");
-  const parts: Buffer[] = [];
-  let size = 0;
-  for await (const part of message.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
-    parts.push(part);
-    size += part.length;
-    if (size > MAX_EMBLEM_BYTES) throw emblemError("EMBLEM_TOO_LARGE");
-  }
-  const file = Buffer.concat(parts);
+  const file = await readBody(message, MAX_EMBLEM_BYTES);
+  if (!file) throw emblemError("EMBLEM_TOO_LARGE");
   const problem = signatureProblem(file);
   if (problem) throw emblemError(problem);
   return file;

@@ -1,12 +1,11 @@
+import { answerTask } from "../../../../platform/kernel/limited-process.js";
 import { readDelegateList } from "../delegate-list.rules.js";
 import type { WorkbookResult, WorkbookTask } from "./read-in-process.js";
 import { readSheets } from "./read-sheets.js";
 import { WorkbookRefused } from "./workbook-refused.js";
 
 /** The main file of the process that `readInProcess` starts. It reads one workbook. */
-process.once("message", (task: WorkbookTask) => {
-  void read(task).then((result) => process.send!(result, () => process.disconnect()));
-});
+answerTask(read);
 
 function read({ workbook, delegations, answers }: WorkbookTask): Promise<WorkbookResult> {
   return readSheets(Buffer.from(workbook, "base64")).then(

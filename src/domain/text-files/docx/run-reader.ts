@@ -1,0 +1,124 @@
+import { GAP, raised } from "../visible-text.rules.js";
+import type { Styles } from "./styles.js";
+import { child, descendants, type Element, isOn, valueOf } from "./xml.js";
+
+/** A paragraph while it is read. */
+export interface Words {
+  text: string;
+  /** Whether some of its letters are neither bold nor large. */
+  hasPlainType: boolean;
+  readonly bookmarks: string[];
+}
+
+const CHARACTERS = new Map([
+  ["tab", "\t"],
+  ["ptab", "\t"],
+  ["cr", "\n"],
+  ["noBreakHyphen", "\u2011"],
+]);
+/** The signs of the font Symbol that stand in other places than in ASCII. */
+const SYMBOLS = new Map(
+  [..."\x2d\x61\x62\x6d\xa3\xae\xb0\xb1\xb3\xb4\xb7\xb9\xbb\xbe"].map((one, at) => [one, "−αβμ≤→°±≥×•≠≈—"[at]!]),
+);
+/** In half points. */
+const LARGE_TYPE = 32;
+
+/** Reads the words of paragraphs as if all tracked changes were accepted, and collects what it leaves out. */
+export class RunReader {
+  readonly struck: string[] = [];
+  readonly hidden: string[] = [];
+  readonly authors = new Set<string>();
+  readonly textBoxes: Element[] = [];
+  /** The footnotes and endnotes to which the text refers, such as "footnote 2", with the mark that the author chose. */
+  readonly references = new Map<string, string>();
+  hasPictures = false;
+  /** For each open field, whether its code is being read. A field can span paragraphs. */
+  private readonly fields: boolean[] = [];
+  /** Where the last run went, if it was left out. Word divides a word into runs at will. */
+  private lastList: string[] | null = null;
+
+  constructor(private readonly styles: Styles) {}
+
+  read(paragraph: Element, words: Words): void {
+    this.lastList = null;
+    const style = valueOf(paragraph, "pPr", "pStyle");
+    const visit = (element: Element, isDeleted: boolean): void => {
+      const { name, attributes } = element;
+      if (name === "r") return this.readRun(element, style, isDeleted, words);
+      if (["ins", "del", "moveFrom", "moveTo"].includes(name)) this.authors.add(attributes["author"] ?? "");
+      if (name === "bookmarkStart") words.bookmarks.push(attributes["name"] ?? "");
+      if (name === "oMath") this.hasPictures = true;
+      if (name !== "moveFrom") for (const one of contentOf(element)) visit(one, isDeleted || name === "del");
+    };
+    visit(paragraph, false);
+  }
+
+  private readRun(run: Element, paragraphStyle: string | undefined, isDeleted: boolean, words: Words): void {
+    const style = valueOf(run, "rPr", "rStyle");
+    const property = (name: string): Element | undefined =>
+      child(run, "rPr", name) ??
+      this.styles.property(style, "rPr", name) ??
+      this.styles.property(paragraphStyle, "rPr", name);
+    const text = run.children.map((one) => this.textOf(one, isDeleted)).join("");
+    const isRaised = valueOf(property("vertAlign")) === "superscript";
+    const reference = child(run, "footnoteReference") ?? child(run, "endnoteReference");
+    const isOwnMark = ["1", "true"].includes(reference?.attributes["customMarkFollows"] ?? "");
+    if (reference && !isDeleted)
+      this.references.set(reference.name.replace("Reference", " ") + reference.attributes["id"], isOwnMark ? text : "");
+    const isRepeatedMark = isRaised && /note reference$/.test(this.styles.nameOf(style)) && /^[\d*,]+$/.test(text);
+    if (text === "" || isOwnMark || isRepeatedMark) return;
+    const isStruck = isDeleted || isOn(property("strike")) || isOn(property("dstrike"));
+    const list = isStruck ? this.struck : isOn(property("vanish")) ? this.hidden : null;
+    if (list) {
+      list.push(list === this.lastList ? list.pop()! + text : text);
+      // Who strikes a word by hand may catch the spaces on both sides.
+      words.text += !isDeleted && /^ (.* )?$/.test(text) ? ` ${GAP}` : GAP;
+    } else {
+      words.text += isRaised ? raised(text) : text;
+      const isBold = isOn(property("b")) || (isOn(property("rtl")) && isOn(property("bCs")));
+      words.hasPlainType ||= !isBold && Number(valueOf(property("sz")) ?? 0) < LARGE_TYPE && /\p{L}/u.test(text);
+    }
+    this.lastList = list;
+  }
+
+  private textOf(element: Element, isDeleted: boolean): string {
+    const { name, attributes } = element;
+    if (name === "fldChar") {
+      if (attributes["fldCharType"] !== "begin") this.fields.pop();
+      if (attributes["fldCharType"] !== "end") this.fields.push(attributes["fldCharType"] === "begin");
+    }
+    if (name === "rPr" || this.fields.includes(true)) return "";
+    if (name === "t" || name === "delText") return element.text.replace(/\r\n?|\n/g, " ");
+    if (name === "br") return ["page", "column"].includes(attributes["type"] ?? "") ? ` ${GAP}` : "\n";
+    if (name === "sym") return symbolOf(element);
+    if (name !== "drawing" && name !== "pict" && name !== "object")
+      return (
+        CHARACTERS.get(name) ??
+        contentOf(element)
+          .map((one) => this.textOf(one, isDeleted))
+          .join("")
+      );
+    if (isDeleted) return "";
+    for (const box of descendants(element, "txbxContent")) this.textBoxes.push(box);
+    this.hasPictures ||= ["blip", "imagedata", "chart", "relIds", "textpath"].some(
+      (one) => descendants(element, one)[0],
+    );
+    return "";
+  }
+}
+
+/** Returns the children of an element. Of content that is stored twice, for new and old programs, it takes one. */
+export function contentOf(element: Element): readonly Element[] {
+  if (element.name !== "AlternateContent") return element.children;
+  const withText = element.children.find((one) => descendants(one, "t").length > 0);
+  return (withText ?? element.children[0])?.children ?? [];
+}
+
+/** A sign from a font of symbols. Its code is that of a private character, or the last byte of one. */
+function symbolOf({ attributes }: Element): string {
+  const code = parseInt(attributes["char"] ?? "", 16);
+  if (code > 0xff && code < 0xd800) return String.fromCharCode(code);
+  if (attributes["font"] !== "Symbol") return "•";
+  const sign = String.fromCharCode(code % 256);
+  return SYMBOLS.get(sign) ?? (/[ !#%&(-?[\]]/.test(sign) ? sign : "\ufffd");
+}

@@ -1,0 +1,19 @@
+import type { FileNote } from "./file-content.js";
+
+const MESSAGES: Readonly<Record<FileNote["kind"], (typed: string) => string>> = {
+  TRACKED_CHANGES: () => "The file has tracked changes. It was read as if all of them were accepted.",
+  STRUCK_WORDS: (words) => `Struck or deleted words were left out: “${words}”.`,
+  HIDDEN_TEXT: (words) => `Hidden text was left out: “${words}”.`,
+  PICTURES: () => "Pictures, charts, formulas and embedded files cannot be read. Check whether the text needs them.",
+  PAGES_WITHOUT_TEXT: (pages) => `These pages have no text that can be read, and may be scans: ${pages}.`,
+  CHECK_WORDS: () => "This PDF may not give all letters and their order correctly. Compare the text with the file.",
+  TOO_LONG: () => "A text can have 1,000 paragraphs and 300,000 characters. Shorten this one before you send it.",
+};
+const MAX_QUOTED = 300;
+
+/** `parts`: the words or page numbers concerned, of which the note quotes the first. */
+export function fileNote(kind: FileNote["kind"], parts: readonly string[] = []): FileNote {
+  const all = parts.join(" · ");
+  const typed = all.length > MAX_QUOTED ? `${all.slice(0, MAX_QUOTED).toWellFormed()}…` : all;
+  return { kind, typed, message: MESSAGES[kind](typed) };
+}

@@ -1,0 +1,13 @@
+import type { DomainModule } from "../domain-module.js";
+import { textFileRoute } from "./text-file-route.js";
+
+/**
+ * An uploaded file is read in a process with limits on time and memory, and is not stored. Each of its visible words is
+ * in a paragraph or set apart; a file whose order of words cannot be trusted is refused.
+ */
+export const textFilesModule: DomainModule = {
+  create: ({ database }) => ({
+    resolvers: [],
+    routes: () => [textFileRoute(database)],
+  }),
+};

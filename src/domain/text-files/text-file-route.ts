@@ -1,0 +1,41 @@
+import type { Reader } from "../../platform/database/database.js";
+import { RequestError } from "../../platform/graphql/errors.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import type { HttpRoute } from "../../platform/http/routes.js";
+import { sendJson } from "../../platform/http/send-json.js";
+import { ApiTokenScope } from "../identity/api-token.enums.js";
+import { refuseViewer } from "../refusals.js";
+import { type AdmissionRow, ADMISSIONS, maySpeakForDelegation, toAdmission } from "../round-table/admission.policy.js";
+import { readDesks } from "../translation-desk/desk-access.js";
+import { FILE_UPLOAD_MS } from "./file-limits.js";
+import { readUploadedText } from "./read-upload.js";
+
+/** Answers a Word or PDF file with its text. */
+export function textFileRoute(reader: Reader): HttpRoute {
+  return {
+    method: "POST",
+    path: /^\/text-files$/,
+    template: "/text-files",
+    access: "token",
+    scope: ApiTokenScope.TRANSLATIONS,
+    parallelRequests: 16,
+    requestTimeout: FILE_UPLOAD_MS,
+    handle: async (request, response) => {
+      if (!(await mayWriteOrTranslate(reader, request.principal!.accountId))) refuseViewer("WRITERS_ONLY");
+      sendJson(response, 200, await readUploadedText(request, localeOf(request.message.url!)));
+    },
+  };
+}
+
+/** At any round table. Its staff and its translators have its desk. */
+async function mayWriteOrTranslate(reader: Reader, accountId: string): Promise<boolean> {
+  const admissions: AdmissionRow[] = await reader.read((tx) => tx.query(ADMISSIONS, [accountId]));
+  if (admissions.map(toAdmission).some(maySpeakForDelegation)) return true;
+  return (await readDesks(reader, accountId)).length > 0;
+}
+
+function localeOf(address: string): Locale {
+  const sent = new URLSearchParams(address.split("?")[1]).get("locale")?.toUpperCase() ?? Locale.EN;
+  if (Object.hasOwn(Locale, sent)) return sent as Locale;
+  throw new RequestError("BAD_REQUEST", `The parameter locale must be one of ${Object.keys(Locale).join(", ")}.`);
+}
