@@ -33,7 +33,14 @@ export interface SetApart {
 /** Something about the whole file that the author should check. */
 export interface FileNote {
   readonly kind:
-    "TRACKED_CHANGES" | "STRUCK_WORDS" | "HIDDEN_TEXT" | "PICTURES" | "PAGES_WITHOUT_TEXT" | "CHECK_WORDS" | "TOO_LONG";
+    | "TRACKED_CHANGES"
+    | "STRUCK_WORDS"
+    | "HIDDEN_TEXT"
+    | "PICTURES"
+    | "PAGES_WITHOUT_TEXT"
+    | "CHECK_WORDS"
+    | "CHECK_HYPHENS"
+    | "TOO_LONG";
   /** The words or page numbers concerned; can be empty. */
   readonly typed: string;
   readonly message: string;

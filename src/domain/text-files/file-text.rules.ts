@@ -37,8 +37,11 @@ export function fileText(content: FileContent, locale: `${Locale}`): FileText {
   const first = readText(text, { locale });
   const corrections = correctionsOf(first.paragraphs, byLine);
   const { paragraphs, notes } = corrections.length === 0 ? first : readText(text, { locale, corrections });
-  const isTooLong = paragraphs.length > MAX_PARAGRAPHS || text.length > MAX_TEXT_LENGTH;
-  const fileNotes = isTooLong ? [...content.notes, fileNote("TOO_LONG")] : content.notes;
+  const fileNotes = [...content.notes];
+  // In a PDF, a tab means a table, whose cells are read line by line.
+  const isDoubtful = /[\ufffd\p{Co}]/u.test(text) || (content.format === "PDF" && text.includes("\t"));
+  if (isDoubtful && !fileNotes.some(({ kind }) => kind === "CHECK_WORDS")) fileNotes.push(fileNote("CHECK_WORDS"));
+  if (paragraphs.length > MAX_PARAGRAPHS || text.length > MAX_TEXT_LENGTH) fileNotes.push(fileNote("TOO_LONG"));
   return {
     title: body.title,
     paragraphs,

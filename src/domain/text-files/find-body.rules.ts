@@ -14,6 +14,8 @@ const MAX_TITLE_BLOCK = 40;
 const SUBJECT = /^(?:subject|title|objet|titre|asunto|objeto|título|الموضوع|العنوان)\s?:\s*/iu;
 /** The number of a resolution before its title: "79/10." */
 const SYMBOL = /^[A-Z-]{0,4}\p{Nd}{1,4}\/\p{Nd}{1,4}\s?[.\-–]\s+/u;
+/** "The General Assembly" has no comma if its decision follows at once. */
+const NAME_OF_BODY = /^(?:(?:the|we|les?|la|el|l[ao]s|إن) |l[’'])/iu;
 const PART_NAME = /^(?:preamble|préambule|preámbulo|(?:ال)?ديباجة|introduction|introducción|مقدمة)$/iu;
 const MEETING =
   /^(?:\d{1,3}\S{0,4} (?:\(\p{L}+\) )?(?:plenary meeting|meeting|séance|sesión)|الجلسة (?:العامة )?\p{Nd})[^;:]{0,50}$/u;
@@ -48,6 +50,9 @@ function titleBlockLength(all: readonly FileParagraph[]): number {
   const named = start.slice(0, opening === -1 ? 1 : opening).findLastIndex(isNamedTitle);
   let length = start.findIndex((one, index) => index > named && isSentence(one));
   if (length === -1) return all.length > 1 && all[0]!.isProminent && !isNumbered(all[0]!) ? 1 : 0;
+  const last = all[length - 1];
+  const hasOtherTitle = all.slice(0, Math.max(0, length - 1)).some((one) => one.isProminent || isNamedTitle(one));
+  if (hasOtherTitle && !last!.isProminent && NAME_OF_BODY.test(last!.text)) length -= 1;
   // The heading of the first section belongs to the text. Its number can stand on a line of its own.
   const later = new Set(all.slice(length).map(({ style }) => style));
   const isHeading = (one: FileParagraph, index: number): boolean =>

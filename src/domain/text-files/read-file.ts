@@ -7,8 +7,10 @@ const COMPOUND_FILE = "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
 
 /** Reads a Word or PDF file, and loads only the library for its format. Throws `FileRefused`. */
 export async function readFile(bytes: Buffer): Promise<FileContent> {
-  const read = (await import("./docx/read-docx.js")).readDocx;
-  formatOf(bytes);
+  const read =
+    formatOf(bytes) === "PDF"
+      ? (await import("./pdf/read-pdf.js")).readPdf
+      : (await import("./docx/read-docx.js")).readDocx;
   let content: FileContent;
   try {
     content = await read(bytes);

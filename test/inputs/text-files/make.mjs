@@ -17,7 +17,7 @@ const PASSWORD = {
 
 for (const language of Object.keys(texts)) await save(`resolution-${language}`, resolution(language), "docx", "pdf");
 await save("columns", resolution("en", { columns: 2 }), "pdf");
-await save("dots-apart-ar", resolution("ar", { arabicFont: "Noto Sans Arabic" }), "pdf");
+await save("other-font-ar", resolution("ar", { arabicFont: "Noto Sans Arabic" }), "pdf");
 await save("password", resolution("en"), `pdf:writer_pdf_Export:${JSON.stringify(PASSWORD)}`);
 await save("word-97", resolution("en"), "doc");
 rmSync(work, { recursive: true });

@@ -1,0 +1,36 @@
+import { dividedWord, spellingsOf } from "../../recommendation/reading/hyphens.rules.js";
+
+const DIVIDED = /(?<![\p{L}\p{M}])([\p{L}\p{M}]+)[-‐]\n(?!(?:and|or|et|ou|y|o) )(\p{Ll}[\p{L}\p{M}]*)/gu;
+
+/**
+ * Joins the lines of paragraphs. Word processors seldom divide words, so a hyphen at the end of a line stays, unless the
+ * spelling elsewhere in the file shows that it divides them.
+ */
+export class LineJoiner {
+  /** The words with a hyphen at the end of a line that the file spells nowhere else, as they were joined. */
+  readonly doubtful: string[] = [];
+  private readonly spellings: ReadonlySet<string>;
+  private readonly dividesWords: boolean;
+
+  constructor(lines: readonly string[]) {
+    const text = lines.join("\n").toLowerCase();
+    this.spellings = spellingsOf(text.replace(DIVIDED, " "));
+    const found = [...text.matchAll(DIVIDED)];
+    const count = (joint: string): number =>
+      found.filter(([, start, end]) => this.spellings.has(start! + joint + end!)).length;
+    this.dividesWords = count("") > count("-");
+  }
+
+  join(lines: readonly string[]): string {
+    return lines
+      .join("\n")
+      .replace(DIVIDED, (_, start: string, end: string) => {
+        const isDivided = this.dividesWords && dividedWord(`${start}-`, end, this.spellings) !== null;
+        const word = isDivided ? start + end : `${start}-${end}`;
+        if (!this.spellings.has(word.toLowerCase())) this.doubtful.push(word);
+        return word;
+      })
+      .replace(/(?<=\S[-‐‑–—/])\n(?!(?:and|or|et|ou|y|o) )|(?<=\p{L}\/)\n/gu, "")
+      .replaceAll("\n", " ");
+  }
+}

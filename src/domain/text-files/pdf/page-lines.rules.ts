@@ -1,0 +1,186 @@
+import { cleanText } from "../../../platform/kernel/text.js";
+import { GAP } from "../visible-text.rules.js";
+import { inReadingOrder, isArabic } from "./arabic.rules.js";
+import type { Drawing, Glyph, Rule } from "./drawing.js";
+import { quantile, usual, usualSize } from "./usual.rules.js";
+
+/** An Arabic page is mirrored, so that `left` is always the side on which lines begin. */
+export interface Page {
+  readonly number: number;
+  readonly width: number;
+  readonly height: number;
+  readonly isRightToLeft: boolean;
+  /** From top to bottom. */
+  readonly lines: readonly Line[];
+  readonly rules: readonly Rule[];
+}
+
+export interface Line extends Cell {
+  readonly page: number;
+  readonly y: number;
+  readonly size: number;
+  /** The parts between wide gaps. In `text`, a tab stands between them. */
+  readonly cells: readonly Cell[];
+  readonly firstWordWidth: number;
+  readonly isBold: boolean;
+  readonly isArtifact: boolean;
+  readonly struck: readonly string[];
+}
+
+export interface Cell {
+  /** Has `GAP` for struck words, and `RAISED` figures. */
+  readonly text: string;
+  readonly left: number;
+  readonly right: number;
+}
+
+/** Small raised figures. Only the footnotes of the whole file tell whether they are marks. */
+export const RAISED = /\ufff9([^\ufffb]*)\ufffb/gu;
+
+/** A glyph, or the space between two. */
+interface Piece extends Cell {
+  readonly look: "plain" | "raised" | "struck";
+}
+
+/** Finds the lines of a page. `wasRightToLeft` is about the page before: footnotes and names can outweigh a few lines. */
+export function pageOf(drawing: Drawing, number: number, wasRightToLeft: boolean): Page {
+  const { width, height } = drawing;
+  const glyphs = withAccents(drawing.glyphs);
+  const count = (test: (text: string) => boolean): number => glyphs.filter(({ text }) => test(text)).length;
+  const isRightToLeft = count(isArabic) > (wasRightToLeft ? 0.1 : 0.3) * glyphs.length;
+  const hasTypedSpaces = count(isSpace) > 0.05 * glyphs.length;
+  const mirror = <Span extends Omit<Cell, "text">>(span: Span): Span =>
+    isRightToLeft ? { ...span, left: width - span.right, right: width - span.left } : span;
+  const lines = rowsOf(glyphs).map((row): Line => {
+    const solid = row.filter(({ text }) => !isSpace(text));
+    const size = usualSize(solid);
+    const y = usual(
+      solid,
+      (one) => Math.round(one.y * 10) / 10,
+      (one) => one.size,
+    )!;
+    const through = drawing.rules.filter((rule) => y - rule.y > 0.12 * size && y - rule.y < 0.5 * size);
+    const pieces = inReadingOrder(piecesOf(row, { y, size, through, hasTypedSpaces }), isRightToLeft).map(mirror);
+    const isBold = solid.every((one) => one.isBold || !/\p{L}/u.test(one.text)) && solid.some((one) => one.isBold);
+    return { ...wordsOf(pieces), page: number, y, size, isBold, isArtifact: solid.every((one) => one.isArtifact) };
+  });
+  lines.sort((one, other) => one.y - other.y);
+  return { number, width, height, isRightToLeft, lines, rules: drawing.rules.map(mirror) };
+}
+
+const isSpace = (text: string): boolean => text.trim() === "";
+const middleOf = ({ left, right }: Omit<Cell, "text">): number => (left + right) / 2;
+
+/** Adds accents and vowel signs to their letter. An Arabic line is drawn from its end, so there they come before it. */
+function withAccents(glyphs: readonly Glyph[]): Glyph[] {
+  const letters: Glyph[] = [];
+  let waiting: Glyph[] = [];
+  for (const glyph of glyphs) {
+    if (/^ ?\p{M}+$/u.test(glyph.text)) waiting.push(glyph);
+    else if (glyph.text === "\u00ad" || !/^\p{Cf}*$/u.test(glyph.text)) {
+      for (const mark of waiting) {
+        const isOwn = isArabic(mark.text) && isArabic(glyph.text) && Math.abs(mark.left - glyph.left) < glyph.size;
+        (isOwn ? glyph : (letters.at(-1) ?? glyph)).text += mark.text.trim();
+      }
+      if (waiting.length > 0) waiting = [];
+      letters.push(glyph);
+    }
+  }
+  return letters;
+}
+
+interface Baseline {
+  readonly y: number;
+  /** Of its smallest letters. */
+  size: number;
+  weight: number;
+  glyphs: Glyph[];
+}
+
+/** Glyphs at about one height make a row. The longest baselines come first, so that raised figures join them. */
+function rowsOf(glyphs: readonly Glyph[]): Glyph[][] {
+  const byHeight = new Map<number, Baseline>();
+  for (const glyph of glyphs) {
+    const y = Math.round(glyph.y);
+    if (!byHeight.has(y)) byHeight.set(y, { y, size: 0, weight: 0, glyphs: [] });
+    const baseline = byHeight.get(y)!;
+    baseline.glyphs.push(glyph);
+    if (isSpace(glyph.text)) continue;
+    baseline.size = Math.min(baseline.size || glyph.size, glyph.size);
+    baseline.weight += glyph.size;
+  }
+  const rows: Baseline[] = [];
+  for (const baseline of [...byHeight.values()].sort((one, other) => other.weight - one.weight)) {
+    const row = rows.find((one) => belongsTo(baseline, one));
+    if (row) row.glyphs = row.glyphs.concat(baseline.glyphs);
+    else if (baseline.weight > 0) rows.push(baseline);
+  }
+  return rows.map((row) => row.glyphs.sort((one, other) => middleOf(one) - middleOf(other)));
+}
+
+/** Words above each other are never one row, also if large type beside them is as high as both. */
+function belongsTo(baseline: Baseline, row: Baseline): boolean {
+  const height = (row.y - baseline.y) / row.size;
+  if (Math.abs(height) > 0.9) return false;
+  const solid = baseline.glyphs.filter(({ text }) => !isSpace(text));
+  const isMark = height > 0 && solid.length > 0 && baseline.size < 0.87 * row.size;
+  if (Math.abs(height) >= 0.6 && !isMark) return false;
+  const isCovered = (x: number): boolean =>
+    row.glyphs.some(({ text, left, right }) => left < x && x < right && !isSpace(text));
+  const sample = solid.slice(0, 20).map(middleOf);
+  return Math.abs(row.y - baseline.y) <= 1 || sample.filter(isCovered).length <= sample.length / 3;
+}
+
+interface RowLayout {
+  readonly y: number;
+  readonly size: number;
+  /** The rules at the height of its letters. */
+  readonly through: readonly Rule[];
+  /** Some programs draw no spaces, and only leave room. */
+  readonly hasTypedSpaces: boolean;
+}
+
+function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces }: RowLayout): Piece[] {
+  const pieces: Piece[] = [];
+  let [last, space]: [Piece | undefined, string] = [undefined, ""];
+  for (const glyph of row) {
+    const { text, left, right } = glyph;
+    if (isSpace(text)) space = /[\u00a0\u202f]/.test(text) ? text : " ";
+    // A glyph that is drawn twice looks bold.
+    if (isSpace(text) || (last?.text === text && left - last.left < 0.25 * (right - left))) continue;
+    const isRaised = glyph.size < 0.87 * size && y - glyph.y > 0.15 * size && /^[\p{Nd}*†‡,()]$/u.test(text);
+    const isStruck = through.some((rule) => rule.left < middleOf(glyph) && middleOf(glyph) < rule.right);
+    const look = isStruck ? "struck" : isRaised ? "raised" : "plain";
+    if (last && left - last.right > (space ? 0.07 : hasTypedSpaces ? 0.22 : 0.15) * Math.max(size, glyph.size))
+      pieces.push({ text: space || " ", left: last.right, right: left, look: look === last.look ? look : "plain" });
+    pieces.push((last = { text, left, right, look }));
+    space = "";
+  }
+  // In a justified line, all spaces can be wide.
+  const spaces = pieces.flatMap(({ text, left, right }) => (isSpace(text) ? [right - left] : []));
+  const wide = Math.max(0.9 * size, Math.min(3 * size, 2 * (quantile(spaces, 0.25) ?? 0)));
+  return pieces.map((one) => (isSpace(one.text) && one.right - one.left > wide ? { ...one, text: "\t" } : one));
+}
+
+function wordsOf(pieces: readonly Piece[]): Pick<Line, keyof Cell | "cells" | "firstWordWidth" | "struck"> {
+  const cells = [{ text: "", left: Infinity, right: 0 }];
+  const struck: string[] = [];
+  for (const [index, { text, left, right, look }] of pieces.entries()) {
+    const cell = cells.at(-1)!;
+    if (text === "\t" && look === "plain") {
+      cells.push({ text: "", left: Infinity, right: 0 });
+      continue;
+    }
+    const [isFirst, isLast] = [pieces[index - 1]?.look !== look, pieces[index + 1]?.look !== look];
+    if (look === "struck") struck.push(isFirst ? text : struck.pop()! + text);
+    if (look === "raised") cell.text += `${isFirst ? "\ufff9" : ""}${text}${isLast ? "\ufffb" : ""}`;
+    else cell.text += look === "plain" ? text : GAP;
+    [cell.left, cell.right] = [Math.min(cell.left, left), Math.max(cell.right, right)];
+  }
+  // An optional hyphen that is drawn is a hyphen. Strokes between Arabic letters only fill a justified line.
+  for (const cell of cells)
+    cell.text = cleanText(cell.text.replaceAll("\u00ad", "-")).replace(/(?<=[ء-غف-ْ])ـ+(?=[ء-غف-ي])/gu, "");
+  const [{ left }, { right }] = [cells[0]!, cells.at(-1)!];
+  const firstWordWidth = (pieces.find(({ text }) => text === " " || text === "\t")?.left ?? right) - left;
+  return { text: cells.map(({ text }) => text).join("\t"), left, right, cells, firstWordWidth, struck };
+}

@@ -1,0 +1,80 @@
+import type { FileContent, FileNote, FileParagraph, SetApart } from "../file-content.js";
+import { fileNote } from "../file-notes.rules.js";
+import { FileRefused } from "../file-refused.js";
+import { closeGaps } from "../visible-text.rules.js";
+import { hasMirroredBrackets, isGarbledArabic, mirrorBrackets } from "./arabic.rules.js";
+import { hasColumns } from "./columns.rules.js";
+import { splitFootnotes, withoutMarks } from "./footnotes.rules.js";
+import { LineJoiner } from "./line-joiner.js";
+import { labelOf, withoutFormerLabel } from "./line-label.rules.js";
+import { pageHeadsOf } from "./page-heads.rules.js";
+import { type Line, type Page, RAISED } from "./page-lines.rules.js";
+import { groupLines, isRow } from "./paragraph-breaks.rules.js";
+import { usualSize } from "./usual.rules.js";
+
+/** Finds the paragraphs on the pages of a PDF, and what stands beside them. Throws `FileRefused`. */
+export function pdfContent(drawn: readonly Page[]): Pick<FileContent, "paragraphs" | "setApart" | "notes"> {
+  const pages = withTrueBrackets(drawn);
+  const lines = pages.flatMap((page) => page.lines);
+  const size = bodySize(lines);
+  const heads = pageHeadsOf(pages, size);
+  const inner = pages.map((page) => ({ ...page, lines: page.lines.filter((line) => !heads.has(line)) }));
+  const { body, footnotes } = splitFootnotes(inner, size);
+  requireTrusted(pages, body);
+  const marks = new Set(footnotes.map(({ mark }) => mark));
+  const joiner = new LineJoiner(lines.map(({ text }) => text));
+  const cleaned = (line: Line): Line => ({ ...line, text: withoutFormerLabel(withoutMarks(line.text, marks)) });
+  const groups = groupLines(body.map((own) => own.map(cleaned)));
+  const paragraphs = groups.map((group) => paragraphOf(group, joiner, size)).filter(({ text }) => text !== "");
+  const struck = lines.flatMap((line) => line.struck);
+  const empty = pages.flatMap(({ number }, index) => (inner[index]!.lines.length === 0 ? [String(number)] : []));
+  const notes: FileNote[] = [];
+  if (struck.length > 0) notes.push(fileNote("STRUCK_WORDS", struck));
+  if (empty.length > 0) notes.push(fileNote("PAGES_WITHOUT_TEXT", empty));
+  if (joiner.doubtful.length > 0) notes.push(fileNote("CHECK_HYPHENS", joiner.doubtful));
+  const textOf = (own: readonly Line[]): string =>
+    closeGaps(joiner.join(own.map(({ text }) => text.replace(RAISED, " $1 "))))
+      .replace(/\s+/g, " ")
+      .trim();
+  const setApart = [
+    ...footnotes.map((one): SetApart => ({
+      kind: "FOOTNOTE",
+      text: textOf(one.lines).replace(/^\p{Nd}+(?=\p{L})/u, "$& "),
+    })),
+    ...lines.filter((line) => heads.has(line)).map((line): SetApart => ({ kind: "PAGE_HEAD", text: textOf([line]) })),
+    ...struck.map((text): SetApart => ({ kind: "STRUCK", text })),
+  ];
+  return { paragraphs, setApart, notes };
+}
+
+/** Footnotes or tables can have more letters than the body, but their type is smaller. */
+function bodySize(lines: readonly Line[]): number {
+  const size = usualSize(lines);
+  const larger = lines.filter((line) => line.size > size + 0.5 && !line.isBold && line.text.length > 40);
+  return larger.length > 0.15 * lines.length ? usualSize(larger) : size;
+}
+
+function withTrueBrackets(pages: readonly Page[]): readonly Page[] {
+  const arabic = pages.flatMap((page) => (page.isRightToLeft ? page.lines.map(({ text }) => text) : []));
+  if (!hasMirroredBrackets(arabic.join("\n"))) return pages;
+  const mirror = (line: Line): Line => ({ ...line, text: mirrorBrackets(line.text) });
+  return pages.map((page) => (page.isRightToLeft ? { ...page, lines: page.lines.map(mirror) } : page));
+}
+
+function requireTrusted(pages: readonly Page[], body: readonly (readonly Line[])[]): void {
+  const text = body.flatMap((lines) => lines.map((line) => line.text)).join("\n");
+  if (text === "") throw new FileRefused("TEXT_FILE_IS_SCAN");
+  if (isGarbledArabic(text)) throw new FileRefused("TEXT_FILE_WORD_ORDER");
+  if ((text.match(/[\ufffd\p{Co}]/gu)?.length ?? 0) > 0.02 * text.length)
+    throw new FileRefused("TEXT_FILE_UNKNOWN_LETTERS");
+  const page = pages.find(({ width }, index) => hasColumns(body[index]!, width));
+  if (page) throw new FileRefused("TEXT_FILE_HAS_COLUMNS", `They begin on page ${page.number}.`);
+}
+
+function paragraphOf(lines: readonly Line[], joiner: LineJoiner, size: number): FileParagraph {
+  const joined = joiner.join(lines.map((line) => (isRow(line) ? line.text : line.text.replace("\t", " "))));
+  const text = closeGaps(joined).trim();
+  // The automatic number of a struck paragraph is often not struck.
+  const isStruck = lines[0]!.struck.length > 0 && labelOf(text) === text;
+  return { text: isStruck ? "" : text, isProminent: lines.every((line) => line.isBold || line.size > 1.1 * size) };
+}
