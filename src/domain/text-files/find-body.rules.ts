@@ -46,9 +46,12 @@ export function findBody(all: readonly FileParagraph[]): Body {
 
 function titleBlockLength(all: readonly FileParagraph[]): number {
   const start = all.slice(0, MAX_TITLE_BLOCK);
-  const opening = start.findIndex((one) => isSentence(one) && (isNumbered(one) || opensParagraph(one.text)));
+  const isOpening = (one: FileParagraph): boolean => isNumbered(one) || opensParagraph(one.text) || PART_NAME.test(one.text);
+  const opening = start.findIndex((one) => isSentence(one) && isOpening(one));
   const named = start.slice(0, opening === -1 ? 1 : opening).findLastIndex(isNamedTitle);
-  let length = start.findIndex((one, index) => index > named && isSentence(one));
+  // A line of a long title can end with a comma or a colon.
+  const isInTitle = (index: number): boolean => [all[index], all[index + 1]].every((one) => one?.isProminent && !isOpening(one));
+  let length = start.findIndex((one, index) => index > named && isSentence(one) && !isInTitle(index));
   if (length === -1) return all.length > 1 && all[0]!.isProminent && !isNumbered(all[0]!) ? 1 : 0;
   const last = all[length - 1];
   const hasOtherTitle = all.slice(0, Math.max(0, length - 1)).some((one) => one.isProminent || isNamedTitle(one));
@@ -70,7 +73,7 @@ function titleBlockLength(all: readonly FileParagraph[]): number {
 function isSentence(paragraph: FileParagraph): boolean {
   const { text, isProminent } = paragraph;
   const ending = endingOf(text);
-  if (isNamedTitle(paragraph) || SYMBOL.test(text)) return false;
+  if (isNamedTitle(paragraph)) return false;
   if (ending === "," || ending === ";") return true;
   if (isNumbered(paragraph) || opensParagraph(text)) return ending !== null || !isProminent;
   if (ending === null) return !isProminent && text.length > 300;
@@ -82,7 +85,7 @@ function isNumbered({ number, text }: FileParagraph): boolean {
   return /^[IA]\.?(?:$|\n)|^A\.\s/.test(text) || typedNumbersOf(text).some((one) => one.isClear && !one.ordinals.ANNEX);
 }
 
-const isNamedTitle = ({ style, text }: FileParagraph): boolean => style === "title" || SUBJECT.test(text);
+const isNamedTitle = ({ style, text }: FileParagraph): boolean => style === "title" || SUBJECT.test(text) || SYMBOL.test(text);
 
 const oneLine = ({ text }: FileParagraph): string => text.replace(/[^\S\u00a0\u202f]+/g, " ");
 
