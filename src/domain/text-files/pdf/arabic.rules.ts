@@ -1,3 +1,5 @@
+import type { Glyph } from "./drawing.js";
+
 const ARABIC = /[\u0621-\u065f\u066e-\u06d3\u061b\u061f\ufb50-\ufdff\ufe70-\ufefc]/u;
 const MIRRORED = "()[]{}«»";
 
@@ -29,6 +31,25 @@ function classOf({ text }: { readonly text: string }): string {
   return /^[\t()[\]،\ufff9\ufffb]/.test(text) ? "|" : "_";
 }
 
+/**
+ * Finds the stroke that stretches the words of justified lines. LibreOffice does not name it, so it comes as any sign.
+ * Unlike a true sign, it always stands between two letters that are joined.
+ */
+export function withNamedStrokes(glyphs: readonly Glyph[]): readonly Glyph[] {
+  if (!glyphs.some(({ text }) => isArabic(text))) return glyphs;
+  const kinds = glyphs.map(({ text, mayBeFiller }) => {
+    if (!isArabic(text)) return mayBeFiller ? "?" : " ";
+    return /[ئبت-خس-هي\p{M}]$/u.test(text) ? "J" : "A";
+  });
+  const between = new Set<Glyph>();
+  for (const { 0: run, index } of kinds.join("").matchAll(/(?<=[AJ])\?+(?=J)/g))
+    for (const glyph of glyphs.slice(index, index + run.length)) between.add(glyph);
+  const votes = new Map<string, number>();
+  for (const glyph of glyphs)
+    if (glyph.mayBeFiller) votes.set(glyph.text, (votes.get(glyph.text) ?? 0) + (between.has(glyph) ? 1 : -3));
+  return glyphs.map((glyph) => (between.has(glyph) && votes.get(glyph.text)! > 0 ? { ...glyph, text: "ـ" } : glyph));
+}
+
 /** Some programs name a bracket in an Arabic line by its shape, and others by its meaning. */
 export function hasMirroredBrackets(text: string): boolean {
   const count = (pattern: RegExp): number => text.match(pattern)?.length ?? 0;
@@ -41,10 +62,10 @@ export function mirrorBrackets(text: string): string {
 
 /**
  * Whether too many words cannot be Arabic: with a final letter in their middle, two alefs or three equal letters in a
- * row, or a foreign letter. Fonts give such words when they name ligatures and stretched letters wrongly.
+ * row, or a foreign sign. Fonts give such words when they name ligatures and stretched letters wrongly.
  */
 export function isGarbledArabic(text: string): boolean {
-  const words = (text.replace(/\p{M}/gu, "").match(/[\p{L}\ufffd]+/gu) ?? []).filter(isArabic);
+  const words = (text.replace(/\p{M}/gu, "").match(/(?:[\p{L}\ufffd]|(?<=[ء-ي])[!#-&*+0-9;-@\\^-`{-~](?=[ء-ي]))+/gu) ?? []).filter(isArabic);
   const impossible = /[ةى][ا-ي]|ا[اأإآ]|([ا-غف-كم-ي])\1\1|\ufffd|[ء-ي]{2}[^\u0600-\u06ff]|[^\u0600-\u06ff][ء-ي]/u;
   const count = (pattern: RegExp): number => words.filter((word) => pattern.test(word)).length;
   return (

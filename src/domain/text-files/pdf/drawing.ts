@@ -18,6 +18,8 @@ export interface Glyph {
   readonly y: number;
   readonly size: number;
   readonly isBold: boolean;
+  /** Whether it is drawn apart from the letters of its font, and its text may be only its number in that font. */
+  readonly mayBeFiller: boolean;
   /** Whether a tagged PDF says that it is no content, as it does for page heads. */
   readonly isArtifact: boolean;
   /** As are the words that a program has recognised in a scan. */

@@ -57,7 +57,7 @@ function isBelowRule({ lines, rules }: Page, index: number): boolean {
   const isBetween = (y: number): boolean => y > above.y + 0.3 * above.size && y < line.y - 0.6 * line.size;
   return (
     TYPED_RULE.test(above.text) ||
-    rules.some(({ y, left, right }) => isBetween(y) && right - left > 40 && left < line.left + 5)
+    rules.some(({ y, left, right }) => isBetween(y) && right - left > 40)
   );
 }
 

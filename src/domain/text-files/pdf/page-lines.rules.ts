@@ -1,6 +1,6 @@
 import { cleanText } from "../../../platform/kernel/text.js";
 import { GAP } from "../visible-text.rules.js";
-import { inReadingOrder, isArabic } from "./arabic.rules.js";
+import { inReadingOrder, isArabic, withNamedStrokes } from "./arabic.rules.js";
 import type { Drawing, Glyph, Rule } from "./drawing.js";
 import { quantile, usual, usualSize } from "./usual.rules.js";
 
@@ -45,7 +45,7 @@ interface Piece extends Cell {
 /** Finds the lines of a page. `wasRightToLeft` is about the page before: footnotes and names can outweigh a few lines. */
 export function pageOf(drawing: Drawing, number: number, wasRightToLeft: boolean): Page {
   const { width, height } = drawing;
-  const glyphs = withAccents(drawing.glyphs);
+  const glyphs = withAccents(withNamedStrokes(drawing.glyphs));
   const count = (test: (text: string) => boolean): number => glyphs.filter(({ text }) => test(text)).length;
   const isRightToLeft = count(isArabic) > (wasRightToLeft ? 0.1 : 0.3) * glyphs.length;
   const hasTypedSpaces = count(isSpace) > 0.05 * glyphs.length;
@@ -76,6 +76,7 @@ function withAccents(glyphs: readonly Glyph[]): Glyph[] {
   const letters: Glyph[] = [];
   let waiting: Glyph[] = [];
   for (const glyph of glyphs) {
+    if (glyph.text === "\ufffd" && glyph.left === glyph.right) continue; // a dot that is drawn apart from its letter
     if (/^ ?\p{M}+$/u.test(glyph.text)) waiting.push(glyph);
     else if (glyph.text === "\u00ad" || !/^\p{Cf}*$/u.test(glyph.text)) {
       for (const mark of waiting) {
@@ -151,14 +152,16 @@ function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces }: R
     const isRaised = glyph.size < 0.87 * size && y - glyph.y > 0.15 * size && /^[\p{Nd}*†‡,()]$/u.test(text);
     const isStruck = through.some((rule) => rule.left < middleOf(glyph) && middleOf(glyph) < rule.right);
     const look = isStruck ? "struck" : isRaised ? "raised" : "plain";
-    if (last && left - last.right > (space ? 0.07 : hasTypedSpaces ? 0.22 : 0.15) * Math.max(size, glyph.size))
+    if (last && left - last.right > (space ? 0.07 : hasTypedSpaces ? 0.19 : 0.15) * Math.max(size, glyph.size))
       pieces.push({ text: space || " ", left: last.right, right: left, look: look === last.look ? look : "plain" });
     pieces.push((last = { text, left, right, look }));
     space = "";
   }
-  // In a justified line, all spaces can be wide.
+  // In a justified line, all spaces can be wide, except those that do not break.
   const spaces = pieces.flatMap(({ text, left, right }) => (isSpace(text) ? [right - left] : []));
   const wide = Math.max(0.9 * size, Math.min(3 * size, 2 * (quantile(spaces, 0.25) ?? 0)));
+  const gaps = spaces.filter((width) => width > wide);
+  if (gaps.length > 1 && gaps.every((width) => width < 3 * size && Math.abs(width - gaps[0]!) < 0.05 * size)) return pieces;
   return pieces.map((one) => (isSpace(one.text) && one.right - one.left > wide ? { ...one, text: "\t" } : one));
 }
 

@@ -9,7 +9,7 @@ export interface Font {
 }
 
 /** A number between glyphs moves the next one back, in thousandths of the size. */
-type Shown = number | { readonly unicode: string; readonly width: number; readonly isSpace: boolean };
+type Shown = number | { readonly unicode: string; readonly originalCharCode: number; readonly width: number; readonly isSpace: boolean };
 
 const IDENTITY: Matrix = [1, 0, 0, 1, 0, 0];
 const INVISIBLE_MODE = 3;
@@ -46,6 +46,7 @@ export class PagePainter {
   /** How far the glyphs have come from the start of `line`. */
   private advance = 0;
   private isTurned = false;
+  private lastFont: Font | undefined;
 
   constructor(
     private readonly drawing: Drawing,
@@ -119,6 +120,8 @@ export class PagePainter {
     this.isTurned = isTurned;
     const isBold = /bold|black|heavy/i.test(font.name ?? "");
     const [isArtifact, isInvisible] = [this.tags.includes("Artifact"), mode === INVISIBLE_MODE];
+    const mayBeFiller = font === this.lastFont && shown.every((one) => typeof one === "number" || one.unicode.charCodeAt(0) === one.originalCharCode);
+    this.lastFont = font;
     for (const one of shown) {
       if (typeof one === "number") {
         this.advance -= (one / 1_000) * fontSize * (scale / 100);
@@ -132,7 +135,7 @@ export class PagePainter {
       const text = one.unicode.replace(/\t/g, " ").replace(/[\p{Cc}\p{Cs}\ue000-\uefff\ufff9-\uffff]/gu, "\ufffd");
       if (isTurned) turned[turned.length - 1] += text;
       else if (right >= 0 && left <= width && y >= 0 && y <= height + size && size > 0)
-        glyphs.push({ text, left, right, y, size, isBold, isArtifact, isInvisible });
+        glyphs.push({ text, left, right, y, size, isBold, mayBeFiller, isArtifact, isInvisible });
     }
   }
 }

@@ -10,6 +10,9 @@ import { labelOf } from "./line-label.rules.js";
 import type { Line } from "./page-lines.rules.js";
 import { quantile, usual } from "./usual.rules.js";
 
+/** As at the start of a preambular paragraph: "Encouraging the", "Haciendo referencia". */
+const PARTICIPLE = /^(?:Se |S’|\p{Lu})\p{Ll}{4,}(?:ing|ant|ndo) \p{Ll}/u;
+
 interface Layout {
   /** Where the longest lines end, by the number of the page. */
   readonly edges: ReadonlyMap<number, number>;
@@ -103,10 +106,11 @@ function begins(line: Line, paragraph: readonly Line[], { edges, isJustified, le
   if (line.isBold && before.isBold && (ending === null || isClose))
     return isNewPage || (label !== null && isShort) || (!isClose && endingOf(text) === ",");
   if (isShort)
-    return ending !== null || line.isBold !== before.isBold || !isClose || room > line.firstWordWidth + 6 * size;
+    return ending !== null || line.isBold !== before.isBold || (!isClose && !/^\p{Nd}/u.test(text)) || room > line.firstWordWidth + 6 * size;
   if (isClose) return false;
   if (line.isBold !== before.isBold && (ending !== null || before.isBold)) return true;
-  return ending !== null && (isIndented || (opensParagraph(text) && !isFlush(line, paragraph)));
+  const opens = opensParagraph(text) || (ending === "," && PARTICIPLE.test(text));
+  return ending !== null && (isIndented || (opens && !isFlush(line, paragraph)));
 }
 
 /** Whether a line begins where a paragraph goes on, if its first line begins elsewhere. */
