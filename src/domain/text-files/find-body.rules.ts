@@ -14,8 +14,8 @@ const MAX_TITLE_BLOCK = 40;
 const SUBJECT = /^(?:subject|title|objet|titre|asunto|objeto|título|الموضوع|العنوان)\s?:\s*/iu;
 /** The number of a resolution before its title: "79/10." */
 const SYMBOL = /^[A-Z-]{0,4}\p{Nd}{1,4}\/\p{Nd}{1,4}\s?[.\-–]\s+/u;
-/** "The General Assembly" has no comma if its decision follows at once. */
-const NAME_OF_BODY = /^(?:(?:the|we|les?|la|el|l[ao]s|إن) |l[’'])/iu;
+/** "The General Assembly", which has no comma if its decision follows at once. */
+const NAME_OF_BODY = /^(?:(?:the|les?|la|el|l[ao]s|إن) |l[’'])[^.:]{3,80}$/iu;
 const PART_NAME = /^(?:preamble|préambule|preámbulo|(?:ال)?ديباجة|introduction|introducción|مقدمة)$/iu;
 const MEETING =
   /^(?:\d{1,3}\S{0,4} (?:\(\p{L}+\) )?(?:plenary meeting|meeting|séance|sesión)|الجلسة (?:العامة )?\p{Nd})[^;:]{0,50}$/u;
@@ -46,16 +46,20 @@ export function findBody(all: readonly FileParagraph[]): Body {
 
 function titleBlockLength(all: readonly FileParagraph[]): number {
   const start = all.slice(0, MAX_TITLE_BLOCK);
-  const isOpening = (one: FileParagraph): boolean => isNumbered(one) || opensParagraph(one.text) || PART_NAME.test(one.text);
+  const isOpening = (one: FileParagraph): boolean =>
+    isNumbered(one) || opensParagraph(one.text) || PART_NAME.test(one.text);
   const opening = start.findIndex((one) => isSentence(one) && isOpening(one));
   const named = start.slice(0, opening === -1 ? 1 : opening).findLastIndex(isNamedTitle);
   // A line of a long title can end with a comma or a colon.
-  const isInTitle = (index: number): boolean => [all[index], all[index + 1]].every((one) => one?.isProminent && !isOpening(one));
+  const isInTitle = (index: number): boolean =>
+    [all[index], all[index + 1]].every((one) => one?.isProminent && !isOpening(one));
   let length = start.findIndex((one, index) => index > named && isSentence(one) && !isInTitle(index));
   if (length === -1) return all.length > 1 && all[0]!.isProminent && !isNumbered(all[0]!) ? 1 : 0;
-  const last = all[length - 1];
-  const hasOtherTitle = all.slice(0, Math.max(0, length - 1)).some((one) => one.isProminent || isNamedTitle(one));
-  if (hasOtherTitle && !last!.isProminent && NAME_OF_BODY.test(last!.text)) length -= 1;
+  const [title, name] = [all[opening - 2], all[opening - 1]];
+  // Between the title and the first verb stands who speaks. Whatever comes before, such as sponsors, is not the text.
+  const isAfterTitle =
+    title && !isOpening(title) && (isNamedTitle(title) || (title.isProminent && !endingOf(title.text)));
+  if (isAfterTitle && !name!.isProminent && NAME_OF_BODY.test(name!.text)) length = opening - 1;
   // The heading of the first section belongs to the text. Its number can stand on a line of its own.
   const later = new Set(all.slice(length).map(({ style }) => style));
   const isHeading = (one: FileParagraph, index: number): boolean =>
@@ -85,7 +89,8 @@ function isNumbered({ number, text }: FileParagraph): boolean {
   return /^[IA]\.?(?:$|\n)|^A\.\s/.test(text) || typedNumbersOf(text).some((one) => one.isClear && !one.ordinals.ANNEX);
 }
 
-const isNamedTitle = ({ style, text }: FileParagraph): boolean => style === "title" || SUBJECT.test(text) || SYMBOL.test(text);
+const isNamedTitle = ({ style, text }: FileParagraph): boolean =>
+  style === "title" || SUBJECT.test(text) || SYMBOL.test(text);
 
 const oneLine = ({ text }: FileParagraph): string => text.replace(/[^\S\u00a0\u202f]+/g, " ");
 

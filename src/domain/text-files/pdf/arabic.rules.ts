@@ -16,19 +16,20 @@ export function inReadingOrder<Piece extends { readonly text: string }>(
   const ordered = isRightToLeft ? pieces.toReversed() : [...pieces];
   if (!isRightToLeft && !pieces.some(({ text }) => isArabic(text))) return ordered;
   // Reversed, the figures that follow a Latin word stand before it.
-  const opposite = isRightToLeft ? /[1L][1L,_ ]*L1*|L1*|1+(?:,1+)*/g : /A(?:[A, _]*A)?/g;
+  const opposite = isRightToLeft ? /[1L](?:[1L,_]|(?<!_)B(?!_))*L1*|L1*|1+(?:,1+)*/g : /A(?:[A,_]*A)?/g;
   for (const { 0: run, index } of ordered.map(classOf).join("").matchAll(opposite))
     ordered.slice(index, index + run.length).forEach((piece, at) => (ordered[index + run.length - 1 - at] = piece));
   return ordered;
 }
 
-/** "A" for Arabic and "L" for other letters, "1" for digits, and "," for what can stand within a figure. */
+/** "A" for Arabic and "L" for other letters, "1" for digits, "B" for brackets, and "," for what can stand within a figure. */
 function classOf({ text }: { readonly text: string }): string {
   if (isArabic(text)) return "A";
   if (/\p{L}/u.test(text)) return "L";
   if (/\p{Nd}/u.test(text)) return "1";
   if (/^[.,/:٫٬]$/.test(text)) return ",";
-  return /^[\t()[\]،\ufff9\ufffb]/.test(text) ? "|" : "_";
+  if (/^[()[\]]$/.test(text)) return "B";
+  return /^[\t،]$/.test(text) ? "|" : "_";
 }
 
 /**
@@ -56,8 +57,9 @@ export function hasMirroredBrackets(text: string): boolean {
   return count(/(?<!\S)[)\]»]\S|\S[([«](?!\S)/gu) > count(/(?<!\S)[([«]\S|\S[)\]»](?!\S)/gu);
 }
 
+/** Leaves those within a Latin symbol, such as GC(68)/RES/14. */
 export function mirrorBrackets(text: string): string {
-  return text.replace(/[()[\]{}«»]/g, (one) => MIRRORED[MIRRORED.indexOf(one) ^ 1]!);
+  return text.replace(/(?<![\w/])[()[\]{}«»]|[()[\]{}«»](?![\w/])/g, (one) => MIRRORED[MIRRORED.indexOf(one) ^ 1]!);
 }
 
 /**
@@ -65,7 +67,9 @@ export function mirrorBrackets(text: string): string {
  * row, or a foreign sign. Fonts give such words when they name ligatures and stretched letters wrongly.
  */
 export function isGarbledArabic(text: string): boolean {
-  const words = (text.replace(/\p{M}/gu, "").match(/(?:[\p{L}\ufffd]|(?<=[ء-ي])[!#-&*+0-9;-@\\^-`{-~](?=[ء-ي]))+/gu) ?? []).filter(isArabic);
+  const words = (
+    text.replace(/\p{M}/gu, "").match(/(?:[\p{L}\ufffd]|(?<=[ء-ي])[!#-&*+0-9;-@\\^-`{-~](?=[ء-ي]))+/gu) ?? []
+  ).filter(isArabic);
   const impossible = /[ةى][ا-ي]|ا[اأإآ]|([ا-غف-كم-ي])\1\1|\ufffd|[ء-ي]{2}[^\u0600-\u06ff]|[^\u0600-\u06ff][ء-ي]/u;
   const count = (pattern: RegExp): number => words.filter((word) => pattern.test(word)).length;
   return (

@@ -55,10 +55,7 @@ function isBelowRule({ lines, rules }: Page, index: number): boolean {
   const [above, line] = [lines[index - 1], lines[index]!];
   if (!above) return false;
   const isBetween = (y: number): boolean => y > above.y + 0.3 * above.size && y < line.y - 0.6 * line.size;
-  return (
-    TYPED_RULE.test(above.text) ||
-    rules.some(({ y, left, right }) => isBetween(y) && right - left > 40)
-  );
+  return TYPED_RULE.test(above.text) || rules.some(({ y, left, right }) => isBetween(y) && right - left > 40);
 }
 
 /** Removes the marks of these footnotes from a text. Other raised figures stay, as does the one in "km²". */

@@ -161,7 +161,8 @@ function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces }: R
   const spaces = pieces.flatMap(({ text, left, right }) => (isSpace(text) ? [right - left] : []));
   const wide = Math.max(0.9 * size, Math.min(3 * size, 2 * (quantile(spaces, 0.25) ?? 0)));
   const gaps = spaces.filter((width) => width > wide);
-  if (gaps.length > 1 && gaps.every((width) => width < 3 * size && Math.abs(width - gaps[0]!) < 0.05 * size)) return pieces;
+  if (gaps.length > 1 && gaps.every((width) => width < 3 * size && Math.abs(width - gaps[0]!) < 0.05 * size))
+    return pieces;
   return pieces.map((one) => (isSpace(one.text) && one.right - one.left > wide ? { ...one, text: "\t" } : one));
 }
 

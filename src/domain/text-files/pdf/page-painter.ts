@@ -9,7 +9,9 @@ export interface Font {
 }
 
 /** A number between glyphs moves the next one back, in thousandths of the size. */
-type Shown = number | { readonly unicode: string; readonly originalCharCode: number; readonly width: number; readonly isSpace: boolean };
+type Shown =
+  | number
+  | { readonly unicode: string; readonly originalCharCode: number; readonly width: number; readonly isSpace: boolean };
 
 const IDENTITY: Matrix = [1, 0, 0, 1, 0, 0];
 const INVISIBLE_MODE = 3;
@@ -120,7 +122,9 @@ export class PagePainter {
     this.isTurned = isTurned;
     const isBold = /bold|black|heavy/i.test(font.name ?? "");
     const [isArtifact, isInvisible] = [this.tags.includes("Artifact"), mode === INVISIBLE_MODE];
-    const mayBeFiller = font === this.lastFont && shown.every((one) => typeof one === "number" || one.unicode.charCodeAt(0) === one.originalCharCode);
+    const mayBeFiller =
+      font === this.lastFont &&
+      shown.every((one) => typeof one === "number" || one.unicode.charCodeAt(0) === one.originalCharCode);
     this.lastFont = font;
     for (const one of shown) {
       if (typeof one === "number") {

@@ -106,7 +106,12 @@ function begins(line: Line, paragraph: readonly Line[], { edges, isJustified, le
   if (line.isBold && before.isBold && (ending === null || isClose))
     return isNewPage || (label !== null && isShort) || (!isClose && endingOf(text) === ",");
   if (isShort)
-    return ending !== null || line.isBold !== before.isBold || (!isClose && !/^\p{Nd}/u.test(text)) || room > line.firstWordWidth + 6 * size;
+    return (
+      ending !== null ||
+      line.isBold !== before.isBold ||
+      (!isClose && !/^\p{Nd}/u.test(text)) ||
+      room > line.firstWordWidth + 6 * size
+    );
   if (isClose) return false;
   if (line.isBold !== before.isBold && (ending !== null || before.isBold)) return true;
   const opens = opensParagraph(text) || (ending === "," && PARTICIPLE.test(text));

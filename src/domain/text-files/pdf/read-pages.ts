@@ -16,9 +16,10 @@ interface Annotation {
   readonly quadPoints?: Float32Array | null;
 }
 
-/** No picture is decoded, and nothing is loaded from elsewhere. */
+/** No picture is decoded, and nothing is loaded from elsewhere. The extra properties are the names of fonts and the codes of glyphs. */
 const OPTIONS = {
   maxImageSize: 1,
+  fontExtraProperties: true,
   enableXfa: false,
   useWasm: false,
   disableFontFace: true,
