@@ -124,7 +124,7 @@ it("reads a printed text with the structure that it was printed from", () => {
 const PIECES = [
   "\n", "\n", "\n", "\n\n", "\r\n", "\f", "\v", "\u2029", " ", " ", "\t", "1.", "2.", "٣-", "(a)", "b)", "(i)", "(أ)", "’1‘", "I.", "A.", "1.1", "7", "- 2 -", "A/B/C",
   "Annex", "Annexe II", "المرفق", "Urges", "Noting", "يحث", "Title", "secre-", "tariat", "the members of the meeting and their", ",", ";", ":", ".", "[1]", "•", "-",
-  "\uf0b7", "\u00ad", "\u200f", "\u202b", "👩‍⚖️", "e\u0301",
+  "\uf0b7", "\u00ad", "\u200f", "\u202b", "👩‍⚖️", "e\u0301", "I", "II", "A", "a.", "i.", "1.1.1", "______", "1 See it.", "“", "”", "ASKS ",
 ];
 const anyText = fc
   .array(fc.constantFrom(...PIECES), { maxLength: 60, size: "max" })
@@ -136,7 +136,7 @@ it("loses no visible character but typed numbers and the hyphens that it names",
   fc.assert(
     fc.property(anyText, (text) => {
       // Where the server prints no number, the typed one stays.
-      const corrections = Array.from({ length: 70 }, (_, index) => ({ line: index + 1, level: UNNUMBERED }));
+      const corrections = readText(text, { locale: "EN" }).paragraphs.map(({ line }) => ({ line, level: UNNUMBERED }));
       const bare = readText(text, { locale: "EN", corrections });
       const hyphens = "-".repeat(bare.notes.filter(({ kind }) => kind === "HYPHEN_REMOVED").length);
       expect(characters(bare.paragraphs.map((one) => one.text).join(" ") + hyphens)).toBe(characters(text));

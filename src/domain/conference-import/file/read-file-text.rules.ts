@@ -50,11 +50,12 @@ export function amendedWording(text: string, row: Structured): string {
 
 function divide(
   all: readonly { readonly language: Language; readonly text: string }[],
-  { preambular, levels }: FileRecommendation,
+  { preambular, levels, amendments }: FileRecommendation,
   isByBlankLines: boolean,
 ): FileText {
   const { language, text } = all[0]!;
-  const options = { locale: language.toUpperCase() as Uppercase<Language>, isByBlankLines };
+  const keepsApart = Boolean(levels || preambular || amendments?.length);
+  const options = { locale: language.toUpperCase() as Uppercase<Language>, isByBlankLines, keepsApart };
   let reading = readText(text, options);
   if (preambular !== undefined || levels) {
     const corrections = reading.paragraphs.map(({ line }, index) => {

@@ -7,10 +7,16 @@ export interface Block {
   readonly number: TypedNumber | null;
   /** Without the typed number. */
   text: string;
-  /** The words whose hyphen at the end of a line was removed, as typed. */
-  readonly dividedWords: string[];
+  readonly remarks: Remark[];
   readonly isPageMark: boolean;
   readonly isStored: boolean;
+  readonly isQuoted?: true;
+}
+
+/** A guess of the reader that the author should check, and the words concerned. */
+export interface Remark {
+  readonly kind: "HYPHEN_REMOVED" | "HYPHEN_KEPT" | "JOINED_TO_ITEM" | "NUMBER_UNSURE";
+  readonly typed: string;
 }
 
 /** Returns the text of a block with its typed number. */

@@ -1,17 +1,23 @@
 import { ParagraphLevel } from "../paragraph.enums.js";
-import { depthOf } from "../structure.rules.js";
 import type { Block } from "./block-text.rules.js";
-import { dividedWord, spellingsOf } from "./hyphens.rules.js";
-import { typedLevels } from "./levels.rules.js";
-import { hasBullet, isRow, type Line, pageMarksOf, widthOf } from "./lines.rules.js";
+import { withSectionNumbers } from "./headings.rules.js";
+import { guessHyphen, spellingsOf } from "./hyphens.rules.js";
+import { hasBullet, isRow, type Line, printedLengths, widthOf } from "./lines.rules.js";
+import { pageMarksOf } from "./page-marks.rules.js";
 import {
   announcesReference,
+  breaksOff,
+  type Ending,
   endingOf,
+  isAdoptionLine,
+  isFormula,
+  isLongTitle,
   isTitle,
   opensOperative,
   opensParagraph,
   startsInLowerCase,
 } from "./phrases.rules.js";
+import { withSeparatedNumbers } from "./separated-numbers.rules.js";
 import { levelsOf, type TypedNumber } from "./typed-number.rules.js";
 
 /** The paragraph that the next line may continue, and its last line so far. */
@@ -25,61 +31,64 @@ type Step = "start" | "line" | "join";
 
 /**
  * Finds the paragraphs in the lines of a text. A page mark within a paragraph comes after that paragraph. `otherTexts`
- * show how divided words are spelled.
+ * show how divided words are spelled. `keepsApart`: see `ReadingOptions`.
  */
-export function blocksOf(lines: readonly Line[], otherTexts: readonly string[] = []): Block[] {
-  const found = new BlockFinder(lines, otherTexts).find();
-  const levels = typedLevels(found);
-  const blocks: Block[] = [];
-  // Between sub-paragraphs, a page mark would take the later ones from their paragraph.
-  let marks: Block[] = [];
-  for (const [index, block] of found.entries()) {
-    if (block.isPageMark) marks.push(block);
-    else if (depthOf(levels[index] ?? ParagraphLevel.PARAGRAPH) > 1) blocks.push(block);
-    else {
-      for (const one of [...marks, block]) blocks.push(one);
-      marks = [];
-    }
-  }
-  return [...blocks, ...marks];
+export function blocksOf(lines: readonly Line[], otherTexts: readonly string[] = [], keepsApart = false): Block[] {
+  const width = widthOf(lines);
+  const marks = pageMarksOf(lines, width !== null);
+  const marked = new Set(marks.flat());
+  const body = lines.flatMap((line, index) => {
+    if (marked.has(line)) return [];
+    return marked.has(lines[index - 1]!) ? { ...line, startsPage: true } : line;
+  });
+  const numbered = keepsApart ? body : withSectionNumbers(withSeparatedNumbers(body));
+  const blocks = new BlockFinder(numbered, width, otherTexts).find();
+  return [...blocks, ...marks.map(pageMark)].sort((one, other) => one.line - other.line);
+}
+
+/** A number with nothing after it is no number. Only an annex and a heading can lack a title. */
+export function withText(block: Block): Block {
+  const { number, text, isStored } = block;
+  if (!number || text !== "" || number.ordinals.ANNEX !== undefined) return block;
+  return number.ordinals.HEADING !== undefined && !isStored ? block : { ...block, number: null, text: number.prefix };
+}
+
+function pageMark(lines: readonly Line[]): Block {
+  const text = lines.map((line) => line.text).join(" ");
+  return { line: lines[0]!.number, number: null, text, remarks: [], isPageMark: true, isStored: false };
 }
 
 class BlockFinder {
-  private readonly width: number | null;
-  private readonly pageMarks: ReadonlySet<Line>;
+  private readonly lengths: ReadonlyMap<Line, number>;
   private readonly spellings: ReadonlySet<string>;
   /** Whether the author ends paragraphs with a single line break rather than with a blank line. */
   private readonly hasSingleBreaks: boolean;
   /** The last value of each list, by style and level. */
   private readonly counters = new Map<string, number>();
+  /** All values so far, with their style and level. A list below an item may have overwritten its counter. */
+  private readonly seen = new Set<string>();
   private readonly blocks: Block[] = [];
 
   constructor(
     private readonly lines: readonly Line[],
+    private readonly width: number | null,
     otherTexts: readonly string[],
   ) {
-    this.width = widthOf(lines);
-    this.pageMarks = pageMarksOf(lines, this.width !== null);
+    this.lengths = printedLengths(lines, width ?? 0);
     this.spellings = spellingsOf([...lines.map(({ text }) => text), ...otherTexts].join("\n"));
     const breaks = lines.filter((line, index) => {
       if (line.after !== "line" || line.isStored || isRow(line) || startsInLowerCase(line.text)) return false;
-      return endingOf(lines[index - 1]!.text) !== null;
+      return endingOf(lines[index - 1]?.text ?? "") !== null;
     });
     this.hasSingleBreaks = breaks.length >= lines.filter(({ after }) => after === "blank").length;
   }
 
   find(): Block[] {
     let open: OpenBlock | null = null;
-    let isNewPage = false;
     let hyphen = "";
-    for (const line of this.lines) {
-      isNewPage ||= line.startsPage || this.pageMarks.has(line);
-      if (this.pageMarks.has(line)) {
-        this.start(line, null);
-        continue;
-      }
-      const number = this.numberOf(line, open, isNewPage);
-      const step: Step = !open || number ? "start" : this.stepTo(line, open.last, open.block, isNewPage);
+    for (const [index, line] of this.lines.entries()) {
+      const number = this.numberOf(line, open, this.lines[index + 1]);
+      const step: Step = !open || number ? "start" : this.stepTo(line, open, this.lines[index + 1]);
       if (open && step !== "start") {
         open.block.text += step === "line" ? `${hyphen}\n` : this.joint(open.block, open.last, line, hyphen);
         open.last = line;
@@ -91,33 +100,46 @@ class BlockFinder {
       const text = number?.rest ?? line.text;
       hyphen = /\p{L}[-‐]$/u.test(text.slice(-3)) ? text.slice(-1) : "";
       open.block.text += text.slice(0, text.length - hyphen.length);
-      isNewPage = false;
     }
     if (open) open.block.text += hyphen;
     return this.blocks;
   }
 
   private start(line: Line, number: TypedNumber | null): Block {
-    const isPageMark = this.pageMarks.has(line);
-    const text = isPageMark ? line.text : "";
-    this.blocks.push({ line: line.number, number, text, dividedWords: [], isPageMark, isStored: line.isStored });
-    if (number) for (const level of levelsOf(number)) this.counters.set(number.style + level, number.ordinals[level]!);
+    const remarks: Block["remarks"] =
+      number && line.hasMovedNumber ? [{ kind: "NUMBER_UNSURE", typed: number.typed }] : [];
+    this.blocks.push({ line: line.number, number, text: "", remarks, isPageMark: false, isStored: line.isStored });
+    for (const [level, ordinal] of Object.entries(number?.ordinals ?? {})) {
+      this.counters.set(number!.style + level, ordinal);
+      this.seen.add(number!.style + level + ordinal);
+    }
     return this.blocks.at(-1)!;
   }
 
   /** Returns the number with which a line starts a paragraph; null if it has none, or if it continues a sentence with one. */
-  private numberOf(line: Line, open: OpenBlock | null, isNewPage: boolean): TypedNumber | null {
+  private numberOf(line: Line, open: OpenBlock | null, following: Line | undefined): TypedNumber | null {
     const next = line.numbers.find((one) => this.isNext(one));
-    const number = line.numbers.find(({ isClear }) => isClear) ?? next;
-    if (!number || !open) return number ?? null;
+    // "I." after "H." is a letter.
+    const letter = next && line.numbers.find((one) => one.style === "A." && this.isNext(one));
+    const number =
+      letter ?? line.numbers.find(({ isClear }) => isClear) ?? next ?? line.numbers.find((one) => this.resumes(one));
+    if (!number || (line.isStored && isWordsIfStored(number))) return null;
+    if (!open || line.isSection || line.hasMovedNumber) return number;
     const { block, last } = open;
-    if (line.after === "blank" && !isNewPage) return number;
+    if (line.after === "blank" && !line.startsPage) return number;
     if (line.isStored && line.after !== "blank") return null;
     const ending = endingOf(last.text);
     const isNumberedRow = isRow(line) && !opensParagraph(number.rest) && number.ordinals.PARAGRAPH !== undefined;
     if (isNumberedRow && (ending === ":" || isRow(last))) return null;
     if ((ending !== null && ending !== ",") || line.text.includes("\t") || opensParagraph(number.rest)) return number;
     if (announcesReference(last.text)) return null;
+    if (
+      next &&
+      number.rest === "" &&
+      (ending === "," || opensParagraph(following?.text ?? "")) &&
+      following?.numbers.length === 0
+    )
+      return number;
     if (!this.isFull(last, line) || isHeading(block, last)) return number;
     if (!next || number.rest === "" || number.ordinals.ANNEX !== undefined) return null;
     // A first number is as likely to begin a list within the sentence.
@@ -126,24 +148,58 @@ class BlockFinder {
   }
 
   private isNext(number: TypedNumber): boolean {
-    // Without a paragraph "1." before it, "1.1" is a figure.
-    if (number.style === "1.1" && !this.counters.has(`1.${ParagraphLevel.PARAGRAPH}`)) return false;
+    if (number.style.startsWith("1.1") && !this.hasParent(number)) return false;
     return levelsOf(number).some((level) =>
       [1, (this.counters.get(number.style + level) ?? 0) + 1].includes(number.ordinals[level]!),
     );
   }
 
-  private stepTo(line: Line, last: Line, block: Block, isNewPage: boolean): Step {
-    const ending = endingOf(last.text);
+  /** Whether a number goes on with an earlier list, perhaps after a gap of one. */
+  private resumes(number: TypedNumber): boolean {
+    const { style, ordinals } = number;
+    if (style !== "(a)") return false;
+    return levelsOf(number).some((level) =>
+      [1, 2].some((step) => this.seen.has(style + level + (ordinals[level]! - step))),
+    );
+  }
+
+  /** Without a paragraph or heading that it can belong to, "1.1" is a figure. */
+  private hasParent({ style, typed, rest }: TypedNumber): boolean {
+    if (this.counters.has(`1.1${ParagraphLevel.SUBPARAGRAPH}`)) return true;
+    if (style !== "1.1") return false;
+    const paragraph = this.counters.get(`1.${ParagraphLevel.PARAGRAPH}`);
+    if (paragraph === undefined) return opensParagraph(rest);
+    return !startsInLowerCase(rest) || Number.parseInt(typed) === paragraph;
+  }
+
+  /** Returns the step after a number without words, or after a heading; null if the other rules decide. */
+  private stepInTitle(line: Line, { block, last }: OpenBlock, following: Line | undefined): Step | null {
+    const ordinals = block.number?.ordinals ?? {};
+    const mayBeTitle = (): boolean => isLongTitle(line.text) && !opensParagraph(line.text);
+    if (block.text !== "") {
+      const isWrapped = line.after === "line" && startsInLowerCase(line.text) && endingOf(line.text) === null;
+      return isWrapped && this.width !== null && isHeading(block, last) ? "join" : null;
+    }
+    if (ordinals.ANNEX !== undefined) return isTitle(line.text) || mayBeTitle() ? "join" : "start";
+    if (!last.isSection) return "join";
+    const goesOn = following?.after === "line" && following.numbers.length === 0 && startsInLowerCase(following.text);
+    return mayBeTitle() || (isTitle(line.text) && !goesOn && !this.isFull(line, line)) ? "join" : "start";
+  }
+
+  private stepTo(line: Line, open: OpenBlock, following: Line | undefined): Step {
+    const { block, last } = open;
+    const [ending, isNewPage] = [endingOf(last.text), line.startsPage];
     if (line.isStored) return line.after === "blank" ? "start" : "line";
-    if (block.text === "") return block.number?.ordinals.ANNEX === undefined || isTitle(line.text) ? "join" : "start";
+    if (last.isStored && block.text === "") return "start";
+    const step = this.stepInTitle(line, open, following);
+    if (step) return step;
     if (line.after === "syllable") return "join";
     if (line.after === "break") return "line";
     if (isRow(line)) {
       if (isHeading(block, last)) return "start";
       return line.after !== "blank" || ending === ":" || isRow(last) ? "line" : "start";
     }
-    const isFull = this.isFull(last, line);
+    const isFull = this.isFull(last, line) || (this.width !== null && line.after === "line" && breaksOff(last.text));
     if (line.after === "blank") {
       const goesOn = startsInLowerCase(line.text) || (ending === null && !opensParagraph(line.text));
       const isInterrupted = isNewPage ? isFull || ending === null : isFull && ending === null;
@@ -154,9 +210,11 @@ class BlockFinder {
     if (isRow(last) && !hasBullet(last.text)) return startsInLowerCase(line.text) ? "line" : "start";
     if (startsInLowerCase(line.text))
       return isFull || (ending === null && /\p{L}[-‐]$/u.test(last.text.slice(-3))) ? "join" : "line";
+    if (ending !== null && standsAlone(line, ending, following)) return "start";
     // Arabic has no capitals to tell the second verb of a numbered paragraph from the first of the next one.
     if (isFull && ending === "," && block.number && opensOperative(line.text)) return "join";
-    if (opensParagraph(line.text) && (ending !== null || !isFull || isHeading(block, last))) return "start";
+    const hasEnded = ending !== null || /[,;.] \d{1,2}$/u.test(last.text.slice(-4)); // with the mark of a footnote
+    if (opensParagraph(line.text) && (hasEnded || !isFull || isHeading(block, last))) return "start";
     if (isFull) return ending === ";" && /^\p{Lu}/u.test(line.text) && this.hasSingleBreaks ? "start" : "join";
     // Without capitals, a short line that ends with no sign may be a heading or the first half of a sentence.
     if (ending === null && !isHeading(block, last) && !isRow(last) && !/^\p{Lu}/u.test(line.text)) return "line";
@@ -164,9 +222,9 @@ class BlockFinder {
   }
 
   /** Whether a line is so long that the first word of the next one had no room on it. Letters differ in width. */
-  private isFull({ text }: Line, next: Line): boolean {
-    if (this.width === null || text.length > 1.5 * this.width) return false;
-    return text.length + 1 + next.text.search(/\s|$/u) >= 0.85 * this.width;
+  private isFull(line: Line, next: Line): boolean {
+    if (this.width === null || line.text.length > 1.5 * this.width) return false;
+    return this.lengths.get(line)! + 1 + next.text.search(/\s|$/u) >= 0.85 * this.width;
   }
 
   /** Returns what stands between two lines that become one. */
@@ -174,11 +232,27 @@ class BlockFinder {
     if (block.text === "" || line.after === "syllable") return hyphen;
     if (hyphen === "") return /\S[-/]$/u.test(last.text.slice(-2)) && /^\p{Nd}/u.test(line.text) ? "" : " ";
     if (/^(?:and|or|et|ou|y|o)\s/u.test(line.text)) return `${hyphen} `; // short- and long-term
-    const word = dividedWord(last.text, line.text, this.spellings);
-    if (word === null) return hyphen;
-    block.dividedWords.push(word);
-    return "";
+    const guess = guessHyphen(last.text, line.text, this.spellings);
+    if (guess) block.remarks.push(guess);
+    return guess?.kind === "HYPHEN_REMOVED" ? "" : hyphen;
   }
+}
+
+/** Whether a line after a sign is the formula, the closing word or a heading, even if the line before it is full. */
+function standsAlone({ text }: Line, ending: Ending, following: Line | undefined): boolean {
+  if (ending === "." && isAdoptionLine(text)) return true;
+  if (ending === ";" && isTitle(text) && following?.numbers[0]?.style === "1.") return true;
+  return (
+    (ending === "," || ending === ";") &&
+    !text.startsWith("ال") &&
+    isFormula(text) &&
+    [text, following?.text ?? ""].some((one) => endingOf(one) === ":")
+  );
+}
+
+/** Texts were stored with "1.1.1" and "1.1 to" among their words, and a conference file brings them back so. */
+function isWordsIfStored({ style, rest }: TypedNumber): boolean {
+  return style.startsWith("1.1.") || (style === "1.1" && (rest === "" || startsInLowerCase(rest)));
 }
 
 /** Whether a block is so far one line that its number shows to be a heading, or the title of an annex. */

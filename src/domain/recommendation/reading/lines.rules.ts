@@ -12,13 +12,15 @@ export interface Line {
   readonly numbers: readonly TypedNumber[];
   /** Whether it belongs to a stored paragraph that came back unchanged. */
   readonly isStored: boolean;
+  /** Whether it begins with the number of a heading that has no full stop. */
+  readonly isSection?: true;
+  /** Whether its number stood elsewhere, in a run of numbers. */
+  readonly hasMovedNumber?: true;
 }
 
 /** What comes before a line. "break" is a line break within a paragraph, and "syllable" an optional hyphen. */
 export type Gap = "blank" | "line" | "break" | "syllable";
 
-const PAGE_NUMBER =
-  /^(?:[-–] ?)?(?:(?:page|página|pág\.|الصفحة|صفحة) )?\p{Nd}{1,3}(?: ?(?:\/|of|sur|de|من) ?\p{Nd}{1,3})?(?: ?[-–])?$/iu;
 const MIN_WIDTH = 25;
 const MAX_WIDTH = 160;
 
@@ -70,6 +72,26 @@ function markStored(group: Line[], stored: ReadonlySet<string>): Line[] {
   return group.map((line) => ({ ...line, isStored: true }));
 }
 
+/**
+ * Keeps the lines of a stored paragraph together when only some of their words have changed. Otherwise an edit would turn
+ * the items that it holds into paragraphs.
+ */
+export function withEditedParagraphs(lines: readonly Line[], earlier: readonly string[]): Line[] {
+  const numbersOf = (group: readonly Line[]): string =>
+    group.map(({ numbers }, at) => (at > 0 ? numbers[0]?.typed : "")).join();
+  const known = new Map<string, Set<string>>();
+  for (const group of earlier.filter((text) => text.includes("\n")).map((text) => linesOf(text, new Set()))) {
+    const texts = known.get(numbersOf(group)) ?? new Set();
+    for (const { text } of group) texts.add(text);
+    known.set(numbersOf(group), texts);
+  }
+  return groupsOf(lines).flatMap((group) => {
+    const texts = known.get(numbersOf(group));
+    if (!group.some(({ text }) => texts?.has(text))) return group;
+    return group.map((line, at) => (at === 0 ? line : { ...line, isStored: true }));
+  });
+}
+
 /** Whether a line is an item with a bullet or a row of a table. */
 export function isRow({ text, numbers }: Line): boolean {
   return hasBullet(text) || (numbers[0]?.rest ?? text).includes("\t");
@@ -77,6 +99,23 @@ export function isRow({ text, numbers }: Line): boolean {
 
 export function hasBullet(text: string): boolean {
   return /^(?:[•◦▪▫■□●○‣⁃·➢►✓]|[-–—*]\s|o\t)/u.test(withoutDirection(text.slice(0, 5)));
+}
+
+/**
+ * Returns how long each line was on its page. Some programs break a line after the raised mark of a footnote: its first part
+ * then counts as full, and its second as both together.
+ */
+export function printedLengths(lines: readonly Line[], width: number): Map<Line, number> {
+  const lengths = new Map<Line, number>();
+  let carried = 0;
+  for (const [index, line] of lines.entries()) {
+    const length = carried + line.text.length;
+    const hasMark = /(?:\p{Ll}[,”)]{0,2}|[\d)],|\d{4})\d{1,2}$/u.test(line.text.slice(-8));
+    const isBroken = hasMark && !opensParagraph(lines[index + 1]?.text ?? "");
+    lengths.set(line, isBroken ? width : length);
+    carried = isBroken ? length : 0;
+  }
+  return lengths;
 }
 
 /** Returns the usual length of the lines that end within a sentence; null if the text is not wrapped. */
@@ -89,34 +128,4 @@ export function widthOf(lines: readonly Line[]): number | null {
     return /^\p{Lu}/u.test(next.text) || opensParagraph(next.text) ? [] : [length];
   });
   return lengths.sort((one, other) => one - other)[Math.floor(lengths.length / 2)] ?? null;
-}
-
-/**
- * Returns the page numbers of a text from a PDF, and its running heads: the short lines that stand again and again beside a
- * page number or a page break.
- */
-export function pageMarksOf(lines: readonly Line[], isWrapped: boolean): Set<Line> {
-  const marks = new Set<Line>();
-  if (!isWrapped && !lines.some(({ startsPage }) => startsPage)) return marks;
-  const counts = new Map<string, number>();
-  for (const { text } of lines) counts.set(text, (counts.get(text) ?? 0) + 1);
-  const isHead = (line: Line | undefined): line is Line => {
-    if (!line || marks.has(line) || line.isStored || line.text.length > 80 || line.numbers.length > 0) return false;
-    const isSymbol = /^[A-Z]{1,10}(?:\/[\w.-]{1,12}){2,6}$/.test(line.text);
-    return (
-      isSymbol ||
-      (counts.get(line.text)! > 1 &&
-        endingOf(line.text) === null &&
-        line.text.length < MIN_WIDTH * 2 &&
-        !/^\p{Ll}/u.test(line.text))
-    );
-  };
-  for (const [index, line] of lines.entries()) {
-    const isNumber = !line.isStored && PAGE_NUMBER.test(withoutDirection(line.text));
-    if (!isNumber && !line.startsPage) continue;
-    if (isNumber || isHead(line)) marks.add(line);
-    for (let at = index - 1; isHead(lines[at]); at -= 1) marks.add(lines[at]!);
-    if (marks.has(line)) for (let at = index + 1; isHead(lines[at]); at += 1) marks.add(lines[at]!);
-  }
-  return marks;
 }

@@ -1,11 +1,11 @@
 // The words of all four languages apply to every text, because people paste texts in another language than that of their page.
 // They are written as `fold()` returns them.
-const ADVERBS = `also|further|again|deeply|gravely|strongly|fully|firmly|warmly|solemnly|urgently|seriously|profondement|gravement|vivement|
+const ADVERBS = `also|therefore|hereby|further|again|deeply|gravely|strongly|fully|firmly|warmly|solemnly|urgently|seriously|profondement|gravement|vivement|
 pleinement|profundamente|gravemente|plenamente|sumamente`;
 const PREAMBULAR = `whereas|acknowledging|acting|affirming|alarmed|appreciating|aware|bearing|believing|cognizant|commending|concerned|
 condemning|confident|conscious|considering|convinced|deploring|desiring|desirous|determined|disturbed|emphasi[sz]ing|expressing|guided|having|
 highlighting|keeping|mindful|noting|observing|reaffirming|reali[sz]ing|recalling|recogni[sz]ing|referring|regretting|reiterating|seeking|
-stressing|taking|underlining|underscoring|welcoming|
+stressing|taking|underlining|underscoring|welcoming|calling|cognisant|encouraged|encouraging|endorsing|honou?ring|re-emphasi[sz]ing|
 accueillant|affirmant|agissant|alarmee?s?|attendu|ayant|conscient|consciente?s?|considerant|constatant|convaincue?s?|deplorant|desireu(?:x|ses?)|
 estimant|exprimant|gardant|guidee?s?|notant|preoccupee?s?|prenant|rappelant|reaffirmant|reconnaissant|reiterant|resolue?s?|sachant|saluant|
 se felicitant|soulignant|tenant|vu|
@@ -19,7 +19,19 @@ welcome)s?|takes? note|stresses|expresses|
 reaffirme|recommande|se felicite|souligne)(?:nt)?|prend|prennent|
 (?:acoge|acuerda|adopta|afirma|alienta|aprueba|autoriza|condena|decide|destaca|exhorta|expresa|insta|invita|observa|pide|reafirma|recomienda|
 reconoce|reitera|solicita|subraya|toma)n?|
-و?[يت](?:حث|دعو|طلب|قرر|وصي|رحب|ؤكد|شجع|حيط|عتمد|وافق|هيب|ناشد|شدد|لاحظ|عرب|دين|كرر|سلم)(?:ون)?`;
+و?[يت](?:حث|دعو|طلب|قرر|وصي|رحب|ؤكد|شجع|حيط|عتمد|وافق|هيب|ناشد|شدد|لاحظ|عرب|دين|كرر|سلم|كلف|شكر|صادق|فوض)(?:ون)?`;
+// These open a paragraph only in capitals, as INTERPOL writes its verbs. "Tasks" and "Reports" are nouns too.
+const PREAMBULAR_IN_CAPITALS = `[a-z]{3,}(?:ing|ant|[ae]ndo)|in view of|informed|persuaded|satisfied|anxious|grateful|inspired|
+compte tenu|apres avoir|soucieu(?:x|ses?)|persuadee?s?|informee?s?|habida cuenta|tras|vist[oa]s?|persuadid[oa]s?|informad[oa]s?`;
+const OPERATIVE_IN_CAPITALS = `(?:advise|amend|appoint|ask|believe|congratulate|consider|create|delegate|designate|direct|elect|empower|entrust|
+exhort|extend|give|grant|mandate|propose|remind|repeal|suggest|support|task|thank)s?|establishes|ratifies|
+(?:abroge|accepte|appelle|confie|confirme|considere|cree|declare|designe|donne|enterine|estime|felicite|mandate|nomme|note|propose|
+remercie|salue)(?:nt)?|fait|reconnait|soutient|
+(?:acepta|agradece|anima|apoya|confirma|considera|crea|declara|deroga|designa|encarga|encomienda|faculta|felicita|hace|nombra|
+propone|ratifica|recuerda|refrenda|respalda|resuelve|ruega)n?`;
+const BODIES = `assembly|conference|meeting|committee|council|commission|heads|participants|delegates|round table|group|
+assemblee|reunion|comite|conseil|chefs|delegues|table ronde|groupe|asamblea|conferencia|consejo|comision|jefes|participantes|
+delegados|mesa redonda|grupo|جمعية|مؤتمر|اجتماع|لجنة|مجلس|رؤساء|مشارك|مائدة`;
 const BEFORE_REFERENCE = `(?:sub-?)?paragraphs?|articles?|rules?|sections?|items?|goals?|annex|(?:sous-)?paragraphes?|alineas?|points?|annexe|
 parrafos?|apartados?|incisos?|articulos?|anexo|[وبل]?ا?ل?(?:فقرة|فقرتين|فقرات|مادة|فرعية|بند)`;
 
@@ -28,6 +40,9 @@ const opening = (words: string): RegExp =>
   new RegExp(`^(?:${oneOf(ADVERBS)} )?${oneOf(fold(words))}(?![\\p{L}-])`, "u");
 const OPENS_PREAMBULAR = opening(PREAMBULAR);
 const OPENS_OPERATIVE = opening(OPERATIVE);
+const OPENS_PREAMBULAR_IN_CAPITALS = opening(PREAMBULAR_IN_CAPITALS);
+const OPENS_OPERATIVE_IN_CAPITALS = opening(OPERATIVE_IN_CAPITALS);
+const NAMES_BODY = new RegExp(`^(?:(?:the|we,?|l[ae]s?|el|los|ف?ان) |l['’]|ال).{0,60}${oneOf(fold(BODIES))}`, "u");
 const ANNOUNCES_REFERENCE = new RegExp(`(?<!\\p{L})${oneOf(BEFORE_REFERENCE)}$`, "u");
 
 const FOOTNOTE_MARK = String.raw`\s?(?:\[[\p{Nd}a-z]{1,4}\]|\(\p{Nd}{1,3}\)|[¹²³⁰⁴-⁹⁽⁾*†‡]{1,5})|\s\p{Nd}{1,3}\/`;
@@ -35,6 +50,7 @@ const AFTER_SIGN = String.raw`(?:\p{Nd}{1,2}\/?)?(?:\s?["”’»)\]]|${FOOTNOTE
 const ENDING = new RegExp(String.raw`([,،;؛:!?؟]|\.(?!(?<=\p{Nd}\.)\p{Nd}))${AFTER_SIGN}$`, "u");
 const SIGNS: Readonly<Record<string, Ending>> = { ",": ",", "،": ",", ";": ";", "؛": ";", ":": ":" };
 const MAX_TITLE_LENGTH = 150;
+const MAX_LONG_TITLE_LENGTH = 400;
 
 export type Ending = "," | ";" | ":" | ".";
 
@@ -45,10 +61,23 @@ export function endingOf(text: string): Ending | null {
 }
 
 /** Whether a text begins like a preambular paragraph: "Recalling". */
-export const opensPreambular = (text: string): boolean => OPENS_PREAMBULAR.test(fold(text.slice(0, 60)));
+export const opensPreambular = (text: string): boolean => opens(text, OPENS_PREAMBULAR, OPENS_PREAMBULAR_IN_CAPITALS);
 
 /** Whether a text begins like an operative paragraph: "Urges". */
-export const opensOperative = (text: string): boolean => OPENS_OPERATIVE.test(fold(text.slice(0, 60)));
+export const opensOperative = (text: string): boolean => opens(text, OPENS_OPERATIVE, OPENS_OPERATIVE_IN_CAPITALS);
+
+/** Whether the first word is in capitals, and the text is not a title that has only capitals. */
+export const opensInCapitals = (text: string): boolean => /^\p{Lu}[\p{Lu} ]{2}\p{Lu}.{0,60}[\p{Ll}:]/u.test(text);
+
+/** Whether a text only names who decides: "The General Assembly, meeting in Lyon at its fifth session:". */
+export function isFormula(text: string): boolean {
+  if (text.length > MAX_LONG_TITLE_LENGTH || [".", ";"].includes(endingOf(text) ?? "")) return false;
+  return NAMES_BODY.test(fold(text)) && !text.split(/\s/u).some(opensOperative);
+}
+
+/** Whether a text is the word that closes a resolution. */
+export const isAdoptionLine = (text: string): boolean =>
+  text.length < 15 && /^(?:adopted|adoptee?|a(?:prob|dopt)ad[oa]|اعتمدت?|معتمد)\.?$/u.test(fold(text));
 
 export const opensParagraph = (text: string): boolean =>
   !startsInLowerCase(text) && (opensPreambular(text) || opensOperative(text));
@@ -56,16 +85,31 @@ export const opensParagraph = (text: string): boolean =>
 /** Whether a number after this text is a reference, as after "in paragraph". */
 export const announcesReference = (text: string): boolean => ANNOUNCES_REFERENCE.test(fold(text.slice(-30)));
 
+/** Whether a text ends with a word with which no sentence or title can end. */
+export const breaksOff = (text: string): boolean =>
+  /\s(?:the|of|and|or|les?|la|des?|du|et|el|l[oa]s|del|في|من|على|إلى)$/u.test(text.slice(-5)) &&
+  endingOf(text) === null;
+
 export const startsInLowerCase = (text: string): boolean => /^\p{Ll}/u.test(text);
 
 /** Whether a text could be a heading: one short line without a sign at its end. */
 export function isTitle(text: string): boolean {
-  if (text === "" || text.length > MAX_TITLE_LENGTH || /[\n\t]/.test(text)) return false;
+  return text.length <= MAX_TITLE_LENGTH && isLongTitle(text);
+}
+
+/** Like `isTitle()`, for a text that a number announces as a title. */
+export function isLongTitle(text: string): boolean {
+  if (text === "" || text.length > MAX_LONG_TITLE_LENGTH || /[\n\t]/.test(text)) return false;
   return endingOf(text) === null && !startsInLowerCase(text) && /\p{L}/u.test(text);
 }
 
 export function withoutDirection(text: string): string {
   return text.replace(/[\u200e\u200f\u061c]/gu, "");
+}
+
+function opens(text: string, always: RegExp, inCapitals: RegExp): boolean {
+  const start = fold(text.slice(0, 60));
+  return always.test(start) || (opensInCapitals(text) && inCapitals.test(start));
 }
 
 /** Returns a text in lower case, without accents, vowel signs, hamzas and the stroke that stretches Arabic words. */

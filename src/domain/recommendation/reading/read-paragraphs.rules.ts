@@ -4,9 +4,11 @@ import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { joinText, type ParagraphContent, splitText } from "../paragraphs.rules.js";
 import type { Structured } from "../structure.rules.js";
 import { typedText } from "./block-text.rules.js";
-import { blocksOf } from "./blocks.rules.js";
-import { fitLevels, typedLevels } from "./levels.rules.js";
+import { blocksOf, withText } from "./blocks.rules.js";
+import { fitLevels } from "./levels.rules.js";
 import { groupsOf, linesOf } from "./lines.rules.js";
+import { listPlaces } from "./lists.rules.js";
+import { outlineOf, type PlacedBlock } from "./outline.rules.js";
 import { type TypedNumber, typedNumbersOf } from "./typed-number.rules.js";
 
 /** A paragraph that a program has already separated from the others. */
@@ -21,11 +23,14 @@ export function readParagraphs(paragraphs: readonly GivenParagraph[]): Paragraph
   const numbers = paragraphs.map(({ kind, level, text }) =>
     level || kind === ParagraphKind.PREAMBULAR ? null : (numbersOf(text).find(({ isClear }) => isClear) ?? null),
   );
-  const typed = typedLevels(
+  const typed = listPlaces(
     paragraphs.map(({ text }, index) => ({ number: numbers[index]!, text: numbers[index]?.rest ?? text })),
   );
   const fitted = fitLevels(
-    paragraphs.map(({ kind, level }, index) => ({ kind, level: level ?? typed[index] ?? ParagraphLevel.PARAGRAPH })),
+    paragraphs.map(({ kind, level }, index) => ({
+      kind,
+      level: level ?? typed[index]?.level ?? ParagraphLevel.PARAGRAPH,
+    })),
   );
   // Levels that were given stay, also if they do not fit: the sender must learn of that.
   const rows = paragraphs.map(({ kind, level }, index) => ({ kind, level: level ?? fitted[index]!.level }));
@@ -43,14 +48,28 @@ export function readTranslation(text: string, original: readonly Structured[]): 
   if (parts.length > 1) return withoutTypedNumbers([joinText(parts)], original);
   const lines = linesOf(text, new Set());
   const groups = groupsOf(lines);
-  const blocks = blocksOf(lines);
-  const read = blocks.map(typedText);
+  const read = (keepsApart: boolean): PlacedBlock[] =>
+    outlineOf(blocksOf(lines, [], keepsApart).map(withText), () => keepsApart);
+  const joined = read(false);
+  // In the original, the lines between items may be paragraphs of their own.
+  const blocks = joined.length === original.length ? joined : read(true);
   const starts = new Set(groups.map(([first]) => first!.number));
   const isByBlankLines =
     groups.length === original.length &&
-    (read.length !== groups.length || !blocks.every(({ line }) => starts.has(line)));
-  const texts = isByBlankLines ? groups.map((group) => group.map((line) => line.text).join("\n")) : read;
-  return texts.length === original.length ? withoutTypedNumbers(texts, original) : texts;
+    (blocks.length !== groups.length || !blocks.every(({ line }) => starts.has(line)));
+  if (isByBlankLines)
+    return withoutTypedNumbers(
+      groups.map((group) => group.map((line) => line.text).join("\n")),
+      original,
+    );
+  if (blocks.length !== original.length) return joined.map(typedText);
+  return countParagraphs(original).map(({ level, ordinal }, index) => {
+    const block = blocks[index]!;
+    if (ordinal === null || block.text === "") return typedText(block);
+    const isLabel =
+      block.level === level && (level !== ParagraphLevel.HEADING || block.number!.ordinals.HEADING === ordinal);
+    return isLabel ? block.text.trimStart() : withoutTypedNumber(typedText(block), level, ordinal);
+  });
 }
 
 /** Removes from each text the number that the server prints before its paragraph anyway. */

@@ -6,11 +6,14 @@ import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { type ParagraphContent, splitText } from "../paragraphs.rules.js";
 import type { Structured } from "../structure.rules.js";
 import { type Block, typedText } from "./block-text.rules.js";
-import { blocksOf } from "./blocks.rules.js";
-import { fitLevels, isNumbered, preambleLength, typedLevels, untypedLevel } from "./levels.rules.js";
-import { linesOf } from "./lines.rules.js";
+import { blocksOf, withText } from "./blocks.rules.js";
+import { fitLevels, isNumbered, preambleLength, untypedLevel, withinSections } from "./levels.rules.js";
+import { linesOf, withEditedParagraphs } from "./lines.rules.js";
+import { type Note, note, notesOn, remarksOn } from "./notes.rules.js";
+import { outlineOf, type PlacedBlock } from "./outline.rules.js";
 import { withoutTypedNumber } from "./read-paragraphs.rules.js";
-import type { ReadingNoteKind } from "./reading.types.js";
+
+export type { Note };
 
 const { PREAMBULAR, OPERATIVE } = ParagraphKind;
 
@@ -21,6 +24,8 @@ export interface ReadingOptions {
   readonly earlier?: readonly ParagraphContent[];
   /** Whether only blank lines separate paragraphs, and all other line breaks stay. */
   readonly isByBlankLines?: boolean;
+  /** Whether the sender has counted the paragraphs, so that none is joined to an item or to a number such as "I". */
+  readonly keepsApart?: boolean;
   /** If two contradict each other, the later one counts. */
   readonly corrections?: readonly Correction[];
 }
@@ -44,23 +49,24 @@ export interface ReadParagraph extends ParagraphContent {
   readonly label: string | null;
 }
 
-/** Something that the author should check. `line` is that of its paragraph. */
-export interface Note {
-  readonly kind: `${ReadingNoteKind}`;
-  readonly line: number;
-  readonly typed: string;
-  readonly message: string;
-}
-
 /** Finds the paragraphs of a text as people type or paste it, with their kinds and levels. docs/using/pasting.md has the rules. */
 export function readText(text: string, options: ReadingOptions): Reading {
-  const { locale, earlier = [], corrections = [] } = options;
+  const { locale, earlier = [], corrections = [], keepsApart = false } = options;
   const stored = new Map(earlier.map((one) => [visibleText(one.text), one]));
   const whole = new Set(options.isByBlankLines ? splitText(text).map(visibleText) : stored.keys());
   const corrected = new Set(corrections.flatMap(({ line, level }) => (level ? [line] : [])));
   const omitted = new Set(corrections.flatMap(({ line, isOmitted }) => (isOmitted ? [line] : [])));
-  const all = blocksOf(linesOf(text, whole)).map((block) =>
+  const lines = withEditedParagraphs(
+    linesOf(text, whole),
+    earlier.map((one) => one.text),
+  );
+  const found = blocksOf(lines, [], keepsApart).map((block) =>
     withText(corrected.has(block.line) ? block : asStored(block, stored)),
+  );
+  const all = outlineOf(
+    found,
+    ({ line, text: words, number }) =>
+      keepsApart || corrected.has(line) || omitted.has(line) || (!number && stored.has(visibleText(words))),
   );
   const blocks = all.filter(({ line }) => !omitted.has(line));
   const rows = structureOf(blocks, earlier, corrections);
@@ -89,9 +95,11 @@ export interface WordingParagraph {
  */
 export function readWording(text: string, earlier: readonly string[] = []): WordingParagraph[] {
   if (isLiteral(earlier)) return splitText(text).map((part) => ({ text: part, level: null }));
-  const blocks = blocksOf(linesOf(text, new Set()), earlier).map(withText);
-  return typedLevels(blocks).map((level, index) => {
-    const block = blocks[index]!;
+  // Who sends a level for each paragraph has counted those between blank lines.
+  const keepsApart = splitText(text).length > 1;
+  const blocks = blocksOf(linesOf(text, new Set()), earlier, keepsApart).map(withText);
+  return outlineOf(blocks, () => keepsApart).map((block) => {
+    const { level } = block;
     if (level === null || level === ParagraphLevel.UNNUMBERED) return { text: typedText(block), level: null };
     return { text: block.text.trimStart() || typedText(block), level };
   });
@@ -99,7 +107,8 @@ export function readWording(text: string, earlier: readonly string[] = []): Word
 
 /** Returns a note for each hyphen that `readWording()` removes. */
 export function notesOnWording(text: string, earlier: readonly string[]): Note[] {
-  return isLiteral(earlier) ? [] : blocksOf(linesOf(text, new Set()), earlier).flatMap(hyphenNotes);
+  const notes = isLiteral(earlier) ? [] : blocksOf(linesOf(text, new Set()), earlier).flatMap(remarksOn);
+  return notes.filter(({ kind }) => kind === "HYPHEN_REMOVED");
 }
 
 function isLiteral(earlier: readonly string[]): boolean {
@@ -107,11 +116,11 @@ function isLiteral(earlier: readonly string[]): boolean {
 }
 
 function structureOf(
-  blocks: readonly Block[],
+  blocks: readonly PlacedBlock[],
   earlier: readonly ParagraphContent[],
   corrections: readonly Correction[],
 ): Structured[] {
-  const typed = typedLevels(blocks);
+  const typed = blocks.map(({ level }) => level);
   let preamble = preambleLength(blocks, typed);
   const hasNumbers = isNumbered(blocks, typed, preamble);
   const inherited = inheritedBy(blocks, earlier, hasNumbers);
@@ -127,10 +136,15 @@ function structureOf(
     if (kind) preamble = kind === PREAMBULAR ? Math.max(preamble, index + 1) : Math.min(preamble, index);
   }
   if (levels.includes(ParagraphLevel.ANNEX)) preamble = Math.min(preamble, levels.indexOf(ParagraphLevel.ANNEX));
+  const isInSection = withinSections(blocks, typed);
+  const body = blocks.filter(({ isPageMark }) => !isPageMark);
+  const following = new Map(body.map((block, index) => [block, body[index + 1]]));
   return fitLevels(
     blocks.map((block, index) => {
       if (index < preamble) return { kind: PREAMBULAR, level: levels[index] ?? ParagraphLevel.PARAGRAPH };
-      return { kind: OPERATIVE, level: levels[index] ?? untypedLevel(block, blocks[index + 1], hasNumbers) };
+      const untyped = untypedLevel(block, following.get(block), hasNumbers);
+      const isSubHeading = untyped === ParagraphLevel.HEADING && isInSection[index];
+      return { kind: OPERATIVE, level: levels[index] ?? (isSubHeading ? ParagraphLevel.UNNUMBERED : untyped) };
     }),
   );
 }
@@ -152,13 +166,6 @@ function inheritedBy(
   });
 }
 
-/** A number with nothing after it is no number. Only an annex can lack a title. */
-function withText(block: Block): Block {
-  const { number, text } = block;
-  if (!number || text !== "" || number.ordinals.ANNEX !== undefined) return block;
-  return { ...block, number: null, text: number.prefix };
-}
-
 /**
  * In a stored paragraph that comes back unchanged, what looks like a number is part of the words. Only the number of an ordinary
  * paragraph is not, because texts were once stored with theirs.
@@ -178,28 +185,4 @@ function textOf(block: Block, { ordinal, level }: Count): string {
   return block.number && block.text.startsWith(block.number.typed)
     ? withoutTypedNumber(block.text, level)
     : block.text.trimStart();
-}
-
-function notesOn(block: Block, { ordinal, level }: Count, label: string | null): Note[] {
-  const { number, text } = block;
-  const notes = hyphenNotes(block);
-  if (block.isPageMark)
-    notes.push(note("PAGE_MARK", block, text, `“${text}” looks like a page number or a running head.`));
-  if (!number || ordinal === null) return notes;
-  if (text === "") notes.push(note("ANNEX_WITHOUT_TITLE", block, number.typed, "The annex has no title."));
-  if (number.ordinals[level] !== ordinal)
-    notes.push(
-      note("RENUMBERED", block, number.typed, `“${number.typed}” becomes “${label}”. Check the references to it.`),
-    );
-  return notes;
-}
-
-function hyphenNotes(block: Block): Note[] {
-  return block.dividedWords.map((word) =>
-    note("HYPHEN_REMOVED", block, word, `“${word}” at the end of a line was joined without its hyphen.`),
-  );
-}
-
-function note(kind: Note["kind"], { line }: Block, typed: string, message: string): Note {
-  return { kind, line, typed, message: `Line ${line}: ${message}` };
 }

@@ -10,6 +10,10 @@ export enum ReadingNoteKind {
   PAGE_MARK = "PAGE_MARK",
   ANNEX_WITHOUT_TITLE = "ANNEX_WITHOUT_TITLE",
   OMITTED = "OMITTED",
+  HEADING_WITHOUT_TITLE = "HEADING_WITHOUT_TITLE",
+  HYPHEN_KEPT = "HYPHEN_KEPT",
+  JOINED_TO_ITEM = "JOINED_TO_ITEM",
+  NUMBER_UNSURE = "NUMBER_UNSURE",
 }
 registerEnumType(ReadingNoteKind, {
   name: "ReadingNoteKind",
@@ -18,10 +22,20 @@ registerEnumType(ReadingNoteKind, {
     RENUMBERED: { description: "The paragraph gets another number than the typed one." },
     HYPHEN_REMOVED: { description: "A word was divided at the end of a line, and was joined without its hyphen." },
     PAGE_MARK: {
-      description: "The paragraph looks like a page number or a running head. A correction can leave it out.",
+      description:
+        "The paragraph looks like a page number, a running head or a footnote. A correction can leave it out.",
     },
     ANNEX_WITHOUT_TITLE: { description: "The annex has no title, so its typed name is its text." },
     OMITTED: { description: "A correction leaves the paragraph out." },
+    HEADING_WITHOUT_TITLE: { description: "The heading has no title, so its typed number is its text." },
+    HYPHEN_KEPT: {
+      description: "A word was divided at the end of a line, and may be a compound, so it keeps its hyphen.",
+    },
+    JOINED_TO_ITEM: {
+      description:
+        "A line between the items of a list, or an item below the third level, became a line of this paragraph.",
+    },
+    NUMBER_UNSURE: { description: "The typed number may belong to other words or to another level." },
   },
 });
 

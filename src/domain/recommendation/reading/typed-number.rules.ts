@@ -1,7 +1,7 @@
 import { withoutInvisible } from "../../../platform/kernel/text.js";
 import { ABJAD, ARABIC_HEADINGS, ARABIC_ORDINALS, LATIN, roman } from "../numbering.rules.js";
 import { ParagraphLevel } from "../paragraph.enums.js";
-import { isTitle, withoutDirection } from "./phrases.rules.js";
+import { isLongTitle, isTitle, withoutDirection } from "./phrases.rules.js";
 
 const { PARAGRAPH, SUBPARAGRAPH, SUB_SUBPARAGRAPH, HEADING, ANNEX } = ParagraphLevel;
 
@@ -29,6 +29,7 @@ const DIRECTION = String.raw`[\u200e\u200f\u061c]{0,3}`;
 const SPACE = String.raw`(?=${DIRECTION}(?:\s|$))`;
 const SPACE_OR_WORD = String.raw`(?=${DIRECTION}(?:\s|$|\p{Lu}\p{Ll}|[ء-ي]))`;
 const NO_FIGURE = String.raw`(?!\s{0,3}\p{Nd})`;
+const NO_AMOUNT = String.raw`(?!\s+(?:[\p{Nd}%]|[mb]ill[io]|per ?cent|pour cent|por ciento|في المائة|مليون))`;
 const ARABIC_LETTERS = "([ء-ي]ـ?(?: [ء-ي]ـ?){0,40})";
 const ARABIC_HEADING = ARABIC_HEADINGS.map((word) => `${word.slice(0, -1).replace("أ", "[أا]")}\u064b?ا\u064b?`).join(
   "|",
@@ -44,14 +45,19 @@ const arabic = (value: string): Ordinals =>
   defined({ [SUBPARAGRAPH]: letterOf(ABJAD, value.replace(/[اإ]/gu, "أ").replace(/هـ?/gu, "هـ").split(" ")) });
 const numeral = (value: string): Ordinals => defined({ [HEADING]: NUMERALS.get(value.toLowerCase()) });
 
+const capital = (value: string): Ordinals => ({ [HEADING]: LATIN.indexOf(value.toLowerCase()) + 1 });
+
+/** "1.1" has one dot, and "1.1.1" two. */
+const decimalForm = (dots: number): Form => [
+  `1${".1".repeat(dots)}`,
+  String.raw`(?:${DIGITS}{1,3}\.){${dots}}${NUMBER}[.)]?${SPACE}${NO_AMOUNT}`,
+  (value) => ({ [dots === 1 ? SUBPARAGRAPH : SUB_SUBPARAGRAPH]: valueOf(value) }),
+  false,
+];
+
 const FORMS = (
   [
-    [
-      "1.1",
-      String.raw`${DIGITS}{1,3}\.${NUMBER}\.?${SPACE}(?=\s+[^\p{Ll}\p{Nd}\s])`,
-      (value) => ({ [SUBPARAGRAPH]: valueOf(value) }),
-      false,
-    ],
+    ...[1, 2, 3, 4, 5, 6, 7, 8].map(decimalForm),
     [
       "1.",
       String.raw`${NUMBER}(?: ?(?:bis|ter|quater|مكررا))?${DIRECTION} ?\.${DASH}?${SPACE_OR_WORD}`,
@@ -67,12 +73,12 @@ const FORMS = (
     ["’1‘", String.raw`[’‘'"“”]${NUMBER}[’‘'"“”]${SPACE}`, (value) => ({ [SUB_SUBPARAGRAPH]: valueOf(value) }), true],
     ["(a)", String.raw`\(?([a-z]{1,40})\)${SPACE_OR_WORD}`, latin, true],
     ["(a)", String.raw`\(?([A-Z]{1,4})\)${SPACE}`, (value) => latin(value.toLowerCase()), false],
-    ["(a)", String.raw`([a-z]{1,7})\.${SPACE}`, latin, false],
+    ["(a)", String.raw`([a-z]{1,7})\.${DASH}?${SPACE}`, latin, false],
     ["(a)", String.raw`\(? ?${ARABIC_LETTERS} ?\)${SPACE_OR_WORD}`, arabic, true],
     ["(a)", String.raw`([ء-ي]ـ?) ?[-–.]${SPACE}`, arabic, false],
     ["I.", String.raw`([IVX]|[IVXLC]{2,9})(?:\.${DASH}?| ?${DASH})${SPACE}`, numeral, true],
     ["I.", String.raw`([LCDM][IVXLCDM]{0,12})\.${SPACE}`, numeral, false],
-    ["A.", String.raw`([A-Z])\.${SPACE}`, (value) => ({ [HEADING]: LATIN.indexOf(value.toLowerCase()) + 1 }), false],
+    ["A.", String.raw`([A-Z])\.${SPACE}`, capital, false],
     ["I.", String.raw`(${ARABIC_HEADING}) ?[-–—ـ:.]`, (value) => ({ [HEADING]: arabicHeading(value) }), true],
     ["I.", String.raw`القسم ${NUMBER} ?${DASH}`, (value) => ({ [HEADING]: valueOf(value) }), true],
   ] satisfies Form[]
@@ -81,6 +87,34 @@ const FORMS = (
 const ANNEX_WORD = "Annexe?|ANNEXE?|Anexo|ANEXO|Appendix|APPENDIX|Appendice|Apéndice|(?:ال)?مرفق|(?:ال)?ملحق";
 const ANNEX_NUMBER = String.raw`[IVXLC]{1,9}|${DIGITS}{1,3}|[A-H](?!\s+\p{Ll})|${ARABIC_ORDINALS.join("|")}`;
 const ANNEX_TITLE = atStart(String.raw`(?:${ANNEX_WORD})(?:\s(${ANNEX_NUMBER}))?(?: ?[-–—:.])?${SPACE}`);
+
+const SECTION_WORD =
+  "Section|SECTION|Sección|SECCIÓN|Part(?:ie|e)?|PART(?:IE|E)?|Chapter|CHAPTER|Chapitre|CHAPITRE|Capítulo|CAPÍTULO|القسم|الجزء|الفرع|الفصل";
+const SECTION_NUMBER = `[IVXL]{1,7}|[A-Z]|${ARABIC_HEADING}|${DIGITS}{1,2}|${ARABIC_ORDINALS.join("|")}|premier`;
+const SECTION = atStart(String.raw`(?:(${SECTION_WORD})\s)?(${SECTION_NUMBER})(?:\s?[-–—:.])?${SPACE}`);
+/** The names of the letters, which Arabic has where other languages have "A" and "B". */
+const ARABIC_CAPITALS = "ألف باء جيم دال هاء واو زاي حاء طاء ياء".split(" ");
+const ARABIC_SECTION = atStart(`(${ARABIC_CAPITALS.join("|")})(?: ?${DASH}${SPACE}|$)`);
+
+/** Returns the possible numbers of a heading such as "II", "B", "II Airports" or "Section 2: Airports". */
+export function sectionNumbersOf(line: string): TypedNumber[] {
+  const letter = ARABIC_SECTION.exec(line);
+  const found = letter ?? SECTION.exec(line);
+  if (!found) return [];
+  const parts = split(line, found);
+  if (parts.rest !== "" && !isLongTitle(parts.rest)) return [];
+  const number = (style: string, ordinal: number | undefined): TypedNumber[] =>
+    ordinal ? [{ ...parts, style, ordinals: { [HEADING]: ordinal }, isClear: true }] : [];
+  if (letter) return number("A.", ARABIC_CAPITALS.indexOf(letter[1]!) + 1);
+  const [word, value] = [found[1], found[2]!];
+  if (word) return number(word.toLowerCase(), value === "premier" ? 1 : arabicHeading(value) || annexOf(value));
+  // Before a title, "A" may be its first word.
+  const isLetter = parts.rest === "" || parts.typed !== value;
+  return [
+    ...number("I.", numeral(value).HEADING ?? arabicHeading(value)),
+    ...number("A.", isLetter ? capital(value).HEADING : undefined),
+  ];
+}
 
 /** Returns the possible numbers at the start of a line, the likeliest first. */
 export function typedNumbersOf(line: string): TypedNumber[] {
