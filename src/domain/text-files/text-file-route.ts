@@ -3,8 +3,8 @@ import { RequestError } from "../../platform/graphql/errors.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import type { HttpRoute } from "../../platform/http/routes.js";
 import { sendJson } from "../../platform/http/send-json.js";
+import { REASONS } from "../error-reason.enums.js";
 import { ApiTokenScope } from "../identity/api-token.enums.js";
-import { refuseViewer } from "../refusals.js";
 import { type AdmissionRow, ADMISSIONS, maySpeakForDelegation, toAdmission } from "../round-table/admission.policy.js";
 import { readDesks } from "../translation-desk/desk-access.js";
 import { FILE_UPLOAD_MS } from "./file-limits.js";
@@ -21,7 +21,8 @@ export function textFileRoute(reader: Reader): HttpRoute {
     parallelRequests: 16,
     requestTimeout: FILE_UPLOAD_MS,
     handle: async (request, response) => {
-      if (!(await mayWriteOrTranslate(reader, request.principal!.accountId))) refuseViewer("WRITERS_ONLY");
+      if (!(await mayWriteOrTranslate(reader, request.principal!.accountId)))
+        throw new RequestError("FORBIDDEN", REASONS.WRITERS_ONLY, { reason: "WRITERS_ONLY" });
       sendJson(response, 200, await readUploadedText(request, localeOf(request.message.url!)));
     },
   };

@@ -1,4 +1,6 @@
 import sax from "sax";
+import { MAX_FILE_PARAGRAPHS } from "../file-limits.js";
+import { FileRefused } from "../file-refused.js";
 
 /** Names have no prefixes, because programs choose these freely and Word's two dialects differ in their namespaces. */
 export interface Element {
@@ -18,10 +20,14 @@ export function parseXml(bytes: Uint8Array): Element {
   parser.onerror = (error) => {
     throw error;
   };
+  let paragraphs = 0;
   parser.onopentag = (tag) => {
     const attributes: Record<string, string> = {};
     for (const key in tag.attributes) attributes[localName(key)] = tag.attributes[key] as string;
     const element: Element = { name: localName(tag.name), attributes, children: [], text: "" };
+    // Cells and empty paragraphs count here too, so the exact limit is checked later.
+    if (element.name === "p" && (paragraphs += 1) > 5 * MAX_FILE_PARAGRAPHS)
+      throw new FileRefused("TEXT_FILE_TOO_MUCH_TEXT");
     if (!IGNORED.has(element.name)) open.at(-1)!.children.push(element);
     open.push(element);
   };

@@ -1,4 +1,4 @@
-import { dividedWord, spellingsOf } from "../../recommendation/reading/hyphens.rules.js";
+import { guessHyphen, spellingsOf } from "../../recommendation/reading/hyphens.rules.js";
 
 const DIVIDED = /(?<![\p{L}\p{M}])([\p{L}\p{M}]+)[-‐]\n(?!(?:and|or|et|ou|y|o) )(\p{Ll}[\p{L}\p{M}]*)/gu;
 
@@ -14,7 +14,7 @@ export class LineJoiner {
 
   constructor(lines: readonly string[]) {
     const text = lines.join("\n").toLowerCase();
-    this.spellings = spellingsOf(text.replace(DIVIDED, " "));
+    this.spellings = spellingsOf(text);
     const found = [...text.matchAll(DIVIDED)];
     const count = (joint: string): number =>
       found.filter(([, start, end]) => this.spellings.has(start! + joint + end!)).length;
@@ -25,7 +25,7 @@ export class LineJoiner {
     return lines
       .join("\n")
       .replace(DIVIDED, (_, start: string, end: string) => {
-        const isDivided = this.dividesWords && dividedWord(`${start}-`, end, this.spellings) !== null;
+        const isDivided = this.dividesWords && guessHyphen(`${start}-`, end, this.spellings)?.kind === "HYPHEN_REMOVED";
         const word = isDivided ? start + end : `${start}-${end}`;
         if (!this.spellings.has(word.toLowerCase())) this.doubtful.push(word);
         return word;
