@@ -18,6 +18,7 @@ import { drafting } from "./scenarios/sitting-drafting.js";
 import { languages } from "./scenarios/sitting-languages.js";
 import { breakouts, comments, plenaryVote } from "./scenarios/sitting.js";
 import { stalled } from "./scenarios/stalled.js";
+import { textFiles } from "./scenarios/text-files.js";
 import { texts } from "./scenarios/texts.js";
 import { trail } from "./scenarios/trail.js";
 import { votes } from "./scenarios/votes.js";
@@ -33,6 +34,7 @@ const SCENARIOS: readonly Scenario[] = [
   growth,
   requests,
   texts,
+  textFiles,
   hostile,
   arrivals,
   joining,

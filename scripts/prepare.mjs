@@ -32,8 +32,8 @@ function hashOf(...contents) {
 }
 
 const COMPILED = ["src", "migrations", "scripts", "bench", "clients/rehearsal", "clients/sdk"];
-/** The benchmarks use the translation engine of the tests. */
-const COMPILED_FILES = ["ormconfig.ts", "test/support/translation-engine.ts"];
+/** The benchmarks use the translation engine and the generated files of the tests. */
+const COMPILED_FILES = ["ormconfig.ts", "test/support/translation-engine.ts", "test/support/built-files.ts"];
 const TYPES = {
   title: "the types of the web app",
   program: "clients/web/generate.mjs",

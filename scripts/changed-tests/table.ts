@@ -72,6 +72,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "src/domain/conclusions/": "secretariat-texts follow-up random-conferences record/",
   "src/domain/corrigenda/": "corrigenda random-corrections slips record/",
   "src/domain/conference/": "country-names last-editions set-up",
+  "src/domain/text-files/": "text-file-limits cluster/limits.",
   "src/domain/conference-import/": "new-conference set-up released-files demo-meeting",
   "src/domain/consultation/": "consultation",
   "src/domain/documents/": "file fonts negotiating-text record/",

@@ -5,6 +5,12 @@ import { MAX_FILTER_IDS } from "../../src/domain/feed/event-filter.types.js";
 import { EMBLEM_UPLOAD_MS } from "../../src/domain/documents/masthead/masthead.service.js";
 import { JOINING_LIMITS } from "../../src/domain/joining/joining.rules.js";
 import { UPLOAD_MS } from "../../src/domain/presentations/slides.service.js";
+import {
+  FILE_UPLOAD_MS,
+  MAX_UNPACKED_BYTES,
+  READING_MEGABYTES,
+  READING_SECONDS,
+} from "../../src/domain/text-files/file-limits.js";
 import { LIVE_QUERY_LIMITS } from "../../src/event-log/live-queries/limits.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
 import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
@@ -22,6 +28,10 @@ const IN_THE_CODE: Readonly<Record<string, number>> = {
   "time to send a request": CONNECTION_INTERVALS.requestTimeout,
   "time to send slides": UPLOAD_MS,
   "time to send an emblem": EMBLEM_UPLOAD_MS,
+  "time to send a Word or PDF file": FILE_UPLOAD_MS,
+  "unpacked size of a Word file, without pictures": MAX_UNPACKED_BYTES,
+  "time to read a file": READING_SECONDS * 1_000,
+  "memory to read a file": READING_MEGABYTES * 2 ** 20,
   "idle HTTP connection": CONNECTION_INTERVALS.keepAliveTimeout,
   "time until `connection_init`": CONNECTION_INTERVALS.initWait,
   "socket without a token": CONNECTION_INTERVALS.signInWait,

@@ -10,6 +10,7 @@ import { packageRoot, packageVersion } from "../../src/platform/package-root.js"
 import { Client } from "../support/client.js";
 import { hintsOf, linksOf } from "../support/doc-links.js";
 import { download } from "../support/files.js";
+import { postTextFile, savedFile } from "../support/text-files.js";
 import { volume } from "../support/quick.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "rotunda-package-"));
@@ -169,6 +170,8 @@ describe("the npm package rotunda", () => {
       const path = `/files/attendance/${data.conferences.nodes[0].roundTables[0].id}/ar.${format}`;
       expect([format, (await download(client, path, "HEAD")).status]).toEqual([format, 200]);
     }
+    for (const name of ["resolution-ar.docx", "resolution-ar.pdf"])
+      expect([name, (await postTextFile(client, savedFile(name))).status]).toEqual([name, 200]);
     await followBanner(terminal, demo);
     expect(readdirSync(terminal.cwd)).toEqual([".data"]);
   }, 600_000);

@@ -102,12 +102,14 @@ describe.each([
     expect(await first.sql("SELECT key FROM failed_attempt")).toEqual([{ key }]);
   });
 
-  it("accepts the largest slides and conference files", async () => {
+  it("accepts the largest slides, Word files and conference files", async () => {
     if (!proxy) return;
     const presentationId = await openPresentation(roundTable.chair, roundTable.agendaItemId);
     const pdf = `${"%PDF-1.7\n".padEnd(50 * 1024 * 1024 - 6, "x")}%%EOF\n`;
     const put = { method: "PUT", headers: { authorization: `Bearer ${token}` } };
     expect(await proxy.send(`/slides/${presentationId}/en`, put, pdf)).toEqual({ status: 204, text: "" });
+    const answer = await proxy.send("/text-files", { ...put, method: "POST" }, "x".repeat(20 * 1024 * 1024));
+    expect(answer.text).toContain("TEXT_FILE_OTHER_FORMAT");
     const file = " ".repeat(LIMITS.signedInPayloadBytes - 100);
     const administrator = await first.administrator();
     expect(await proxy.graphql(administrator.token!, "{ __typename }", { file })).toEqual({ __typename: "Query" });

@@ -1,11 +1,13 @@
 import { once } from "node:events";
 import { connect } from "node:net";
+import { docxOf, line, paragraph, pdfOf } from "../../support/built-files.js";
 import { Client } from "../../support/client.js";
 import { buildConference } from "../../support/conference.js";
 import { picture } from "../../support/emblems.js";
 import { expectSuccess } from "../../support/presentation.js";
 import { SOME_UUID } from "../../support/published-schema.js";
 import { bearer, errorCodes, post, RawSocket } from "../../support/raw-requests.js";
+import { postTextFile } from "../../support/text-files.js";
 import { accents, ACCEPTED, type Case, mutate, refusalIn, type Scene, send, times } from "./scene.js";
 
 const QUERY = { query: "{ __typename }" };
@@ -16,6 +18,10 @@ const withFarPast = (attempt: Case["attempt"], size: number): Case => ({
 });
 const operation = (query: (size: number) => string, farPast: number): Case =>
   withFarPast(({ secretariat }, size) => send(secretariat, query(size)), farPast);
+
+const textFile = (fileOf: (size: number) => Buffer, farPast: number): Case =>
+  withFarPast(async ({ head }, size) => refusalIn(await postTextFile(head, fileOf(size))), farPast);
+const PAGE = line("Approves the plan.", 72, 200);
 
 const readCountries = ({ administrator }: Scene, text: string): Promise<string> =>
   send(administrator, "query ($text: String!) { readCountryList(text: $text) { isClear } }", { text });
@@ -31,6 +37,10 @@ export const REQUEST_CASES: Readonly<Record<string, Case>> = {
     attempt: (scene, size) => putSlides(scene, size, size),
     farPast: (scene) => putSlides(scene, 10_000_000_000, 100),
   },
+  "size of a Word or PDF file": textFile((size) => Buffer.concat([pdfOf([PAGE])], size), 50_000_000),
+  "pages of a file": textFile((size) => pdfOf(times(size, () => PAGE)), 5_000),
+  "paragraphs of a file": textFile((size) => docxOf(paragraph("Approves the plan.").repeat(size)), 200_000),
+  "characters of a file": textFile((size) => docxOf(paragraph(".".padStart(size, "plan "))), 20_000_000),
   "file of an emblem": {
     attempt: async (scene, size) => putEmblem(scene, Buffer.concat([await picture(9, 9).png().toBuffer()], size)),
     farPast: (scene) => request(scene, `PUT /emblems/${scene.conference.id}`, scene.secretariat, 10_000_000_000, ""),

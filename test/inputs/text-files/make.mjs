@@ -18,6 +18,7 @@ const PASSWORD = {
 for (const language of Object.keys(texts)) await save(`resolution-${language}`, resolution(language), "docx", "pdf");
 await save("columns", resolution("en", { columns: 2 }), "pdf");
 await save("other-font-ar", resolution("ar", { arabicFont: "Noto Sans Arabic" }), "pdf");
+await save("justified-ar", resolution("ar", { isJustified: true }), "pdf");
 await save("password", resolution("en"), `pdf:writer_pdf_Export:${JSON.stringify(PASSWORD)}`);
 await save("word-97", resolution("en"), "doc");
 rmSync(work, { recursive: true });
@@ -31,7 +32,7 @@ async function save(name, document, ...formats) {
 }
 
 /** The pages are small, so that a footnote and a page head interrupt the text. */
-function resolution(language, { columns = 1, arabicFont = "DejaVu Sans" } = {}) {
+function resolution(language, { columns = 1, arabicFont = "DejaVu Sans", isJustified = language === "fr" } = {}) {
   const text = texts[language];
   const isArabic = language === "ar";
   const run = (words, options, Run = docx.TextRun) => new Run({ text: words, rightToLeft: isArabic, ...options });
@@ -56,7 +57,7 @@ function resolution(language, { columns = 1, arabicFont = "DejaVu Sans" } = {}) 
       words.split(/[{}]/).flatMap((part) => special[part] ?? run(part)),
       {
         ...(level !== null && { numbering: { reference: "list", level } }),
-        ...(language === "fr" && { alignment: "both" }),
+        ...(isJustified && { alignment: "both" }),
       },
     ),
   );

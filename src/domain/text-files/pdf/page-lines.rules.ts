@@ -181,10 +181,20 @@ function wordsOf(pieces: readonly Piece[]): Pick<Line, keyof Cell | "cells" | "f
     else cell.text += look === "plain" ? text : GAP;
     [cell.left, cell.right] = [Math.min(cell.left, left), Math.max(cell.right, right)];
   }
-  // An optional hyphen that is drawn is a hyphen. Strokes between Arabic letters only fill a justified line.
-  for (const cell of cells)
-    cell.text = cleanText(cell.text.replaceAll("\u00ad", "-")).replace(/(?<=[ء-غف-ْ])ـ+(?=[ء-غف-ي])/gu, "");
+  for (const cell of cells) cell.text = cleaned(cell.text);
   const [{ left }, { right }] = [cells[0]!, cells.at(-1)!];
   const firstWordWidth = (pieces.find(({ text }) => text === " " || text === "\t")?.left ?? right) - left;
-  return { text: cells.map(({ text }) => text).join("\t"), left, right, cells, firstWordWidth, struck };
+  return {
+    text: cells.map(({ text }) => text).join("\t"),
+    left,
+    right,
+    cells,
+    firstWordWidth,
+    struck: struck.map(cleaned),
+  };
+}
+
+/** An optional hyphen that is drawn is a hyphen. Strokes between Arabic letters only fill a justified line. */
+function cleaned(text: string): string {
+  return cleanText(text.replaceAll("\u00ad", "-")).replace(/(?<=[ء-غف-ْ])ـ+(?=[ء-غف-ي])/gu, "");
 }

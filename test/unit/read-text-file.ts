@@ -1,0 +1,13 @@
+import { fileText } from "../../src/domain/text-files/file-text.rules.js";
+import { readFile } from "../../src/domain/text-files/read-file.js";
+
+/** Reads a file as the route does. `lines` are its paragraphs with their labels. */
+export async function read(file: Buffer) {
+  const text = fileText(await readFile(file), "EN");
+  return {
+    ...text,
+    lines: text.paragraphs.map(({ label, text }) => (label ? `${label} ${text}` : text)),
+    apart: text.setApart.map(({ kind, text }) => `${kind} ${text}`),
+    noted: text.notes.map(({ kind, typed }) => `${kind} ${typed}`.trim()),
+  };
+}

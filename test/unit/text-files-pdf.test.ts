@@ -1,0 +1,111 @@
+import { expect, it } from "@jest/globals";
+import { pageOf } from "../../src/domain/text-files/pdf/page-lines.rules.js";
+import { pdfContent } from "../../src/domain/text-files/pdf/pdf-content.rules.js";
+import { line, longFile, pdfOf } from "../support/built-files.js";
+import { read } from "./read-text-file.js";
+
+const block = (lines, y = 200, step = 12) => lines.map((text, index) => line(text, 72, y + step * index)).join("");
+
+it.each([12, 24])("finds paragraphs without room between them, with lines %i points apart", async (step) => {
+  const paragraphs = [
+    ["The Meeting,"],
+    ["Recalling the plan that the bureaus agreed on at", "their last session, and the survey of the boats,"],
+    ["Encouraging the bureaus,"],
+    [
+      "1. Urges the bureaus to do all that in paragraph",
+      "2. The secretariat helps the bureaus of Nigeria,",
+      "Kenya and Togo;",
+    ],
+    ["2. Thanks the host."],
+  ];
+  expect((await read(pdfOf([block(paragraphs.flat(), 200, step)]))).lines).toEqual(
+    paragraphs.map((one) => one.join(" ")),
+  );
+});
+
+it("joins a sentence and a footnote across pages, and keeps a power", async () => {
+  const foot = (text, page) => `72 150 140 0.5 re f ${line(text, 78, 705, 8)}${line(`HM/5/3 ${page}/2`, 72, 800)}`;
+  const first = block(
+    ["1. Urges the bureaus of the region to follow the", "plan  and to watch an area of 5 km  around every"],
+    660,
+  );
+  const marks = line("2", 96, 668, 6) + line("2", 276, 668, 6) + line("2", 72, 702, 6);
+  const { lines, apart } = await read(
+    pdfOf([first + marks + foot("See the", 1), block(["harbour."], 90) + foot("records.", 2)]),
+  );
+  expect(lines).toEqual([
+    "1. Urges the bureaus of the region to follow the plan and to watch an area of 5 km² around every harbour.",
+  ]);
+  expect(apart).toEqual(["FOOTNOTE 2 See the records.", "PAGE_HEAD HM/5/3 1/2", "PAGE_HEAD HM/5/3 2/2"]);
+});
+
+it("takes no line of the body for a page head because it is repeated", async () => {
+  const [pdf, docx] = [await read(longFile("PDF", 3)), await read(longFile("DOCX", 3))];
+  expect(pdf.lines).toHaveLength(12);
+  expect(pdf.lines).toEqual(docx.lines);
+});
+
+it("keeps hyphens at the ends of lines, unless the file divides words", async () => {
+  const kept = await read(
+    pdfOf([
+      block(["Urges bureaus to give officers a boat-", "handling course, and to make a short-", "and long-term plan."]),
+    ]),
+  );
+  expect(kept.text).toBe(
+    "Urges bureaus to give officers a boat-handling course, and to make a short- and long-term plan.",
+  );
+  expect(kept.noted).toEqual(["CHECK_HYPHENS boat-handling"]);
+  const divided = await read(
+    pdfOf([block(["Urges harbours to tell all other har-", "bours and the head of the new secre-", "tariat."])]),
+  );
+  expect(divided.text).toBe("Urges harbours to tell all other harbours and the head of the new secretariat.");
+});
+
+it("leaves out what a viewer has struck, but nothing that is underlined", async () => {
+  const struck =
+    "/Annots [<< /Subtype /StrikeOut /Contents (Too strict) /Rect [120 639 138 651] /QuadPoints [120 651 138 651 120 639 138 639] >>]";
+  const { lines, apart } = await read(pdfOf([`${block(["Decides not to pay."])} 72 640 42 0.5 re f`], struck));
+  expect([...lines, ...apart]).toEqual(["1. Decides to pay.", "STRUCK not", "COMMENT Too strict"]);
+});
+
+it("reads a turned page without drawn spaces, and sets its watermark apart", async () => {
+  const page = "BT /Plain 10 Tf 72 600 Td [(Appro) 20 (ves) -300 (it.)] TJ 5 5 -5 5 70 590 Tm (DRAFT) Tj ET";
+  expect(await read(pdfOf([page], "/Rotate 90"))).toMatchObject({ text: "Approves it.", apart: ["TEXT_BOX DRAFT"] });
+});
+
+it("warns of a page without text, of recognised words and of a table", async () => {
+  const text = block(["Approves these shares:"]);
+  expect((await read(pdfOf([text, ""]))).noted).toEqual(["PAGES_WITHOUT_TEXT 2"]);
+  expect((await read(pdfOf([`3 Tr ${text}`]))).noted).toEqual(["CHECK_WORDS"]);
+  const table = await read(pdfOf([text + line("Kenya", 72, 220) + line("12", 300, 220)]));
+  expect(table).toMatchObject({ lines: ["1. Approves these shares:\nKenya\t12"], noted: ["CHECK_WORDS"] });
+});
+
+/** Reads a line whose glyphs stand in this order from left to right. */
+function readGlyphs(texts) {
+  const glyphs = texts.map((text, index) => ({ text, left: 5 * index, right: 5 * index + 5, y: 300, size: 10 }));
+  return pdfContent([pageOf({ width: 595, height: 842, glyphs, rules: [], turned: [] }, 1, false)]).paragraphs[0]!.text;
+}
+const reversed = (text) => [...text].reverse();
+
+it.each(["()", ")("])("orders figures, symbols and the brackets %s in an Arabic line", ([open, close]) => {
+  const glyphs = [
+    ...reversed(` في المائة${close} فقط`),
+    ..."12.5",
+    ...reversed(` ${open}نحو `),
+    ..."HM(5)/RES/3",
+    ...reversed("يشير إلى القرار "),
+  ];
+  expect(readGlyphs(glyphs)).toBe("يشير إلى القرار HM(5)/RES/3 (نحو 12.5 في المائة) فقط");
+});
+
+it("refuses Arabic whose words or ligatures are reversed", () => {
+  const text = "يطلب إلى الأمانة أن تقدم إلى الاجتماع في الدورة المقبلة تقريرا عن الإقليم";
+  expect(readGlyphs(reversed(text))).toBe(text);
+  expect(() => readGlyphs([...text])).toThrow("TEXT_FILE_WORD_ORDER");
+  expect(() => readGlyphs(reversed(text.replace(/ل([اأإ])/g, "$1ل")))).toThrow("TEXT_FILE_WORD_ORDER");
+});
+
+it("refuses a font that does not name its letters", () => {
+  expect(() => readGlyphs([..."7KH\ufffd0HHWLQJ\ufffd"])).toThrow("TEXT_FILE_UNKNOWN_LETTERS");
+});
