@@ -143,9 +143,10 @@ interface RowLayout {
 
 function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces }: RowLayout): Piece[] {
   const pieces: Piece[] = [];
-  let [last, space]: [Piece | undefined, string] = [undefined, ""];
+  let space = "";
   for (const glyph of row) {
     const { text, left, right } = glyph;
+    const last = pieces.at(-1);
     if (isSpace(text)) space = /[\u00a0\u202f]/.test(text) ? text : " ";
     // A glyph that is drawn twice looks bold.
     if (isSpace(text) || (last?.text === text && left - last.left < 0.25 * (right - left))) continue;
@@ -154,7 +155,7 @@ function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces }: R
     const look = isStruck ? "struck" : isRaised ? "raised" : "plain";
     if (last && left - last.right > (space ? 0.07 : hasTypedSpaces ? 0.19 : 0.15) * Math.max(size, glyph.size))
       pieces.push({ text: space || " ", left: last.right, right: left, look: look === last.look ? look : "plain" });
-    pieces.push((last = { text, left, right, look }));
+    pieces.push({ text, left, right, look });
     space = "";
   }
   // In a justified line, all spaces can be wide, except those that do not break.
