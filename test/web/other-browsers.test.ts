@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { expectSuccess } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
 import { type DelegateRoundTable, openDelegateRoundTable, voteOf } from "./delegate-round-table.js";
-import { demoRoundTableId } from "./environment.js";
+import { demoRoundTableId, expectValue } from "./environment.js";
 import { openNetwork } from "./network.js";
 import { WebDriver } from "./webdriver.js";
 
@@ -59,6 +59,25 @@ for (const { name, programs, command, capabilities } of BROWSERS) {
         await network.close();
         if (ballotId) await roundTable.cancelBallot(ballotId);
       }
+    });
+
+    it("pastes a list without its struck words, and undoes that", async () => {
+      const untranslated = { agendaItemId: roundTable.itemId, title: "Boats", text: "Decides to act." };
+      await expectSuccess((await server.signIn("demo-delegate-ke")).mutate("proposeRecommendation", untranslated));
+      await browser.visit(`data:text/html,<p>The Meeting,</p><ol>${"<li>Decides <s>not</s> to act;".repeat(12)}</ol>`);
+      await browser.click("p");
+      for (const letter of "ac") await browser.pressControl(letter);
+      await browser.visit(`${new URL(server.url).origin}/en/desk/${roundTable.id}#code=demo-secretariat`);
+      await browser.click("textarea");
+      const value = () => browser.evaluate("document.activeElement.value");
+      const before = await value();
+      for (const letter of "av") await browser.pressControl(letter);
+      await browser.find(".paste-note");
+      const items = Array.from({ length: 12 }, (_none, index) => `${index + 1}. Decides to act;`);
+      expect(await value()).toBe(["The Meeting,", ...items].join("\n\n"));
+      // WebKitGTK leaves Ctrl+Z to the program around it.
+      await browser.evaluate(`document.execCommand("undo")`);
+      await expectValue(value, before);
     });
 
     it("unpacks a compressed text for drafting", async () => {

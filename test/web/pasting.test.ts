@@ -63,7 +63,7 @@ describeInBrowser("pasting a text", () => {
 
   /** Uses the clipboard, because `fill` inserts line by line, which takes minutes for a long text. */
   async function paste(text: string, title = "Gauges"): Promise<void> {
-    await page.locator("form input").fill(title);
+    await page.locator("form input:visible").fill(title);
     await page.evaluate((copied) => (navigator as any).clipboard.writeText(copied), text);
     await field().press("Control+a");
     await field().press("Control+v");

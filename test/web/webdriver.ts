@@ -40,6 +40,17 @@ export class WebDriver {
     await this.send(`/element/${await this.find(selector)}/click`, {});
   }
 
+  /** Presses a letter together with Ctrl. */
+  async pressControl(letter: string): Promise<void> {
+    const keys = ["\ue009", letter];
+    const actions = ["keyDown", "keyUp"].flatMap((type) => keys.map((value) => ({ type, value })));
+    await this.send("/actions", { actions: [{ type: "key", id: "keyboard", actions }] });
+  }
+
+  evaluate(expression: string): Promise<unknown> {
+    return this.send("/execute/sync", { script: `return ${expression}`, args: [] });
+  }
+
   async close(): Promise<void> {
     await fetch(this.url, { method: "DELETE", signal: AbortSignal.timeout(10_000) }).catch(() => undefined);
     if (this.driver?.pid && this.driver.exitCode === null) {

@@ -9,6 +9,7 @@ import type { Locale } from "../../api/generated/types.js";
 import { OtherLanguage } from "./lazy-own-language.js";
 import { draftNameOf, headingOf, KINDS, type Part, wordingBefore } from "./parts.js";
 import { typedLanguage } from "./typed-language.js";
+import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
 interface AmendmentPartProps {
   readonly text: Text;
@@ -34,7 +35,8 @@ export function AmendmentPart({ text, part, onWrite, onKind, onSent, onRemove }:
     draft.write(value);
     onWrite();
   };
-  const field = { id, name: draft.name, dir: "auto", lang, value: draft.text } as const;
+  const paste = useFormattedPaste(draft.text, write);
+  const field = { id, name: draft.name, dir: "auto", lang, ...paste.props } as const;
   const translation = version.originalLocale !== locale() && kind !== "ADD" && paragraph?.text;
   return (
     <section className="stack amendment-part" aria-labelledby={`${id}-heading`}>
@@ -55,10 +57,9 @@ export function AmendmentPart({ text, part, onWrite, onKind, onSent, onRemove }:
         <Difference before={before} after={kind === "DELETE" ? "" : draft.text} />
       </p>
       {kind !== "DELETE" && <label htmlFor={id}>{t("delegate.propose.wording")}</label>}
-      {isTitle && <LimitedInput {...field} limit={300} onChange={({ target }) => write(target.value)} />}
-      {!isTitle && kind !== "DELETE" && (
-        <LimitedTextarea {...field} rows={5} limit={300_000} onChange={({ target }) => write(target.value)} />
-      )}
+      {isTitle && <LimitedInput {...field} limit={300} />}
+      {!isTitle && kind !== "DELETE" && <LimitedTextarea {...field} rows={5} limit={300_000} />}
+      {kind !== "DELETE" && paste.note}
       {kind !== "DELETE" && <OtherWords text={text} part={part} draft={draft} onSent={onSent} />}
       {!isTitle && kind !== "DELETE" && <HyphenNotes text={draft.text} before={before} />}
       {!isTitle && <p className="small quiet">{t(`delegate.propose.hint.${kind}`)}</p>}

@@ -11,6 +11,7 @@ import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { writtenIn } from "../../parts/written-in.js";
 import type { Text } from "../delegation/text-query.js";
 import { draftNameOf, headingOf, type Part, targetOf, wordingBefore } from "./parts.js";
+import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
 interface OwnLanguageFormProps {
   readonly text: Text;
@@ -33,7 +34,8 @@ export function OwnLanguageForm({ text, part, onKind, onOriginal, onClose }: Own
   const { send, isBusy, problem } = useProposal(text, part, draft, onClose);
   const id = useId();
   const language = t(`language.${originalLocale}`);
-  const field = { id, name: draft.name, value: draft.text, ...writtenIn(locale()) };
+  const paste = useFormattedPaste(draft.text, draft.write);
+  const field = { id, name: draft.name, ...paste.props, ...writtenIn(locale()) };
   const isUnchanged = ["", draft.before.trim()].includes(draft.text.trim());
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -68,11 +70,8 @@ export function OwnLanguageForm({ text, part, onKind, onOriginal, onClose }: Own
         </p>
       )}
       <label htmlFor={id}>{t("delegate.propose.wording")}</label>
-      {isTitle ? (
-        <LimitedInput {...field} limit={300} onChange={({ target }) => draft.write(target.value)} />
-      ) : (
-        <LimitedTextarea {...field} rows={5} limit={10_000} onChange={({ target }) => draft.write(target.value)} />
-      )}
+      {isTitle ? <LimitedInput {...field} limit={300} /> : <LimitedTextarea {...field} rows={5} limit={10_000} />}
+      {paste.note}
       <div className="pair">
         {(isTitle ? [] : (["DELETE", kind === "ADD" ? "REPLACE" : "ADD"] as const)).map((one) => (
           <button key={one} type="button" className="button is-plain" onClick={() => onKind(one)}>

@@ -7,6 +7,7 @@ import { useRoundTable } from "../chair/round-table-context.js";
 import { writingLanguage } from "../chair/writing-language.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { writtenIn } from "../../parts/written-in.js";
+import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
 interface WordingsDialogProps extends Closable {
   readonly title: string;
@@ -42,17 +43,34 @@ export function WordingsDialog({ title, name, present, action, save, onClose }: 
   return (
     <FormDialog title={title} label={t("breakout.save")} action={action} onSend={send} onClose={cancel}>
       {languages.map((language) => (
-        <label key={language}>
-          {enumLabel("language", language)}
-          <input
-            {...writtenIn(language)}
-            autoComplete="off"
-            required={Boolean(present[language])}
-            value={typed[language] ?? present[language] ?? ""}
-            onChange={({ target }) => draft.write(JSON.stringify({ ...typed, [language]: target.value }))}
-          />
-        </label>
+        <Wording
+          key={language}
+          language={language}
+          isRequired={Boolean(present[language])}
+          text={typed[language] ?? present[language] ?? ""}
+          write={(text) => draft.write(JSON.stringify({ ...typed, [language]: text }))}
+        />
       ))}
     </FormDialog>
+  );
+}
+
+interface WordingProps {
+  readonly language: Locale;
+  readonly isRequired: boolean;
+  readonly text: string;
+  readonly write: (text: string) => void;
+}
+
+function Wording({ language, isRequired, text, write }: WordingProps) {
+  const paste = useFormattedPaste(text, write);
+  return (
+    <>
+      <label>
+        {enumLabel("language", language)}
+        <input {...writtenIn(language)} autoComplete="off" required={isRequired} {...paste.props} />
+      </label>
+      {paste.note}
+    </>
   );
 }

@@ -3,6 +3,7 @@ import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Difference, RevisedMeanwhile } from "../../parts/text/revised-meanwhile.js";
 import type { DraftField } from "../../parts/use-draft.js";
 import { HyphenNotes } from "../reading/lazy-hyphen-notes.js";
+import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
 interface CorrectedFieldProps {
   /** The number of the paragraph, if it has one. */
@@ -15,6 +16,7 @@ interface CorrectedFieldProps {
 
 /** The words that are being corrected, and below them what differs. */
 export function CorrectedField({ number, draft, lang, isTitle, onWrite }: CorrectedFieldProps) {
+  const paste = useFormattedPaste(draft.text, (words) => (draft.write(words), onWrite()));
   return (
     <>
       <RevisedMeanwhile field={draft} lang={lang} />
@@ -26,10 +28,11 @@ export function CorrectedField({ number, draft, lang, isTitle, onWrite }: Correc
           dir="auto"
           lang={lang}
           limit={isTitle ? 300 : 300_000}
-          value={draft.text}
-          onChange={({ target }) => (draft.write(target.value), onWrite())}
+
+          {...paste.props}
         />
       </label>
+      {paste.note}
       {!isTitle && <HyphenNotes text={draft.text} before={draft.present} />}
       {draft.text !== draft.present && (
         <p className="passage" dir="auto" lang={lang}>

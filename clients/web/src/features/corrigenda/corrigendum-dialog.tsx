@@ -14,6 +14,7 @@ import { useQuery } from "../../parts/use-query.js";
 import { writtenIn } from "../../parts/written-in.js";
 import { aroundChanges } from "../../parts/text/around-changes.js";
 import { nameOfPlace } from "./corrigenda.js";
+import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
 type Version = NonNullable<CorrigendumWordsQuery["recommendation"]>["currentVersion"];
 
@@ -131,6 +132,7 @@ interface WordsProps {
 function Words({ place, locale, text, write }: WordsProps) {
   const { paragraphId, number, present } = place;
   const language = writtenIn(locale);
+  const paste = useFormattedPaste(text ?? present, (words) => write(place, words));
   return (
     <div className="corrigendum-words">
       <label>
@@ -140,10 +142,11 @@ function Words({ place, locale, text, write }: WordsProps) {
           required
           rows={Math.min(12, Math.ceil(present.length / 40))}
           limit={paragraphId === null ? 300 : 300_000}
-          value={text ?? present}
-          onChange={({ target }) => write(place, target.value)}
+
+          {...paste.props}
         />
       </label>
+      {paste.note}
       {text !== undefined && (
         <p className="small" {...language}>
           <Pieces pieces={aroundChanges(compare(present, text))} />

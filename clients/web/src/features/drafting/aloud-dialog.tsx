@@ -13,6 +13,7 @@ import { useDesk } from "./chair-context.js";
 import { numberIn } from "./labels.js";
 import type { Passage } from "./outline.js";
 import { HyphenNotes } from "../reading/lazy-hyphen-notes.js";
+import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
 const KINDS = ["REPLACE", "DELETE", "ADD", "TITLE"] as const;
 type Kind = (typeof KINDS)[number];
@@ -62,6 +63,7 @@ export function AloudDialog({ paragraphId, isOfChair, onClose }: AloudDialogProp
     enter.reset();
     setUnchanged(false);
   };
+  const paste = useFormattedPaste(draft.text, (words) => (draft.write(words), changed()));
   return (
     <FormDialog
       title={t(isOfChair ? "drafting.chair.title" : "drafting.aloud.title")}
@@ -80,10 +82,11 @@ export function AloudDialog({ paragraphId, isOfChair, onClose }: AloudDialogProp
           dir="auto"
           lang={version.originalLocale.toLowerCase()}
           readOnly={kind === "DELETE"}
-          value={draft.text}
-          onChange={({ target }) => (draft.write(target.value), changed())}
+
+          {...paste.props}
         />
       </label>
+      {paste.note}
       {(kind === "REPLACE" || kind === "ADD") && <HyphenNotes text={draft.text} before={present} />}
       {version.originalLocale !== locale() && (
         <p className="small">

@@ -71,3 +71,22 @@ export function followEdit(corrections: readonly Correction[], before: string, a
     return index === start && !one.isOmitted ? typedIn.map((at) => ({ ...one, line: at + 1 })) : [];
   });
 }
+
+export interface Corrected {
+  readonly text: string;
+  readonly corrections: readonly Correction[];
+}
+
+/** Adds paragraphs with their corrections at the end, or before the paragraph that begins at the character `at`. */
+export function withParagraphs({ text, corrections }: Corrected, added: Corrected, at?: number): Corrected {
+  const before = at === undefined ? `${text.trimEnd()}\n\n` : text.slice(0, at);
+  const after = at === undefined ? "" : `\n\n${text.slice(at)}`;
+  const [first, count] = [before.split(LINE_END).length, added.text.split(LINE_END).length + 1];
+  return {
+    text: before + added.text + after,
+    corrections: [
+      ...corrections.map((one) => (one.line < first ? one : { ...one, line: one.line + count })),
+      ...added.corrections.map((one) => ({ ...one, line: one.line + first - 1 })),
+    ],
+  };
+}

@@ -2,7 +2,7 @@
 import { lazy } from "react";
 import { withMessages } from "../../messages/messages.js";
 
-const load = () => withMessages("writing", import("./text-form.js"));
+const load = () => withMessages("writing", withMessages("upload", import("./text-form.js")));
 
 export const NewText = lazy(async () => ({ default: (await load()).NewText }));
 export const RevisedText = lazy(async () => ({ default: (await load()).RevisedText }));

@@ -23,6 +23,7 @@ import { TextFields } from "./text-fields.js";
 import { inputOf } from "./use-edit.js";
 import { useNewDraft } from "./use-new-draft.js";
 import { useRevision } from "./use-revision.js";
+import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
 export { ShowTextDialog, StaffDraft, StaffDraftIdeas } from "./staff-draft.js";
 
@@ -43,6 +44,7 @@ export function ChairsTextDialog({ item: first, onClose }: Closable & { readonly
   const title = typed ?? (topic ? titleOf(topic) : item.title);
   const draft = useNewDraft();
   const send = () => draft.begin(item.id, title.trim(), topic?.id ?? null);
+  const paste = useFormattedPaste(title, setTitle);
   return (
     <FormDialog title={t("other.write")} label={t("writing.begin")} action={draft} onSend={send} onClose={onClose}>
       <label>
@@ -68,8 +70,9 @@ export function ChairsTextDialog({ item: first, onClose }: Closable & { readonly
       )}
       <label>
         {t("writing.title")}
-        <LimitedInput limit={300} dir="auto" required value={title} onChange={({ target }) => setTitle(target.value)} />
+        <LimitedInput limit={300} dir="auto" required {...paste.props} />
       </label>
+      {paste.note}
     </FormDialog>
   );
 }

@@ -1,6 +1,7 @@
 import { type ComponentProps, useEffect, useRef, useState } from "react";
 import { LimitedTextarea } from "../../parts/limited-field.js";
 import type { DraftField } from "../../parts/use-draft.js";
+import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
 /** From this many characters on, storing the draft and drawing its reading take too long to happen with each key. */
 const LONG = 20_000;
@@ -15,14 +16,18 @@ type TextAreaProps = Omit<ComponentProps<typeof LimitedTextarea>, "name" | "valu
 /** The field of a text. It keeps the last keys of a long one to itself, until the user pauses or does anything else. */
 export function TextArea({ field, ...props }: TextAreaProps) {
   const { typed, type, commit } = useTyping(field);
+  const paste = useFormattedPaste(typed ?? field.text, type);
   return (
-    <LimitedTextarea
-      {...props}
-      name={field.name}
-      value={typed ?? field.text}
-      onChange={({ target }) => type(target.value)}
-      onBlur={commit}
-    />
+    <>
+      <LimitedTextarea
+        {...props}
+        name={field.name}
+
+        {...paste.props}
+        onBlur={commit}
+      />
+      {paste.note}
+    </>
   );
 }
 

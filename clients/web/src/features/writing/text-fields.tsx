@@ -8,6 +8,8 @@ import type { DraftField } from "../../parts/use-draft.js";
 import type { CorrectedText } from "../reading/use-corrected-text.js";
 import { TextArea } from "./text-area.js";
 import { TopicIdeas } from "./topic-ideas.js";
+import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
+import { TextFromFile } from "../text-file/text-from-file.js";
 
 const TextReading = lazy(() => withMessages("reading", import("../reading/text-reading.js")));
 
@@ -29,40 +31,45 @@ export function TextFields(props: TextFieldsProps) {
   const { title, text, locale, recommendationId, privateDraftId, topicId, isSaving } = props;
   const lang = locale.toLowerCase();
   const [titleField, textField] = [useId(), useId()];
+  const paste = useFormattedPaste(title.text, title.write);
   return (
     <>
-      <label htmlFor={titleField}>{t("writing.title")}</label>
-      <LimitedInput
-        id={titleField}
-        name={title.name}
-        limit={300}
-        dir="auto"
-        lang={lang}
-        autoComplete="off"
-        autoFocus
-        readOnly={isSaving}
-        value={title.text}
-        onChange={({ target }) => title.write(target.value)}
-      />
-      <div className="with-ideas">
-        <div className="stack">
-          <label htmlFor={textField}>{t("writing.text")}</label>
-          <TextArea
-            id={textField}
-            field={text}
-            rows={9}
-            limit={300_000}
-            dir="auto"
-            lang={lang}
-            aria-describedby={`${textField}-hint`}
-            readOnly={isSaving}
-          />
-          <p className="small quiet" id={`${textField}-hint`}>
-            {t("writing.hint")}
-          </p>
+      <TextFromFile title={title} text={text} locale={locale} isLocked={isSaving ?? false}>
+        <label htmlFor={titleField}>{t("writing.title")}</label>
+        <LimitedInput
+          id={titleField}
+          name={title.name}
+          limit={300}
+          dir="auto"
+          lang={lang}
+          autoComplete="off"
+          autoFocus
+          readOnly={isSaving}
+
+          {...paste.props}
+        />
+        {paste.note}
+        <div className="with-ideas">
+          <div className="stack">
+            <label htmlFor={textField}>{t("writing.text")}</label>
+
+            <TextArea
+              id={textField}
+              field={text}
+              rows={9}
+              limit={300_000}
+              dir="auto"
+              lang={lang}
+              aria-describedby={`${textField}-hint`}
+              readOnly={isSaving}
+            />
+            <p className="small quiet" id={`${textField}-hint`}>
+              {t("writing.hint")}
+            </p>
+          </div>
+          {topicId && <TopicIdeas topicId={topicId} text={text} />}
         </div>
-        {topicId && <TopicIdeas topicId={topicId} text={text} />}
-      </div>
+      </TextFromFile>
       {text.text.trim() !== "" && (
         <ErrorBoundary>
           <Suspense fallback={null}>

@@ -32,10 +32,10 @@ export function useEdit(id: string, saved: Saved) {
   const rebase = (): void =>
     stored.write(JSON.stringify({ version: saved.version, title: saved.title, text: saved.text }));
   const afterRebase =
-    <Value>(change: (value: Value) => void) =>
-    (value: Value): void => {
+    <Values extends unknown[]>(change: (...values: Values) => void) =>
+    (...values: Values): void => {
       if (!isChanged) rebase();
-      change(value);
+      change(...values);
     };
   const clear = (): void => [title, text].forEach((field) => field.remove());
   return {

@@ -6,6 +6,7 @@ import { useAction } from "../../parts/action.js";
 import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { useFormattedPaste } from "../../features/pasting/use-formatted-paste.js";
 
 export type Section = RecordFieldsFragment["sections"][number];
 
@@ -86,6 +87,7 @@ function NoteForm(props: NoteEditorProps & { readonly field: DraftField; readonl
     apply();
     save.reset();
   };
+  const paste = useFormattedPaste(field.text, field.write);
   return (
     <form onSubmit={(event) => void submit(event)}>
       {isRevised && (
@@ -108,10 +110,11 @@ function NoteForm(props: NoteEditorProps & { readonly field: DraftField; readonl
           dir="auto"
           rows={6}
           limit={10_000}
-          value={field.text}
-          onChange={({ target }) => field.write(target.value)}
+
+          {...paste.props}
         />
       </label>
+      {paste.note}
       <p className="small quiet">{t("record.readers")}</p>
       {!isRevised && <Problem message={save.problem} />}
       <p>

@@ -21,7 +21,7 @@ const Enrolment = lazy(() => import("./enrolment/enrolment.js"));
 const SetUp = lazy(() => withMessages("structure", withMessages("conference", import("./set-up/set-up.js"))));
 const Rehearsal = lazy(() => import("./rehearsal/rehearsal.js"));
 const IdentityLinks = lazy(() => withMessages("identity", import("./identity-links/identity-links.js")));
-const Texts = lazy(() => withMessages("texts", import("./texts/texts.js")));
+const Texts = lazy(() => withMessages("texts", withMessages("upload", import("./texts/texts.js"))));
 const Translation = lazy(() => withMessages("queue", import("./translation/translation.js")));
 const ProgrammeEditor = lazy(() =>
   withMessages("programme", withMessages("planning", import("./programme/programme-editor.js"))),

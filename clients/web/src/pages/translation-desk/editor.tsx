@@ -13,6 +13,8 @@ import { TakenBy } from "./queue.js";
 import { type Doubt, doubtsAbout } from "./doubts.js";
 import { type Desk, draftOf, findTask, LISTED_TASKS, nameOfTask, type Task } from "./tasks.js";
 import type { Work } from "./use-desk.js";
+import { useFormattedPaste } from "../../features/pasting/use-formatted-paste.js";
+import { ParagraphFromFile } from "./paragraph-from-file.js";
 
 interface EditorProps {
   readonly task: Task;
@@ -31,6 +33,7 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
   const task = live && !isChanged && live.text === opened.text ? live : opened;
   const isGone = work.isGone || (!live && opened.text === null && desk.open.length < LISTED_TASKS);
   const { draft, warning, isAsking, problem, isBusy, submit } = useSaving(task, work);
+  const paste = useFormattedPaste(draft.text, draft.write);
   const field = useRef<HTMLTextAreaElement>(null);
   const warnings = useRef<HTMLDivElement>(null);
   const id = useId();
@@ -62,11 +65,12 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
               ref={field}
               rows={6}
               name={draft.name}
-              value={draft.text}
+
               {...writtenIn(task.locale)}
               aria-describedby={`${id}-hint`}
-              onChange={({ target }) => draft.write(target.value)}
+              {...paste.props}
             />
+            {paste.note}
             <p className="small quiet" id={`${id}-hint`}>
               {hintOf(task)}
             </p>
@@ -85,6 +89,9 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
         </div>
         {task.machineText !== null && <MachineDraft task={task} onUse={take} />}
         <Problem message={problem} />
+        {["PARAGRAPH", "TITLE"].includes(task.kind) && (
+          <ParagraphFromFile task={task} field={field} typed={draft.text} onUse={take} />
+        )}
       </div>
       <div className="translating-steps">
         {problem ? <p className="translating-saved" /> : note}

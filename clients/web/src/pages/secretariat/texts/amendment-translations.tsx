@@ -17,6 +17,7 @@ import { useDraft } from "../../../parts/use-draft.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 import { OtherTranslation } from "./other-translation.js";
 import { directionOf, type Row, type Typed, withoutBlankLines } from "./translation.js";
+import { useFormattedPaste } from "../../../features/pasting/use-formatted-paste.js";
 
 type Amendment = NonNullable<TextsAmendmentsQuery["recommendation"]>["amendments"][number];
 
@@ -88,6 +89,7 @@ function AmendmentItem({ amendment, to, filed, before }: AmendmentItemProps) {
     const input = { amendmentId: amendment.id, locale: to, text: withoutBlankLines(text), expectedText: seen };
     if ((await file.run({ input }))?.kind === "done") draft.remove();
   };
+  const paste = useFormattedPaste(text, (words) => write({ text: words, seen }));
   return (
     <li className="both">
       <div>
@@ -106,9 +108,10 @@ function AmendmentItem({ amendment, to, filed, before }: AmendmentItemProps) {
           lang={to.toLowerCase()}
           dir={directionOf(to)}
           aria-label={t("amendments.field", { language: enumLabel("language", to), name, change })}
-          value={text}
-          onChange={({ target }) => write({ text: target.value, seen })}
+
+          {...paste.props}
         />
+        {paste.note}
         <HyphenNotes text={withoutBlankLines(text)} before={before} />
         {other !== null && (
           <OtherTranslation

@@ -21,6 +21,7 @@ import { type Arrangement, arrangementOf, rebase, type SavedConclusions } from "
 import { changesTexts, FollowedRoundTable, type RoundTable } from "./followed-round-table.js";
 import { PublishDialog } from "./publish-dialog.js";
 import { directionOf } from "./translation.js";
+import { useFormattedPaste } from "../../../features/pasting/use-formatted-paste.js";
 
 /** Puts the texts that the plenary endorsed in order, with a preamble, and publishes them as the conclusions. */
 export function ConclusionsPage({ conference }: { readonly conference: Conference }) {
@@ -239,17 +240,21 @@ interface PreambleProps {
 }
 
 function Preamble({ language, text, onType }: PreambleProps) {
+  const paste = useFormattedPaste(text, onType);
   return (
-    <label>
-      {enumLabel("language", language)}
-      <LimitedTextarea
-        rows={4}
-        limit={20_000}
-        lang={language.toLowerCase()}
-        dir={directionOf(language)}
-        value={text}
-        onChange={({ target }) => onType(target.value)}
-      />
-    </label>
+    <div>
+      <label>
+        {enumLabel("language", language)}
+        <LimitedTextarea
+          rows={4}
+          limit={20_000}
+          lang={language.toLowerCase()}
+          dir={directionOf(language)}
+
+          {...paste.props}
+        />
+      </label>
+      {paste.note}
+    </div>
   );
 }

@@ -23,6 +23,7 @@ import {
 } from "./merge.js";
 import { MAX_PARAGRAPHS, MergeResult } from "./merge-result.js";
 import { directionOf, titleIn } from "./translation.js";
+import { useFormattedPaste } from "../../../features/pasting/use-formatted-paste.js";
 
 interface MergeFormProps {
   readonly conference: Conference;
@@ -59,6 +60,7 @@ export function MergeForm({ conference, sources, choices, onChoose, ...props }: 
       <MergeDialog conference={conference} items={items} input={input} onMerged={title.remove} onClose={close} />
     ));
   };
+  const paste = useFormattedPaste(title.text, title.write);
   return (
     <>
       {languages.length > 1 && (
@@ -107,10 +109,11 @@ export function MergeForm({ conference, sources, choices, onChoose, ...props }: 
             limit={300}
             autoComplete="off"
             {...attributes}
-            value={title.text}
-            onChange={({ target }) => title.write(target.value)}
+
+            {...paste.props}
           />
         </label>
+        {paste.note}
         <MergeResult chosen={chosen} language={language} onChange={setChosen} />
         <button
           type="submit"

@@ -9,6 +9,7 @@ import { useDraft } from "../../../parts/use-draft.js";
 import { FileDialog } from "./file-dialog.js";
 import { labelOf } from "./translation-row.js";
 import { directionOf, type Row, rowsOf, type Text, TITLE, withoutBlankLines } from "./translation.js";
+import { useFormattedPaste } from "../../../features/pasting/use-formatted-paste.js";
 
 interface ReplaceDialogProps extends Closable {
   readonly text: Text;
@@ -47,6 +48,7 @@ export function ReplaceDialog({ text, to, row, onClose }: ReplaceDialogProps) {
       ));
     return outcome;
   };
+  const paste = useFormattedPaste(draft.text, draft.write);
   return (
     <FormDialog
       title={t("translate.correct")}
@@ -67,10 +69,11 @@ export function ReplaceDialog({ text, to, row, onClose }: ReplaceDialogProps) {
           dir={directionOf(to)}
           rows={Math.min(20, Math.max(2, Math.ceil(row.filed.length / 40)))}
           limit={row.key === TITLE ? 300 : 300_000}
-          value={draft.text}
-          onChange={({ target }) => draft.write(target.value)}
+
+          {...paste.props}
         />
       </label>
+      {paste.note}
       <p className="quiet">{t("translate.replaceWords")}</p>
     </FormDialog>
   );

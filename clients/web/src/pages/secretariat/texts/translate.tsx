@@ -32,7 +32,9 @@ import {
   TITLE,
   titleIn,
   type Typed,
+  type TypedTranslation,
 } from "./translation.js";
+import { TranslationFromFile } from "./translation-from-file.js";
 
 interface TranslateProps {
   readonly conference: Conference;
@@ -76,7 +78,7 @@ function Translation({ conference, roundTable, text, to }: TranslationProps) {
   const openDialog = useDialogs();
   const { originalLocale, languages } = text.currentVersion;
   const [from, setFrom] = useState<Locale>(originalLocale);
-  const { typed, write, remove } = useTypedTranslation(text.id, to);
+  const { name, typed, write, fill, fillCount, remove } = useTypedTranslation(text.id, to);
   const canFile = isVotable(text);
   const { conformity, title } = languages.find((one) => one.locale === to) ?? {};
   const isFinal = conformity === "CONFORMED" || conformity === "ORIGINAL";
@@ -86,10 +88,26 @@ function Translation({ conference, roundTable, text, to }: TranslationProps) {
   const rows = rowsOf(text, from, to, typed, isEditable);
   const changed = rows.filter(({ key, changes }) => changes && isEditable(key));
   const lost = lostTexts(rows, typed);
-  const paragraphs = rows.filter(({ key }) => key !== TITLE);
   const replace = (row: Row): void =>
     openDialog((close) => <ReplaceDialog text={text} to={to} row={row} onClose={close} />);
   const onReplace = canFile && conformity === "CONFORMED" ? replace : null;
+  const sheet = (
+    <div className="sheet">
+      <Languages text={text} from={from} to={to} rows={rows} onChoose={setFrom} />
+      <Rows
+        key={fillCount}
+        rows={rows}
+        from={from}
+        original={originalLocale}
+        to={to}
+        isEditable={isEditable}
+        write={write}
+        onReplace={onReplace}
+      >
+        <FileButton text={text} to={to} rows={rows} isFinal={isFinal} onFiled={remove} />
+      </Rows>
+    </div>
+  );
   return (
     <>
       <div className="translation-head">
@@ -109,43 +127,13 @@ function Translation({ conference, roundTable, text, to }: TranslationProps) {
       )}
       {onReplace && <p className="quiet">{t("translate.howToCorrect")}</p>}
       <StaffCorrigenda textId={text.id} conferenceId={conference.id} language={to} />
-      <div className="sheet">
-        <div className="both translation-languages">
-          <label>
-            {t("translate.from")}
-            <select value={from} onChange={({ target }) => setFrom(target.value as Locale)}>
-              {languages
-                .filter((one) => one.conformity !== null && one.locale !== to)
-                .map((one) => (
-                  <option key={one.locale} value={one.locale}>
-                    {t("translate.language", {
-                      language: enumLabel("language", one.locale),
-                      state: enumLabel("conformity", one.conformity!),
-                    })}
-                  </option>
-                ))}
-            </select>
-          </label>
-          <strong>
-            {t("translate.progress", {
-              language: enumLabel("language", to),
-              done: paragraphs.filter(({ isDone }) => isDone).length,
-              total: paragraphs.length,
-            })}
-          </strong>
-        </div>
-        <Rows
-          rows={rows}
-          from={from}
-          original={originalLocale}
-          to={to}
-          isEditable={isEditable}
-          write={write}
-          onReplace={onReplace}
-        >
-          <FileButton text={text} to={to} rows={rows} isFinal={isFinal} onFiled={remove} />
-        </Rows>
-      </div>
+      {canFile && !isFinal ? (
+        <TranslationFromFile name={name} rows={rows} from={from} to={to} onFill={fill}>
+          {sheet}
+        </TranslationFromFile>
+      ) : (
+        sheet
+      )}
       {canFile && conformity && conformity !== "ORIGINAL" && (
         <AmendmentTranslations textId={text.id} to={to} rows={rows} />
       )}
@@ -155,12 +143,62 @@ function Translation({ conference, roundTable, text, to }: TranslationProps) {
   );
 }
 
+interface LanguagesProps extends Pick<TranslationProps, "text" | "to"> {
+  readonly from: Locale;
+  readonly rows: readonly Row[];
+  readonly onChoose: (from: Locale) => void;
+}
+
+function Languages({ text, from, to, rows, onChoose }: LanguagesProps) {
+  const { languages } = text.currentVersion;
+  const paragraphs = rows.filter(({ key }) => key !== TITLE);
+  return (
+    <div className="both translation-languages">
+      <label>
+        {t("translate.from")}
+        <select value={from} onChange={({ target }) => onChoose(target.value as Locale)}>
+          {languages
+            .filter((one) => one.conformity !== null && one.locale !== to)
+            .map((one) => (
+              <option key={one.locale} value={one.locale}>
+                {t("translate.language", {
+                  language: enumLabel("language", one.locale),
+                  state: enumLabel("conformity", one.conformity!),
+                })}
+              </option>
+            ))}
+        </select>
+      </label>
+      <strong>
+        {t("translate.progress", {
+          language: enumLabel("language", to),
+          done: paragraphs.filter(({ isDone }) => isDone).length,
+          total: paragraphs.length,
+        })}
+      </strong>
+    </div>
+  );
+}
+
 /** What the user has typed for a text in one language. It stays until it was filed. */
 function useTypedTranslation(textId: string, to: Locale) {
   const draft = useDraft(`translated text ${to} ${textId}`);
   const typed = readTyped(draft.text);
   const write = (key: string, one: Typed): void => draft.write(JSON.stringify({ ...typed, [key]: one }));
-  return { typed, write, remove: draft.remove };
+  const file = useDraft(`file of ${draft.name}`);
+  const [fillCount, setFillCount] = useState(0);
+  const fill = (filled: TypedTranslation): void => {
+    draft.write(JSON.stringify({ ...typed, ...filled }));
+    setFillCount(fillCount + 1);
+  };
+  return {
+    name: draft.name,
+    typed,
+    write,
+    fill,
+    fillCount,
+    remove: () => [draft, file].forEach((one) => one.remove()),
+  };
 }
 
 /** Keeps what was typed and can no longer be filed, because it may fit elsewhere. */

@@ -7,6 +7,7 @@ import { LimitedTextarea } from "../../../parts/limited-field.js";
 import { Pieces } from "../../../parts/text/pieces.js";
 import { OtherTranslation } from "./other-translation.js";
 import { directionOf, type Row, TITLE } from "./translation.js";
+import { useFormattedPaste } from "../../../features/pasting/use-formatted-paste.js";
 
 interface TranslationRowProps {
   readonly row: Row;
@@ -53,6 +54,7 @@ function Field({ row, to, takesFocus, onType, onNext, onChoose }: FieldProps) {
   useEffect(() => {
     if (takesFocus) field.current?.focus();
   }, [takesFocus]);
+  const paste = useFormattedPaste(row.translation, onType);
   return (
     <div>
       {row.label && (
@@ -68,9 +70,10 @@ function Field({ row, to, takesFocus, onType, onNext, onChoose }: FieldProps) {
         limit={row.key === TITLE ? 300 : 300_000}
         aria-label={t("translate.field", { paragraph: labelOf(row), language: enumLabel("language", to) })}
         aria-describedby={row.changes ? hint : undefined}
-        value={row.translation}
-        onChange={({ target }) => onType(target.value)}
+
+        {...paste.props}
       />
+      {paste.note}
       {row.changes && (
         <p className="small quiet" id={hint}>
           {t("translate.compare")}

@@ -1,0 +1,127 @@
+import { type ReactNode, useRef } from "react";
+import type { Locale } from "../../api/generated/types.js";
+import { t } from "../../messages/messages.js";
+import type { DraftField } from "../../parts/use-draft.js";
+import { insertAtCursor } from "../pasting/replace-text.js";
+import { type Corrected, withParagraphs } from "../reading/corrections.js";
+import type { CorrectedText } from "../reading/use-corrected-text.js";
+import { FileReport } from "./file-report.js";
+import { type ReadFile, type Report, reportOf, type SetApart, useStoredFile } from "./read-file.js";
+import { SmallButton } from "./small-button.js";
+import { TextFileDrop } from "./text-file-drop.js";
+
+interface TextFromFileProps {
+  readonly title: DraftField;
+  readonly text: CorrectedText;
+  readonly locale: Locale;
+  readonly isLocked: boolean;
+  /** The fields of the title and the text. */
+  readonly children: ReactNode;
+}
+
+interface Stored {
+  /** A file that waits for the user to say what becomes of the text in the field. */
+  readonly waiting?: ReadFile | undefined;
+  readonly report?: Report;
+  /** The places in `report.setApart` of what was taken in. */
+  readonly taken?: readonly number[];
+}
+
+/** Fills the form of a text from a file. It asks before it replaces anything. */
+export function TextFromFile({ title, text, locale, isLocked, children }: TextFromFileProps) {
+  const [stored, store] = useStoredFile<Stored>(text.name);
+  const { waiting, report, taken = [] } = stored ?? {};
+  const root = useRef<HTMLDivElement>(null);
+  const field = (): HTMLTextAreaElement => root.current!.querySelector("textarea")!;
+  const write = (next: Corrected): void => {
+    text.write(next.text);
+    text.correct(next.corrections, next.text);
+  };
+  const fill = (file: ReadFile, isAdded = false): void => {
+    // A kind would also apply to the paragraphs that are there.
+    const levels = file.corrections.flatMap(({ line, level }) => (level ? [{ line, level }] : []));
+    write(isAdded ? withParagraphs(text, { text: file.text, corrections: levels }) : file);
+    if (file.title && (title.text.trim() === "" || (!isAdded && title.text === report?.title))) title.write(file.title);
+    const earlier = isAdded ? (report?.setApart ?? []) : [];
+    const notes = file.notes.filter(({ line }) => line === null);
+    store({
+      report: reportOf({ ...file, notes, setApart: [...earlier, ...file.setApart] }),
+      taken: isAdded ? taken : [],
+    });
+    requestAnimationFrame(() => showReport(root.current));
+  };
+  const take = (piece: SetApart, index: number): void => {
+    if (piece.kind === "STRUCK") return insertAtCursor(field(), piece.text);
+    write(withPiece(text, piece, report!.setApart.slice(0, index)));
+    store({ ...stored, taken: [...taken, index] });
+  };
+  const actions = (piece: SetApart, index: number): ReactNode => {
+    const isTaken = taken.includes(index) && text.text.includes(piece.text);
+    const label = piece.kind === "STRUCK" ? "atCursor" : piece.kind === "TITLE_BLOCK" ? "atStart" : "atEnd";
+    return (
+      <SmallButton
+        message={`textFile.${isTaken ? "taken" : label}`}
+        isOff={isTaken || isLocked}
+        onPress={() => take(piece, index)}
+      />
+    );
+  };
+  const answer = (choice: Choice): void => {
+    if (choice === "keep") store({ ...stored, waiting: undefined });
+    else fill(waiting!, choice === "atEnd");
+    root.current!.querySelector("button")!.focus();
+  };
+  const isEmpty = text.text.trim() === "";
+  return (
+    <div className="text-file" ref={root}>
+      <TextFileDrop
+        locale={locale}
+        onRead={(file) => (isEmpty && !isLocked ? fill(file) : store({ ...stored, waiting: file }))}
+      />
+      {waiting && <Question name={waiting.name} isLocked={isLocked} onAnswer={answer} />}
+      {children}
+      {report && !isEmpty && <FileReport report={report} actions={actions} />}
+    </div>
+  );
+}
+
+/** On a phone, the report lies below the screen. Nothing moves under somebody who is typing. */
+function showReport(root: HTMLElement | null): void {
+  if (document.activeElement?.matches("input, textarea")) return;
+  root?.querySelector(".file-report .notice")?.scrollIntoView({ block: "center" });
+}
+
+const CHOICES = ["replace", "atEnd", "keep"] as const;
+type Choice = (typeof CHOICES)[number];
+
+function Question(props: {
+  readonly name: string;
+  readonly isLocked: boolean;
+  readonly onAnswer: (choice: Choice) => void;
+}) {
+  return (
+    <div className="notice is-warning" role="alert">
+      <p>{t("textFile.question", { name: props.name })}</p>
+      <p className="row-of-buttons">
+        {CHOICES.map((one) => (
+          <SmallButton
+            key={one}
+            message={`textFile.${one}`}
+            isOff={props.isLocked}
+            onPress={() => props.onAnswer(one)}
+          />
+        ))}
+      </p>
+    </div>
+  );
+}
+
+/** The lines of a title block stand at the start in the order of the file, and everything else at the end without a number. */
+function withPiece(field: Corrected, { kind, text }: SetApart, earlier: readonly SetApart[]): Corrected {
+  if (kind !== "TITLE_BLOCK") return withParagraphs(field, { text, corrections: [{ line: 1, level: "UNNUMBERED" }] });
+  const at = earlier.reduce(
+    (end, one) => (field.text.startsWith(`${one.text}\n\n`, end) ? end + one.text.length + 2 : end),
+    0,
+  );
+  return withParagraphs(field, { text, corrections: [{ line: 1, kind: "PREAMBULAR", level: "PARAGRAPH" }] }, at);
+}
