@@ -241,6 +241,23 @@ describe("a file with a list of delegates", () => {
     expect(peopleOn(lines, { ...answers, countries }).slice(-2)).toEqual(["3 KE Ada HEAD", "5 US John DELEGATE"]);
   });
 
+  it.each([
+    "Untied States,us@x.org",
+    "Estados Unidso,us@x.org",
+    "Amerrika,us@x.org",
+    "UNTIED STAETS,us@x.org",
+    "Untied Staets,2 delegates",
+  ])("asks about the line %s in a list without functions", (line) => {
+    const lines = ["Name,E-mail", "Kenya,", "Ada Banda,a@x.org", "Ben Otieno,b@x.org", line, "John Doe,j@x.org"];
+    const answers = { countryFromAbove: true, functions: new Map([["", "ADVISER" as const]]) };
+    expect(peopleOn(lines, answers).at(-1)).toBe("6 ? John Doe ADVISER");
+    const countries = new Map([[line.split(",")[0]!, "US"]]);
+    expect(peopleOn(lines, { ...answers, countries }).slice(-2)).toEqual([
+      "4 KE Ben Otieno ADVISER",
+      "6 US John Doe ADVISER",
+    ]);
+  });
+
   it("asks about a country among the names if the countries have a column, because it can be a person", () => {
     const lines = ["Country,Name,Function", "Kenya,Ada,Head", ",France,", ",John,Delegate"];
     const answers = { countryFromAbove: true, functions: new Map([["", "ADVISER" as const]]) };

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import { strToU8, zipSync } from "fflate";
 import {
@@ -47,6 +48,25 @@ describe("a workbook with a list of delegates", () => {
       sheets: [{ isRead: false }, { name: "Old", isHidden: true, isRead: false }, { isRead: true }],
     });
     expect((await read(workbook, { sheets: ["Old"] })).lines).toEqual(["2 KE Ben DELEGATE"]);
+  });
+
+  it("needs no cell references", async () => {
+    expect((await read(readFileSync("test/inputs/list-without-cell-references.xlsx"))).lines).toHaveLength(4);
+  });
+
+  it("counts empty rows and cells without references, and reads CDATA", async () => {
+    const cell = '<c t="inlineStr"><is><t>Ben <![CDATA[<c> & Co]]></t></is></c>';
+    const [sheet] = await readSheets(withRows(await workbookOf({ List: ADA }), `<row/><row><c/>${cell}</row>`));
+    expect(sheet!.rows.at(-1)).toEqual({ number: 4, cells: ["", "Ben <c> & Co", ""] });
+  });
+
+  it.each([
+    ["GS3", `<row>${"<c/>".repeat(200)}`],
+    ["A20001", `${"<row/>".repeat(19_998)}<row>`],
+  ])("is refused with a value in %s that has no reference", async (address, before) => {
+    const workbook = withRows(await workbookOf({ List: ADA }), `${before}<c><v>1</v></c></row>`);
+    const refusal: unknown = await readSheets(workbook).catch((error: unknown) => error);
+    expect(JSON.stringify(refusal)).toContain(`The cell ${address} of`);
   });
 
   it("asks which of several lists to read", async () => {

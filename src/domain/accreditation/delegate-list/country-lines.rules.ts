@@ -1,7 +1,9 @@
-import { findCountries } from "../../conference/find-countries.rules.js";
+import { COUNTRY_CODES, countryNames } from "../../conference/country-names.rules.js";
+import { findCountries, otherNamesOf } from "../../conference/find-countries.rules.js";
 import { delegationFinder, type FoundDelegations, type Nameable } from "../find-delegations.rules.js";
 import { cellsWith, type ListColumn } from "./columns.rules.js";
 import { agreedMeaning, foldTerm, functionOf } from "./list-terms.rules.js";
+import { misspellingTest } from "./misspellings.rules.js";
 import { oneLine, type TableRow } from "./table.rules.js";
 
 /**
@@ -14,10 +16,13 @@ export function countryLineIn(
   search: DelegationSearch<Nameable>,
 ): string | null {
   const [text, ...others] = wordsIn(row);
-  if (text === undefined || others.some((cell) => !/^\(?\p{Nd}+ /u.test(cell))) return null;
+  if (text === undefined || !others.every(isCount)) return null;
   if (cellsWith("FUNCTION", columns, row).some((cell) => functionOf(cell) !== null)) return null;
   return search.isCountry(text) ? text : null;
 }
+
+/** Whether a cell is a note with a number, such as “3 delegates”. */
+export const isCount = (cell: string): boolean => /^\(?\p{Nd}+ /u.test(cell);
 
 /** Words around the country in a title, such as “Delegation of Kenya”. */
 const TITLE_WORDS = new Set(
@@ -51,12 +56,25 @@ export function wordsIn({ cells }: TableRow): string[] {
   return cells.filter((cell) => cell !== "" && /\p{L}/u.test(cell)).map(oneLine);
 }
 
+/** Built at the first use: few lists need it. */
+let resemblesAnyCountry: ((text: string) => boolean) | undefined;
+
 /** Finds the delegations that the texts of a list mean. */
 export class DelegationSearch<Delegation extends Nameable> {
   readonly find: (text: string) => FoundDelegations<Delegation>;
+  private readonly resemblesOwnName: (text: string) => boolean;
 
   constructor(delegations: readonly Delegation[]) {
     this.find = delegationFinder(delegations);
+    this.resemblesOwnName = misspellingTest(delegations.flatMap(({ names }) => names));
+  }
+
+  /** Whether a text may be a misspelt country or organisation. */
+  resemblesCountry(text: string): boolean {
+    resemblesAnyCountry ??= misspellingTest(
+      COUNTRY_CODES.flatMap((code) => [...Object.values(countryNames(code)), ...otherNamesOf(code)]),
+    );
+    return resemblesAnyCountry(text) || this.resemblesOwnName(text);
   }
 
   /** Returns null if the text is unknown or ambiguous. */

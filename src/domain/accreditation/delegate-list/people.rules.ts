@@ -2,7 +2,7 @@ import type { Locale } from "../../../platform/graphql/locale.js";
 import type { Nameable } from "../find-delegations.rules.js";
 import { isPlaceholder } from "../person-names.rules.js";
 import { cellsWith, type ListColumn } from "./columns.rules.js";
-import { countriesInTitles, countryLineIn, type DelegationSearch, wordsIn } from "./country-lines.rules.js";
+import { countriesInTitles, countryLineIn, type DelegationSearch, isCount, wordsIn } from "./country-lines.rules.js";
 import { foldTerm, type FunctionName, functionOf, languageOf } from "./list-terms.rules.js";
 import { oneLine, type TableRow } from "./table.rules.js";
 
@@ -113,6 +113,7 @@ class PeopleReader {
     const hasFunctions = rows.some((row) => cellsWith("FUNCTION", columns, row).length > 0);
     const hasCountry = (row: TableRow): boolean => cellsWith("DELEGATION", columns, row).length > 0;
     const hasCountries = rows.some(hasCountry);
+    const looksLikeCountry = countryLookTest(section, this.search);
     let ofSheet = this.countryOfSheet(section);
     let above: CountryTexts | null = null;
     let hasLinesAmongNames = false;
@@ -146,6 +147,7 @@ class PeopleReader {
         (this.search.isCountry(name) ||
           (isOnlyName(row, columns) && (hasLinesAmongNames || !hasOnlyNames)) ||
           (hasLinesAmongNames && hasFunctions && foldTerm(text) === "") ||
+          (hasLinesAmongNames && looksLikeCountry(row, name)) ||
           (place === null && (hasLinesAmongNames || foldTerm(text) === "")));
       if (mayBeCountry) {
         above = { texts: [name], isDoubtful: true };
@@ -155,15 +157,9 @@ class PeopleReader {
           continue;
         }
       }
-      if (country !== null && place !== null)
-        this.people.push({
-          number,
-          sheet,
-          name,
-          country: country ?? null,
-          function: place ?? null,
-          ...contactIn(row, columns),
-        });
+      if (country === null || place === null) continue;
+      const contact = contactIn(row, columns);
+      this.people.push({ number, sheet, name, country: country ?? null, function: place ?? null, ...contact });
     }
     return linesWithoutName;
   }
@@ -187,6 +183,21 @@ class PeopleReader {
     if (country.isDoubtful) this.doubtful.add(text);
     return this.countries.answerFor(text, line, name);
   }
+}
+
+/** A line looks like a country if its name is nearly that of one, or if it has a form that most people in the list lack. */
+function countryLookTest(
+  { rows, columns }: Section,
+  search: DelegationSearch<Nameable>,
+): (row: TableRow, name: string) => boolean {
+  const forms: ((row: TableRow, name: string) => boolean)[] = [
+    (_, name) => !name.includes(" "),
+    (_, name) => name === name.toUpperCase() && name !== name.toLowerCase(),
+    (row) => wordsIn(row).some(isCount),
+  ];
+  const people = rows.filter((row) => !isOnlyName(row, columns)).map((row) => [row, nameIn(row, columns)] as const);
+  const rare = forms.filter((hasForm) => 2 * people.filter((one) => hasForm(...one)).length < people.length);
+  return (row, name) => rare.some((hasForm) => hasForm(row, name)) || search.resemblesCountry(name);
 }
 
 /** Returns what may be the country in a line without a name. Headings such as “Advisers:” are none. */

@@ -14,6 +14,7 @@ const MOST_CHARACTERS = 4_000_000;
 const CELL = /<(?:\w+:)?c(\s[^<>]*?)?(?:\/>|>([^]*?)<\/(?:\w+:)?c>)/g;
 const VALUE = /<(?:\w+:)?[vt](?:\s[^<>]*)?(?<!\/)>[^<]/;
 const EMPTY_ROW = /<(?:\w+:)?row(?:\s[^<>]*?)?(?:\/>|>\s*<\/(?:\w+:)?row>)/g;
+const ROW_OR_CELL = /<((?:\w+:)?(row|c))(?=[\s/>])([^<>]*)>/g;
 
 /**
  * Returns the sheets of an .xlsx workbook, with all values as text. The library reads the values. It does not tell which sheets
@@ -21,6 +22,8 @@ const EMPTY_ROW = /<(?:\w+:)?row(?:\s[^<>]*?)?(?:\/>|>\s*<\/(?:\w+:)?row>)/g;
  */
 export async function readSheets(bytes: Buffer): Promise<Sheet[]> {
   const files = unpackWorkbook(bytes);
+  for (const [path, file] of files)
+    if (file.includes("<![CDATA[")) files.set(path, Buffer.from(withoutCdata(file.toString())));
   const relations = tagsIn(files.get("xl/_rels/workbook.xml.rels")!.toString(), "Relationship");
   const layouts = tagsIn(files.get("xl/workbook.xml")!.toString(), "sheet").map((tag) => {
     const relation = relations.find((one) => attribute(one, "Id") === attribute(tag, "id"));
@@ -28,7 +31,7 @@ export async function readSheets(bytes: Buffer): Promise<Sheet[]> {
     const path = target.startsWith("/") ? target.slice(1) : `xl/${target}`;
     const isHidden = /hidden/i.test(attribute(tag, "state"));
     const xml = files.get(path)?.toString() ?? "";
-    const { values, farCell } = onlyValues(xml);
+    const { values, farCell } = onlyValues(withAddresses(xml));
     if (farCell !== null && !isHidden) {
       const detail = `The cell ${farCell} of the sheet “${attribute(tag, "name")}” has a value. A list must end within ${LAST_ROW} rows and ${LAST_COLUMN} columns.`;
       throw new WorkbookRefused({ reason: "WORKBOOK_TOO_LARGE", detail });
@@ -49,6 +52,26 @@ export async function readSheets(bytes: Buffer): Promise<Sheet[]> {
       throw new WorkbookRefused({ reason: "WORKBOOK_TOO_LARGE", detail });
     }
     return { name, isHidden: layouts[index]!.isHidden, rows };
+  });
+}
+
+/** Writes CDATA sections as ordinary text, because the library skips them. */
+function withoutCdata(xml: string): string {
+  return xml.replace(/<!\[CDATA\[([^]*?)(?:\]\]>|$)/g, (_, text: string) =>
+    text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;"),
+  );
+}
+
+/** A row or cell without an address follows the one before it. The limits and the library need the addresses. */
+function withAddresses(xml: string): string {
+  let [row, column] = [0, 0];
+  return xml.replace(ROW_OR_CELL, (tag, name: string, kind: string, attributes: string) => {
+    const given = attribute(attributes, "r");
+    if (kind === "row") [row, column] = [given ? Number(given) : row + 1, 0];
+    else if (given) ({ row, column } = placeOf(given));
+    else column += 1;
+    if (attributes.endsWith("/")) return "";
+    return given ? tag : `<${name} r="${kind === "row" ? "" : lettersOf(column)}${row}"${attributes}>`;
   });
 }
 
@@ -90,6 +113,13 @@ function placeOf(address: string): { readonly row: number; readonly column: numb
   const [, letters, digits] = /^([A-Z]*)(.*)/s.exec(address)!;
   const column = [...letters!].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0);
   return { row: Number(digits), column };
+}
+
+function lettersOf(column: number): string {
+  let letters = "";
+  for (let rest = Math.min(column, Number.MAX_SAFE_INTEGER); rest > 0; rest = Math.floor((rest - 1) / 26))
+    letters = String.fromCharCode(65 + ((rest - 1) % 26)) + letters;
+  return letters;
 }
 
 function tagsIn(xml: string, name: string): string[] {
