@@ -8,7 +8,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
-import { claimIdempotencyKey, findEarlierResult } from "../identity/idempotency.js";
+import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
@@ -18,6 +18,7 @@ import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { lockRow, requireItemNotOver, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { isChairsText, requireProposer, requireStaffWriter } from "./chairs-text.js";
+import { findRetriedText } from "./find-retried-text.js";
 import { insertText, type NewText } from "./insert-text.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { hashedContent } from "./paragraphs.rules.js";
@@ -26,6 +27,7 @@ import type { NewRecommendationInput, ProposeRecommendationInput } from "./text.
 import type { Note } from "./reading/read-text.rules.js";
 import { addSponsor, requireSponsors } from "./sponsorship.service.js";
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
+import { readCurrentText } from "./text-versions.js";
 
 /** A new or revised recommendation, and what its author should check in the reading of its text. */
 export interface SubmittedText {
@@ -111,29 +113,32 @@ export class ProposalService {
     const isForChair = input.isChairsText === true;
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, ...access } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
+      // The names of these keys are part of the stored hash.
+      const values = {
+        agendaItemId,
+        title,
+        locale,
+        ...(topicId && { topicId }),
+        ...(onBehalfOfId && { onBehalfOfId }),
+        ...(isForChair && { isForChair }),
+      };
+      const acceptedId = await findRetriedText(tx, viewer, { mutation, key, values, input }, async (id) => {
+        await requireNotRemoved(tx, id);
+        return (await readCurrentText(tx, { id, currentVersion: 1 })).paragraphs;
+      });
       let reading: ReturnType<typeof requireParagraphs>;
       try {
         // Checked only after locking: a viewer who is not admitted must always get `NotFound`.
         reading = requireParagraphs(input, { locale });
       } catch (error) {
         // An earlier release may have read the text differently, and accepted it.
-        const acceptedId = await findEarlierResult(tx, viewer, mutation, key, { agendaItemId, title, locale });
         if (!acceptedId) throw error;
         return { recommendation: await requireNotRemoved(tx, acceptedId), notes: [] };
       }
       const { paragraphs, notes } = reading;
       const id = uuidv7();
-      // The names of these keys are part of the stored hash.
-      const idempotentInput = {
-        agendaItemId,
-        title,
-        locale,
-        wording: paragraphs.map(hashedContent),
-        ...(topicId && { topicId }),
-        ...(onBehalfOfId && { onBehalfOfId }),
-        ...(isForChair && { isForChair }),
-      };
-      const earlierId = await claimIdempotencyKey(tx, viewer, mutation, key, idempotentInput, id);
+      const hashed = { ...values, wording: paragraphs.map(hashedContent) };
+      const earlierId = acceptedId ?? (await claimIdempotencyKey(tx, viewer, mutation, key, hashed, id));
       if (earlierId) return { recommendation: await requireNotRemoved(tx, earlierId), notes };
       const author = await requireAuthor(tx, access.admission, isForChair, onBehalfOfId);
       const text = { ...author, id, item, state, topicId, title, locale, paragraphs };

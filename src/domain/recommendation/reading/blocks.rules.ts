@@ -183,7 +183,8 @@ class BlockFinder {
     if (ordinals.ANNEX !== undefined) return isTitle(line.text) || mayBeTitle() ? "join" : "start";
     if (!last.isSection) return "join";
     const goesOn = following?.after === "line" && following.numbers.length === 0 && startsInLowerCase(following.text);
-    return mayBeTitle() || (isTitle(line.text) && !goesOn && !this.isFull(line, line)) ? "join" : "start";
+    if (goesOn) return isLongTitle(`${line.text} ${following.text}`) && !opensParagraph(line.text) ? "join" : "start";
+    return mayBeTitle() || (isTitle(line.text) && !this.isFull(line, line)) ? "join" : "start";
   }
 
   private stepTo(line: Line, open: OpenBlock, following: Line | undefined): Step {

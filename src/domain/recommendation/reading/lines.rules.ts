@@ -85,6 +85,7 @@ export function withEditedParagraphs(lines: readonly Line[], earlier: readonly s
     for (const { text } of group) texts.add(text);
     known.set(numbersOf(group), texts);
   }
+  if (known.size === 0) return [...lines];
   return groupsOf(lines).flatMap((group) => {
     const texts = known.get(numbersOf(group));
     if (!group.some(({ text }) => texts?.has(text))) return group;

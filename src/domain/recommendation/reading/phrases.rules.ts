@@ -6,6 +6,8 @@ const PREAMBULAR = `whereas|acknowledging|acting|affirming|alarmed|appreciating|
 condemning|confident|conscious|considering|convinced|deploring|desiring|desirous|determined|disturbed|emphasi[sz]ing|expressing|guided|having|
 highlighting|keeping|mindful|noting|observing|reaffirming|reali[sz]ing|recalling|recogni[sz]ing|referring|regretting|reiterating|seeking|
 stressing|taking|underlining|underscoring|welcoming|calling|cognisant|encouraged|encouraging|endorsing|honou?ring|re-emphasi[sz]ing|
+looking forward|urging|condamnant|craignant|encourageant|insistant|regrettant|rejetant|remerciant|se declarant|troublee?s?|
+aguardando|alentando|compartiendo|condenando|conocedora?|encomiando|haciendo notar|instando|lamentando|pidiendo|و?تصميما|
 accueillant|affirmant|agissant|alarmee?s?|attendu|ayant|conscient|consciente?s?|considerant|constatant|convaincue?s?|deplorant|desireu(?:x|ses?)|
 estimant|exprimant|gardant|guidee?s?|notant|preoccupee?s?|prenant|rappelant|reaffirmant|reconnaissant|reiterant|resolue?s?|sachant|saluant|
 se felicitant|soulignant|tenant|vu|
@@ -114,6 +116,7 @@ function opens(text: string, always: RegExp, inCapitals: RegExp): boolean {
 
 /** Returns a text in lower case, without accents, vowel signs, hamzas and the stroke that stretches Arabic words. */
 function fold(text: string): string {
+  if (/^[ -~]*$/.test(text)) return text.toLowerCase();
   return text
     .normalize("NFD")
     .replace(/[\p{M}\p{Cf}ـ]/gu, "")

@@ -14,6 +14,7 @@ import { type Admission, maySpeakForDelegation } from "../../round-table/admissi
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { requireStaffWriter } from "../chairs-text.js";
+import { findRetriedText } from "../find-retried-text.js";
 import { insertText, requireTopic } from "../insert-text.js";
 import { hashedContent, type ParagraphContent } from "../paragraphs.rules.js";
 import { Recommendation, RecommendationState } from "../recommendation.entity.js";
@@ -41,10 +42,16 @@ export class PrivateDraftService {
     const topicId = input.topicId == null ? null : requireId(input.topicId);
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
-      const paragraphs = readDraftText(input, locale, []);
       const delegationId = requireOwner(admission, input.isChairsText === true);
       const id = uuidv7();
       const draft = { roundTableId: roundTable.id, agendaItemId, delegationId, topicId, locale, title };
+      const request = { mutation: "createPrivateDraft", key, values: draft, input };
+      const acceptedId = await findRetriedText(tx, viewer, request, async (draftId) => {
+        requireNotEnded(await tx.findOneByOrFail(PrivateDraft, { id: draftId }));
+        return (await tx.findOneBy(PrivateDraftVersion, { draftId, number: 1 }))?.paragraphs;
+      });
+      if (acceptedId) return requireNotEnded(await tx.findOneByOrFail(PrivateDraft, { id: acceptedId }));
+      const paragraphs = readDraftText(input, locale, []);
       const values = { ...draft, wording: paragraphs.map(hashedContent) };
       const earlierId = await claimIdempotencyKey(tx, viewer, "createPrivateDraft", key, values, id);
       if (earlierId) return requireNotEnded(await tx.findOneByOrFail(PrivateDraft, { id: earlierId }));
