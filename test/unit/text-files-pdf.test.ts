@@ -1,6 +1,6 @@
 import { expect, it } from "@jest/globals";
 import { pageOf } from "../../src/domain/text-files/pdf/page-lines.rules.js";
-import { pdfContent } from "../../src/domain/text-files/pdf/pdf-content.rules.js";
+import { pdfContent } from "../../src/domain/text-files/pdf/pdf-content.js";
 import { line, longFile, pdfOf } from "../support/built-files.js";
 import { read } from "./read-text-file.js";
 

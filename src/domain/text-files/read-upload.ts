@@ -37,7 +37,7 @@ async function readInProcess<Result extends object>({ message }: RouteRequest, l
   const task: FileTask = { bytes, locale };
   const result = await reader.run(() => {
     if (socket.destroyed) throw new Overloaded(); // the client has stopped waiting
-    return runLimited<Result | FileProblem>(new URL("./file.process.js", import.meta.url), task, LIMITS);
+    return runLimited<Result | FileProblem>(new URL("./process/file.process.js", import.meta.url), task, LIMITS);
   });
   if (!result) throw fileError({ reason: "TEXT_FILE_TOO_COMPLEX" });
   if ("reason" in result) throw fileError(result);

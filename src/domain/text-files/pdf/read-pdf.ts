@@ -2,7 +2,7 @@ import type { FileContent, SetApart } from "../file-content.js";
 import { fileNote } from "../file-notes.rules.js";
 import { FileRefused } from "../file-refused.js";
 import { type Page, pageOf } from "./page-lines.rules.js";
-import { pdfContent } from "./pdf-content.rules.js";
+import { pdfContent } from "./pdf-content.js";
 import { readPages } from "./read-pages.js";
 
 /** Reads a PDF. Throws `FileRefused`, or any error if it is damaged. */

@@ -1,6 +1,6 @@
-import type { FileContent } from "./file-content.js";
-import { MAX_FILE_CHARACTERS, MAX_FILE_PARAGRAPHS } from "./file-limits.js";
-import { FileRefused } from "./file-refused.js";
+import type { FileContent } from "../file-content.js";
+import { MAX_FILE_CHARACTERS, MAX_FILE_PARAGRAPHS } from "../file-limits.js";
+import { FileRefused } from "../file-refused.js";
 
 /** Files before Office 2007 start like this, and so do later ones with a password. */
 const COMPOUND_FILE = "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
@@ -9,8 +9,8 @@ const COMPOUND_FILE = "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
 export async function readFile(bytes: Buffer): Promise<FileContent> {
   const read =
     formatOf(bytes) === "PDF"
-      ? (await import("./pdf/read-pdf.js")).readPdf
-      : (await import("./docx/read-docx.js")).readDocx;
+      ? (await import("../pdf/read-pdf.js")).readPdf
+      : (await import("../docx/read-docx.js")).readDocx;
   let content: FileContent;
   try {
     content = await read(bytes);
