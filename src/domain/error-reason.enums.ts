@@ -310,6 +310,15 @@ export const REASONS = {
   WORKBOOK_TOO_LARGE: "The workbook is too large, or has a value far outside of the list.",
   WORKBOOK_UNREADABLE: "The file is damaged or is no .xlsx workbook. Open it in a spreadsheet and save it as .xlsx.",
 
+  // Amendments from Word
+  AMENDED_FILE_IS_NEGOTIATING_TEXT:
+    "This is the negotiating text, which holds everybody’s changes. Download the clean text and make your changes there.",
+  AMENDED_FILE_IS_PDF: "Changes cannot be read from a PDF. Upload the Word file (.docx) that you have edited.",
+  AMENDED_FILE_OF_OTHER_TEXT: "This file was downloaded from another text. Upload it there, or download this text.",
+  AMENDED_FILE_WITHOUT_VERSION:
+    "This file names no version of the text. Download the clean text and make your changes there.",
+  CHANGE_ALREADY_PROPOSED: "The delegation has already proposed one of these changes.",
+
   // Everything else
   CONFERENCE_FILE_REJECTED: "The conference file has problems.",
   EDITION_EXISTS: "The series already has a conference with this number.",

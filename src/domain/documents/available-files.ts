@@ -10,6 +10,7 @@ export const PDF_MISSING =
 /** Returns the formats in which this server offers a kind of file. */
 export function formatsOf(kind: FileKind): FileFormat[] {
   if (kind === FileKind.FOLLOW_UP || kind === FileKind.CONSULTATION) return [FileFormat.CSV];
+  if (kind === FileKind.CLEAN_TEXT) return [FileFormat.DOCX];
   const formats = kind === FileKind.NEGOTIATING_TEXT ? [FileFormat.PDF, FileFormat.DOCX] : Object.values(FileFormat);
   return formats.filter((format) => format !== FileFormat.PDF || PDF_FONTS);
 }

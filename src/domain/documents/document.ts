@@ -16,6 +16,8 @@ export interface Pages {
   readonly title: string;
   readonly masthead: Masthead;
   readonly blocks: readonly Block[];
+  /** Set for a DOCX file that is read back. Its body has only the blocks, and its footer and properties have this mark. */
+  readonly versionMark?: string;
 }
 
 /** The top of the first page. */

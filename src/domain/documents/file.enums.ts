@@ -11,6 +11,7 @@ export enum FileKind {
   NEGOTIATING_TEXT = "NEGOTIATING_TEXT",
   BREAKOUT_REPORT = "BREAKOUT_REPORT",
   COMMENTS = "COMMENTS",
+  CLEAN_TEXT = "CLEAN_TEXT",
 }
 registerEnumType(FileKind, {
   name: "FileKind",
@@ -31,6 +32,10 @@ registerEnumType(FileKind, {
         "The question, topics, ideas, support and ranking of a breakout. Hidden names are left out for staff too.",
     },
     COMMENTS: { description: "The comments on a text, in threads and by paragraph." },
+    CLEAN_TEXT: {
+      description:
+        "A text in its original language and without open amendments, to be edited and uploaded again. Only as DOCX.",
+    },
   },
 });
 

@@ -14,6 +14,7 @@ import { maySeeConclusions } from "../conclusions/conclusions.fields.js";
 import { documentOf } from "../conclusions/conclusions.loaders.js";
 import { provisionalConclusionsFor } from "../conclusions/provisional.fields.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { versionsOf } from "../recommendation/recommendation.loaders.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { formatsOf, pathSegment } from "./available-files.js";
@@ -98,6 +99,16 @@ export class RecommendationFilesResolver {
   @FieldResolver(() => [DocumentFile], { description: "The negotiating text as files." })
   files(@Root() { id }: Recommendation, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
     return filesOf([FileKind.NEGOTIATING_TEXT], id, locale);
+  }
+
+  @shareable
+  @FieldResolver(() => [DocumentFile], {
+    description:
+      "The current version in its original language, as a file to edit. `POST /text-files/amendments/{id}` finds the changes in it.",
+  })
+  async cleanTextFiles(@Root() { id }: Recommendation, @Ctx() context: Context): Promise<DocumentFile[]> {
+    const versions = await context.load(versionsOf, id);
+    return filesOf([FileKind.CLEAN_TEXT], id, versions.at(-1)!.originalLocale);
   }
 
   @shareable

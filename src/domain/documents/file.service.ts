@@ -14,6 +14,7 @@ import { formatsOf, pathSegment, PDF_FONTS, PDF_MISSING } from "./available-file
 import { readAttendance } from "./contents/attendance.js";
 import { readBallotResult } from "./contents/ballot-result.js";
 import { readBreakoutReport } from "./contents/breakout-report.js";
+import { readCleanText } from "./contents/clean-text.js";
 import { readComments } from "./contents/comments.js";
 import { readConclusions } from "./contents/conclusions.js";
 import { readConsultation } from "./contents/consultation.js";
@@ -38,6 +39,7 @@ const CONTENTS: Record<FileKind, (query: Query, locale: Locale) => Promise<Docum
   NEGOTIATING_TEXT: readNegotiatingText,
   BREAKOUT_REPORT: readBreakoutReport,
   COMMENTS: readComments,
+  CLEAN_TEXT: readCleanText,
 };
 
 const MEDIA_TYPES: Record<FileFormat, string> = {

@@ -136,6 +136,7 @@ export const ar: typeof en = {
   "motion.NO_CONSENSUS": "لا توافق في الآراء: لم يُتخذ قرار",
   "motion.ANNULLED": "أُبطل",
   no: "لا",
+  "cleanText.version": "النسخة {version}",
   "negotiating.title": "النص التفاوضي",
   "negotiating.state": "{symbol}، الصيغة {version}. الفقرات المتفق عليها: {agreed} من {count}.",
   "negotiating.original": "يرد ما لم يُترجم بلغته الأصلية.",

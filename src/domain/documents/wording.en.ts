@@ -137,6 +137,7 @@ export const en = {
   "motion.NO_CONSENSUS": "No consensus: nothing was decided",
   "motion.ANNULLED": "Annulled",
   no: "No",
+  "cleanText.version": "Version {version}",
   "negotiating.title": "Negotiating text",
   "negotiating.state": "{symbol}, version {version}. Paragraphs agreed: {agreed} of {count}.",
   "negotiating.original": "What is not translated appears in the original language.",

@@ -137,6 +137,7 @@ export const es: typeof en = {
   "motion.NO_CONSENSUS": "Sin consenso: no se decidió nada",
   "motion.ANNULLED": "Anulado",
   no: "No",
+  "cleanText.version": "Versión {version}",
   "negotiating.title": "Texto de negociación",
   "negotiating.state": "{symbol}, versión {version}. Párrafos acordados: {agreed} de {count}.",
   "negotiating.original": "Lo que no está traducido figura en el idioma original.",

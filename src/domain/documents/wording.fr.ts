@@ -138,6 +138,7 @@ export const fr: typeof en = {
   "motion.NO_CONSENSUS": "Pas de consensus\u00a0: rien n’a été décidé",
   "motion.ANNULLED": "Annulé",
   no: "Non",
+  "cleanText.version": "Version {version}",
   "negotiating.title": "Texte de négociation",
   "negotiating.state": "{symbol}, version {version}. Paragraphes approuvés : {agreed} sur {count}.",
   "negotiating.original": "Ce qui n’est pas traduit figure dans la langue originale.",

@@ -5,7 +5,7 @@ import type { Paragraph } from "../recommendation/paragraphs.rules.js";
 
 /** Returns the request that proposes a change of an open amendment again. */
 export function requestFor(
-  { kind, paragraphId, paragraphKind, place, text, levels }: AmendmentChange,
+  { kind, paragraphId, paragraphKind, place, text, levels, isLiteral }: AmendmentChange,
   paragraphs: readonly Paragraph[],
 ): RequestedChange {
   const part = paragraphKind ?? paragraphs.find(({ id }) => id === paragraphId)?.kind;
@@ -16,5 +16,6 @@ export function requestFor(
     paragraphKind,
     text,
     levels: levels ?? null,
+    ...(isLiteral && { isLiteral }),
   };
 }

@@ -129,7 +129,7 @@ export function requireItemNotOver(item: Pick<AgendaItem, "id" | "state">): void
 
 export async function findAdmission(
   tx: EntityManager,
-  viewer: Viewer,
+  viewer: Pick<Viewer, "accountId">,
   roundTableId: string,
 ): Promise<Admission | null> {
   const [row] = await queryPrepared<AdmissionRow>(tx, "find_admission", `${ADMISSIONS} AND t.id = $2`, [

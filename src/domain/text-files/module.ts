@@ -1,4 +1,5 @@
 import type { DomainModule } from "../domain-module.js";
+import { amendedFileRoute } from "./amendments/amended-file-route.js";
 import { textFileRoute } from "./text-file-route.js";
 
 /**
@@ -8,6 +9,6 @@ import { textFileRoute } from "./text-file-route.js";
 export const textFilesModule: DomainModule = {
   create: ({ database }) => ({
     resolvers: [],
-    routes: () => [textFileRoute(database)],
+    routes: () => [textFileRoute(database), amendedFileRoute(database)],
   }),
 };

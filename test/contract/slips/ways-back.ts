@@ -67,6 +67,7 @@ export const WAYS_BACK: Readonly<Record<string, string>> = {
 
   // Amendments and drafting
   DelegateProposeAmendment: "CorrectOpenAmendment",
+  ProposeFromWord: "CorrectOpenAmendment",
   SendProposal: "WithdrawOwnProposal",
   DraftingEnterAmendment: "CorrectOpenAmendment",
   DraftingWithdrawAmendment: "DraftingEnterAmendment",

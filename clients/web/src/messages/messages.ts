@@ -1,6 +1,7 @@
 import { i18n } from "@lingui/core";
 import type privacy from "../../messages/privacy/en.json";
 import type tokens from "../../messages/tokens/en.json";
+import type amendInWord from "../../messages/amendInWord/en.json";
 import type breakout from "../../messages/breakout/en.json";
 import type comments from "../../messages/comments/en.json";
 import type conclusions from "../../messages/conclusions/en.json";
@@ -56,6 +57,7 @@ export type Part =
   | "facilitator"
   | "delegate"
   | "demo"
+  | "amendInWord"
   | "drafting"
   | "files"
   | "groups"
@@ -128,6 +130,7 @@ export type Key = keyof (typeof shell &
   typeof upload &
   typeof webhooks &
   typeof writing &
+  typeof amendInWord &
   typeof breakout &
   typeof comments &
   typeof conclusions &

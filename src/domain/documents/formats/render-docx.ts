@@ -34,7 +34,7 @@ const STYLES: Record<TextBlock["kind"], IParagraphOptions> = {
 };
 
 export function renderDocx(pages: Pages): Promise<Buffer> {
-  const { language, title, blocks } = pages;
+  const { language, title, blocks, versionMark } = pages;
   const tracker = new Tracker();
   const children = blocks.flatMap((block): (Table | Paragraph)[] =>
     block.kind === "table" ? [table(block, language)] : paragraphs(block, language, tracker),
@@ -43,6 +43,7 @@ export function renderDocx(pages: Pages): Promise<Buffer> {
     title,
     creator: "Rotunda",
     lastModifiedBy: "Rotunda",
+    customProperties: versionMark ? [{ name: "Rotunda", value: versionMark }] : [],
     styles: {
       default: {
         document: {
@@ -80,7 +81,7 @@ export function renderDocx(pages: Pages): Promise<Buffer> {
         },
       ],
     },
-    sections: [{ ...pageMargins(pages), children: [mastheadTable(pages), ...children] }],
+    sections: [{ ...pageMargins(pages), children: versionMark ? children : [mastheadTable(pages), ...children] }],
   });
   return Packer.toBuffer(document);
 }

@@ -25,6 +25,7 @@ export interface RequestedChange {
   readonly paragraphKind: ParagraphKind | null;
   readonly text: string | null;
   readonly levels: readonly ParagraphLevel[] | null;
+  readonly isLiteral?: true;
 }
 
 const INPUT_FIELDS = ["paragraphId", "afterParagraphId", "paragraphKind", "text", "levels"] as const;
@@ -103,6 +104,7 @@ function requireChange(input: AmendmentChangeInput, fields: Fields, subject: str
     paragraphKind: kind === AmendmentKind.ADD ? (input.paragraphKind ?? ParagraphKind.OPERATIVE) : null,
     text: input.text == null ? null : requireText("text", input.text, MAX_TEXT_LENGTH),
     levels: levels ?? null,
+    ...(input.isLiteral && { isLiteral: true }),
   };
 }
 

@@ -20,6 +20,7 @@ import { idempotentInput, requireAmendment } from "./amendment-input.js";
 import { nextNumber, requireRoomForAmendment } from "./amendment-limits.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentState } from "./amendment.enums.js";
+import { requireNoDuplicate } from "./duplicates.js";
 import { announceAmendment, insertAmendment } from "./insert-amendment.js";
 import { startPositions } from "./positions/stored-positions.js";
 import type { ProposeAmendmentInput } from "./propose-amendment.inputs.js";
@@ -61,6 +62,12 @@ export class AmendmentProposalService {
       if (requested.parentId !== null) await requireSubAmendments(tx, roundTable);
       const [text, open] = [await readCurrentText(tx, recommendation), await unsettledAmendments(tx, recommendationId)];
       const checked = checkAgainstText(text, open, { id, number, proposedById }, requested);
+      if (input.refuseDuplicates)
+        requireNoDuplicate(
+          text.paragraphs,
+          open.filter((one) => one.proposedById === proposedById),
+          checked.changes,
+        );
       await requireRoomForAmendment(tx, recommendation, proposedById, checked);
       const amendment = await insertAmendment(tx, recommendation, {
         ...checked.columns,

@@ -130,12 +130,13 @@ export function proposedEdits(
   text: string,
   { number, parent }: { readonly number: number; readonly parent: AmendmentChange | null },
   others: readonly AmendmentChange[],
+  isLiteral = false,
 ): Edit[] {
   // What amends A.1 adds its words where A.1 adds its own: after those, and before the words of A.2.
   const order = parent ? parent.number + number / 1_000 : number;
   const earlier = others.flatMap(({ edits }) => edits ?? []);
   // Equal insertions at one place have the same order, so that it does not matter which amendment is adopted.
-  return editsBetween(before, keepTypography(before, text), order).map((edit) => ({
+  return editsBetween(before, keepTypography(before, text, isLiteral), order).map((edit) => ({
     ...edit,
     order: earlier.find((one) => isSameEdit(one, edit))?.order ?? order,
   }));
@@ -191,11 +192,13 @@ export function isSameOrder(before: readonly Paragraph[], after: readonly Paragr
  */
 export function lapseReasonIn(
   paragraphs: readonly Paragraph[],
-  { kind, paragraphId, paragraphKind, text }: AmendmentChange,
+  { kind, paragraphId, paragraphKind, text, repeats }: AmendmentChange,
   before: readonly Paragraph[],
 ): string | null {
   if (kind === AmendmentKind.ADD) {
-    const isThere = paragraphs.some((one) => one.kind === paragraphKind && one.text === text);
+    const isThere = paragraphs.some(
+      (one) => one.kind === paragraphKind && one.text === text && !repeats?.includes(one.id),
+    );
     return isThere ? "The text already has a paragraph that reads so." : null;
   }
   const own = indexOf(paragraphs).get(paragraphId);

@@ -31,6 +31,10 @@ export interface AmendmentChange {
    * have paragraphs that contain blank lines.
    */
   readonly levels?: readonly ParagraphLevel[];
+  /** Set if its text was taken as it was sent. It stays so when it is corrected or goes to a drafting group. */
+  readonly isLiteral?: true;
+  /** For a literal ADD: the paragraphs that had the same words when it was proposed. They do not make it lapse. */
+  readonly repeats?: readonly string[];
   /** Set if its paragraph is gone, but other changes of the amendment remain. It changes nothing any more. */
   readonly lost?: Contradiction;
 }
@@ -45,7 +49,7 @@ export interface ChangeColumns {
   readonly place: number[] | null;
 }
 
-type AmendmentRow = Omit<AmendmentChange, "levels" | "lost"> & ChangeColumns;
+type AmendmentRow = Omit<AmendmentChange, "levels" | "isLiteral" | "repeats" | "lost"> & ChangeColumns;
 
 /** Returns the changes of an amendment, with those that are lost. */
 export function allChangesOf(amendment: AmendmentRow): AmendmentChange[] {
@@ -74,21 +78,28 @@ type Proposed = Pick<AmendmentRow, "id" | "kind" | "paragraphId" | "parentId" | 
 export function columnsFor(amendment: Proposed, changes: readonly AmendmentChange[]): ChangeColumns {
   const wording = wordingOf(changes);
   const amendedText = wording === amendment.text ? null : wording;
-  const { id, kind, paragraphId, parentId, levels, edits, place } = changes[0]!;
+  const { id, kind, paragraphId, parentId, levels, isLiteral, edits, place } = changes[0]!;
   const isAsProposed =
     id === amendment.id &&
     kind === amendment.kind &&
     paragraphId === amendment.paragraphId &&
     parentId === amendment.parentId;
-  if (changes.length === 1 && isAsProposed && !levels && paragraphId !== amendment.recommendationId)
+  if (changes.length === 1 && isAsProposed && !levels && !isLiteral && paragraphId !== amendment.recommendationId)
     return { changes: null, amendedText, edits, place: place && [...place] };
   return { changes: changes.map(stored), amendedText, edits: null, place: amendment.place };
 }
 
 function stored(change: AmendmentChange): StoredChange {
-  const { id, kind, paragraphId, place, paragraphKind, text, edits, parentId, levels, lost } = change;
+  const { id, kind, paragraphId, place, paragraphKind, text, edits, parentId, levels, isLiteral, repeats, lost } =
+    change;
   const always = { id, kind, paragraphId, place, paragraphKind, text, edits, parentId };
-  return { ...always, ...(levels && { levels }), ...(lost && { lost }) };
+  return {
+    ...always,
+    ...(levels && { levels }),
+    ...(isLiteral && { isLiteral }),
+    ...(repeats && { repeats }),
+    ...(lost && { lost }),
+  };
 }
 
 export interface WrittenParagraph {

@@ -11,7 +11,7 @@ import { ERASED } from "../../erased.rules.js";
  * sub-paragraphs.
  */
 export function piecesOfChange(
-  { kind, paragraphId, text, edits }: AmendmentChange,
+  { kind, paragraphId, text, edits }: Pick<AmendmentChange, "kind" | "paragraphId" | "text" | "edits">,
   before: string | null,
   paragraphs: readonly Paragraph[],
 ): DiffPiece[] {

@@ -33,6 +33,13 @@ export class AmendmentChangeInput {
 
   @Field(() => [ParagraphLevel], { nullable: true, description: DESCRIPTIONS.levels })
   levels?: ParagraphLevel[] | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "True takes `text` as it is: only blank lines separate paragraphs, typed numbers are words, line breaks and tabs count as changes, and a new paragraph may read like an existing one.",
+  })
+  isLiteral?: boolean | null;
 }
 
 @InputType({ description: "Input for proposing an amendment." })
@@ -104,4 +111,11 @@ export class ProposeAmendmentInput extends RetryableInput {
     description: "For staff: true for a proposal of the chair, such as a compromise. It is decided like any other.",
   })
   isChairsProposal?: boolean | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "True refuses the amendment with CHANGE_ALREADY_PROPOSED if an open amendment of the same proposer makes one of its changes.",
+  })
+  refuseDuplicates?: boolean | null;
 }

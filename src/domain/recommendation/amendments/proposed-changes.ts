@@ -48,9 +48,12 @@ export function proposedChanges(
       ...unplaced({ id: index === 0 ? id : uuidv4(), number }, one),
       ...(one.text !== null && wordingFor(one, own)),
       place: placeOf(paragraphs, one, number),
+      ...(one.isLiteral && { isLiteral: true }),
+      ...repeatedBy(paragraphs, one),
     };
     requireEffect(paragraphs, placed);
-    const change = one.kind === AmendmentKind.REPLACE ? withEdits(own!.text, placed, null, pending) : placed;
+    const change =
+      one.kind === AmendmentKind.REPLACE ? withEdits(own!.text, placed, null, pending, one.isLiteral) : placed;
     return { change, sent: placed.text };
   });
   const changes = proposed.map(({ change }) => change);
@@ -89,12 +92,14 @@ function unplaced(identity: Identity, { kind, paragraphId, paragraphKind }: Requ
  * else that of the paragraph before it. `own` is the paragraph that is replaced.
  */
 function wordingFor(
-  { kind, text, levels: sent }: RequestedChange,
+  { kind, text, levels: sent, isLiteral }: RequestedChange,
   own: Paragraph | null,
   parent?: AmendmentChange,
 ): Pick<AmendmentChange, "text" | "levels"> {
   if (own?.isTitle) return { text };
-  const parts = readWording(text!, parent ? splitText(parent.text!) : own ? [own.text] : []);
+  const parts = isLiteral
+    ? splitText(text!).map((part) => ({ text: part, level: null }))
+    : readWording(text!, parent ? splitText(parent.text!) : own ? [own.text] : []);
   if (parts.length === 0) refuseInput("VALUE_MISSING", "text", "The text is empty.");
   const added = kind === AmendmentKind.ADD ? parts : parts.slice(1);
   if (sent && sent.length !== added.length)
@@ -114,11 +119,20 @@ function withEdits(
   change: AmendmentChange,
   parent: AmendmentChange | null,
   pending: readonly AmendmentChange[],
+  isLiteral = false,
 ): AmendmentChange {
   const others = pending.filter((one) => one.parentId === change.parentId && one.paragraphId === change.paragraphId);
-  const edits = proposedEdits(before, change.text!, { number: change.number, parent }, others);
+  const edits = proposedEdits(before, change.text!, { number: change.number, parent }, others, isLiteral);
   if (edits.length === 0) refuseInput("NO_CHANGE", "text", "The amendment changes no words.");
   return { ...change, edits, text: applyEdits(before, edits) };
+}
+
+function repeatedBy(
+  paragraphs: readonly Paragraph[],
+  { kind, text, isLiteral }: RequestedChange,
+): Pick<AmendmentChange, "repeats"> {
+  const same = isLiteral && kind === AmendmentKind.ADD ? paragraphs.filter((one) => one.text === text) : [];
+  return same.length > 0 ? { repeats: same.map(({ id }) => id) } : {};
 }
 
 function requireEffect(paragraphs: readonly Paragraph[], change: AmendmentChange): void {

@@ -69,19 +69,21 @@ export function piecesOf(text: string, edits: readonly Edit[]): DiffPiece[] {
 /**
  * Returns `after` with the spaces, apostrophes, quotation marks and invisible characters that `before` has in the same places. Use it on what
  * people send: otherwise a keyboard without narrow spaces would turn every semicolon of a French text into a change.
+ * With `isLiteral`, the line breaks and tabs are those of `after`.
  */
-export function keepTypography(before: string, after: string): string {
-  const edits = rangesBetween(plain(before), plain(after)).map(({ from, to, start, end }) => {
+export function keepTypography(before: string, after: string, isLiteral = false): string {
+  const edits = rangesBetween(plain(before, isLiteral), plain(after, isLiteral)).map(({ from, to, start, end }) => {
     return { from, to, text: after.slice(start, end), order: 0 };
   });
   return applyEdits(
     before,
-    edits.filter(({ from, to, text }) => isVisibleChange(before.slice(from, to), text)),
+    edits.filter(({ from, to, text }) => isVisibleChange(before.slice(from, to), text, isLiteral)),
   );
 }
 
-/** A change of white space counts only if it splits the paragraph or takes a split back. */
-function isVisibleChange(removed: string, inserted: string): boolean {
+/** Unless it is literal, a change of white space counts only if it splits the paragraph or takes a split back. */
+function isVisibleChange(removed: string, inserted: string, isLiteral: boolean): boolean {
+  if (isLiteral && /[\n\t]/.test(removed + inserted)) return true;
   return visibleText(removed + inserted) !== "" || removed.includes("\n\n") !== inserted.includes("\n\n");
 }
 
@@ -201,9 +203,9 @@ function slide(pairs: [number, number][], side: 0 | 1, texts: readonly string[],
 }
 
 /** Returns the text with one kind of space, apostrophe, quotation mark and hyphen. No character changes its place. */
-function plain(text: string): string {
+function plain(text: string, keepsTabs: boolean): string {
   return text
-    .replace(/[^\S\n\ufeff]/gu, " ")
+    .replace(keepsTabs ? /[^\S\n\t\ufeff]/gu : /[^\S\n\ufeff]/gu, " ")
     .replace(/[‘’]/gu, "'")
     .replace(/[“”„]/gu, '"')
     .replace(/\u2011/gu, "-");

@@ -18,6 +18,7 @@ import { ChangeRow } from "./phone-change.js";
 import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
 import { TitleNote } from "./reading.js";
 import type { TextStore } from "./use-drafting.js";
+import { AmendInWord } from "../amend-in-word/amend-in-word.js";
 import { proposalsAt, WaitingProposals } from "../amendments/lazy-proposals.js";
 
 interface LaptopProps {
@@ -51,6 +52,7 @@ export function Laptop({ outline, store, viewer, read }: LaptopProps) {
         <button type="button" className="button is-small is-plain" onClick={() => read(text.id)}>
           {t("comments.toText")}
         </button>
+        {maySpeakForDelegation(viewer) && <AmendInWord textId={text.id} />}
       </Paragraphs>
       <div className="drafting-sheet" tabIndex={-1}>
         {amending.value ? (

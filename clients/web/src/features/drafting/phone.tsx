@@ -8,7 +8,7 @@ import { Loading } from "../../parts/loading.js";
 import { Corrected } from "../../parts/text/corrected.js";
 import { useFreshResult } from "../delegation/use-fresh-result.js";
 import { useView } from "../delegation/place.js";
-import type { Viewer } from "../delegation/viewer.js";
+import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
 import { PassageState, progressOf } from "./brackets.js";
 import { TextDiscussion } from "./commented-text.js";
 import { numberIn } from "./labels.js";
@@ -19,6 +19,7 @@ import { PassageView } from "./phone-passage.js";
 import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
 import { Brackets, TitleNote } from "./reading.js";
 import { type TextStore, useDrafting } from "./use-drafting.js";
+import { AmendInWord } from "../amend-in-word/amend-in-word.js";
 import { proposalsAt, WaitingProposals } from "../amendments/lazy-proposals.js";
 
 interface PhoneProps {
@@ -107,6 +108,11 @@ function Reading({ outline, store, viewer }: { outline: Outline; store: TextStor
       ) : (
         <>
           <WholeText outline={outline} viewer={viewer} open={go} />
+          {maySpeakForDelegation(viewer) && (
+            <p>
+              <AmendInWord textId={text.id} />
+            </p>
+          )}
           {back && <div className="drafting-foot">{back}</div>}
         </>
       )}

@@ -19,6 +19,7 @@ import { ChangedSince, OutdatedTitleOf } from "../../features/translation/outdat
 import { locale, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { DraftingGroups } from "../../features/drafting-group/lazy-groups.js";
+import { AmendInWord } from "../../features/amend-in-word/amend-in-word.js";
 import { Amendments } from "./amendments.js";
 import { Changes } from "./changes.js";
 import { EnteredText, RevisedText } from "../../features/writing/lazy-writing.js";
@@ -110,6 +111,7 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
         <Paragraphs of={text} amend={mayPropose ? amend : null} />
         <TextActions text={text} viewer={viewer} onRevise={revise} />
         <p className="row-of-buttons">
+          {mayPropose && <AmendInWord textId={id} onOpen={onEdit} />}
           {lastBallot && !isVoting && (
             <Link className="button is-small" href={`/ballot/${lastBallot.id}`}>
               {t("sheet.link")}

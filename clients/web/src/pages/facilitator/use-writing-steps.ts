@@ -1,3 +1,4 @@
+import { StaffWordDialog } from "../../features/amend-in-word/lazy-staff-dialog.js";
 import { nextItem } from "../../features/chair/next-step.js";
 import { possibleWriting } from "../../features/chair/possible-steps.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
@@ -16,6 +17,7 @@ export function useWritingSteps(text: TextDetails | null): OtherStep[] {
   const current = currentItem(roundTable);
   const item = current ?? nextItem(agendaItems);
   const { revise, withdraw } = possibleWriting(text);
+  const isAmendable = state === "OPEN" && (text?.state === "PROPOSED" || text?.state === "UNDER_CONSIDERATION");
   const ofText = { id: text?.id ?? "" };
   return [
     ...drafts.map(({ id, title }): OtherStep => [
@@ -25,6 +27,7 @@ export function useWritingSteps(text: TextDetails | null): OtherStep[] {
     ]),
     [!!item, `${t("other.write")} …`, opening(ChairsTextDialog, { item: item! })],
     [!!current && state === "OPEN", `${t("other.saidAloud")} …`, opening(SaidAloudDialog, { item: item! })],
+    [isAmendable, `${t("other.fromWord")} …`, opening(StaffWordDialog, ofText)],
     [revise, `${t("other.revise")} …`, opening(ReviseDialog, ofText)],
     [withdraw, `${t("other.withdraw")} …`, opening(WithdrawDialog, ofText)],
   ];
