@@ -64,6 +64,7 @@ describe("the title block", () => {
       ["The Meeting", "Approves the plan."],
       "Recognizing harbours",
     ],
+    [["*5/3. Boats;", "*Engines"], ["The Meeting,", "Approves the plan."], "Boats; Engines"],
     [["Kenya, Zambia,", "Togo: draft", "*Boats"], ["The Meeting,", "Approves the plan."], "Boats"],
     [["*RESOLUTION No. 4", "Subject: Stolen boats."], ["NOTING the survey,", "APPROVES the plan."], "Stolen boats."],
     [["*Boats"], ["*I. Harbours", "1. Approves the plan."], "Boats"],

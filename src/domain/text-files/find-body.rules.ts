@@ -101,5 +101,9 @@ function titleIn(block: readonly FileParagraph[]): string | null {
     block.find(({ style, text }) => style === "title" || SYMBOL.test(text)) ??
     block.findLast(({ isProminent, text }) => isProminent && !SUBJECT.test(text)) ??
     block.at(-1);
-  return (found && oneLine(found).replace(SUBJECT, "").replace(SYMBOL, "")) || null;
+  if (!found) return null;
+  const lines = /[,;:]$/.test(found.text)
+    ? block.slice(block.indexOf(found)).filter((one) => one === found || one.isProminent)
+    : [found];
+  return lines.map(oneLine).join(" ").replace(SUBJECT, "").replace(SYMBOL, "") || null;
 }
