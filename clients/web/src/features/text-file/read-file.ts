@@ -10,6 +10,7 @@ export const FILE_NOTES = [
   "HIDDEN_TEXT",
   "PICTURES",
   "PAGES_WITHOUT_TEXT",
+  "CHECK_HYPHENS",
   "CHECK_WORDS",
   "TOO_LONG",
 ] as const;
