@@ -20,7 +20,7 @@ describe.each(LOCALES)("a clean text in %s that LibreOffice has saved", (locale)
       text: words.paragraphs[at],
     }));
     const content = readDocx(input(`${way}-${locale.toLowerCase()}.docx`));
-    expect(content.authors).toEqual(way === "tracked" ? ["Kenya"] : []);
+    expect(content.notes.some(({ kind }) => kind === "TRACKED_CHANGES")).toBe(way === "tracked");
     expect(content.setApart).toContainEqual({ kind: "COMMENT", text: "Ask the capital" });
     for (const dropped of [{ properties: new Map() }, { setApart: [] }])
       expect(requireDownloadedVersion({ ...content, ...dropped }, TEXT)).toBe(2);

@@ -95,6 +95,10 @@ it.each([
     `${run("10")}${run("6 ", '<w:vertAlign w:val="superscript"/>')}<w:r><w:sym w:font="Symbol" w:char="F0B3"/></w:r>${run(" 5")}`,
   ],
   ["paragraph 2", run("paragraph ") + field("begin") + run("REF a") + field("separate") + run("2") + field("end")],
+  [
+    "10⁻⁶ μg",
+    run("10") + run("-6 ", '<w:vertAlign w:val="superscript"/>') + run("m", '<w:rFonts w:ascii="Symbol"/>') + run("g"),
+  ],
   ["a & <b>", run("a &amp; <![CDATA[<b>]]>")],
 ])("reads what a reader sees: %s", (text, runs) => {
   const styles = '<w:style w:styleId="Out"><w:rPr><w:strike/></w:rPr></w:style>';
@@ -118,4 +122,10 @@ it("takes a heading from its style, also after manual line breaks", async () => 
     docxOf(broken + paragraph("Airports", '<w:pStyle w:val="Heading2"/>') + paragraph("Ends.")),
   );
   expect(lines).toEqual(["1. Approves the plan\nOf 2026;", "2. Notes it;", "I. Airports", "3. Ends."]);
+});
+
+it("does not repeat a long name of a style for each paragraph", () => {
+  const styles = `<w:style w:styleId="A"><w:name w:val="${"n".repeat(60_000)}"/></w:style>`;
+  const content = readDocx(docxOf(paragraph("Text", '<w:pStyle w:val="A"/>').repeat(10), { styles }));
+  expect(JSON.stringify(content).length).toBeLessThan(2_000);
 });

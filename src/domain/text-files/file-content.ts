@@ -7,8 +7,6 @@ export interface FileContent {
   readonly notes: readonly FileNote[];
   /** The custom properties of a Word file, by name. */
   readonly properties: ReadonlyMap<string, string>;
-  /** Who made the tracked changes of a Word file. */
-  readonly authors: readonly string[];
 }
 
 export interface FileParagraph {
@@ -18,8 +16,6 @@ export interface FileParagraph {
   readonly number?: { readonly label: string; readonly depth: number };
   /** The name of its style in Word, in lower case, such as "heading 1". */
   readonly style?: string;
-  /** The bookmarks that begin in it. */
-  readonly bookmarks?: readonly string[];
   /** Whether it looks like a title or a heading: by its style, or by bold or larger type. */
   readonly isProminent?: boolean;
 }

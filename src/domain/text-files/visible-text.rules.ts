@@ -11,5 +11,5 @@ export function closeGaps(text: string): string {
 
 /** Keeps raised figures raised, or 10⁶ would become 106. */
 export function raised(text: string): string {
-  return text.replace(/\d/g, (digit) => "⁰¹²³⁴⁵⁶⁷⁸⁹"[Number(digit)]!);
+  return text.replace(/\d|[-−](?=\d|$)/g, (one) => "⁰¹²³⁴⁵⁶⁷⁸⁹"[Number(one)] ?? "⁻");
 }

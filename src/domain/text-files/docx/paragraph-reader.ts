@@ -33,14 +33,12 @@ export class ParagraphReader {
         this.runs.read(element, own);
         words.text += own.text;
         words.hasPlainType ||= own.hasPlainType;
-        for (const name of own.bookmarks) words.bookmarks.push(name);
         if (!goesOn(element) || closeGaps(own.text).trim() !== "") first ??= element;
         if (!goesOn(element)) end();
       } else if (element.name === "tr") {
         end();
         for (const paragraph of this.readRow(element)) paragraphs.push(paragraph);
-      } else if (element.name === "bookmarkStart") words.bookmarks.push(element.attributes["name"] ?? "");
-      else if (element.name === "altChunk") this.runs.hasPictures = true;
+      } else if (element.name === "altChunk") this.runs.hasPictures = true;
       else if (element.name === "del" || element.name === "moveFrom") this.runs.read(element, noWords());
       else contentOf(element).forEach(visit);
     };
@@ -49,11 +47,11 @@ export class ParagraphReader {
     return paragraphs;
   }
 
-  private paragraphOf({ text, hasPlainType, bookmarks }: Words, properties: Element | undefined): FileParagraph {
+  private paragraphOf({ text, hasPlainType }: Words, properties: Element | undefined): FileParagraph {
     const style = this.styles.nameOf(valueOf(properties, "pStyle"));
     const number = this.numbers.next(properties);
     const isProminent = !hasPlainType || /^(heading ?\d|title)$/.test(style);
-    const paragraph = { text: closeGaps(text).trim(), style, bookmarks, isProminent };
+    const paragraph = { text: closeGaps(text).trim(), style, isProminent };
     return number ? { ...paragraph, number } : paragraph;
   }
 
@@ -87,7 +85,7 @@ export function withLabel({ number, text }: FileParagraph): string {
   return number ? `${number.label} ${text}`.trim() : text;
 }
 
-const noWords = (): Words => ({ text: "", hasPlainType: false, bookmarks: [] });
+const noWords = (): Words => ({ text: "", hasPlainType: false });
 
 const hasWords = ({ text }: FileParagraph): boolean => withoutInvisible(text).trim() !== "";
 

@@ -22,18 +22,16 @@ export function readDocx(bytes: Buffer): FileContent {
   const setApart = besideBody(parts, runs, (container) => reader.read(container).map(withLabel).join("\n"));
   const [struck, hidden] = [wordsIn(runs.struck), wordsIn(runs.hidden)];
   const notes: FileNote[] = [];
-  if (runs.authors.size > 0) notes.push(fileNote("TRACKED_CHANGES"));
+  if (runs.hasTrackedChanges) notes.push(fileNote("TRACKED_CHANGES"));
   if (struck.length > 0) notes.push(fileNote("STRUCK_WORDS", struck));
   if (hidden.length > 0) notes.push(fileNote("HIDDEN_TEXT", hidden));
   if (hasPictures) notes.push(fileNote("PICTURES"));
-  const properties = children(parts.ofType("customproperties")[0], "property");
   return {
     format: "DOCX",
     paragraphs,
     setApart: [...setApart, ...struck.map((text): SetApart => ({ kind: "STRUCK", text }))],
     notes,
-    properties: new Map(properties.map((one) => [one.attributes["name"] ?? "", one.children[0]?.text ?? ""])),
-    authors: [...runs.authors],
+    properties: propertiesOf(parts),
   };
 }
 
@@ -75,6 +73,13 @@ function besideBody(parts: WordParts, runs: RunReader, textOf: (container: Eleme
   const heads = [...parts.ofType("header"), ...parts.ofType("footer")].map(textOf);
   for (const text of new Set([...heads, ...textBoxes()])) found.push({ kind: "PAGE_HEAD", text });
   return found.filter(({ text }) => text !== "");
+}
+
+/** They reach the server, so they are cut to the 255 characters that Word allows, and to more than any file needs. */
+function propertiesOf(parts: WordParts): Map<string, string> {
+  const properties = children(parts.ofType("customproperties")[0], "property").slice(0, 1_000);
+  const cut = (text = ""): string => text.slice(0, 255);
+  return new Map(properties.map((one) => [cut(one.attributes["name"]), cut(one.children[0]?.text)]));
 }
 
 function wordsIn(texts: readonly string[]): string[] {

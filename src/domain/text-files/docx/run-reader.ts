@@ -1,5 +1,6 @@
 import { GAP, raised } from "../visible-text.rules.js";
 import type { Styles } from "./styles.js";
+import { fromSymbolFont } from "./symbol-font.js";
 import { child, descendants, type Element, isOn, valueOf } from "./xml.js";
 
 /** A paragraph while it is read. */
@@ -7,7 +8,6 @@ export interface Words {
   text: string;
   /** Whether some of its letters are neither bold nor large. */
   hasPlainType: boolean;
-  readonly bookmarks: string[];
 }
 
 const CHARACTERS = new Map([
@@ -16,10 +16,6 @@ const CHARACTERS = new Map([
   ["cr", "\n"],
   ["noBreakHyphen", "\u2011"],
 ]);
-/** The signs of the font Symbol that stand in other places than in ASCII. */
-const SYMBOLS = new Map(
-  [..."\x2d\x61\x62\x6d\xa3\xae\xb0\xb1\xb3\xb4\xb7\xb9\xbb\xbe"].map((one, at) => [one, "−αβμ≤→°±≥×•≠≈—"[at]!]),
-);
 /** In half points. */
 const LARGE_TYPE = 32;
 
@@ -27,11 +23,11 @@ const LARGE_TYPE = 32;
 export class RunReader {
   readonly struck: string[] = [];
   readonly hidden: string[] = [];
-  readonly authors = new Set<string>();
   readonly textBoxes: Element[] = [];
   /** The footnotes and endnotes to which the text refers, such as "footnote 2", with the mark that the author chose. */
   readonly references = new Map<string, string>();
   hasPictures = false;
+  hasTrackedChanges = false;
   /** For each open field, whether its code is being read. A field can span paragraphs. */
   private readonly fields: boolean[] = [];
   /** Where the last run went, if it was left out. Word divides a word into runs at will. */
@@ -43,10 +39,9 @@ export class RunReader {
     this.lastList = null;
     const style = valueOf(paragraph, "pPr", "pStyle");
     const visit = (element: Element, isDeleted: boolean): void => {
-      const { name, attributes } = element;
+      const { name } = element;
       if (name === "r") return this.readRun(element, style, isDeleted, words);
-      if (["ins", "del", "moveFrom", "moveTo"].includes(name)) this.authors.add(attributes["author"] ?? "");
-      if (name === "bookmarkStart") words.bookmarks.push(attributes["name"] ?? "");
+      if (["ins", "del", "moveFrom", "moveTo"].includes(name)) this.hasTrackedChanges = true;
       if (name === "oMath") this.hasPictures = true;
       if (name !== "moveFrom") for (const one of contentOf(element)) visit(one, isDeleted || name === "del");
     };
@@ -59,7 +54,9 @@ export class RunReader {
       child(run, "rPr", name) ??
       this.styles.property(style, "rPr", name) ??
       this.styles.property(paragraphStyle, "rPr", name);
-    const text = run.children.map((one) => this.textOf(one, isDeleted)).join("");
+    const stored = run.children.map((one) => this.textOf(one, isDeleted)).join("");
+    const isSymbol = property("rFonts")?.attributes["ascii"] === "Symbol" && !child(run, "sym");
+    const text = isSymbol ? fromSymbolFont(stored) : stored;
     const isRaised = valueOf(property("vertAlign")) === "superscript";
     const reference = child(run, "footnoteReference") ?? child(run, "endnoteReference");
     const isOwnMark = ["1", "true"].includes(reference?.attributes["customMarkFollows"] ?? "");
@@ -118,7 +115,5 @@ export function contentOf(element: Element): readonly Element[] {
 function symbolOf({ attributes }: Element): string {
   const code = parseInt(attributes["char"] ?? "", 16);
   if (code > 0xff && code < 0xd800) return String.fromCharCode(code);
-  if (attributes["font"] !== "Symbol") return "•";
-  const sign = String.fromCharCode(code % 256);
-  return SYMBOLS.get(sign) ?? (/[ !#%&(-?[\]]/.test(sign) ? sign : "\ufffd");
+  return attributes["font"] === "Symbol" ? fromSymbolFont(String.fromCharCode(0xf000 + ((code || 0xff) % 256))) : "•";
 }

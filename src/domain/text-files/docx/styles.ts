@@ -2,6 +2,8 @@ import { child, children, type Element, valueOf } from "./xml.js";
 
 /** Also ends a chain of styles that are based on each other. */
 const MAX_INHERITANCE = 20;
+/** Each paragraph takes the name of its style to the server. */
+const MAX_NAME_LENGTH = 60;
 
 /** The styles of a Word file, by their ids. */
 export class Styles {
@@ -13,7 +15,7 @@ export class Styles {
 
   /** In lower case. Unlike their ids, the names of Word's own styles are English in all languages. */
   nameOf(id: string | undefined): string {
-    return (valueOf(this.byId.get(id), "name") ?? id ?? "").toLowerCase();
+    return (valueOf(this.byId.get(id), "name") ?? id ?? "").slice(0, MAX_NAME_LENGTH).toLowerCase();
   }
 
   /** Returns a property of a style, or of the nearest one that it is based on. */

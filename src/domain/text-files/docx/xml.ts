@@ -11,7 +11,7 @@ export interface Element {
 }
 
 /** Formatting that says nothing about the words. It is most of a file, so it is not kept. */
-const IGNORED = new Set(["rFonts", "lang", "color", "spacing", "szCs", "i", "iCs", "proofErr", "noProof", "tcPr"]);
+const IGNORED = new Set(["lang", "color", "spacing", "szCs", "i", "iCs", "proofErr", "noProof", "tcPr"]);
 
 /** Returns the root element. Throws if the XML is not well-formed, or uses entities of its own. */
 export function parseXml(bytes: Uint8Array): Element {

@@ -35,6 +35,5 @@ export async function readPdf(bytes: Buffer): Promise<FileContent> {
     setApart: [...once.values()].filter(({ text }) => text !== ""),
     notes: isDoubtful ? [...notes, fileNote("CHECK_WORDS")] : notes,
     properties: new Map(),
-    authors: [],
   };
 }

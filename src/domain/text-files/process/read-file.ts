@@ -18,7 +18,10 @@ export async function readFile(bytes: Buffer): Promise<FileContent> {
     throw error instanceof FileRefused ? error : new FileRefused("TEXT_FILE_DAMAGED");
   }
   const parts = [...content.paragraphs, ...content.setApart];
-  const characters = parts.reduce((sum, { text }) => sum + text.length, 0);
+  const characters = parts.reduce(
+    (sum, one) => sum + one.text.length + ("number" in one ? one.number.label.length : 0),
+    0,
+  );
   if (parts.length > MAX_FILE_PARAGRAPHS || characters > MAX_FILE_CHARACTERS)
     throw new FileRefused("TEXT_FILE_TOO_MUCH_TEXT");
   if (parts.every((part) => "kind" in part && part.kind === "PAGE_HEAD")) {

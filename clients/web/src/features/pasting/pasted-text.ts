@@ -32,7 +32,8 @@ export function pastedText({ html, plain }: Clipboard, place: Place): PastedText
   const body = blocks.filter(({ runs }) => wordsOf(runs, ["STRUCK"]) !== "");
   const firstLabel = body[0]?.item?.label.trim();
   const isList = !place.isOneLine && body.length > 1 && body.some(({ item }) => item?.label);
-  if (leftOut.length === 0 && !isList) return null;
+  const hasRaisedFigures = blocks.some(({ runs }) => runs.some(({ text, isRaised }) => isRaised && /\d/.test(text)));
+  if (leftOut.length === 0 && !isList && !hasRaisedFigures) return null;
   const isInLine = place.before.slice(place.before.lastIndexOf("\n") + 1).trim() !== "";
   // A few words from an item come with their list around them, but not with its number in the plain text.
   const hasLabels =
@@ -80,17 +81,20 @@ function textOf(blocks: readonly Block[], kept: readonly LeftOut[], hasLabels: b
 function wordsOf(runs: readonly Run[], kept: readonly LeftOut[]): string {
   const parts: string[] = [];
   let gap = "";
-  for (const { text, reasons, isMark } of runs) {
+  for (const { text, reasons, isMark, isRaised } of runs) {
     if (!reasons.every((one) => kept.includes(one))) {
       gap += text;
       continue;
     }
     let words = isMark && /^\w+$/.test(text) ? `[${text}]` : text;
+    if (isRaised && !isMark && !text.includes("["))
+      words = text.replace(/\d|[-−](?=\d)/g, (one) => "⁰¹²³⁴⁵⁶⁷⁸⁹"[Number(one)] ?? "⁻");
     if (gap !== "" && parts.length > 0) {
       const end = parts.at(-1)!.slice(-1);
       const isClosing = /^[,.)\]،؛]|^\u00a0[;:!?»]/.test(text) || (/^[;:!?]/.test(text) && /[\p{L}\p{N}]/u.test(gap));
       if (isClosing && /[ \u00a0]/.test(end)) parts.push(parts.pop()!.slice(0, -1));
       else if (/[ \u00a0([“]/.test(end)) words = words.replace(/^[ \u00a0]+/, "");
+      else if (!isClosing && /^\s.+\s$/.test(gap)) words = ` ${words}`;
     }
     if (words === "") continue;
     parts.push(words);

@@ -21,6 +21,7 @@ export interface Run {
   /** Why it is left out, from the outermost reason. */
   readonly reasons: readonly LeftOut[];
   readonly isMark: boolean;
+  readonly isRaised?: boolean | undefined;
 }
 
 /** An open element, with what it has inherited. */
@@ -124,7 +125,7 @@ class HtmlReader {
   }
 
   private add(text: string): void {
-    const { item, reasons, isMark } = this.scopes.at(-1)!;
+    const { item, reasons, isMark, isRaised } = this.scopes.at(-1)!;
     const last = this.blocks.at(-1);
     if (last && this.cellCount && (!item || item === last.item)) {
       last.isRow = true;
@@ -132,7 +133,7 @@ class HtmlReader {
     } else if (this.hasEnded) this.blocks.push({ item, isRow: false, runs: [] });
     this.blocks
       .at(-1)!
-      .runs.push({ text, reasons: withReason(reasons, this.strikeCount > 0 ? "STRUCK" : null), isMark });
+      .runs.push({ text, reasons: withReason(reasons, this.strikeCount > 0 ? "STRUCK" : null), isMark, isRaised });
     this.hasEnded = false;
     this.cellCount = 0;
   }
@@ -150,6 +151,7 @@ class HtmlReader {
       names,
       reasons: withReason(outer.reasons, reason),
       isMark: outer.isMark || isMark(tag, style),
+      isRaised: outer.isRaised || name === "sup" || style["vertical-align"] === "super",
       isBlock: style["display"] === "block" || (BLOCK.test(name) && !style["display"]?.startsWith("inline")),
       list: /^[ou]l$/.test(name) ? openList(tag, style, outer.list, this.lists) : outer.list,
       item: itemOf(tag, style, outer),

@@ -12,7 +12,7 @@ interface Rule {
 }
 
 const PROPERTY =
-  /^(?:-webkit-)?(text-decoration(?=(?:-line|s-in-effect)?$)|list-style(?=(?:-type)?$)|white-space|(?:text-line-through|display|visibility|mso-(?:list|hide|element|tab-count|spacerun|table-deleted|footnote-id|endnote-id|special-character))$)/;
+  /^(?:-webkit-)?(text-decoration(?=(?:-line|s-in-effect)?$)|list-style(?=(?:-type)?$)|white-space|(?:text-line-through|display|visibility|vertical-align|mso-(?:list|hide|element|tab-count|spacerun|table-deleted|footnote-id|endnote-id|special-character))$)/;
 
 /** Returns what selects an element, such as `span`, `.msodel` and `#first`. */
 export function namesOf({ name, attributes }: Tag): string[] {
