@@ -78,7 +78,25 @@ it("warns of a page without text, of recognised words and of a table", async () 
   expect((await read(pdfOf([text, ""]))).noted).toEqual(["PAGES_WITHOUT_TEXT 2"]);
   expect((await read(pdfOf([`3 Tr ${text}`]))).noted).toEqual(["CHECK_WORDS"]);
   const table = await read(pdfOf([text + line("Kenya", 72, 220) + line("12", 300, 220)]));
-  expect(table).toMatchObject({ lines: ["1. Approves these shares:\nKenya\t12"], noted: ["CHECK_WORDS"] });
+  expect(table).toMatchObject({ lines: ["1. Approves these shares:\nKenya\t12"], noted: ["TABLE"] });
+});
+
+it("keeps values in their columns beside empty and full cells", async () => {
+  const rows = [
+    ["Step", "Lead", "Date"],
+    ["Survey", "Kenya and Uganda", "May"],
+    ["Course", "", "June"],
+  ];
+  const page = rows.flatMap((cells, row) => cells.map((text, at) => line(text, 72 + 97 * at, 220 + 14 * row)));
+  const { lines } = await read(pdfOf([block(["Approves this plan:"]) + page.join("")]));
+  expect(lines[0]!.split("\n").slice(1)).toEqual(rows.map((cells) => cells.join("\t")));
+});
+
+it("tells the title from the first heading", async () => {
+  const section = (heading, y) => line(heading, 72, y, 14, "Bold") + line("Few posts have trained dogs.", 72, y + 25);
+  const page = line("Dog units", 72, 150, 22, "Bold") + section("Background", 200) + section("Costs", 260);
+  const { title, lines } = await read(pdfOf([page]));
+  expect([title, lines[0], lines[2]]).toEqual(["Dog units", "I. Background", "II. Costs"]);
 });
 
 /** Reads a line whose glyphs stand in this order from left to right. */

@@ -35,6 +35,7 @@ it.each([...SAVED, "other-font-ar.pdf", "justified-ar.pdf"])("reads %s as it was
 const encrypted = Buffer.concat([savedFile("word-97.doc").subarray(0, 8), Buffer.from("EncryptedPackage", "utf16le")]);
 it.each([
   ["Word 97", savedFile("word-97.doc"), "IS_DOC"],
+  ["Word 97 at an odd address", Buffer.concat([Buffer.alloc(1), savedFile("word-97.doc")]).subarray(1), "IS_DOC"],
   ["a PDF with a password", savedFile("password.pdf"), "PROTECTED"],
   ["a Word file with a password", encrypted, "PROTECTED"],
   ["two columns", savedFile("columns.pdf"), "HAS_COLUMNS"],

@@ -14,7 +14,7 @@ export interface FileParagraph {
   readonly text: string;
   /** The automatic number or bullet, as Word shows it, and its depth in the list from 0. */
   readonly number?: { readonly label: string; readonly depth: number };
-  /** The name of its style in Word, in lower case, such as "heading 1". */
+  /** The name of its style in Word, in lower case, such as "heading 1". In a PDF, the size of its type. */
   readonly style?: string;
   /** Whether it looks like a title or a heading: by its style, or by bold or larger type. */
   readonly isProminent?: boolean;
@@ -34,6 +34,7 @@ export interface FileNote {
     | "HIDDEN_TEXT"
     | "PICTURES"
     | "PAGES_WITHOUT_TEXT"
+    | "TABLE"
     | "CHECK_WORDS"
     | "CHECK_HYPHENS"
     | "TOO_LONG";

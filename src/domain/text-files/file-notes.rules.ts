@@ -8,6 +8,7 @@ const MESSAGES: Readonly<Record<FileNote["kind"], (typed: string) => string>> = 
   PAGES_WITHOUT_TEXT: (pages) => `These pages have no text that can be read, and may be scans: ${pages}.`,
   CHECK_WORDS: () => "Some letters or their order may be wrong. Compare the text with the file.",
   CHECK_HYPHENS: (words) => `These words had a hyphen at the end of a line. Check their spelling: “${words}”.`,
+  TABLE: () => "Tables were read line by line. Check which words belong to which cell.",
   TOO_LONG: () => "A text can have 1,000 paragraphs and 300,000 characters. Shorten this one before you send it.",
 };
 const MAX_QUOTED = 300;

@@ -3,11 +3,11 @@ import { normalizeText } from "../../platform/kernel/text.js";
 import { ParagraphLevel } from "../recommendation/paragraph.enums.js";
 import { MAX_PARAGRAPHS, MAX_TEXT_LENGTH } from "../recommendation/paragraphs.rules.js";
 import { hasBullet } from "../recommendation/reading/lines.rules.js";
-import { isTitle } from "../recommendation/reading/phrases.rules.js";
+import { isTitle, opensParagraph } from "../recommendation/reading/phrases.rules.js";
 import { type Correction, type Note, type ReadParagraph, readText } from "../recommendation/reading/read-text.rules.js";
 import type { FileContent, FileNote, FileParagraph, SetApart } from "./file-content.js";
 import { fileNote } from "./file-notes.rules.js";
-import { findBody } from "./find-body.rules.js";
+import { findBody, NAME_OF_BODY } from "./find-body.rules.js";
 
 const { PARAGRAPH, SUBPARAGRAPH, SUB_SUBPARAGRAPH, HEADING, ANNEX } = ParagraphLevel;
 
@@ -38,8 +38,8 @@ export function fileText(content: FileContent, locale: `${Locale}`): FileText {
   const corrections = correctionsOf(first.paragraphs, byLine);
   const { paragraphs, notes } = corrections.length === 0 ? first : readText(text, { locale, corrections });
   const fileNotes = [...content.notes];
-  // In a PDF, a tab means a table, whose cells are read line by line.
-  const isDoubtful = /[\ufffd\p{Co}]/u.test(text) || (content.format === "PDF" && text.includes("\t"));
+  if (content.format === "PDF" && text.includes("\t")) fileNotes.push(fileNote("TABLE"));
+  const isDoubtful = /[\ufffd\p{Co}]/u.test(text);
   if (isDoubtful && !fileNotes.some(({ kind }) => kind === "CHECK_WORDS")) fileNotes.push(fileNote("CHECK_WORDS"));
   if (paragraphs.length > MAX_PARAGRAPHS || text.length > MAX_TEXT_LENGTH) fileNotes.push(fileNote("TOO_LONG"));
   return {
@@ -64,16 +64,31 @@ function typedLines({ number, text }: FileParagraph): string[] {
 function correctionsOf(paragraphs: readonly ReadParagraph[], byLine: ReadonlyMap<number, FileParagraph>): Correction[] {
   /** The level of the last item on each depth. */
   const open: (ParagraphLevel | undefined)[] = [];
+  const bold = boldHeadings(paragraphs, byLine);
   return paragraphs.flatMap(({ line, level: read, text, label }) => {
     const { number, style = "" } = byLine.get(line) ?? {};
     const isItem = number !== undefined && !hasBullet(number.label);
     const parent = isItem ? open[number.depth - 1] : undefined;
     let level = read;
-    if (/^heading ?\d$/.test(style) && read !== ANNEX && isTitle(text)) level = HEADING;
+    if ((/^heading ?\d$/.test(style) || bold.has(line)) && read !== ANNEX && isTitle(text)) level = HEADING;
     else if (parent === PARAGRAPH) level = SUBPARAGRAPH;
     else if (parent === SUBPARAGRAPH) level = SUB_SUBPARAGRAPH;
     if (isItem) [open.length, open[number.depth]] = [number.depth, level];
     else if (label !== null) open.length = 0;
     return level === read ? [] : [{ line, level }];
   });
+}
+
+/** Returns the lines that only their type shows to be headings. */
+function boldHeadings(paragraphs: readonly ReadParagraph[], byLine: ReadonlyMap<number, FileParagraph>): Set<number> {
+  const prominent = paragraphs.slice(0, -1).filter(({ line }) => byLine.get(line)?.isProminent);
+  const hasNoNumber = ({ line, text }: ReadParagraph): boolean =>
+    byLine.get(line)?.text === text && !byLine.get(line)!.number;
+  // In a text that is all bold, such a line is no heading. Beside numbered headings, it is one of a lower level.
+  if (prominent.length > paragraphs.length / 2 || paragraphs.some((one) => one.level === HEADING && !hasNoNumber(one)))
+    return new Set();
+  const headings = prominent.filter(
+    (one) => hasNoNumber(one) && !opensParagraph(one.text) && !NAME_OF_BODY.test(one.text),
+  );
+  return new Set(headings.map(({ line }) => line));
 }

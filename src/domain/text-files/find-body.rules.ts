@@ -1,5 +1,5 @@
 import { hasBullet } from "../recommendation/reading/lines.rules.js";
-import { endingOf, opensParagraph } from "../recommendation/reading/phrases.rules.js";
+import { endingOf, isTitle, opensParagraph } from "../recommendation/reading/phrases.rules.js";
 import { typedNumbersOf } from "../recommendation/reading/typed-number.rules.js";
 import type { FileParagraph, SetApart } from "./file-content.js";
 
@@ -15,7 +15,7 @@ const SUBJECT = /^(?:subject|title|objet|titre|asunto|objeto|título|الموض�
 /** The number of a resolution before its title: "79/10." */
 const SYMBOL = /^[A-Z-]{0,4}\p{Nd}{1,4}\/\p{Nd}{1,4}\s?[.\-–]\s+/u;
 /** "The General Assembly", which has no comma if its decision follows at once. */
-const NAME_OF_BODY = /^(?:(?:the|les?|la|el|l[ao]s|إن) |l[’'])[^.:]{3,80}$/iu;
+export const NAME_OF_BODY = /^(?:(?:the|les?|la|el|l[ao]s|إن) |l[’'])[^.:]{3,80}$/iu;
 const PART_NAME = /^(?:preamble|préambule|preámbulo|(?:ال)?ديباجة|introduction|introducción|مقدمة)$/iu;
 const MEETING =
   /^(?:\d{1,3}\S{0,4} (?:\(\p{L}+\) )?(?:plenary meeting|meeting|séance|sesión)|الجلسة (?:العامة )?\p{Nd})[^;:]{0,50}$/u;
@@ -66,12 +66,21 @@ function titleBlockLength(all: readonly FileParagraph[]): number {
     isNumbered(one) ||
     PART_NAME.test(one.text) ||
     (index > 0 && /^heading/.test(one.style ?? "") && later.has(one.style));
+  if (length - 1 > named && isLikeLaterHeadings(all, length - 1) && !isNumbered(all[length - 2]!)) length -= 1;
   while (length - 1 > named) {
     if (isHeading(all[length - 1]!, length - 1)) length -= 1;
     else if (/^(?:[IA]\.?|أولا)$/u.test(all[length - 2]?.text ?? "")) length -= 2;
     else break;
   }
   return length;
+}
+
+/** Whether a line below the title has the type of later headings. What stands before a preamble is the title itself. */
+function isLikeLaterHeadings(all: readonly FileParagraph[], at: number): boolean {
+  const [{ isProminent, style }, { text }] = [all[at]!, all[at + 1]!];
+  if (!isProminent || endingOf(text) === "," || NAME_OF_BODY.test(text.replace(/\s?:$/, ""))) return false;
+  const isAlike = (one: FileParagraph): boolean => one.isProminent === true && one.style === style && isTitle(one.text);
+  return all.slice(0, at).some((one) => one.isProminent) && all.slice(at + 1, -1).some(isAlike);
 }
 
 function isSentence(paragraph: FileParagraph): boolean {

@@ -28,9 +28,8 @@ export function pageHeadsOf(pages: readonly Page[], size: number): Set<Line> {
       const isHead = (line: Line, gap: number): boolean => {
         const distance = Math.abs(line.y - edge);
         if (distance > MARGIN || (edge > 0 && startsFootnote(line, page))) return false;
-        if (line.isArtifact) return true;
+        if (line.isArtifact || (PAGE_NUMBER.test(line.text) && (distance < 80 || gap >= 1.3 * line.size))) return true;
         if (gap < 1.3 * line.size) return repeats(line) > Math.max(1, pages.length / 2) && !isLikeBody(line);
-        if (PAGE_NUMBER.test(line.text)) return true;
         const isSmall = line.size < 0.93 * size;
         if (isLikeBody(line) && !isSmall) return isNotice(line) && repeats(line) >= Math.max(2, pages.length - 1);
         if (repeats(line) > Math.max(1, pages.length / 20)) return true;

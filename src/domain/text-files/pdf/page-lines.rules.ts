@@ -51,6 +51,7 @@ export function pageOf(drawing: Drawing, number: number, wasRightToLeft: boolean
   const hasTypedSpaces = count(isSpace) > 0.05 * glyphs.length;
   const mirror = <Span extends Omit<Cell, "text">>(span: Span): Span =>
     isRightToLeft ? { ...span, left: width - span.right, right: width - span.left } : span;
+  let columns: number[] = [];
   const lines = rowsOf(glyphs).map((row): Line => {
     const solid = row.filter(({ text }) => !isSpace(text));
     const size = usualSize(solid);
@@ -60,11 +61,13 @@ export function pageOf(drawing: Drawing, number: number, wasRightToLeft: boolean
       (one) => one.size,
     )!;
     const through = drawing.rules.filter((rule) => y - rule.y > 0.12 * size && y - rule.y < 0.5 * size);
-    const pieces = inReadingOrder(piecesOf(row, { y, size, through, hasTypedSpaces }), isRightToLeft).map(mirror);
+    const drawn = piecesOf(row, { y, size, through, hasTypedSpaces, columns });
+    const starts = drawn.flatMap(({ text, right }) => (text === "\t" ? [right] : []));
+    if (starts.length !== 1) columns = starts;
+    const pieces = inReadingOrder(drawn, isRightToLeft).map(mirror);
     const isBold = solid.every((one) => one.isBold || !/\p{L}/u.test(one.text)) && solid.some((one) => one.isBold);
     return { ...wordsOf(pieces), page: number, y, size, isBold, isArtifact: solid.every((one) => one.isArtifact) };
   });
-  lines.sort((one, other) => one.y - other.y);
   return { number, width, height, isRightToLeft, lines, rules: drawing.rules.map(mirror) };
 }
 
@@ -116,6 +119,7 @@ function rowsOf(glyphs: readonly Glyph[]): Glyph[][] {
     if (row) row.glyphs = row.glyphs.concat(baseline.glyphs);
     else if (baseline.weight > 0) rows.push(baseline);
   }
+  rows.sort((one, other) => one.y - other.y);
   return rows.map((row) => row.glyphs.sort((one, other) => middleOf(one) - middleOf(other)));
 }
 
@@ -139,9 +143,11 @@ interface RowLayout {
   readonly through: readonly Rule[];
   /** Some programs draw no spaces, and only leave room. */
   readonly hasTypedSpaces: boolean;
+  /** Where cells begin in the table above. A full cell leaves almost no gap before the next. */
+  readonly columns: readonly number[];
 }
 
-function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces }: RowLayout): Piece[] {
+function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces, columns }: RowLayout): Piece[] {
   const pieces: Piece[] = [];
   let space = "";
   for (const glyph of row) {
@@ -153,7 +159,9 @@ function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces }: R
     const isRaised = glyph.size < 0.87 * size && y - glyph.y > 0.15 * size && /^[\p{Nd}*†‡,()]$/u.test(text);
     const isStruck = through.some((rule) => rule.left < middleOf(glyph) && middleOf(glyph) < rule.right);
     const look = isStruck ? "struck" : isRaised ? "raised" : "plain";
-    if (last && left - last.right > (space ? 0.07 : hasTypedSpaces ? 0.19 : 0.15) * Math.max(size, glyph.size))
+    if (last && left - last.right > 0.05 * size && columns.some((x) => Math.abs(x - left) < 0.05))
+      pieces.push({ text: "\t", left: last.right, right: left, look: "plain" });
+    else if (last && left - last.right > (space ? 0.07 : hasTypedSpaces ? 0.19 : 0.15) * Math.max(size, glyph.size))
       pieces.push({ text: space || " ", left: last.right, right: left, look: look === last.look ? look : "plain" });
     pieces.push({ text, left, right, look });
     space = "";

@@ -10,11 +10,12 @@ import { labelOf, withoutFormerLabel } from "./line-label.rules.js";
 import { pageHeadsOf } from "./page-heads.rules.js";
 import { type Line, type Page, RAISED } from "./page-lines.rules.js";
 import { groupLines, isRow } from "./paragraph-breaks.rules.js";
+import { withEmptyCells } from "./table-rows.rules.js";
 import { usualSize } from "./usual.rules.js";
 
 /** Finds the paragraphs on the pages of a PDF, and what stands beside them. Throws `FileRefused`. */
 export function pdfContent(drawn: readonly Page[]): Pick<FileContent, "paragraphs" | "setApart" | "notes"> {
-  const pages = withTrueBrackets(drawn);
+  const pages = withTrueBrackets(drawn.map((page) => ({ ...page, lines: withEmptyCells(page.lines) })));
   const lines = pages.flatMap((page) => page.lines);
   const size = bodySize(lines);
   const heads = pageHeadsOf(pages, size);
@@ -76,5 +77,9 @@ function paragraphOf(lines: readonly Line[], joiner: LineJoiner, size: number): 
   const text = closeGaps(joined).trim();
   // The automatic number of a struck paragraph is often not struck.
   const isStruck = lines[0]!.struck.length > 0 && labelOf(text) === text;
-  return { text: isStruck ? "" : text, isProminent: lines.every((line) => line.isBold || line.size > 1.1 * size) };
+  return {
+    text: isStruck ? "" : text,
+    style: `size ${lines[0]!.size}`,
+    isProminent: lines.every((line) => line.isBold || line.size > 1.1 * size),
+  };
 }

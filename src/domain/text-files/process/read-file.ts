@@ -34,7 +34,8 @@ export async function readFile(bytes: Buffer): Promise<FileContent> {
 /** The first bytes decide, because the name and the media type of a file are often wrong. */
 function formatOf(bytes: Buffer): FileContent["format"] {
   const start = bytes.toString("latin1", 0, 1_024);
-  const has = (stream: string): boolean => bytes.includes(stream, 0, "utf16le");
+  // In Node 20, `includes(text, 0, "utf16le")` can run forever if the bytes begin at an odd address.
+  const has = (stream: string): boolean => bytes.includes(Buffer.from(stream, "utf16le"));
   if (start === "") throw new FileRefused("TEXT_FILE_EMPTY");
   if (start.startsWith("PK\x03\x04")) return "DOCX";
   if (start.startsWith(COMPOUND_FILE)) {

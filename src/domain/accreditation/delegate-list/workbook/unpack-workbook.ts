@@ -14,7 +14,7 @@ const COMPOUND_FILE = Buffer.from("d0cf11e0a1b11ae1", "hex");
  */
 export function unpackWorkbook(bytes: Buffer): Map<string, Buffer> {
   if (bytes.subarray(0, COMPOUND_FILE.length).equals(COMPOUND_FILE)) {
-    const isProtected = bytes.includes("EncryptedPackage", 0, "utf16le");
+    const isProtected = bytes.includes(Buffer.from("EncryptedPackage", "utf16le"));
     throw new WorkbookRefused({ reason: isProtected ? "WORKBOOK_PROTECTED" : "WORKBOOK_IS_XLS" });
   }
   const files = new Map<string, Buffer>();
