@@ -52,7 +52,7 @@ export function requireReading(text: string, options: ReadingOptions): Reading {
   requirePastedText(text);
   if ((options.corrections?.length ?? 0) > MAX_PARAGRAPHS)
     refuseInput("VALUE_OUT_OF_RANGE", "corrections", `Send at most ${MAX_PARAGRAPHS} corrections.`);
-  const reading = readText(text, options);
+  const reading = readText(text, { ...options, checkCount: (count) => requireFewParagraphs("text", count) });
   requireWithinLimits("text", reading.paragraphs);
   return reading;
 }

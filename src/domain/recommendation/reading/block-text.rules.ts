@@ -10,7 +10,9 @@ export interface Block {
   readonly remarks: Remark[];
   readonly isPageMark: boolean;
   readonly isStored: boolean;
-  readonly isQuoted?: true;
+  readonly isQuoted: boolean;
+  /** See `Line`. */
+  readonly isCited: boolean;
 }
 
 /** A guess of the reader that the author should check, and the words concerned. */

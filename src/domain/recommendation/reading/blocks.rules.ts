@@ -2,6 +2,7 @@ import { ParagraphLevel } from "../paragraph.enums.js";
 import type { Block } from "./block-text.rules.js";
 import { withSectionNumbers } from "./headings.rules.js";
 import { guessHyphen, spellingsOf } from "./hyphens.rules.js";
+import { withoutInitials } from "./initials.rules.js";
 import { hasBullet, isRow, type Line, printedLengths, widthOf } from "./lines.rules.js";
 import { pageMarksOf } from "./page-marks.rules.js";
 import {
@@ -41,7 +42,7 @@ export function blocksOf(lines: readonly Line[], otherTexts: readonly string[] =
     if (marked.has(line)) return [];
     return marked.has(lines[index - 1]!) ? { ...line, startsPage: true } : line;
   });
-  const numbered = keepsApart ? body : withSectionNumbers(withSeparatedNumbers(body));
+  const numbered = keepsApart ? withoutInitials(body) : withSectionNumbers(withoutInitials(withSeparatedNumbers(body)));
   const blocks = new BlockFinder(numbered, width, otherTexts).find();
   return [...blocks, ...marks.map(pageMark)].sort((one, other) => one.line - other.line);
 }
@@ -55,7 +56,16 @@ export function withText(block: Block): Block {
 
 function pageMark(lines: readonly Line[]): Block {
   const text = lines.map((line) => line.text).join(" ");
-  return { line: lines[0]!.number, number: null, text, remarks: [], isPageMark: true, isStored: false };
+  return {
+    line: lines[0]!.number,
+    number: null,
+    text,
+    remarks: [],
+    isPageMark: true,
+    isStored: false,
+    isQuoted: false,
+    isCited: false,
+  };
 }
 
 class BlockFinder {
@@ -108,8 +118,18 @@ class BlockFinder {
   private start(line: Line, number: TypedNumber | null): Block {
     const remarks: Block["remarks"] =
       number && line.hasMovedNumber ? [{ kind: "NUMBER_UNSURE", typed: number.typed }] : [];
-    this.blocks.push({ line: line.number, number, text: "", remarks, isPageMark: false, isStored: line.isStored });
-    for (const [level, ordinal] of Object.entries(number?.ordinals ?? {})) {
+    this.blocks.push({
+      line: line.number,
+      number,
+      text: "",
+      remarks,
+      isPageMark: false,
+      isStored: line.isStored,
+      isQuoted: false,
+      isCited: line.isCited,
+    });
+    for (const level of number ? levelsOf(number) : []) {
+      const ordinal = number!.ordinals[level]!;
       this.counters.set(number!.style + level, ordinal);
       this.seen.add(number!.style + level + ordinal);
     }

@@ -1,7 +1,7 @@
 import type { Block } from "./block-text.rules.js";
 import type { Line } from "./lines.rules.js";
-import { announcesReference, endingOf, isLongTitle, isTitle, opensParagraph } from "./phrases.rules.js";
-import { sectionNumbersOf } from "./typed-number.rules.js";
+import { announcesReference, endingOf, isFormula, isLongTitle, isTitle, opensParagraph } from "./phrases.rules.js";
+import { sectionNumbersOf, type TypedNumber } from "./typed-number.rules.js";
 
 /**
  * Finds the numbers of headings that have no full stop: "I", "A", "II Airports" and "Section I". They could be words, so they
@@ -18,8 +18,10 @@ export function withSectionNumbers(lines: readonly Line[]): Line[] {
     return /^\p{Ll}/u.test(lines[index + 1]!.text) ? numbers.filter(({ ordinals }) => ordinals.HEADING! > 1) : numbers;
   });
   const hasSecond = candidates.some((numbers) => numbers.some(({ ordinals }) => ordinals.HEADING === 2));
+  const cited = citedSections(lines, candidates);
   const counters = new Map<string, number>();
   return lines.map((line, index) => {
+    if (cited.has(index)) return { ...line, isCited: true };
     const [own, numbers] = [line.numbers[0], candidates[index]!];
     if (own?.ordinals.HEADING !== undefined) counters.set(own.style, own.ordinals.HEADING);
     const number =
@@ -29,6 +31,33 @@ export function withSectionNumbers(lines: readonly Line[]): Line[] {
     counters.set(number.style, number.ordinals.HEADING!);
     return { ...line, numbers: [number], isSection: true };
   });
+}
+
+/** Returns the indexes of the sections that a paragraph names after a colon, such as those of a budget. */
+function citedSections(lines: readonly Line[], candidates: readonly TypedNumber[][]): Set<number> {
+  const firstNumbered = lines.findIndex(({ numbers }) => numbers.length > 0);
+  const cited = new Set<number>();
+  /** The last value of each style since the colon; null if no colon applies. */
+  let last: Map<string, number> | null = null;
+  const ownValues = new Map<string, number>();
+  for (const [index, { text, numbers }] of lines.entries()) {
+    const number = candidates[index]![0];
+    if (!number) {
+      const ending = endingOf(text);
+      // A colon before the first paragraph announces the text itself.
+      const isAtStart = firstNumbered === -1 || index < firstNumbered;
+      const isBeforeFirst = firstNumbered <= index + 3 && lines[firstNumbered]?.numbers[0]!.ordinals.PARAGRAPH === 1;
+      if (ending === ":") last = isAtStart && (isBeforeFirst || isFormula(text)) ? null : new Map();
+      else if (ending !== null || numbers.length > 0) last = null;
+      continue;
+    }
+    const [{ style }, value] = [number, number.ordinals.HEADING!];
+    const continuesOwn = ownValues.get(style) === value - 1 && last?.get(style) !== value - 1;
+    if (continuesOwn && endingOf(lines[index - 1]!.text) !== ":") last = null;
+    (last ?? ownValues).set(style, value);
+    if (last) cited.add(index);
+  }
+  return cited;
 }
 
 /** Turns "1. Harbours" into a heading if paragraphs with numbers or verbs of their own follow it. */

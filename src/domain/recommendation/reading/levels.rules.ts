@@ -72,6 +72,7 @@ export function untypedLevel(block: Block, next: Block | undefined, hasNumbers: 
     const isInCapitals = /\p{Lu}{4}/u.test(block.text) && !/\p{Ll}/u.test(block.text);
     return isInCapitals && isTitle(block.text) && next && opensParagraph(next.text) ? HEADING : PARAGRAPH;
   }
+  if (block.isCited) return UNNUMBERED;
   return next?.number?.ordinals.PARAGRAPH !== undefined && isHeading(block, null, true) ? HEADING : UNNUMBERED;
 }
 

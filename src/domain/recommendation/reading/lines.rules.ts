@@ -13,9 +13,11 @@ export interface Line {
   /** Whether it belongs to a stored paragraph that came back unchanged. */
   readonly isStored: boolean;
   /** Whether it begins with the number of a heading that has no full stop. */
-  readonly isSection?: true;
+  readonly isSection: boolean;
+  /** Whether it is a name or the title of a section that a colon announces. */
+  readonly isCited: boolean;
   /** Whether its number stood elsewhere, in a run of numbers. */
-  readonly hasMovedNumber?: true;
+  readonly hasMovedNumber: boolean;
 }
 
 /** What comes before a line. "break" is a line break within a paragraph, and "syllable" an optional hyphen. */
@@ -47,6 +49,9 @@ export function linesOf(text: string, stored: ReadonlySet<string>): Line[] {
           startsPage,
           numbers: typedNumbersOf(line),
           isStored: false,
+          isSection: false,
+          isCited: false,
+          hasMovedNumber: false,
         });
         [after, startsPage] = ["line", false];
       }

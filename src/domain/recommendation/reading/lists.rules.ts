@@ -1,6 +1,7 @@
 import { ParagraphLevel } from "../paragraph.enums.js";
 import { depthOf } from "../structure.rules.js";
 import type { Block } from "./block-text.rules.js";
+import { INITIAL } from "./initials.rules.js";
 import { endingOf, isTitle, opensOperative, opensParagraph, opensPreambular } from "./phrases.rules.js";
 import { levelsOf, type TypedNumber } from "./typed-number.rules.js";
 
@@ -16,8 +17,8 @@ export interface ListPlace {
   /** 1 for a paragraph, 2 for a sub-paragraph, and so on beyond the three levels; 0 for a title. */
   readonly depth: number;
   /** The index of the item whose number this one continues. */
-  readonly follows?: number;
-  readonly isUnsure?: boolean;
+  readonly follows?: number | undefined;
+  readonly isUnsure?: boolean | undefined;
 }
 
 /** One meaning of a number: "(i)" is a letter or a numeral. */
@@ -75,9 +76,9 @@ class ListReader {
         this.headingStyle = title === HEADING ? number.style : null;
       }
       if (title) return { level: title, depth: 0 };
-      const { meaning, ...place } = this.choose(meaningsOf(number), text);
-      this.open = [...this.open.filter(({ depth }) => depth < place.depth), { ...meaning, depth: place.depth, index }];
-      return { ...place, level: [PARAGRAPH, SUBPARAGRAPH][place.depth - 1] ?? SUB_SUBPARAGRAPH };
+      const { meaning, depth, follows, isUnsure } = this.choose(meaningsOf(number), text);
+      this.open = [...this.open.filter((list) => list.depth < depth), { depth, index, ...meaning }];
+      return { depth, follows, isUnsure, level: [PARAGRAPH, SUBPARAGRAPH][depth - 1] ?? SUB_SUBPARAGRAPH };
     });
   }
 
@@ -85,6 +86,7 @@ class ListReader {
   private titleLevel({ ordinals, style }: TypedNumber, text: string): ParagraphLevel | null {
     if (ordinals.ANNEX !== undefined) return ANNEX;
     if (ordinals.HEADING === undefined) return null;
+    if (style === INITIAL) return UNNUMBERED;
     const isSentence = text !== "" && !isTitle(text);
     if (style === "A." || style === "I.") {
       const list = this.open.find((one) => one.style === style && one.ordinal + 1 === ordinals.HEADING);

@@ -2,6 +2,7 @@ import type { Count } from "../numbering.rules.js";
 import { ParagraphLevel } from "../paragraph.enums.js";
 import type { Block, Remark } from "./block-text.rules.js";
 import type { ReadingNoteKind } from "./reading.types.js";
+import type { TypedNumber } from "./typed-number.rules.js";
 
 /** Something that the author should check. `line` is that of its paragraph. */
 export interface Note {
@@ -30,9 +31,14 @@ export function notesOn(block: Block, { ordinal, level }: Count, label: string |
     notes.push(note("ANNEX_WITHOUT_TITLE", block, typed, "The annex has no title."));
   else if (text === "" && level === ParagraphLevel.HEADING)
     notes.push(note("HEADING_WITHOUT_TITLE", block, typed, "The heading has no title."));
-  if (ordinals[level] !== ordinal)
+  if (ordinals[level] !== ordinal || (level === ParagraphLevel.HEADING && isRestyled(number, label)))
     notes.push(note("RENUMBERED", block, typed, `“${typed}” becomes “${label}”. Check the references to it.`));
   return notes;
+}
+
+/** Whether a heading loses a word, as "Part", or gets a numeral for its letter or digit. */
+function isRestyled({ style, typed }: TypedNumber, label: string | null): boolean {
+  return typed !== label && (style !== "I." || /\p{Nd}/u.test(typed));
 }
 
 export function remarksOn(block: Block): Note[] {

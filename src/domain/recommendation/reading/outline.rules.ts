@@ -29,7 +29,7 @@ export function outlineOf(found: readonly Block[], staysApart: (block: Block) =>
     if (item && (inner.has(index) || (place?.depth ?? 0) > 3) && !block.isStored && !staysApart(block)) {
       item.text += `\n${typedText(block)}`;
       item.remarks.push({ kind: "JOINED_TO_ITEM", typed: firstWords(typedText(block)) }, ...remarks);
-    } else placed.push({ ...block, remarks, level: place?.level ?? null });
+    } else placed.push({ level: place?.level ?? null, ...block, remarks });
   }
   return withPageMarks(placed, found);
 }
@@ -87,7 +87,7 @@ function ownerOf(first: number, blocks: readonly Block[], places: readonly (List
 }
 
 function withPageMarks(placed: readonly PlacedBlock[], found: readonly Block[]): PlacedBlock[] {
-  const marks = found.filter(({ isPageMark }) => isPageMark).map((mark) => ({ ...mark, level: null }));
+  const marks = found.filter(({ isPageMark }) => isPageMark).map((mark) => ({ level: null, ...mark }));
   const blocks: PlacedBlock[] = [];
   let next = 0;
   for (const block of placed) {

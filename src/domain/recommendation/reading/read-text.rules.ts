@@ -28,6 +28,8 @@ export interface ReadingOptions {
   readonly keepsApart?: boolean;
   /** If two contradict each other, the later one counts. */
   readonly corrections?: readonly Correction[];
+  /** Gets the number of paragraphs as soon as it is known. It may throw to save the rest of the work. */
+  readonly checkCount?: (count: number) => void;
 }
 
 /** What the author says about the paragraph that begins on a line. */
@@ -69,11 +71,13 @@ export function readText(text: string, options: ReadingOptions): Reading {
       keepsApart || corrected.has(line) || omitted.has(line) || (!number && stored.has(visibleText(words))),
   );
   const blocks = all.filter(({ line }) => !omitted.has(line));
+  options.checkCount?.(blocks.length);
   const rows = structureOf(blocks, earlier, corrections);
   const counts = countParagraphs(rows);
   const paragraphs = blocks.map((block, index) => {
     const label = labelOf(counts[index]!, locale);
-    return { ...rows[index]!, text: textOf(block, counts[index]!), line: block.line, label };
+    const { kind, level } = rows[index]!;
+    return { kind, level, text: textOf(block, counts[index]!), line: block.line, label };
   });
   const notes = blocks.flatMap((block, index) => notesOn(block, counts[index]!, paragraphs[index]!.label));
   for (const block of all)

@@ -36,6 +36,7 @@ const ARABIC_HEADING = ARABIC_HEADINGS.map((word) => `${word.slice(0, -1).replac
 );
 const NUMERALS = new Map(Array.from({ length: 1_000 }, (_, index) => [roman(index + 1), index + 1]));
 
+type Parts = Pick<TypedNumber, "typed" | "prefix" | "rest">;
 type Form = readonly [style: string, pattern: string, ordinals: (value: string) => Ordinals, isClear: boolean];
 
 const paragraph = (value: string): Ordinals => ({ [PARAGRAPH]: valueOf(value) });
@@ -104,14 +105,14 @@ export function sectionNumbersOf(line: string): TypedNumber[] {
   const parts = split(line, found);
   if (parts.rest !== "" && !isLongTitle(parts.rest)) return [];
   const number = (style: string, ordinal: number | undefined): TypedNumber[] =>
-    ordinal ? [{ ...parts, style, ordinals: { [HEADING]: ordinal }, isClear: true }] : [];
+    ordinal ? [typedNumber(parts, style, { [HEADING]: ordinal }, true)] : [];
   if (letter) return number("A.", ARABIC_CAPITALS.indexOf(letter[1]!) + 1);
   const [word, value] = [found[1], found[2]!];
   if (word) return number(word.toLowerCase(), value === "premier" ? 1 : arabicHeading(value) || annexOf(value));
   // Before a title, "A" may be its first word.
   const isLetter = parts.rest === "" || parts.typed !== value;
   return [
-    ...number("I.", numeral(value).HEADING ?? arabicHeading(value)),
+    ...number("I.", NUMERALS.get(value.toLowerCase()) ?? (/^[A-Z]/.test(value) ? 0 : arabicHeading(value))),
     ...number("A.", isLetter ? capital(value).HEADING : undefined),
   ];
 }
@@ -120,14 +121,16 @@ export function sectionNumbersOf(line: string): TypedNumber[] {
 export function typedNumbersOf(line: string): TypedNumber[] {
   const annex = ANNEX_TITLE.exec(line);
   if (annex) {
-    const number = { ...split(line, annex), ordinals: { [ANNEX]: annexOf(annex[1]) }, style: "Annex", isClear: true };
+    const number = typedNumber(split(line, annex), "Annex", { [ANNEX]: annexOf(annex[1]) }, true);
     return number.rest === "" || isTitle(number.rest) ? [number] : [];
   }
-  return FORMS.flatMap(({ style, pattern, ordinals, isClear }) => {
+  const numbers: TypedNumber[] = [];
+  for (const { style, pattern, ordinals, isClear } of FORMS) {
     const found = pattern.exec(line);
-    const number = found && { ...split(line, found), ordinals: ordinals(found[1]!), style, isClear };
-    return number && levelsOf(number).length > 0 ? [number] : [];
-  });
+    const number = found && typedNumber(split(line, found), style, ordinals(found[1]!), isClear);
+    if (number && levelsOf(number).length > 0) numbers.push(number);
+  }
+  return numbers;
 }
 
 /** The levels that a number can mean, by its value on them: "(i)" is rather the first numeral than the ninth letter. */
@@ -139,7 +142,12 @@ function atStart(pattern: string): RegExp {
   return new RegExp(`^${DIRECTION}${pattern}`, "u");
 }
 
-function split(line: string, [found]: RegExpExecArray): Pick<TypedNumber, "typed" | "prefix" | "rest"> {
+/** Lists the properties, because an object that adds some after a spread is several times slower to make and to read. */
+function typedNumber({ typed, prefix, rest }: Parts, style: string, ordinals: Ordinals, isClear: boolean): TypedNumber {
+  return { typed, prefix, rest, style, ordinals, isClear };
+}
+
+function split(line: string, [found]: RegExpExecArray): Parts {
   const after = line.slice(found.length).replace(/^[\u200e\u200f\u061c]*(?:\s+|$)/u, "");
   const rest = withoutInvisible(after).trim() === "" ? "" : after;
   return { typed: withoutDirection(found).trim(), prefix: line.slice(0, line.length - rest.length), rest };
