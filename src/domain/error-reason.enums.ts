@@ -315,6 +315,8 @@ export const REASONS = {
     "This is the negotiating text, which holds everybody’s changes. Download the clean text and make your changes there.",
   AMENDED_FILE_IS_PDF: "Changes cannot be read from a PDF. Upload the Word file (.docx) that you have edited.",
   AMENDED_FILE_OF_OTHER_TEXT: "This file was downloaded from another text. Upload it there, or download this text.",
+  AMENDED_FILE_OF_SEVERAL_VERSIONS:
+    "This file names more than one version of the text. Download the clean text and make your changes there.",
   AMENDED_FILE_WITHOUT_VERSION:
     "This file names no version of the text. Download the clean text and make your changes there.",
   CHANGE_ALREADY_PROPOSED: "The delegation has already proposed one of these changes.",

@@ -38,6 +38,13 @@ it("refuses a version that the text does not have", () => {
   );
 });
 
+it.each([1, 3])("refuses a file of version 2 that also names version %i", (version) => {
+  const properties = new Map([["mark", `rotunda:${TEXT_ID}:v${version}`]]);
+  expect(() => requireDownloadedVersion({ ...readDocx(input("plain-en.docx")), properties }, TEXT)).toThrow(
+    "more than one version",
+  );
+});
+
 it("knows the negotiating text of release 0.3.0, also without its last line or pasted into a clean text", () => {
   const content = readDocx(input("negotiating-0.3.0.docx"));
   const { properties } = readDocx(input("plain-en.docx"));

@@ -45,6 +45,8 @@ describe("an edited clean text", () => {
     ["an item without a letter", { "officers;": "officers;¶delays;" }, "READY ADD", "(c)\tdelays;"],
     ["an inserted letter", { "¶(b)": "¶(a bis) delays;¶(b)" }, "READY ADD", "(b)\tdelays;"],
     ["an annex", { "year.": "year.¶Annex¶List of sites¶1. Moyale" }, "READY ADD", "Annex\nList of sites¶1.\tMoyale"],
+    ["a reason that becomes an item", { Recalling: "1. Endorses:¶(a)" }, "READY DELETE+ADD", "¶1.\tEndorses:¶(a)"],
+    ["a heading", { "¶1.": "¶I. Measures¶1." }, "READY ADD", "¶I.\tMeasures¶1."],
     ["a split", SPLIT, "READY REPLACE", "2.\tAsks donors"],
     ["a join that leaves a number", { "host;¶": "host;" }, "READY REPLACE+DELETE", "host; Decides"],
     ["a move", THANKS_FIRST, "READY MOVE", "1.\tThanks"],
@@ -84,6 +86,16 @@ describe("an edited clean text", () => {
       expect(compare(text, fileOf(text, "EN"))).toEqual([]);
     }
   });
+
+  it.each(["I. Petrov is appointed;", "V. Rao reports.", "A. Smith is appointed;"])(
+    "keeps the initial of %j",
+    (text) => {
+      for (const line of [{ text }, { text, number: { label: "5.", depth: 0 } }])
+        expect(compare(TEXT, [...edited({}), line])).toMatchObject([
+          { input: { changes: [{ text, levels: ["PARAGRAPH"] }] } },
+        ]);
+    },
+  );
 
   it("names the limit that a change is past", () => {
     const rows = Array.from({ length: 52 }, (_, index) => operative(`Thanks host ${index};`));
@@ -140,6 +152,15 @@ describe("a text that has changed since the download", () => {
       "READY REPLACE",
       "2.\tAsks donors for kits within ten",
     ],
+    ["the same deletion", { ...NO_THANKS, officers: "our officers" }, NO_THANKS, "IN_TEXT DELETE", "3.\tDecides"],
+    ["another addition at one place", ADDED, { "host;": "host;¶Notes delays;" }, "READY ADD", "Notes delays"],
+    [
+      "a second, similar addition",
+      ADDED,
+      { ...ADDED, "guests;": "guests;¶Welcomes aid;" },
+      "READY ADD",
+      "5.\tWelcomes aid",
+    ],
     ["an addition after a deleted paragraph", NO_THANKS, ADDED, "READY ADD", "3.\tWelcomes"],
     ["an addition after a moved paragraph", THANKS_FIRST, ADDED, "READY ADD", "4.\tWelcomes"],
     ["an item for a deleted paragraph", NO_THANKS, { "host;": "host;¶(a) warmly;" }, "OVERTAKEN ADD", "officers;¶3."],
@@ -155,6 +176,41 @@ describe("a text that has changed since the download", () => {
     const changes = compare(TEXT, edited(own), { current });
     expect(summary(changes)).toBe(expected);
     expect(written(adoptAll(current, changes))).toContain(words);
+  });
+
+  const NATIONAL = { bureaus: "national bureaus" };
+
+  it.each<[string, Edits, Edits]>([
+    ["an insertion", NATIONAL, { kits: "tools" }],
+    ["a deletion", { "busiest ": "" }, { Urges: "Calls on" }],
+    ["a word in a part that was split off", { six: "ten" }, SPLIT],
+    ["a split", SPLIT, { six: "ten" }],
+    ["a title", { posts: "posts in Africa" }, { Border: "Remote" }],
+  ])("does not offer %s again after the meeting has rejected or undone it", (_, own, agreed) => {
+    const proposed = propose(TEXT, compare(TEXT, edited(own)));
+    expect(compare(TEXT, edited(own), { current: after(agreed), proposed })).toMatchObject([{ state: "PROPOSED" }]);
+  });
+
+  it("offers only the further edit of a paragraph, also if it has the same words", () => {
+    const [current, proposed] = [after({ six: "ten" }), propose(TEXT, compare(TEXT, edited(NATIONAL)))];
+    const changes = compare(TEXT, edited({ ...NATIONAL, donors: "national donors" }), { current, proposed });
+    expect(summary(changes)).toBe("PROPOSED REPLACE, READY REPLACE");
+    expect(written(adoptAll(current, changes))).toMatch(/Urges bureaus .* national donors .* ten/);
+  });
+
+  it.each<[string, Edits, Edits, string]>([
+    ["a variant of a new paragraph", ADDED, { ...ADDED, guests: "all guests" }, "Welcomes guests;"],
+    [
+      "the deletion of a joined paragraph",
+      { ";¶3.\tThanks": " and thanks" },
+      NO_THANKS,
+      "training for officers and thanks our host;",
+    ],
+    ["the deletion of a paragraph with another level", { "3.\tThanks": "(c)\tthanks" }, NO_THANKS, "thanks our host;"],
+  ])("shows the present wording for %s", (_, agreed, own, present) => {
+    expect(compare(TEXT, edited(own), { current: after(agreed) })).toMatchObject([
+      { state: "OVERTAKEN", parts: [{ present }] },
+    ]);
   });
 
   it("warns of a new reference whose paragraph has another number now", () => {

@@ -11,6 +11,7 @@ import type { Step } from "./comparison.js";
 import { partsOf } from "./match-rows.rules.js";
 import type { Plan } from "./plan-steps.js";
 import { textAfter } from "./steps.js";
+import { similarParagraphs, successorsOf } from "./successors.rules.js";
 
 /** Carries steps from the downloaded text over to the current one, unless they would undo what has changed between them. */
 export class CarryOver {
@@ -18,6 +19,7 @@ export class CarryOver {
   private readonly texts: readonly string[];
   /** The paragraphs that are new since the download, by their words. */
   private readonly added: ReadonlyMap<string, readonly Paragraph[]>;
+  private readonly successors: ReadonlyMap<string, Paragraph>;
 
   constructor(
     private readonly downloaded: readonly Paragraph[],
@@ -29,6 +31,7 @@ export class CarryOver {
       current.flatMap(({ id }) => (indexes.has(id) ? id : [])),
       indexes,
     );
+    this.successors = successorsOf(downloaded, current);
     this.texts = current.map(({ text }) => text);
     this.added = groupBy(
       current.filter(({ id }) => !indexes.has(id)),
@@ -56,10 +59,35 @@ export class CarryOver {
     return partsOf(old.text, this.texts, this.current.indexOf(now), isNew).map((index) => this.current[index]!);
   }
 
+  /** Returns the other paragraphs in which the words of a new paragraph, or of one that is gone, stand now. */
+  counterparts(step: Step): Paragraph[] {
+    if (step.paragraphId === null) return this.variantsOf(step).flatMap((one) => one ?? []);
+    if (indexOf(this.current).get(step.paragraphId)) return [];
+    const family = withDescendants(this.downloaded, step.paragraphId);
+    const touched = step.kind === AmendmentKind.DELETE ? family : family.slice(0, 1);
+    return [...new Set(touched.flatMap(({ id }) => this.holderOf(id) ?? []))];
+  }
+
+  private holderOf(id: string): Paragraph | undefined {
+    return indexOf(this.current).get(id) ?? this.successors.get(id);
+  }
+
+  /** Returns for each paragraph of an ADD a similar one that was added at its place since the download. */
+  private variantsOf(step: Step): (Paragraph | undefined)[] {
+    const after = this.placeFor(step, { kind: step.paragraphKind!, level: step.levels![0]! });
+    if (after === undefined) return [];
+    const later = this.current
+      .slice(this.current.findIndex(({ id }) => id === after) + 1)
+      .filter(({ kind }) => kind === step.paragraphKind);
+    const end = later.findIndex(({ id }) => this.unmoved.has(id));
+    const added = later.slice(0, end === -1 ? undefined : end).filter(({ id }) => !indexOf(this.downloaded).get(id));
+    return similarParagraphs(splitText(step.text!), added);
+  }
+
   /** Returns null if the step is overtaken, as `move()` and `addition()` do. */
   private deletion(step: Step, { id }: Paragraph): Step[] | null {
     const [then, now] = [withDescendants(this.downloaded, id), withDescendants(this.current, id)];
-    if (now.length === 0) return this.added.has(visibleText(then[0]!.text)) && !this.isRewritten(id) ? null : [];
+    if (now.length === 0) return then.some((one) => this.holderOf(one.id) && !this.isRewritten(one.id)) ? null : [];
     const seen = new Map(then.map((one) => [one.id, one.text]));
     return now.every((one) => seen.get(one.id) === one.text && this.unmoved.has(one.id)) ? [step] : null;
   }
@@ -105,6 +133,7 @@ export class CarryOver {
     const runs: { after: string | null | undefined; texts: string[]; levels: ParagraphLevel[] }[] = [
       { after: this.placeFor(step, { kind: step.paragraphKind!, level: step.levels![0]! }), texts: [], levels: [] },
     ];
+    const variants = this.variantsOf(step);
     for (const [index, text] of splitText(step.text!).entries()) {
       const [run, level] = [runs.at(-1)!, step.levels![index]!];
       const isInNew = run.levels.some((one) => depthOf(one) < depthOf(level));
@@ -113,6 +142,7 @@ export class CarryOver {
         .get(visibleText(text))
         ?.find((one) => one.level === level && indexOf(this.current).parentOf(one) === container);
       if (same && !isInNew) runs.push({ after: same.id, texts: [], levels: [] });
+      else if (variants[index] && !isInNew) return null;
       else {
         run.texts.push(text);
         run.levels.push(level);

@@ -38,6 +38,11 @@ export class ChangeParts {
     };
   }
 
+  overtaken(step: Step): ChangePart {
+    const [part, others] = [this.of(step, this.task.downloaded), this.carryOver.counterparts(step)];
+    return others.length === 0 ? part : { ...part, present: joinText(others.map(({ text }) => text)) };
+  }
+
   private named(id: string | null, text: readonly Paragraph[]): NamedParagraph | null {
     const paragraph = indexOf(text).get(id);
     if (!paragraph) return null;

@@ -3,7 +3,7 @@ import { Refusal } from "../../../platform/kernel/refusal.js";
 import { normalizeText, visibleText } from "../../../platform/kernel/text.js";
 import { requireAmendment } from "../../recommendation/amendments/amendment-input.js";
 import { requireWithinLimits } from "../../recommendation/amendments/amendment-limits.js";
-import { AmendmentKind } from "../../recommendation/amendments/amendment.enums.js";
+import { indexOf } from "../../recommendation/amendments/paragraph-index.rules.js";
 import type { AmendmentChangeInput } from "../../recommendation/amendments/propose-amendment.inputs.js";
 import { withoutTitle } from "../../recommendation/amendments/title.rules.js";
 import { keepTypography } from "../../recommendation/amendments/word-edits.rules.js";
@@ -52,7 +52,10 @@ class Review {
     { rows }: Plan,
   ) {
     this.carryOver = new CarryOver(task.downloaded, task.current, rows);
-    this.earlier = new EarlierProposals(task.current, task.proposed);
+    this.earlier = new EarlierProposals(task.current, task.proposed, (id) => {
+      const old = indexOf(task.downloaded).get(id);
+      return old ? this.carryOver.presentParts(old).map((one) => one.id) : [id];
+    });
     this.parts = new ChangeParts(task, this.carryOver);
   }
 
@@ -64,8 +67,9 @@ class Review {
     // Steps that belong together are carried over whole: half of a join could bring back words that were deleted since.
     const isWhole = carried.every((one) => one.steps.length > 0 && !one.overtaken);
     if (group.length > 1 && !isWhole) return [this.change("OVERTAKEN", group, downloaded)];
-    const isAddition = steps.length === 1 && steps[0]!.kind === AmendmentKind.ADD;
-    const { proposed, rest } = isAddition ? this.earlier.divide(steps[0]!) : { proposed: [], rest: steps };
+    const isDivisible = group.length === 1 && (steps.length === 1 || group[0]!.paragraphId !== null);
+    const divided = steps.map((step) => (isDivisible ? this.earlier.divide(step) : { proposed: [], rest: [step] }));
+    const [proposed, rest] = [divided.flatMap((one) => one.proposed), divided.flatMap((one) => one.rest)];
     const named = [this.change("OVERTAKEN", overtaken, downloaded), this.change("PROPOSED", proposed, current)];
     return [...named.filter(({ parts }) => parts.length > 0), ...this.checked(rest)];
   }
@@ -101,7 +105,8 @@ class Review {
   }
 
   private change(state: FileChange["state"], steps: readonly Step[], text: readonly Paragraph[]): FileChange {
-    return { state, parts: steps.map((step) => this.parts.of(step, text)), input: null, error: null };
+    const parts = steps.map((step) => (state === "OVERTAKEN" ? this.parts.overtaken(step) : this.parts.of(step, text)));
+    return { state, parts, input: null, error: null };
   }
 }
 

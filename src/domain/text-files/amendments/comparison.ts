@@ -43,7 +43,7 @@ export interface ChangePart {
   /** Of the new paragraphs. */
   readonly levels: readonly ParagraphLevel[];
   readonly pieces: readonly DiffPiece[];
-  /** The words of the paragraph if they have changed since the download; empty if it was deleted. */
+  /** The words of the paragraph if they have changed since the download; empty if it was deleted. For ADD: its agreed variant. */
   readonly present: string | null;
   /** Whether it cites a paragraph whose number has changed since the download. */
   readonly hasShiftedReference: boolean;

@@ -22,9 +22,10 @@ export function requireDownloadedVersion(
   if (has("negotiating.tracked") || (marks.length === 0 && has("negotiating.title")))
     refuseFile("AMENDED_FILE_IS_NEGOTIATING_TEXT");
   if (marks.some(({ recommendationId }) => recommendationId !== id)) refuseFile("AMENDED_FILE_OF_OTHER_TEXT");
-  // Pasting one download into another can leave two marks. Compared with the older version, nothing agreed is undone.
-  const oldest = marks.reduce((least, { version }) => Math.min(least, version), Infinity);
-  return oldest <= currentVersion ? oldest : refuseFile("AMENDED_FILE_WITHOUT_VERSION");
+  // Pasting one download into another can leave two marks. Compared with the wrong one, it would undo what was agreed.
+  const version = marks[0]?.version ?? Infinity;
+  if (marks.some((one) => one.version !== version)) refuseFile("AMENDED_FILE_OF_SEVERAL_VERSIONS");
+  return version <= currentVersion ? version : refuseFile("AMENDED_FILE_WITHOUT_VERSION");
 }
 
 export function refuseFile(reason: ErrorReason, code: "BAD_REQUEST" | "LIMIT_EXCEEDED" = "BAD_REQUEST"): never {

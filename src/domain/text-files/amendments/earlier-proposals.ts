@@ -1,22 +1,38 @@
+import { groupBy } from "../../../platform/kernel/group-by.js";
 import { AmendmentKind } from "../../recommendation/amendments/amendment.enums.js";
 import { paragraphBefore } from "../../recommendation/amendments/apply-amendment.rules.js";
 import type { AmendmentChange } from "../../recommendation/amendments/change.rules.js";
 import { effectOf } from "../../recommendation/amendments/duplicates.js";
+import { indexOf } from "../../recommendation/amendments/paragraph-index.rules.js";
+import { applyEdits, type Edit, editsBetween } from "../../recommendation/amendments/word-edits.rules.js";
 import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { joinText, type Paragraph, splitText } from "../../recommendation/paragraphs.rules.js";
 import { depthOf } from "../../recommendation/structure.rules.js";
 import { containerAt } from "./carry-over.js";
 import type { Step } from "./comparison.js";
+import { repeatedEdits } from "./repeated-edits.js";
+import { replacement } from "./steps.js";
 
 /** What a delegation has proposed before, perhaps from an earlier state of the same file. */
 export class EarlierProposals {
   private readonly effects: ReadonlySet<string>;
   private readonly additions: ReadonlySet<string>;
+  private readonly rewordings: ReadonlyMap<string, readonly { readonly change: AmendmentChange }[]>;
 
+  /** `presentIds` returns the parts into which a paragraph was split, or else its own id. */
   constructor(
     private readonly current: readonly Paragraph[],
     proposed: readonly AmendmentChange[],
+    presentIds: (id: string) => string[],
   ) {
+    this.rewordings = groupBy(
+      proposed.flatMap((change) =>
+        change.edits && change.paragraphId && !change.parentId
+          ? presentIds(change.paragraphId).map((id) => ({ id, change }))
+          : [],
+      ),
+      ({ id }) => id,
+    );
     this.effects = new Set(proposed.map((change) => effectOf(current, change)));
     const added = proposed
       .filter(({ kind }) => kind === AmendmentKind.ADD)
@@ -28,11 +44,35 @@ export class EarlierProposals {
   }
 
   has(change: AmendmentChange): boolean {
-    return this.effects.has(effectOf(this.current, change));
+    if (this.effects.has(effectOf(this.current, change))) return true;
+    return !!change.edits?.length && this.repeated(change, change.edits).size === change.edits.length;
   }
 
-  /** Divides an ADD into the paragraphs that are proposed already, and the others. Each is one step or none. */
-  divide(step: Step): { readonly proposed: Step[]; readonly rest: Step[] } {
+  /** Divides a step into the paragraphs or phrases that are proposed already, and the others. Each is one step or none. */
+  divide(step: Step): Divided {
+    if (step.kind === AmendmentKind.ADD) return this.divideParagraphs(step);
+    return step.kind === AmendmentKind.REPLACE ? this.divideWords(step) : { proposed: [], rest: [step] };
+  }
+
+  private divideWords(step: Step): Divided {
+    const paragraph = indexOf(this.current).get(step.paragraphId)!;
+    const edits = editsBetween(paragraph.text, step.text!, 0);
+    const repeated = this.repeated(step, edits);
+    if (repeated.size === 0) return { proposed: [], rest: [step] };
+    const splits = edits.flatMap((edit) => edit.text.match(/\n\n/g)?.map(() => edit) ?? []);
+    const select = (isProposed: boolean): Step[] => {
+      const own = edits.filter((edit) => repeated.has(edit) === isProposed);
+      const levels = step.levels!.filter((_, index) => repeated.has(splits[index]!) === isProposed);
+      return own.length === 0 ? [] : [{ ...step, ...replacement(paragraph, applyEdits(paragraph.text, own), levels) }];
+    };
+    return { proposed: select(true), rest: select(false) };
+  }
+
+  private repeated({ paragraphId, text }: Step | AmendmentChange, edits: readonly Edit[]): Set<Edit> {
+    return new Set(this.rewordings.get(paragraphId!)?.flatMap(({ change }) => repeatedEdits(edits, text!, change)));
+  }
+
+  private divideParagraphs(step: Step): Divided {
     const blocks = this.blocksOf(step.afterParagraphId, step.text!, step.levels!);
     const select = (isProposed: boolean): Step[] => {
       const rows = blocks.filter(({ key }) => this.additions.has(key) === isProposed).flatMap((one) => one.rows);
@@ -61,4 +101,5 @@ export class EarlierProposals {
   }
 }
 
+type Divided = Readonly<Record<"proposed" | "rest", Step[]>>;
 type NewRow = Pick<Paragraph, "text" | "level">;

@@ -121,7 +121,8 @@ function likelyKind({ text, number }: FileRow, level: ParagraphLevel, former?: P
 function withPreambleFirst(edited: readonly EditedParagraph[]): EditedParagraph[] {
   let [score, best, end] = [0, 0, 0];
   for (const [index, { kind, level, sources }] of edited.entries()) {
-    const weight = sources.length > 0 ? edited.length : depthOf(level) > 1 ? 0 : 1;
+    const follows = depthOf(level) > 1 && sources.every((one) => depthOf(one.level) <= 1);
+    const weight = follows ? 0 : sources.length > 0 ? edited.length : 1;
     score += kind === ParagraphKind.PREAMBULAR ? weight : -weight;
     if (score > best || (end === index && end > 0 && depthOf(level) > 1)) [best, end] = [score, index + 1];
   }

@@ -3,7 +3,7 @@ import { paragraphBlock } from "../../documents/contents/paragraph-block.rules.j
 import { printable } from "../../documents/formats/printable.rules.js";
 import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { type Paragraph, splitText } from "../../recommendation/paragraphs.rules.js";
-import { endingOf, isTitle } from "../../recommendation/reading/phrases.rules.js";
+import { endingOf, isLongTitle, isTitle } from "../../recommendation/reading/phrases.rules.js";
 import { levelsOf, type TypedNumber, typedNumbersOf } from "../../recommendation/reading/typed-number.rules.js";
 import type { FileParagraph } from "../file-content.js";
 
@@ -63,7 +63,9 @@ export function shownLevels(rows: readonly FileRow[]): (ParagraphLevel | null)[]
 
 function rowOf({ text, number: automatic, style }: FileParagraph): FileRow {
   const whole = normalizeText(text);
-  const typed = typedNumber(whole);
+  // "I. Petrov is appointed;" begins with a name, and "I. Measures" with the number of a heading.
+  const isName = INITIAL.test(whole) && !style?.startsWith("heading") && (!!automatic || !isLongTitle(whole));
+  const typed = isName ? null : typedNumber(whole);
   const number = typed ?? (automatic ? typedNumber(`${automatic.label}\t`) : null);
   const words = typed?.rest ?? whole.replace(PREAMBULAR_NUMBER, "");
   let formatted = style?.startsWith("heading") && !typed && isTitle(words) ? ParagraphLevel.HEADING : null;
@@ -73,6 +75,7 @@ function rowOf({ text, number: automatic, style }: FileParagraph): FileRow {
   return { text: words, whole, number, formatted };
 }
 
+const INITIAL = /^[A-Z]\.[^\S\t\n]+\p{L}/u;
 const BIS = String.raw`(?:bis|ter|quater|quinquies|sexies|مكرر\u064b?ا?\u064b?)`;
 /** "2 bis", "2. bis", "OP2bis:", "(a bis)" and "(a) bis". */
 const INSERTED_NUMBER = new RegExp(

@@ -81,7 +81,7 @@ export function partsOf(
   return parts.sort((one, other) => one - other);
 }
 
-function countsOf(text: string): Map<string, number> {
+export function countsOf(text: string): Map<string, number> {
   const counts = new Map<string, number>();
   for (const word of wordsOf(visibleText(text).toLowerCase())) counts.set(word, (counts.get(word) ?? 0) + 1);
   return counts;
