@@ -41,6 +41,7 @@ describe("an edited clean text", () => {
     ["a line above the title", { Border: "From Kenya¶Border" }, "", "Border posts¶Recalling"],
     ["shifted and deleted numbers", { "3.\t": "7) ", "4.\t": "" }, "", "3.\tThanks our host;¶4.\tDecides"],
     ["a number without its words", { "Thanks our host;": "" }, "READY DELETE", "3.\tDecides"],
+    ["a further bullet", { "our host;": "our host\n• here¶• there" }, "READY REPLACE", "host\n• here\n• there¶"],
     ["a new reason", { "plan,": "plan,¶Aware of risks," }, "READY ADD", "¶Aware of risks,¶1."],
     ["an item without a letter", { "officers;": "officers;¶delays;" }, "READY ADD", "(c)\tdelays;"],
     ["an inserted letter", { "¶(b)": "¶(a bis) delays;¶(b)" }, "READY ADD", "(b)\tdelays;"],

@@ -3,6 +3,7 @@ import { paragraphBlock } from "../../documents/contents/paragraph-block.rules.j
 import { printable } from "../../documents/formats/printable.rules.js";
 import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { type Paragraph, splitText } from "../../recommendation/paragraphs.rules.js";
+import { hasBullet } from "../../recommendation/reading/lines.rules.js";
 import { endingOf, isLongTitle, isTitle } from "../../recommendation/reading/phrases.rules.js";
 import { levelsOf, type TypedNumber, typedNumbersOf } from "../../recommendation/reading/typed-number.rules.js";
 import type { FileParagraph } from "../file-content.js";
@@ -31,9 +32,20 @@ export function fileRows(paragraphs: readonly FileParagraph[], printed: readonly
   const parts = paragraphs.flatMap((one) =>
     keepsBlankLines ? one : splitText(one.text).map((text, index) => (index === 0 ? { ...one, text } : { text })),
   );
+  const hasBulletParagraphs = printed.some(({ whole }) => hasBullet(whole));
   const rows: FileRow[] = [];
   for (const row of parts.map(rowOf)) {
     const last = rows.at(-1);
+    // Bullets are lines of their paragraph, but in Word people begin the next one with Enter.
+    if (
+      last &&
+      !hasBulletParagraphs &&
+      hasBullet(row.whole) &&
+      hasBullet(last.text.slice(last.text.lastIndexOf("\n") + 1))
+    ) {
+      rows.push({ ...rows.pop()!, text: `${last.text}\n${row.whole}`, whole: `${last.whole}\n${row.whole}` });
+      continue;
+    }
     const isTitleOfAnnex =
       last?.text === "" && last.number?.ordinals.ANNEX && !row.number && !unchanged.has(last.whole);
     rows.push(isTitleOfAnnex ? rowOf({ text: `${rows.pop()!.whole}\n${row.whole}` }) : row);
