@@ -9,7 +9,7 @@ import { describeInBrowser, openEnvironment, type TestEnvironment } from "./envi
 const EDITS = {
   "Connecting border": "Connecting remote",
   "Urges bureaus": "Invites bureaus",
-  "six months;": "two months;¶6 bis. Requests a yearly report;",
+  "six months;": "two months;¶6 bis. Requests a yearly report:¶(a) On posts;",
   "Thanks the host country for its hospitality;": "",
 };
 
@@ -38,6 +38,7 @@ describeInBrowser("amendments from Word", () => {
     });
     await button(page, "Amend in Word").click();
     await editAndUpload(page);
+    await page.getByText(/^New: .*Sub-paragraph\W?$/).waitFor();
     await page.getByRole("checkbox", { name: /Delete/ }).uncheck();
     await room.table.asChair("agreeAmendment", { amendmentId: await room.replace("sn", 6, "six", "ten") });
     await button(page, /Propose singly/).click();
@@ -48,7 +49,7 @@ describeInBrowser("amendments from Word", () => {
     expect((await room.read("amendments { text }")).amendments.slice(1)).toEqual([
       { text: "Connecting remote posts" },
       { text: "Invites bureaus to connect their busiest border posts to the network within ten months;" },
-      { text: "Requests a yearly report;" },
+      { text: expect.stringMatching(/^Requests a yearly report:\s[^]*On posts;$/) },
     ]);
     await page.close();
   });

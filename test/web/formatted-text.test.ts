@@ -43,6 +43,7 @@ describeInBrowser("formatted text", () => {
   const field = () => page.locator("textarea").first();
   const title = () => page.locator("form input:visible");
   const note = () => page.locator(".paste-note");
+  const warning = () => page.locator(".text-file > [role=alert]");
   const press = (name: string | RegExp) => page.getByRole("button", { name }).first().press("Enter");
   const expectField = (value: string) => expectValue(() => field().inputValue(), value);
   const expectLabels = (labels: readonly string[]) =>
@@ -78,6 +79,13 @@ describeInBrowser("formatted text", () => {
   async function openTranslation(id: string, to: string, options: Visit = {}): Promise<void> {
     const { data } = await roundTable.chair.send("{ conferences { nodes { id } } }");
     await visit("demo-secretariat", `/conference/${data.conferences.nodes[0].id}/texts/${id}/${to}`, options);
+  }
+
+  async function filed(id: string, locale: string): Promise<string[]> {
+    const fields = `currentVersion { paragraphs(locale: ${locale}) { text } }`;
+    return (await recommendationOf(roundTable.chair, id, fields)).currentVersion.paragraphs.map(
+      ({ text }: any) => text,
+    );
   }
 
   it("leaves out struck words also without a network, and has a way back", async () => {
@@ -161,6 +169,15 @@ describeInBrowser("formatted text", () => {
     expect(await title().inputValue()).toBe("Stolen boats and engines");
     await page.reload();
     await expectText(page.locator(".file-report"), /resolution-en.docx[^]*tracked changes/);
+    const read = await field().inputValue();
+    await field().press("Tab");
+    await press("Insert at the cursor");
+    await expectText(page.locator(".file-report .problem"), "First put the cursor");
+    await expectField(read);
+    await field().press("Control+End");
+    await press("Insert at the cursor");
+    await expectField(`${read} six`);
+    await expectCount(page.locator(".file-report .problem"), 0);
     await page.getByText("Footnotes (1)").press("Enter");
     await press("Add at the end");
     await page.getByText(/^Title block/).press("Enter");
@@ -197,11 +214,13 @@ describeInBrowser("formatted text", () => {
     await title().fill("عنواني");
     await field().fill("نصي");
     await page.locator(".file-drop > div button").press("Enter");
-    await page.locator(".text-file > [role=alert]").waitFor();
+    await warning().waitFor();
     await expectField("نصي");
     await expectUsable("the question");
     await press("استبدل النص");
     await expectCount(page.locator(".read-row"), 10);
+    await press("أدرج عند المؤشر");
+    await expectText(page.locator(".file-report .problem"), "ضع المؤشر");
     expect(await title().inputValue()).toBe("عنواني");
   });
 
@@ -227,6 +246,29 @@ describeInBrowser("formatted text", () => {
     await expectUsable("matching on a phone");
   });
 
+  it("holds back a file in another language, and files the right one after a visit to another page", async () => {
+    const id = await propose(ORIGINAL.map((one) => one.replace("step", "deed")));
+    await openTranslation(id, "ar");
+    await choose("resolution-fr.docx");
+    await expectText(warning(), "in French, not in Arabic");
+    await press("Do not use the file");
+    await expectText(page.locator(".translation-languages"), "0 of 10");
+    await choose("resolution-ar.docx");
+    await expectCount(page.locator(".both-done svg"), 11);
+    await expectCount(warning(), 0);
+    await page.getByRole("link", { name: "Overview" }).click();
+    await expectCount(page.locator(".translation"), 0);
+    await page.goBack();
+    await page.getByRole("button", { name: "File the translation" }).waitFor();
+    await page.locator(".both-open").last().click();
+    await expectText(page.locator(".translation-file"), /Still open: .?Paragraph .?3/);
+    await page.reload();
+    await press("File the translation");
+    await press("Yes, it is checked");
+    await page.getByText("This translation is checked.").waitFor();
+    expect(await filed(id, "AR")).toEqual(ORIGINAL.map(() => expect.stringMatching(/^\p{Script=Arabic}/u)));
+  });
+
   it("lets the secretariat mend a file with a paragraph too many, and keep what is typed", async () => {
     const id = await propose(ORIGINAL.toSpliced(2, 1));
     await openTranslation(id, "fr");
@@ -246,14 +288,7 @@ describeInBrowser("formatted text", () => {
     await page.locator(".translation-file button").click();
     await page.locator("dialog .is-main").click();
     await expectCount(page.locator(".file-report"), 0);
-    const { currentVersion } = await recommendationOf(
-      roundTable.chair,
-      id,
-      "currentVersion { paragraphs(locale: FR) { text } }",
-    );
-    expect(currentVersion.paragraphs.map(({ text }: any) => text).join("|")).toMatch(
-      /^La Conférence,\|Rappelant[^|]* Convaincue[^|]*\|Exhorte/,
-    );
+    expect((await filed(id, "FR")).join("|")).toMatch(/^La Conférence,\|Rappelant[^|]* Convaincue[^|]*\|Exhorte/);
   });
 
   it("offers a translator the paragraph of a file that has the number of the task", async () => {
@@ -264,7 +299,11 @@ describeInBrowser("formatted text", () => {
     await page.keyboard.press("Escape");
     await press(/Urges act 2;.*French/);
     await pasteFromPage(field(), "Les <s>vieux</s> navires");
+    await choose("resolution-es.docx");
+    await expectText(warning(), "in Spanish, not in French");
     await choose("resolution-fr.pdf");
+    await page.getByRole("region", { name: /resolution-fr/ }).waitFor();
+    await expectCount(warning(), 0);
     await press("Use these words");
     expect(await field().inputValue()).toMatch(/bateaux volés/i);
     await expectUsable("the desk");

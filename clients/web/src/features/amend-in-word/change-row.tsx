@@ -55,7 +55,7 @@ function Words({ part, state, language }: { part: ChangePart; state: FileChange[
       </p>
       {levels.some((level) => level !== "PARAGRAPH") && (
         <p className="small quiet">
-          {t("inWord.levels", { levels: list(levels.map((level) => t(`reading.level.${level}`))) })}
+          {t("inWord.levels", { levels: list(levels.map((level) => t(`inWord.level.${level}`))) })}
         </p>
       )}
       {state === "READY" && present !== null && <p className="small quiet">{t("inWord.carried")}</p>}

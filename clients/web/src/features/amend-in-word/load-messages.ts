@@ -1,6 +1,6 @@
 import { loadMessages } from "../../messages/messages.js";
 
 export async function withWordMessages<Module>(module: Promise<Module>): Promise<Module> {
-  await Promise.all((["amendInWord", "files", "reading", "upload"] as const).map(loadMessages));
+  await Promise.all((["amendInWord", "files", "upload"] as const).map(loadMessages));
   return module;
 }

@@ -9,6 +9,7 @@ export const FILE_NOTES = [
   "STRUCK_WORDS",
   "HIDDEN_TEXT",
   "PICTURES",
+  "TABLE",
   "PAGES_WITHOUT_TEXT",
   "CHECK_HYPHENS",
   "CHECK_WORDS",

@@ -2,10 +2,10 @@ import { type ReactNode, useRef } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import type { DraftField } from "../../parts/use-draft.js";
-import { insertAtCursor } from "../pasting/replace-text.js";
 import { type Corrected, withParagraphs } from "../reading/corrections.js";
 import type { CorrectedText } from "../reading/use-corrected-text.js";
 import { FileReport } from "./file-report.js";
+import { InsertButton, useInsert } from "./insert-button.js";
 import { type ReadFile, type Report, reportOf, type SetApart, useStoredFile } from "./read-file.js";
 import { SmallButton } from "./small-button.js";
 import { TextFileDrop } from "./text-file-drop.js";
@@ -32,7 +32,7 @@ export function TextFromFile({ title, text, locale, isLocked, children }: TextFr
   const [stored, store] = useStoredFile<Stored>(text.name);
   const { waiting, report, taken = [] } = stored ?? {};
   const root = useRef<HTMLDivElement>(null);
-  const field = (): HTMLTextAreaElement => root.current!.querySelector("textarea")!;
+  const insert = useInsert(() => root.current!.querySelector("textarea"));
   const write = (next: Corrected): void => {
     text.write(next.text);
     text.correct(next.corrections, next.text);
@@ -51,13 +51,13 @@ export function TextFromFile({ title, text, locale, isLocked, children }: TextFr
     requestAnimationFrame(() => showReport(root.current));
   };
   const take = (piece: SetApart, index: number): void => {
-    if (piece.kind === "STRUCK") return insertAtCursor(field(), piece.text);
     write(withPiece(text, piece, report!.setApart.slice(0, index)));
     store({ ...stored, taken: [...taken, index] });
   };
   const actions = (piece: SetApart, index: number): ReactNode => {
+    if (piece.kind === "STRUCK") return <InsertButton words={piece.text} insert={insert} isOff={isLocked} />;
     const isTaken = taken.includes(index) && text.text.includes(piece.text);
-    const label = piece.kind === "STRUCK" ? "atCursor" : piece.kind === "TITLE_BLOCK" ? "atStart" : "atEnd";
+    const label = piece.kind === "TITLE_BLOCK" ? "atStart" : "atEnd";
     return (
       <SmallButton
         message={`textFile.${isTaken ? "taken" : label}`}

@@ -1,6 +1,7 @@
 import { type RefObject, useState } from "react";
-import { insertAtCursor } from "../../features/pasting/replace-text.js";
 import { FileReport } from "../../features/text-file/file-report.js";
+import { InsertButton, useInsert } from "../../features/text-file/insert-button.js";
+import { LanguageWarning } from "../../features/text-file/language-warning.js";
 import { type FileParagraph, type Report, reportOf, useStoredFile } from "../../features/text-file/read-file.js";
 import { SmallButton } from "../../features/text-file/small-button.js";
 import { TextFileDrop } from "../../features/text-file/text-file-drop.js";
@@ -25,6 +26,7 @@ export function ParagraphFromFile({ task, field, typed, onUse }: ParagraphFromFi
   const [file, store] = useStoredFile<Stored>(`desk ${task.symbol} ${task.locale}`);
   const [chosen, choose] = useState<number | null>(null);
   const [replaced, setReplaced] = useState<string | null>(null);
+  const insert = useInsert(() => field.current);
   const options = file ? [{ label: null, text: file.title ?? "" }, ...file.paragraphs] : [];
   const index = chosen ?? (file ? placeOf(task, file.paragraphs) : -1);
   const words = options[index]?.text ?? "";
@@ -42,6 +44,7 @@ export function ParagraphFromFile({ task, field, typed, onUse }: ParagraphFromFi
       />
       {file && (
         <>
+          <LanguageWarning paragraphs={file.paragraphs} wanted={task.locale} />
           <div className="panel text-file">
             <label>
               {t("textFile.paragraph")}
@@ -65,12 +68,7 @@ export function ParagraphFromFile({ task, field, typed, onUse }: ParagraphFromFi
               <SmallButton message="textFile.keep" onPress={() => (field.current!.focus(), store(null))} />
             </p>
           </div>
-          <FileReport
-            report={file}
-            actions={({ text }) => (
-              <SmallButton message="textFile.atCursor" onPress={() => insertAtCursor(field.current!, text)} />
-            )}
-          />
+          <FileReport report={file} actions={({ text }) => <InsertButton words={text} insert={insert} />} />
         </>
       )}
     </div>

@@ -1,14 +1,14 @@
-import { type ReactNode, useRef, useState } from "react";
+import { type ReactNode, useRef } from "react";
 import type { Locale } from "../../../api/generated/types.js";
-import { insertAtCursor } from "../../../features/pasting/replace-text.js";
 import { FileReport } from "../../../features/text-file/file-report.js";
+import { InsertButton, useInsert } from "../../../features/text-file/insert-button.js";
+import { languageOf, LanguageWarning } from "../../../features/text-file/language-warning.js";
 import { MatchingList } from "../../../features/text-file/matching-list.js";
 import type { Matched } from "../../../features/text-file/matching.js";
 import { type ReadFile, type Report, reportOf, useStoredFile } from "../../../features/text-file/read-file.js";
 import { SmallButton } from "../../../features/text-file/small-button.js";
 import { TextFileDrop } from "../../../features/text-file/text-file-drop.js";
 import { t } from "../../../messages/messages.js";
-import { Problem } from "../../../parts/problem.js";
 import { filledFrom, type Row, type TypedTranslation } from "./translation.js";
 
 interface TranslationFromFileProps {
@@ -28,11 +28,11 @@ interface Stored extends Report {
   readonly isFilled: boolean;
 }
 
-/** Fills a translation from a file: at once if that replaces nothing and has the shape of the original, or else after a review. */
+/** Fills a translation from a file: at once if that replaces nothing and its shape and language fit, or else after a review. */
 export function TranslationFromFile({ name, rows, from, to, onFill, children }: TranslationFromFileProps) {
   const [file, store] = useStoredFile<Stored>(name);
-  const [needsField, setNeedsField] = useState(false);
   const root = useRef<HTMLDivElement>(null);
+  const insert = useInsert(() => root.current!.querySelector("textarea"));
   const paragraphs = rows.slice(1);
   const fill = (source: Stored, replaces: boolean): void => {
     onFill(filledFrom(rows, [source.title ?? "", ...source.matched.map(({ text }) => text)], replaces));
@@ -48,24 +48,17 @@ export function TranslationFromFile({ name, rows, from, to, onFill, children }: 
       translation.trim() === "" &&
       one.paragraphs[index]!.level === level &&
       (one.paragraphs[index]!.kind === "PREAMBULAR") === isPreambular;
-    if (one.paragraphs.length === paragraphs.length && paragraphs.every(fits)) fill(next, false);
+    const hasShape = one.paragraphs.length === paragraphs.length && paragraphs.every(fits);
+    if (hasShape && languageOf(one.paragraphs, to) === to) fill(next, false);
     else store(next);
-  };
-  const take = (words: string): void => {
-    const field = root.current!.querySelector("textarea");
-    setNeedsField(!field);
-    if (field) insertAtCursor(field, words);
   };
   const keepFocus = (): void => root.current!.querySelector("button")!.focus();
   return (
     <div className="text-file" ref={root}>
       <TextFileDrop locale={to} onRead={read} />
+      {file && <LanguageWarning paragraphs={file.matched} wanted={to} />}
       {file && (
-        <FileReport
-          report={file}
-          actions={({ text }) => <SmallButton message="textFile.atCursor" onPress={() => take(text)} />}
-        >
-          <Problem message={needsField ? t("textFile.needsField") : null} />
+        <FileReport report={file} actions={({ text }) => <InsertButton words={text} insert={insert} />}>
           <p className="row-of-buttons">
             {file.isFilled && t("textFile.filled")}
             <SmallButton

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { Locale } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { TranslationRow } from "./translation-row.js";
+import { labelOf, TranslationRow } from "./translation-row.js";
 import { nextRow, type Row, type Typed } from "./translation.js";
 
 interface RowsProps {
@@ -70,9 +70,12 @@ export function Rows({ rows, isEditable, write, onReplace, children, ...language
           {children}
         </div>
       ) : (
-        editable.length > 0 && (
+        open && (
           <div className="translation-file">
-            <p className="quiet">{t("translate.then")}</p>
+            <p className="quiet">
+              {t("translate.stillOpen", { paragraph: labelOf(open), button: t("translate.next") })}{" "}
+              {t("translate.then")}
+            </p>
           </div>
         )
       )}
