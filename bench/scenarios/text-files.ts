@@ -1,3 +1,6 @@
+import { once } from "node:events";
+import { type IncomingMessage, request } from "node:http";
+import { text } from "node:stream/consumers";
 import { docxOf, longFile, swellingPdf } from "../../test/support/built-files.js";
 import { DemoClient, openRoundTables } from "../demo-client.js";
 import { withDemoDatabase } from "../demo-database.js";
@@ -82,13 +85,12 @@ async function refuseDuringVotes(
 async function uploadTime(client: DemoClient, file: Buffer, status: number): Promise<number> {
   const headers = { authorization: `Bearer ${await client.token("demo-secretariat")}` };
   const startedAt = performance.now();
-  const response = await fetch(new URL("/text-files", client.url), {
-    method: "POST",
-    headers,
-    body: new Uint8Array(file),
-  });
-  const answer = await response.text();
-  if (response.status !== status) throw new Error(`A file got status ${response.status}: ${answer.slice(0, 200)}`);
+  // `fetch` would copy the file several times, and so delay the votes that this process sends.
+  const sent = request(new URL("/text-files", client.url), { method: "POST", headers }).end(file);
+  const [[response]] = await Promise.all([once(sent, "response") as Promise<[IncomingMessage]>, once(sent, "finish")]);
+  const answer = await text(response);
+  if (response.statusCode !== status)
+    throw new Error(`A file got status ${response.statusCode}: ${answer.slice(0, 200)}`);
   return performance.now() - startedAt;
 }
 
