@@ -1,4 +1,5 @@
 import { expect, it } from "@jest/globals";
+import { LineJoiner } from "../../src/domain/text-files/pdf/line-joiner.js";
 import { pageOf } from "../../src/domain/text-files/pdf/page-lines.rules.js";
 import { pdfContent } from "../../src/domain/text-files/pdf/pdf-content.js";
 import { line, longFile, pdfOf } from "../support/built-files.js";
@@ -37,6 +38,97 @@ it("joins a sentence and a footnote across pages, and keeps a power", async () =
     "1. Urges the bureaus of the region to follow the plan and to watch an area of 5 km² around every harbour.",
   ]);
   expect(apart).toEqual(["FOOTNOTE 2 See the records.", "PAGE_HEAD HM/5/3 1/2", "PAGE_HEAD HM/5/3 2/2"]);
+});
+
+/** A line in which what stands between two "^" is raised. */
+function marked(text, y, size = 10) {
+  const parts = text.split("^").map((part, at) => `/Plain ${at % 2 ? "6 Tf 3.5" : `${size} Tf 0`} Ts (${part}) Tj`);
+  return `BT 72 ${842 - y} Td ${parts.join(" ")} ET `;
+}
+const ruleAt = (y) => `72 ${842 - y} 140 0.5 re f `;
+
+it.each([
+  ["2", "the plan^2^ for 10^2^ boats, 40 ft^2^ and ^2^/3 of all", "the plan for 10² boats, 40 ft² and ²/3 of all"],
+  ["2", "the plan^2^ for 10^-2^ or 10^-6^ grams", "the plan for 10⁻² or 10⁻⁶ grams"],
+  ["2", "Goal 10^2^ of the plan", "Goal 10 of the plan"],
+  ["2", "the plan of May 1^st2^ again", "the plan of May 1st again"],
+  ["a", "the plan^a^ of the 2^nd^ meeting", "the plan of the 2nd meeting"],
+  ["ii", "the plan^ii^ of M^me^ Roux", "the plan of Mme Roux"],
+])("removes only the mark of footnote %s from “%s”", async (mark, typed, words) => {
+  const page = marked(`Adopts ${typed}.`, 200) + ruleAt(690) + marked(`^${mark}^ See it.`, 705, 8);
+  expect(await read(pdfOf([page]))).toMatchObject({ text: `Adopts ${words}.`, apart: [`FOOTNOTE ${mark} See it.`] });
+});
+
+it.each([
+  ["*", 8, "*"],
+  ["*", 10, "*"],
+  ["^a^", 8, "ᵃ"],
+])("goes on with the text below a table's note %s in %i points", async (mark, size, shown) => {
+  const table = block(["1. Approves these shares:"]) + marked(`Kenya${mark}`, 220) + line("12", 300, 220) + ruleAt(226);
+  const page = table + marked(`${mark} For now.`, 240, size) + block(["2. Decides not to create a fund."], 270);
+  const { lines, apart } = await read(pdfOf([page]));
+  expect(lines.join("\n")).toBe(
+    `1. Approves these shares:\nKenya${shown}\t12\n${shown} For now.\n2. Decides not to create a fund.`,
+  );
+  expect(apart).toEqual([]);
+});
+
+it.each([
+  ["Article", 82],
+  ["Phase", 300],
+])("takes neither “%s 2” nor rows of figures for page heads", async (word, firstY) => {
+  const pages = [1, 2, 3].map((page) => {
+    const y = page === 1 ? firstY : 82;
+    const rows = [724, 740].map((at) => line(`${at + 5 * page}`, 72, at) + line(`${at * page}`, 300, at));
+    const body = line(`${word} ${page}`, 72, y, 10, "Bold") + block(["The bureaus pay these sums:"], y + 24);
+    return (
+      (page === 1 ? block(["The Meeting,"], y - 20) : "") + body + rows.join("") + line(`Plan, sheet ${page}`, 72, 760)
+    );
+  });
+  expect((await read(pdfOf(pages))).apart).toEqual([1, 2, 3].map((page) => `PAGE_HEAD Plan, sheet ${page}`));
+});
+
+it.each([
+  [[1, 2, 3, 4, 5], "1 2 3 4 5"],
+  [[2, 4], "2 4"],
+])("sets the line numbers %j apart", async (numbers, listed) => {
+  const typed = [
+    "1. Urges all bureaus of the region to send their",
+    "kits to the harbours of the coast in the coming",
+    "months;",
+    "2. Thanks the host.",
+  ];
+  const margin = numbers.map((one) => line(`${one}`, 52, 188 + 12 * one)).join("");
+  expect(await read(pdfOf([block(typed) + margin]))).toMatchObject({
+    lines: [typed.slice(0, 3).join(" "), typed[3]],
+    apart: [`PAGE_HEAD ${listed}`],
+  });
+});
+
+it("sets line numbers apart that begin anew in a footnote", async () => {
+  const body = block(["Urges all bureaus of the region to send their"]) + marked("kits.^1^", 212);
+  const margin = line("1", 52, 200) + line("2", 52, 212) + line("1", 52, 705);
+  const { apart } = await read(pdfOf([body + margin + ruleAt(690) + marked("^1^ See the list.", 705, 8)]));
+  expect(apart).toEqual(["FOOTNOTE 1 See the list.", "PAGE_HEAD 1 2 1"]);
+});
+
+it("takes no numbers of paragraphs for line numbers", async () => {
+  const words = block(["Urges all bureaus of the region to send their", "kits;", "Thanks the host."]);
+  expect((await read(pdfOf([words + line("1", 52, 200) + line("2", 52, 224)]))).apart).toEqual([]);
+});
+
+it("keeps the brackets of a disputed figure at the start of a line", async () => {
+  const typed = ["Decides to raise the share of each bureau by", "[2.5] per cent."];
+  expect((await read(pdfOf([block(typed)]))).text).toBe(typed.join(" "));
+});
+
+it.each([
+  ["el plan —como se dijo—|para todos", "el plan —como se dijo— para todos"],
+  ["the plan—as agreed—|for all", "the plan—as agreed—for all"],
+  ["a medium-|to long-term plan", "a medium- to long-term plan"],
+  ["el proyecto y el proyec-|to de ley", "el proyecto y el proyecto de ley"],
+])("joins the lines %s", (typed, joined) => {
+  expect(new LineJoiner(typed.split("|")).join(typed.split("|"))).toBe(joined);
 });
 
 it("takes no line of the body for a page head because it is repeated", async () => {

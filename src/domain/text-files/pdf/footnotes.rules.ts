@@ -1,4 +1,6 @@
-import { raised } from "../visible-text.rules.js";
+import { endingOf, opensParagraph } from "../../recommendation/reading/phrases.rules.js";
+import { labelOf } from "./line-label.rules.js";
+import { MARK } from "./marks.rules.js";
 import { type Line, type Page, RAISED } from "./page-lines.rules.js";
 
 export interface Footnote {
@@ -8,8 +10,7 @@ export interface Footnote {
 }
 
 const TYPED_RULE = /^[_—–ـ-]{5,}$/u;
-const FIRST_MARK = /^[(\ufff9]{0,2}(\p{Nd}{1,3}|[*†‡]+)(?!\p{Nd})/u;
-const MARK = /\p{Nd}+|[*†‡]+/gu;
+const FIRST_MARK = /^[(\ufff9]{0,2}(\p{Nd}{1,3}|[*†‡]+|(?<=\ufff9\(?)[a-z]+)(?!\p{Nd})/u;
 
 /** Divides pages without heads into the lines of the body and the footnotes. `size`: that of the body's type. */
 export function splitFootnotes(pages: readonly Page[], size: number): { body: Line[][]; footnotes: Footnote[] } {
@@ -19,7 +20,8 @@ export function splitFootnotes(pages: readonly Page[], size: number): { body: Li
     const lastLarge = lines.findLastIndex((line) => line.size > 0.95 * size && /\p{L}{2}/u.test(line.text));
     const mayGoOn = footnotes.at(-1)?.lines.at(-1)!.page === page.number - 1;
     const start = lines.findIndex((line, index) => {
-      if (index <= lastLarge) return isBelowRule(page, index) && startsFootnote(line, page);
+      if (index <= lastLarge)
+        return isBelowRule(page, index) && startsFootnote(line, page) && !isAboveBody(page, index);
       if (TYPED_RULE.test(line.text)) return index + 1 < lines.length;
       if (startsFootnote(line, page)) return true;
       return (
@@ -50,24 +52,19 @@ export function startsFootnote(line: Line, { lines }: Page): boolean {
   return above !== undefined && (line.size < above.size || !/^\s?[.)-]/.test(line.text.slice(typed.length)));
 }
 
+/** Whether the text goes on below a note, as it does below that of a table. */
+function isAboveBody({ lines }: Page, index: number): boolean {
+  return lines.slice(index + 1).some(({ text, size }) => {
+    if (size > lines[index]!.size + 0.5 && (endingOf(text) !== null || text.split(" ").length > 6)) return true;
+    const label = labelOf(text);
+    return label !== null && opensParagraph(text.slice(label.length).trimStart());
+  });
+}
+
 /** A rule closer to the line above underlines it. */
 function isBelowRule({ lines, rules }: Page, index: number): boolean {
   const [above, line] = [lines[index - 1], lines[index]!];
   if (!above) return false;
   const isBetween = (y: number): boolean => y > above.y + 0.3 * above.size && y < line.y - 0.6 * line.size;
   return TYPED_RULE.test(above.text) || rules.some(({ y, left, right }) => isBetween(y) && right - left > 40);
-}
-
-/** Removes the marks of these footnotes from a text. Other raised figures stay, as does the one in "km²". */
-export function withoutMarks(text: string, marks: ReadonlySet<string>): string {
-  return text.replace(
-    / ?(\()?\ufff9([^\ufffb]*)\ufffb(\))?/gu,
-    (all, open: string = "", figures: string, close: string = "", at: number) => {
-      const isPower = /(?<!\p{L})[kc]?m$/u.test(text.slice(Math.max(0, at - 3), at));
-      const isMark = !isPower && (figures.match(MARK) ?? []).every((one) => marks.has(one));
-      if (!isMark) return all.replace(RAISED, raised(figures));
-      const space = all.startsWith(" ") && /[\p{L}\p{Nd}]/u.test(text[at + all.length] ?? "") ? " " : "";
-      return space + (open && close ? "" : open + close);
-    },
-  );
 }

@@ -1,6 +1,11 @@
 import { guessHyphen, spellingsOf } from "../../recommendation/reading/hyphens.rules.js";
 
-const DIVIDED = /(?<![\p{L}\p{M}])([\p{L}\p{M}]+)[-‐]\n(?!(?:and|or|et|ou|y|o) )(\p{Ll}[\p{L}\p{M}]*)/gu;
+/** A line break that is no space, unlike those in "short- and long-term" and "medium- to long-term". */
+const TIGHT_BREAK = String.raw`\n(?!(?:and|or|et|ou|y|o) |to \p{L}+-\p{L})`;
+const DIVIDED = new RegExp(String.raw`(?<![\p{L}\p{M}])([\p{L}\p{M}]+)[-‐]${TIGHT_BREAK}(\p{Ll}[\p{L}\p{M}]*)`, "gu");
+const BREAK_AFTER_SIGN = new RegExp(String.raw`(?<=\S[-‐‑–—/])${TIGHT_BREAK}|(?<=\p{L}/)\n`, "gu");
+/** Spanish has spaces outside the dashes —like this— and none inside. */
+const ASIDE = /(\s[—–]\p{L}[^—–]*[—–])\n/gu;
 
 /**
  * Joins the lines of paragraphs. Word processors seldom divide words, so a hyphen at the end of a line stays, unless the
@@ -30,7 +35,8 @@ export class LineJoiner {
         if (!this.spellings.has(word.toLowerCase())) this.doubtful.push(word);
         return word;
       })
-      .replace(/(?<=\S[-‐‑–—/])\n(?!(?:and|or|et|ou|y|o) )|(?<=\p{L}\/)\n/gu, "")
+      .replace(ASIDE, "$1 ")
+      .replace(BREAK_AFTER_SIGN, "")
       .replaceAll("\n", " ");
   }
 }

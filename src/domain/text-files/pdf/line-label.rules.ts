@@ -1,5 +1,8 @@
 import { hasBullet } from "../../recommendation/reading/lines.rules.js";
+import { endingOf, opensParagraph } from "../../recommendation/reading/phrases.rules.js";
 import { typedNumbersOf } from "../../recommendation/reading/typed-number.rules.js";
+import { GAP } from "../visible-text.rules.js";
+import type { Line } from "./page-lines.rules.js";
 
 /** Returns what may be the number or the bullet at the start of a line, also within a quotation; null if there is none. */
 export function labelOf(text: string): string | null {
@@ -9,9 +12,16 @@ export function labelOf(text: string): string | null {
   return number ? quote + number.prefix.trimEnd() : null;
 }
 
-/** Beside tracked changes, LibreOffice prints the former number of a paragraph in brackets: "3.[2.]", or "[2.]" alone. */
-export function withoutFormerLabel(text: string): string {
+/**
+ * Beside tracked changes, LibreOffice prints the former number of a paragraph in brackets: "3.[2.]", or "[2.]" alone.
+ * Within a sentence, brackets mark what is not agreed. `before`: the line above.
+ */
+export function withoutFormerLabel(text: string, before: Line | undefined): string {
   const [all, present, former] = /^([^\s[]{0,9})\[([^\]]{2,9})\]\s?/.exec(text) ?? [];
-  const isLabel = (one: string): boolean => one === "" || labelOf(one) === one;
-  return all && isLabel(present!) && isLabel(former!) ? `${present || former} ${text.slice(all.length)}` : text;
+  if (!all) return text;
+  const rest = text.slice(all.length);
+  const isAfterEnd = !before || before.isBold || before.text.endsWith(GAP) || endingOf(before.text) !== null;
+  const begins = isAfterEnd || all.endsWith("\t") || rest.startsWith(GAP) || opensParagraph(rest);
+  const isLabel = (one: string): boolean => (one === "" ? begins : labelOf(one) === one);
+  return isLabel(present!) && isLabel(former!) ? `${present || former} ${rest}` : text;
 }

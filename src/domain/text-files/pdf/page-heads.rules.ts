@@ -1,4 +1,10 @@
-import { endingOf, opensParagraph, startsInLowerCase } from "../../recommendation/reading/phrases.rules.js";
+import { groupBy } from "../../../platform/kernel/group-by.js";
+import {
+  announcesReference,
+  endingOf,
+  opensParagraph,
+  startsInLowerCase,
+} from "../../recommendation/reading/phrases.rules.js";
 import { startsFootnote } from "./footnotes.rules.js";
 import { labelOf } from "./line-label.rules.js";
 import type { Line, Page } from "./page-lines.rules.js";
@@ -15,13 +21,11 @@ export function pageHeadsOf(pages: readonly Page[], size: number): Set<Line> {
     { page, lines: page.lines.slice(0, MAX_LINES + 1), edge: 0 },
     { page, lines: page.lines.slice(-MAX_LINES - 1).reverse(), edge: page.height },
   ]);
-  const alike = new Map<string, Line[]>();
-  for (const line of new Set(edges.flatMap(({ lines }) => lines))) {
-    const shape = shapeOf(line);
-    if (!alike.has(shape)) alike.set(shape, []);
-    alike.get(shape)!.push(line);
-  }
-  const repeats = (line: Line): number => alike.get(shapeOf(line))!.filter(({ y }) => Math.abs(y - line.y) < 3).length;
+  const counts = countRepeats(
+    [...new Set(edges.flatMap(({ lines, edge }) => lines.filter(({ y }) => Math.abs(y - edge) <= MARGIN)))],
+    pages.flatMap(({ lines, height }) => lines.filter(({ y }) => y > MARGIN && y < height - MARGIN)),
+  );
+  const repeats = (line: Line): number => counts.get(line)!;
   return new Set(
     edges.flatMap(({ page, lines, edge }) => {
       /** `gap`: from the innermost line of the head to the next one. */
@@ -43,6 +47,34 @@ export function pageHeadsOf(pages: readonly Page[], size: number): Set<Line> {
       return [];
     }),
   );
+}
+
+/**
+ * Counts how often each line in the margins stands at its height. Only the number of the page may differ: headings such
+ * as "Article 2" and the rows of a table are no repeats.
+ */
+function countRepeats(outer: readonly Line[], inner: readonly Line[]): Map<Line, number> {
+  const innerShapes = new Set(inner.filter(({ text }) => /\p{Nd}/u.test(text)).map(shapeOf));
+  const counts = new Map<Line, number>();
+  for (const [shape, lines] of groupBy(outer, shapeOf)) {
+    const mayCountPages = !innerShapes.has(shape) && !(/^# \S+$/.test(shape) && announcesReference(shape));
+    const alike = lines.map((line) => ({ line, numbers: numbersIn(line) }));
+    for (const { line, numbers } of alike) {
+      const repeats = alike.filter((other) => {
+        if (Math.abs(other.line.y - line.y) >= 3) return false;
+        const step = mayCountPages ? other.line.page - line.page : 0;
+        return [...numbers].every((one) => other.numbers.has(one) || other.numbers.has(one + step));
+      });
+      counts.set(line, repeats.length);
+    }
+  }
+  return counts;
+}
+
+/** The last four bits of a Western or Arabic digit are its value. */
+function numbersIn({ text }: Line): Set<number> {
+  const western = text.replace(/\p{Nd}/gu, (digit) => String(digit.charCodeAt(0) % 16));
+  return new Set(western.match(/\d+/g)?.map(Number));
 }
 
 /** The same for the heads of left and right pages, which have their parts in opposite order. */

@@ -22,6 +22,7 @@ export interface Line extends Cell {
   /** The parts between wide gaps. In `text`, a tab stands between them. */
   readonly cells: readonly Cell[];
   readonly firstWordWidth: number;
+  readonly secondWord: Omit<Cell, "text"> | undefined;
   readonly isBold: boolean;
   readonly isArtifact: boolean;
   readonly struck: readonly string[];
@@ -34,7 +35,7 @@ export interface Cell {
   readonly right: number;
 }
 
-/** Small raised figures. Only the footnotes of the whole file tell whether they are marks. */
+/** Small raised figures and letters. Only the footnotes of the whole file tell whether they are marks. */
 export const RAISED = /\ufff9([^\ufffb]*)\ufffb/gu;
 
 /** A glyph, or the space between two. */
@@ -156,7 +157,7 @@ function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces, col
     if (isSpace(text)) space = /[\u00a0\u202f]/.test(text) ? text : " ";
     // A glyph that is drawn twice looks bold.
     if (isSpace(text) || (last?.text === text && left - last.left < 0.25 * (right - left))) continue;
-    const isRaised = glyph.size < 0.87 * size && y - glyph.y > 0.15 * size && /^[\p{Nd}*†‡,()]$/u.test(text);
+    const isRaised = glyph.size < 0.87 * size && y - glyph.y > 0.15 * size && /^[\p{Nd}a-z*†‡,()−–-]$/u.test(text);
     const isStruck = through.some((rule) => rule.left < middleOf(glyph) && middleOf(glyph) < rule.right);
     const look = isStruck ? "struck" : isRaised ? "raised" : "plain";
     if (last && left - last.right > 0.05 * size && columns.some((x) => Math.abs(x - left) < 0.05))
@@ -172,10 +173,16 @@ function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces, col
   const gaps = spaces.filter((width) => width > wide);
   if (gaps.length > 1 && gaps.every((width) => width < 3 * size && Math.abs(width - gaps[0]!) < 0.05 * size))
     return pieces;
-  return pieces.map((one) => (isSpace(one.text) && one.right - one.left > wide ? { ...one, text: "\t" } : one));
+  return pieces.map((one) =>
+    isSpace(one.text) && one.right - one.left > wide
+      ? { ...one, text: "\t", look: one.look === "struck" ? "struck" : "plain" }
+      : one,
+  );
 }
 
-function wordsOf(pieces: readonly Piece[]): Pick<Line, keyof Cell | "cells" | "firstWordWidth" | "struck"> {
+function wordsOf(
+  pieces: readonly Piece[],
+): Pick<Line, keyof Cell | "cells" | "firstWordWidth" | "secondWord" | "struck"> {
   const cells = [{ text: "", left: Infinity, right: 0 }];
   const struck: string[] = [];
   for (const [index, { text, left, right, look }] of pieces.entries()) {
@@ -192,13 +199,14 @@ function wordsOf(pieces: readonly Piece[]): Pick<Line, keyof Cell | "cells" | "f
   }
   for (const cell of cells) cell.text = cleaned(cell.text);
   const [{ left }, { right }] = [cells[0]!, cells.at(-1)!];
-  const firstWordWidth = (pieces.find(({ text }) => text === " " || text === "\t")?.left ?? right) - left;
+  const [first, second] = pieces.filter(({ text }) => text === " " || text === "\t");
   return {
     text: cells.map(({ text }) => text).join("\t"),
     left,
     right,
     cells,
-    firstWordWidth,
+    firstWordWidth: (first?.left ?? right) - left,
+    secondWord: first && { left: first.right, right: second?.left ?? right },
     struck: struck.map(cleaned),
   };
 }

@@ -36,7 +36,9 @@ export function groupLines(pages: readonly (readonly Line[])[]): Line[][] {
 
 /** Whether a line is a row of a table: it has a wide gap, and not only after its number. */
 export function isRow({ cells }: Line): boolean {
-  return cells.length > 2 || (cells.length === 2 && !/^\S{0,9}(?: bis| ter| )?[^\p{L}\s]$|^\S$/u.test(cells[0]!.text));
+  if (cells.length !== 2) return cells.length > 2;
+  const first = cells[0]!.text.replace(/(?<=\p{L})(?:[*†‡]+|\ufff9[^\ufffb]*\ufffb)$/u, "");
+  return !/^\S{0,9}(?: bis| ter| )?[^\p{L}\s]$|^\S$/u.test(first);
 }
 
 function layoutOf(pages: readonly (readonly Line[])[]): Layout {

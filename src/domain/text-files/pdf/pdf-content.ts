@@ -4,9 +4,11 @@ import { FileRefused } from "../file-refused.js";
 import { closeGaps } from "../visible-text.rules.js";
 import { hasMirroredBrackets, isGarbledArabic, mirrorBrackets } from "./arabic.rules.js";
 import { hasColumns } from "./columns.rules.js";
-import { splitFootnotes, withoutMarks } from "./footnotes.rules.js";
+import { splitFootnotes } from "./footnotes.rules.js";
 import { LineJoiner } from "./line-joiner.js";
 import { labelOf, withoutFormerLabel } from "./line-label.rules.js";
+import { splitLineNumbers } from "./line-numbers.rules.js";
+import { markRemover, withPlainLetters } from "./marks.rules.js";
 import { pageHeadsOf } from "./page-heads.rules.js";
 import { type Line, type Page, RAISED } from "./page-lines.rules.js";
 import { groupLines, isRow } from "./paragraph-breaks.rules.js";
@@ -15,16 +17,19 @@ import { usualSize } from "./usual.rules.js";
 
 /** Finds the paragraphs on the pages of a PDF, and what stands beside them. Throws `FileRefused`. */
 export function pdfContent(drawn: readonly Page[]): Pick<FileContent, "paragraphs" | "setApart" | "notes"> {
-  const pages = withTrueBrackets(drawn.map((page) => ({ ...page, lines: withEmptyCells(page.lines) })));
+  const { pages: plain, numbers } = splitLineNumbers(withPlainLetters(drawn));
+  const pages = withTrueBrackets(plain.map((page) => ({ ...page, lines: withEmptyCells(page.lines) })));
   const lines = pages.flatMap((page) => page.lines);
   const size = bodySize(lines);
   const heads = pageHeadsOf(pages, size);
   const inner = pages.map((page) => ({ ...page, lines: page.lines.filter((line) => !heads.has(line)) }));
   const { body, footnotes } = splitFootnotes(inner, size);
   requireTrusted(pages, body);
-  const marks = new Set(footnotes.map(({ mark }) => mark));
+  const withoutMarks = markRemover(new Set(footnotes.map(({ mark }) => mark)), body.flat());
   const joiner = new LineJoiner(lines.map(({ text }) => text));
-  const cleaned = (line: Line): Line => ({ ...line, text: withoutFormerLabel(withoutMarks(line.text, marks)) });
+  let before: Line | undefined;
+  const cleaned = (line: Line): Line =>
+    (before = { ...line, text: withoutFormerLabel(withoutMarks(line.text), before) });
   const groups = groupLines(body.map((own) => own.map(cleaned)));
   const paragraphs = groups.map((group) => paragraphOf(group, joiner, size)).filter(({ text }) => text !== "");
   const struck = lines.flatMap((line) => line.struck);
@@ -43,6 +48,7 @@ export function pdfContent(drawn: readonly Page[]): Pick<FileContent, "paragraph
       text: textOf(one.lines).replace(/^\p{Nd}+(?=\p{L})/u, "$& "),
     })),
     ...lines.filter((line) => heads.has(line)).map((line): SetApart => ({ kind: "PAGE_HEAD", text: textOf([line]) })),
+    ...numbers.map((text): SetApart => ({ kind: "PAGE_HEAD", text })),
     ...struck.map((text): SetApart => ({ kind: "STRUCK", text })),
   ];
   return { paragraphs, setApart, notes };

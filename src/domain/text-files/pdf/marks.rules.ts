@@ -1,0 +1,57 @@
+import { raised } from "../visible-text.rules.js";
+import { type Cell, type Line, type Page, RAISED } from "./page-lines.rules.js";
+
+export const MARK = /\p{Nd}+|[*†‡]+|[a-z]+/gu;
+const FIRST_LETTERS = /^\(?\ufff9\(?([a-z]|[ivx]{2,5})\)?\ufffb/u;
+const RAISED_LETTERS = "ᵃᵇᶜᵈᵉᶠᵍʰⁱʲᵏˡᵐⁿᵒᵖqʳˢᵗᵘᵛʷˣʸᶻ";
+
+/** Lowers raised letters, as in "1st" and "Mme", unless a line begins with them, as a note does with its mark. */
+export function withPlainLetters(pages: readonly Page[]): Page[] {
+  const marks = new Set(pages.flatMap(({ lines }) => lines.map(({ text }) => FIRST_LETTERS.exec(text)?.[1])));
+  const lowered = <Part extends Cell>(part: Part): Part => ({
+    ...part,
+    text: part.text
+      .replace(RAISED, (run) => run.replace(/[a-z]+/g, (one) => (marks.has(one) ? one : `\ufffb${one}\ufff9`)))
+      .replace(/\ufff9([\s–-]*)\ufffb/g, "$1"),
+  });
+  return pages.map((page) => ({
+    ...page,
+    lines: page.lines.map((line) => ({ ...lowered(line), cells: line.cells.map(lowered) })),
+  }));
+}
+
+/**
+ * Returns a function that removes the marks of footnotes from a line. Everything else stays raised. What looks like a
+ * power or a fraction is a mark only if its footnote has no other one in the body.
+ */
+export function markRemover(marks: ReadonlySet<string>, body: readonly Line[]): (text: string) => string {
+  const clear = new Set(
+    body.flatMap(({ text }) =>
+      [...text.matchAll(RAISED)].flatMap(({ 0: run, index }) =>
+        mayBeNumber(text, index, index + run.length) ? [] : (run.match(MARK) ?? []),
+      ),
+    ),
+  );
+  return (text) =>
+    text.replace(
+      / ?(\()?\ufff9([^\ufffb]*)\ufffb(\))?/gu,
+      (all, open: string = "", run: string, close: string = "", at: number) => {
+        const isPower = /^[-−–]/.test(run) || /(?<!\p{L})[kcdm]?m$/u.test(text.slice(Math.max(0, at - 3), at));
+        const isDoubtful = mayBeNumber(text, at, at + all.length);
+        const isMark = (one: string): boolean => marks.has(one) && !(isDoubtful && clear.has(one));
+        if (isPower || !(run.match(MARK) ?? []).every(isMark)) return all.replace(RAISED, inRaisedType(run));
+        const space = all.startsWith(" ") && /[\p{L}\p{Nd}]/u.test(text[at + all.length] ?? "") ? " " : "";
+        return space + (open && close ? "" : open + close);
+      },
+    );
+}
+
+/** Whether what is raised between two places stands as in "10²", "x²", "ft²" or "²/3". */
+function mayBeNumber(text: string, start: number, end: number): boolean {
+  const [before, after] = [text.slice(Math.max(0, start - 4), start), text.slice(end, end + 2)];
+  return /(?:^|[\s\d(×·/])(?:[a-z]|[kcdm]m|ft|yd|mi)$|(?:^|[\s(×x·])(?:\d|10)$/.test(before) || /^[/⁄]\d/.test(after);
+}
+
+function inRaisedType(run: string): string {
+  return raised(run.replace("–", "-")).replace(/[a-z]/g, (letter) => RAISED_LETTERS[parseInt(letter, 36) - 10]!);
+}
