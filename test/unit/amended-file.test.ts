@@ -162,6 +162,16 @@ describe("a text that has changed since the download", () => {
       "READY ADD",
       "5.\tWelcomes aid",
     ],
+    ...[
+      ["train customs officers", "READY ADD", "train customs"],
+      ["publish a list of stolen cars", "OVERTAKEN ADD", "boats;¶5.\tDecides"],
+    ].map(([words, state, result]): [string, Edits, Edits, string, string] => [
+      `an addition with the same opening, to ${words}`,
+      { "host;": "host;¶Requests the General Secretariat to publish a list of stolen boats;" },
+      { "host;": `host;¶Requests the General Secretariat to ${words};` },
+      state!,
+      result!,
+    ]),
     ["an addition after a deleted paragraph", NO_THANKS, ADDED, "READY ADD", "3.\tWelcomes"],
     ["an addition after a moved paragraph", THANKS_FIRST, ADDED, "READY ADD", "4.\tWelcomes"],
     ["an item for a deleted paragraph", NO_THANKS, { "host;": "host;¶(a) warmly;" }, "OVERTAKEN ADD", "officers;¶3."],

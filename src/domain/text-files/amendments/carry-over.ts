@@ -11,7 +11,7 @@ import type { Step } from "./comparison.js";
 import { partsOf } from "./match-rows.rules.js";
 import type { Plan } from "./plan-steps.js";
 import { textAfter } from "./steps.js";
-import { similarParagraphs, successorsOf } from "./successors.rules.js";
+import { successorsOf, variantsAmong } from "./successors.rules.js";
 
 /** Carries steps from the downloaded text over to the current one, unless they would undo what has changed between them. */
 export class CarryOver {
@@ -81,7 +81,7 @@ export class CarryOver {
       .filter(({ kind }) => kind === step.paragraphKind);
     const end = later.findIndex(({ id }) => this.unmoved.has(id));
     const added = later.slice(0, end === -1 ? undefined : end).filter(({ id }) => !indexOf(this.downloaded).get(id));
-    return similarParagraphs(splitText(step.text!), added);
+    return variantsAmong(splitText(step.text!), added);
   }
 
   /** Returns null if the step is overtaken, as `move()` and `addition()` do. */

@@ -1,10 +1,22 @@
 import { indexOf } from "../../recommendation/amendments/paragraph-index.rules.js";
 import { pairTexts } from "../../recommendation/pair-texts.rules.js";
 import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
+import { similarity, wordsOf } from "../../recommendation/word-diff.rules.js";
 import { countsOf } from "./match-rows.rules.js";
 
+/** Like `similarParagraphs()`, but a common opening such as "Requests the General Secretariat to" is not enough. */
+export function variantsAmong(texts: readonly string[], among: readonly Paragraph[]): (Paragraph | undefined)[] {
+  return similarParagraphs(texts, among).map((found, index) => {
+    if (!found) return undefined;
+    const [own, other] = [wordsOf(texts[index]!.toLowerCase()), wordsOf(found.text.toLowerCase())];
+    const start = own.findIndex((word, at) => word !== other[at]);
+    if (start === -1 || start === other.length || similarity(own, other) >= 0.75) return found;
+    return similarity(own.slice(start), other.slice(start)) >= 0.4 ? found : undefined;
+  });
+}
+
 /** Returns for each text the paragraph that is most like it, if any. None is taken twice. */
-export function similarParagraphs(texts: readonly string[], among: readonly Paragraph[]): (Paragraph | undefined)[] {
+function similarParagraphs(texts: readonly string[], among: readonly Paragraph[]): (Paragraph | undefined)[] {
   return pairTexts(
     among.map(({ text }) => text.toLowerCase()),
     texts.map((text) => text.toLowerCase()),
