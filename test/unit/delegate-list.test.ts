@@ -258,6 +258,15 @@ describe("a file with a list of delegates", () => {
     ]);
   });
 
+  it("asks about a misspelt country if every country has a further cell", () => {
+    const lines = ["Name,E-mail", "Kenya,k@x.org", "Ada Banda,a@x.org", "Untied States,us@x.org", "John Doe,j@x.org"];
+    const answers = { countryFromAbove: true, functions: new Map([["", "ADVISER" as const]]) };
+    const countries = new Map([["Kenya", "KE"]]);
+    expect(peopleOn(lines, { ...answers, countries }).at(-1)).toBe("5 ? John Doe ADVISER");
+    countries.set("Untied States", "US");
+    expect(peopleOn(lines, { ...answers, countries })).toEqual(["3 KE Ada Banda ADVISER", "5 US John Doe ADVISER"]);
+  });
+
   it("asks about a country among the names if the countries have a column, because it can be a person", () => {
     const lines = ["Country,Name,Function", "Kenya,Ada,Head", ",France,", ",John,Delegate"];
     const answers = { countryFromAbove: true, functions: new Map([["", "ADVISER" as const]]) };

@@ -153,6 +153,7 @@ class PeopleReader {
         above = { texts: [name], isDoubtful: true };
         ofSheet &&= above;
         if (this.countries.isAnsweredOtherwise(name, country)) {
+          hasLinesAmongNames = true;
           linesWithoutName.push(number);
           continue;
         }
