@@ -27,8 +27,19 @@ describe.each(["\n", "\n\n"])("with %j between paragraphs", (gap) => {
     "1. يعتمد:|الجزء الأول الموظفون|الجزء الثاني السفر|2. يشكر المضيف.",
     "1. Approves:|In euros|Part I Policy|Section 1 Staff|Part II Law|Section 2 Courts|2. Thanks.",
     "1. Elects:|A. Smith, Kenya;|B. Lee, Peru;|2. Thanks.",
+    "1. Elects:|A. Smith;|B. Lee;|2. Thanks.",
+    "1. Decides to appoint as auditors:|A. Smith, and|B. Lee.",
+    "1. Élit :|A. Dupont ;|B. Le Roux ;|C. Morel ;|2. Remercie.",
+    "1. Nombra a:|A. García López;|B. Ruiz;|2. Agradece.",
     "1. Approves the grades:|A|B|2. Thanks.",
   ])("keeps the words of %s", (lines) => expect(printed(lines)).toBe(lines));
+
+  it.each(["1. Funds:|A. Training;|B. Boats.", "1. Appoints:|A. Two auditors;|B. One clerk."])(
+    "finds the list in %s",
+    (lines) => {
+      expect(printed(lines)).toBe(lines.replace("A.", "(a)").replace("B.", "(b)"));
+    },
+  );
 
   it("tells cited sections from those of the text", () => {
     const cited = "1. Approves:|Section 1 Staff|Section 2 Travel";

@@ -1,5 +1,5 @@
 import type { Line } from "./lines.rules.js";
-import { endingOf, isFormula, isTitle, opensParagraph, startsInLowerCase } from "./phrases.rules.js";
+import { announcesNames, endingOf, isFormula, isTitle, opensParagraph, startsInLowerCase } from "./phrases.rules.js";
 
 /** The style of a capital that can begin a paragraph, but stays in its words. */
 export const INITIAL = "initial";
@@ -9,6 +9,7 @@ const NAME_AND_COUNTRY = new RegExp(
   String.raw`^${NAME}(?:\s${NAME}){0,3}(?:\s\((?:\p{Lu}\p{Ll}|[ء-ي])[^()\d]{1,60}\)|,(?:\s${NAME}){1,4}\s?[,;]?$)`,
   "u",
 );
+const NAME_ALONE = new RegExp(String.raw`^${NAME}(?:\s${NAME}){0,2}\s?[,;]?(?:\s(?:and|et|y))?$`, "u");
 
 /** Keeps the initial of a name, as in "A. Smith", and a figure, as in "1.1 tonnes", from becoming structure. */
 export function withoutInitials(lines: readonly Line[]): Line[] {
@@ -61,7 +62,10 @@ function listedCapitals(lines: readonly Line[]): Set<number> {
     const [first, last] = [run[0]!, run.at(-1)!];
     if (run.length === 1) return isOnlyHeading(lines, first);
     if (last - first >= run.length) return true; // Names follow each other at once.
-    return !isStray(first - 1) && !isStray(last + 1) && !run.every((at) => NAME_AND_COUNTRY.test(wordsOf(at)));
+    // The initials of four people do not follow the alphabet by chance.
+    const isAnnounced = run.length < 4 && isAfterColon(first) && announcesNames(lines[first - 1]!.text);
+    const isName = (words: string): boolean => NAME_AND_COUNTRY.test(words) || (isAnnounced && NAME_ALONE.test(words));
+    return !isStray(first - 1) && !isStray(last + 1) && !run.map(wordsOf).every(isName);
   };
   return new Set(runs.filter(isList).flat());
 }

@@ -36,6 +36,9 @@ assemblee|reunion|comite|conseil|chefs|delegues|table ronde|groupe|asamblea|conf
 delegados|mesa redonda|grupo|جمعية|مؤتمر|اجتماع|لجنة|مجلس|رؤساء|مشارك|مائدة`;
 const BEFORE_REFERENCE = `(?:sub-?)?paragraphs?|articles?|rules?|sections?|items?|goals?|annex|(?:sous-)?paragraphes?|alineas?|points?|annexe|
 parrafos?|apartados?|incisos?|articulos?|anexo|[وبل]?ا?ل?(?:فقرة|فقرتين|فقرات|مادة|فرعية|بند)`;
+const BEFORE_NAMES = `(?:re-?)?(?:elect|appoint)s?|(?:nominate|designate|thank|congratulate)s?|persons|candidates|chairs|rapporteurs|
+(?:re)?eli(?:t|re|sent)|(?:nomme|designe|remercie|felicite)(?:r|nt)?|personnes|candidats|presidents|
+(?:re)?el(?:igen?|egir)|(?:nombra|designa|agradece|felicita)[nr]?|personas|candidatos|(?:vice)?presidentes|relatores`;
 
 const oneOf = (words: string): string => `(?:${words.replaceAll("\n", "")})`;
 const opening = (words: string): RegExp =>
@@ -46,6 +49,7 @@ const OPENS_PREAMBULAR_IN_CAPITALS = opening(PREAMBULAR_IN_CAPITALS);
 const OPENS_OPERATIVE_IN_CAPITALS = opening(OPERATIVE_IN_CAPITALS);
 const NAMES_BODY = new RegExp(`^(?:(?:the|we,?|l[ae]s?|el|los|ف?ان) |l['’]|ال).{0,60}${oneOf(fold(BODIES))}`, "u");
 const ANNOUNCES_REFERENCE = new RegExp(`(?<!\\p{L})${oneOf(BEFORE_REFERENCE)}$`, "u");
+const ANNOUNCES_NAMES = new RegExp(`(?<!\\p{L})${oneOf(BEFORE_NAMES)}(?!\\p{L})`, "u");
 
 const FOOTNOTE_MARK = String.raw`\s?(?:\[[\p{Nd}a-z]{1,4}\]|\(\p{Nd}{1,3}\)|[¹²³⁰⁴-⁹⁽⁾*†‡]{1,5})|\s\p{Nd}{1,3}\/`;
 const AFTER_SIGN = String.raw`(?:\p{Nd}{1,2}\/?)?(?:\s?["”’»)\]]|${FOOTNOTE_MARK}){0,4}(?:\s(?:and|or|et|ou|y|o|و|أو))?`;
@@ -86,6 +90,9 @@ export const opensParagraph = (text: string): boolean =>
 
 /** Whether a number after this text is a reference, as after "in paragraph". */
 export const announcesReference = (text: string): boolean => ANNOUNCES_REFERENCE.test(fold(text.slice(-30)));
+
+/** Whether people may be listed after this text, as after "Elects as Vice-Chairs:". */
+export const announcesNames = (text: string): boolean => ANNOUNCES_NAMES.test(fold(text.slice(-300)));
 
 /** Whether a text ends with a word with which no sentence or title can end. */
 export const breaksOff = (text: string): boolean =>
