@@ -1,6 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import type { Locale } from "../../clients/web/src/api/generated/types.js";
 import {
+  filledFrom,
   lostTexts,
   nextRow,
   rowsOf as rowsWhere,
@@ -54,6 +55,16 @@ describe("a translation", () => {
       ["Recommandent un calendrier ;", true],
     ]);
     expect(nextRow(rows, null)).toBeNull();
+  });
+
+  it("leaves a paragraph from a file open if its original was revised after the file was read", () => {
+    const originals = rowsOf(textWith(), "EN", "FR", {}).map(({ original }) => original);
+    const revised = textWith("Recommend no calendar;");
+    const typed = filledFrom(rowsOf(revised, "EN", "FR", {}), ["", "Les cheffes,", "Recommandent"], originals, true);
+    expect(rowsOf(revised, "EN", "FR", typed).slice(1)).toMatchObject([
+      { translation: "Les cheffes,", isDone: true },
+      { translation: "Recommandent", translatedFrom: "Recommend one calendar;", isDone: false },
+    ]);
   });
 
   it("has a title once one is filed, even if it reads the same as the original", () => {

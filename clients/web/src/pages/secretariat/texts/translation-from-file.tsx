@@ -25,6 +25,7 @@ interface TranslationFromFileProps {
 
 interface Stored extends Report {
   readonly matched: readonly Matched[];
+  readonly originals?: readonly string[];
   readonly isFilled: boolean;
 }
 
@@ -34,14 +35,17 @@ export function TranslationFromFile({ name, rows, from, to, onFill, children }: 
   const root = useRef<HTMLDivElement>(null);
   const insert = useInsert(() => root.current!.querySelector("textarea"));
   const paragraphs = rows.slice(1);
+  const originals = rows.map(({ original }) => original);
   const fill = (source: Stored, replaces: boolean): void => {
-    onFill(filledFrom(rows, [source.title ?? "", ...source.matched.map(({ text }) => text)], replaces));
+    const texts = [source.title ?? "", ...source.matched.map(({ text }) => text)];
+    onFill(filledFrom(rows, texts, source.originals ?? originals, replaces));
     store({ ...source, isFilled: true });
   };
   const read = (one: ReadFile): void => {
     const next = {
       ...reportOf(one),
       matched: one.paragraphs.map(({ label, text }) => ({ label, text })),
+      originals,
       isFilled: false,
     };
     const fits = ({ level, isPreambular, translation }: Row, index: number): boolean =>

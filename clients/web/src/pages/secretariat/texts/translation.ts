@@ -132,13 +132,21 @@ export function nextRow(rows: readonly Row[], key: string | null): Row | null {
   return rows.slice(place + 1).find(isLeft) ?? rows.find(isLeft) ?? null;
 }
 
-/** Returns what a file enters into the rows, with one text for each. It never replaces a title, and an empty text nothing. */
-export function filledFrom(rows: readonly Row[], texts: readonly string[], replaces: boolean): TypedTranslation {
+/**
+ * Returns what a file enters into the rows, with one text for each. It never replaces a title, and an empty text nothing.
+ * `originals`: those of the rows when the file was read. A row that has another one by now stays open.
+ */
+export function filledFrom(
+  rows: readonly Row[],
+  texts: readonly string[],
+  originals: readonly string[],
+  replaces: boolean,
+): TypedTranslation {
   return Object.fromEntries(
-    rows.flatMap(({ key, translation, original, filed }, index) => {
+    rows.flatMap(({ key, translation, filed }, index) => {
       const text = texts[index]?.trim();
       const isFree = translation.trim() === "" || (replaces && key !== TITLE);
-      return text && isFree ? [[key, { text, original, seen: filed, isDone: true }]] : [];
+      return text && isFree ? [[key, { text, original: originals[index] ?? "", seen: filed, isDone: true }]] : [];
     }),
   );
 }
