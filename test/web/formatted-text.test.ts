@@ -213,6 +213,8 @@ describeInBrowser("formatted text", () => {
     await problem.waitFor();
     await title().fill("عنواني");
     await field().fill("نصي");
+    const busy = { status: 503, json: { errors: [{ extensions: { code: "UNAVAILABLE" } }] } };
+    await page.route("**/text-files?*", (route) => route.fulfill(busy), { times: 1 });
     await page.locator(".file-drop > div button").press("Enter");
     await warning().waitFor();
     await expectField("نصي");

@@ -1,3 +1,4 @@
+import { pauseAfter } from "../../../sdk/store-timing.js";
 import type { Session } from "./session.js";
 
 export type FileResponse<Result> =
@@ -23,9 +24,19 @@ interface Upload {
 
 /** How long an upload may make no progress, in milliseconds. It includes the time in which the server reads the file. */
 const SILENCE_LIMIT = 120_000;
+/** A server reads one file at a time, and turns away those that have waited too long. */
+const MAX_ATTEMPTS = 5;
 
 /** Posts a file to a route that answers with JSON. Never throws: a cancelled upload is `unanswered`. */
 export async function postFile<Result>(session: Session, upload: Upload): Promise<FileResponse<Result>> {
+  for (let attempt = 1; ; attempt += 1) {
+    const response = await postOnce<Result>(session, upload);
+    if (response.kind !== "refused" || response.status !== 503 || attempt === MAX_ATTEMPTS) return response;
+    await new Promise((resolve) => setTimeout(resolve, pauseAfter(attempt)));
+  }
+}
+
+async function postOnce<Result>(session: Session, upload: Upload): Promise<FileResponse<Result>> {
   try {
     const token = await session.token(false);
     let request = await send(upload, token);
