@@ -30,11 +30,16 @@ it("no prepared statement of a sitting reads a whole table when the database has
   await chair.run("Room", { roundTableId: id });
   const unread = "query ($id: ID!) { roundTable(id: $id) { agendaItems { unreadCount } } }";
   expect((await chair.send(unread, { id })).data.roundTable.agendaItems[0].unreadCount).toBe(heads.size);
+  const kept =
+    "query ($id: ID!) { recommendation(id: $id) { currentVersion { languages { keptAfterCorrection { text } } } } }";
+  expect((await chair.send(kept, { id: recommendationId })).errors).toBeUndefined();
   await watch.until(2 * heads.size);
   await waitForCompleteTrail(server, conference.id);
   const logged = server.logged.filter((line) => line.includes('"statement"')).map((line) => JSON.parse(line));
   const statements = new Set<string>(logged.filter(({ name }) => name).map(({ statement }) => statement));
   expect(statements.size).toBeGreaterThan(40);
+  // Every phone needs this one with each text, and it is slow to plan.
+  expect([...statements].filter((one) => one.includes('"presentOriginal"'))).toHaveLength(1);
 
   const client = new pg.Client({ connectionString: server.databaseUrl });
   await client.connect();
