@@ -53,6 +53,7 @@ it.each([
   ["2", "Goal 10^2^ of the plan", "Goal 10 of the plan"],
   ["2", "the plan of May 1^st2^ again", "the plan of May 1st again"],
   ["a", "the plan^a^ of the 2^nd^ meeting", "the plan of the 2nd meeting"],
+  ["e", "le plan^e^ de la 21^e^ session", "le plan de la 21ᵉ session"],
   ["ii", "the plan^ii^ of M^me^ Roux", "the plan of Mme Roux"],
 ])("removes only the mark of footnote %s from “%s”", async (mark, typed, words) => {
   const page = marked(`Adopts ${typed}.`, 200) + ruleAt(690) + marked(`^${mark}^ See it.`, 705, 8);
@@ -117,10 +118,13 @@ it("takes no numbers of paragraphs for line numbers", async () => {
   expect((await read(pdfOf([words + line("1", 52, 200) + line("2", 52, 224)]))).apart).toEqual([]);
 });
 
-it("keeps the brackets of a disputed figure at the start of a line", async () => {
-  const typed = ["Decides to raise the share of each bureau by", "[2.5] per cent."];
-  expect((await read(pdfOf([block(typed)]))).text).toBe(typed.join(" "));
-});
+it.each(["by", "by, at most,", "as follows:"])(
+  "keeps the brackets of a disputed figure on the line after “%s”",
+  async (end) => {
+    const typed = [`Decides to raise the share of each bureau ${end}`, "[2.5] per cent."];
+    expect((await read(pdfOf([block(typed)]))).text).toBe(typed.join(" "));
+  },
+);
 
 it.each([
   ["el plan —como se dijo—|para todos", "el plan —como se dijo— para todos"],

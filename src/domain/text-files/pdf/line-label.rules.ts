@@ -1,5 +1,5 @@
 import { hasBullet } from "../../recommendation/reading/lines.rules.js";
-import { endingOf, opensParagraph } from "../../recommendation/reading/phrases.rules.js";
+import { endingOf, opensParagraph, startsInLowerCase } from "../../recommendation/reading/phrases.rules.js";
 import { typedNumbersOf } from "../../recommendation/reading/typed-number.rules.js";
 import { GAP } from "../visible-text.rules.js";
 import type { Line } from "./page-lines.rules.js";
@@ -21,7 +21,8 @@ export function withoutFormerLabel(text: string, before: Line | undefined): stri
   if (!all) return text;
   const rest = text.slice(all.length);
   const isAfterEnd = !before || before.isBold || before.text.endsWith(GAP) || endingOf(before.text) !== null;
-  const begins = isAfterEnd || all.endsWith("\t") || rest.startsWith(GAP) || opensParagraph(rest);
+  const isFigure = /\d$/.test(former!) && startsInLowerCase(rest);
+  const begins = (isAfterEnd && !isFigure) || all.endsWith("\t") || rest.startsWith(GAP) || opensParagraph(rest);
   const isLabel = (one: string): boolean => (one === "" ? begins : labelOf(one) === one);
   return isLabel(present!) && isLabel(former!) ? `${present || former} ${rest}` : text;
 }

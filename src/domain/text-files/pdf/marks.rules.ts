@@ -46,9 +46,10 @@ export function markRemover(marks: ReadonlySet<string>, body: readonly Line[]): 
     );
 }
 
-/** Whether what is raised between two places stands as in "10²", "x²", "ft²" or "²/3". */
+/** Whether the raised part of a text may belong to a number or unit, as in "10²", "ft²", "²/3" and "21ᵉ". */
 function mayBeNumber(text: string, start: number, end: number): boolean {
   const [before, after] = [text.slice(Math.max(0, start - 4), start), text.slice(end, end + 2)];
+  if (/\d$/.test(before) && text.startsWith("\ufff9e\ufffb", start)) return true;
   return /(?:^|[\s\d(×·/])(?:[a-z]|[kcdm]m|ft|yd|mi)$|(?:^|[\s(×x·])(?:\d|10)$/.test(before) || /^[/⁄]\d/.test(after);
 }
 
