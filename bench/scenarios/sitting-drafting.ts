@@ -265,7 +265,7 @@ class DraftedText {
 
 /** Takes the words from the web app's messages, so that they compress like real language. */
 function paragraphsIn(locale: string, count: number): string[] {
-  const file = join(packageRoot(), "clients/web/messages/facilitator", `${locale.toLowerCase()}.json`);
+  const file = join(packageRoot(), "clients/web/messages", `${locale.toLowerCase()}.json`);
   const messages = Object.values(JSON.parse(readFileSync(file, "utf8")) as Record<string, string>);
   const words = messages
     .filter((one) => !one.includes("{"))

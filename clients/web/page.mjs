@@ -11,7 +11,7 @@ const NAMES = { ar: "العربية", en: "English", fr: "Français", es: "Espa�
  * have loaded. `head` is added at the end of the page's head.
  */
 export function inLanguage(page, language, head = "") {
-  const messages = JSON.parse(readFileSync(join(here, `messages/shell/${language}.json`), "utf8"));
+  const messages = JSON.parse(readFileSync(join(here, `messages/${language}.json`), "utf8"));
   const values = {
     LANG: language,
     DIR: language === "ar" ? "rtl" : "ltr",

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { packageRoot } from "../../src/platform/package-root.js";
@@ -8,9 +8,9 @@ const read = (path: string): string => readFileSync(join(packageRoot(), path), "
 const WITH_PICTURES = ["docs/using/chair-a-sitting.md", "docs/using/take-part.md"];
 const GUIDES = [...WITH_PICTURES, "docs/using/around-the-sittings.md"];
 const MESSAGES = new Set(
-  readdirSync(join(packageRoot(), "clients/web/messages"))
-    .flatMap((part) => Object.values<string>(JSON.parse(read(`clients/web/messages/${part}/en.json`))))
-    .map((message) => message.replace(/\{\w+\}/g, "{}")),
+  Object.values<string>(JSON.parse(read("clients/web/messages/en.json"))).map((message) =>
+    message.replace(/\{\w+\}/g, "{}"),
+  ),
 );
 /** What the guides put in the placeholder of a message. A wildcard would let "{a}: {b}" match wrong labels. */
 const EXAMPLE = /(Angola|A\.1|\d+)$/;

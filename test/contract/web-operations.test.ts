@@ -141,7 +141,7 @@ describe("the GraphQL operations of the web app", () => {
   it.each(mutations)("$name selects the fields that its error messages need", ({ definition, sent }) => {
     const fields = fieldsOf(parse(sent));
     const codes = errorTypes();
-    const messages = messagesOf("shell", "en");
+    const messages = messagesOf("pages", "en");
     const [root] = definition.selectionSet.selections;
     const field = root?.kind === Kind.FIELD ? builtSchema.getMutationType()!.getFields()[root.name.value] : undefined;
     const answer = field && "ofType" in field.type ? field.type.ofType : field?.type;

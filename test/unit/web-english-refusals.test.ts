@@ -35,7 +35,7 @@ const valuesOf = (type: string): string[] =>
 beforeAll(async () => {
   Object.defineProperty(globalThis, "document", { value: { documentElement: {} }, configurable: true });
   await setLanguage("ar");
-  await Promise.all((["refusals", "conference", "secretariat"] as const).map(loadMessages));
+  await loadMessages("refusals");
 });
 
 describe("the English sentences of the server", () => {

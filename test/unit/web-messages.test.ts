@@ -7,6 +7,7 @@ import { type GraphQLEnumType, isEnumType, isInputObjectType } from "graphql";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { compiled, messagesOf, PARTS, sourceOf } from "../support/web-catalogues.js";
 import { builtSchema } from "../support/built-schema.js";
+import { keysNamedIn } from "../../clients/web/split-messages.mjs";
 
 /** Locale tags by language, as in clients/web/src/messages/messages.ts. */
 const TAGS = { ar: "ar-u-nu-latn", en: "en-GB", fr: "fr", es: "es" } as const;
@@ -83,9 +84,22 @@ const all = PARTS.flatMap((part) => TRANSLATIONS.map((language) => ({ part, lang
 const everything = PARTS.flatMap((part) => (["en", ...TRANSLATIONS] as const).map((language) => ({ part, language })));
 
 describe("the messages of the web app", () => {
-  it("exist for every page", () => {
-    expect(PARTS).toEqual(expect.arrayContaining(["shell", "facilitator", "delegate", "hall", "secretariat"]));
-    expect(Object.keys(messagesOf("shell", "en")).length).toBeGreaterThan(100);
+  it("are named in a way that the build finds", () => {
+    const keys = Object.keys(messagesOf("pages", "en"));
+    const named = new Set(keysNamedIn(webAppCode(), keys));
+    expect(keys.filter((key) => !named.has(key))).toEqual([]);
+  });
+
+  it("go to a script that names them whole, by their beginning, or by their enum", () => {
+    const named = ["steps.over", "tab.now", "tab.now.words", "text.OPEN"];
+    const code = 't(`steps.over`), t(`tab.${name}`), enumLabel("text", state), `s${id}`';
+    expect(keysNamedIn(code, [...named, "steps.overdue", "table.now", "text.title"])).toEqual(named);
+  });
+
+  it("about the reasons of refusals are not named whole, because they load only after a refusal", () => {
+    const code = webAppCode();
+    const named = Object.keys(messagesOf("refusals", "en")).filter((key) => code.includes(`"${key}"`));
+    expect(named.filter((key) => !key.startsWith("input."))).toEqual([]);
   });
 
   it("have keys that are unique across all parts, because all parts are loaded into one catalogue", () => {
@@ -170,7 +184,7 @@ function webAppCode(): string {
 }
 
 describe("messages for values of the API", () => {
-  const english = messagesOf("shell", "en");
+  const english = messagesOf("pages", "en");
 
   it.each(Object.entries(KINDS))("exist for each %s (%s)", (kind, type) => {
     const values = builtSchema.getType(type);
@@ -213,7 +227,7 @@ describe("messages for values of the API", () => {
 describe("numbers in messages", () => {
   const messageIn = (language: Language): ((key: string, values: Record<string, unknown>) => string) => {
     const i18n = setupI18n();
-    i18n.load(language, compiled(messagesOf("shell", language)));
+    i18n.load(language, compiled(messagesOf("pages", language)));
     i18n.activate(language, TAGS[language]);
     return (key, values) => i18n._(key, values);
   };
@@ -266,7 +280,7 @@ describe("numbers in messages", () => {
 
   it.each(["ar", "en", "fr", "es"] as const)("are written with the digits 0-9 in %s", (language) => {
     const say = messageIn(language);
-    for (const [key, icu] of Object.entries(messagesOf("shell", language))) {
+    for (const [key, icu] of Object.entries(messagesOf("pages", language))) {
       const takes = [...shapeOf(compileMessageOrThrow(icu)).takes].map((take) => take.split(" ")[0]!);
       const message = say(key, Object.fromEntries(takes.map((name) => [name, 1_234_567])));
       expect([key, message]).toEqual([key, expect.not.stringMatching(/[^\P{Nd}0-9]|[{}#]|undefined|NaN/u)]);

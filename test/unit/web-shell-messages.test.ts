@@ -26,6 +26,11 @@ beforeAll(() => {
 });
 
 describe("the language", () => {
+  it("also changes for messages that begin to load during the change", async () => {
+    await Promise.all([setLanguage("fr"), loadMessages("refusals")]);
+    expect(t("refusal.AMENDMENTS_PENDING")).toBe("Il faut d’abord se prononcer sur ces amendements.");
+  });
+
   it("changes the messages and the direction of the page", async () => {
     const results: unknown[] = [];
     for (const language of LANGUAGES) {

@@ -65,8 +65,7 @@ describeInBrowser("pages in a bad network", () => {
   async function causeRandomFaults(): Promise<void> {
     for (const { wifi } of devices.all) {
       if (random.maybe(0.02)) wifi.cut();
-      if (random.maybe(0.04))
-        wifi.setTrap({ request: random.pick(["query", "script"]), fault: random.pick(["cut", "no answer"]) });
+      if (random.maybe(0.04)) wifi.setTrap({ request: "query", fault: random.pick(["cut", "no answer"]) });
     }
     await sleep(random.int(0, 200));
   }
@@ -96,8 +95,9 @@ describeInBrowser("pages in a bad network", () => {
   });
 
   it("equal freshly loaded pages after each burst, and have buttons only beside the words in question", async () => {
-    await burst("a cut during the download of the drafting screens", async () => {
-      await withTrap({ request: "script", fault: "cut" }, "hall", () => sitting.startDrafting());
+    await burst("a cut during the download of the hall screen when drafting begins", async () => {
+      await withTrap({ request: "script", fault: "cut" }, "hall", () => devices.reload("hall"));
+      await sitting.startDrafting();
       await sitting.amend();
     });
     await burst("a query without an answer during drafting", async () => {
@@ -111,7 +111,8 @@ describeInBrowser("pages in a bad network", () => {
     });
     await burst("a script without an answer when a presentation begins", async () => {
       await sitting.nextItem();
-      await withTrap({ request: "script", fault: "no answer" }, "hall", () => sitting.holdPresentation());
+      await withTrap({ request: "script", fault: "no answer" }, "hall", () => devices.reload("hall"));
+      await sitting.holdPresentation();
     });
     await burst("a restart during a breakout", async () => {
       await sitting.nextItem();

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { openRanking } from "../support/breakout.js";
-import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
+import { BreakoutRoundTable } from "./breakout-round-table.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
-import { describeInBrowser, expectText, expectValue, openEnvironment, type TestEnvironment } from "./environment.js";
+import { describeInBrowser, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
 
 describeInBrowser("the steps of the chair during a breakout", () => {
   let environment: TestEnvironment;
@@ -36,31 +36,5 @@ describeInBrowser("the steps of the chair during a breakout", () => {
     await expectText(step, "Vote on the text");
     expect(await table.read("isOpen")).toEqual({ isOpen: false });
     expect(environment.errors).toEqual([]);
-  });
-
-  it("go on if the board cannot be downloaded, which appears by itself later", async () => {
-    await table.nextItem();
-    await table.demo.propose(table.itemId, "ke", "Connect the posts");
-    const { page } = await table.visit("demo-facilitator-africa", { width: 1440, height: 900 });
-    const step = page.locator(".track [data-now]");
-    const failure = page.getByRole("alert").filter({ hasText: "A part of this page could not be downloaded." });
-    const script = "**/assets/board-*.js";
-    await expectText(step, "Vote on the text");
-    await page.route(script, (route) => route.abort());
-    await table.openBreakout();
-    await failure.waitFor();
-    await page.getByRole("heading", { name: "Speakers" }).waitFor();
-    await expectUsable(page, "the page without the board");
-    await step.getByRole("button", { name: "Vote on the text" }).click();
-    await page.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
-    await page.getByText("Other steps").click();
-    await page.getByRole("button", { name: "End the breakout …" }).click();
-    await page.getByRole("dialog").getByRole("button", { name: "End the breakout" }).click();
-    await expectValue(async () => (await table.read("isOpen")).isOpen, false);
-
-    await table.openBreakout();
-    await page.unroute(script);
-    await expectText(step, "Waiting for ideas");
-    expect(await failure.count()).toBe(0);
   });
 });

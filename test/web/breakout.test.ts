@@ -19,7 +19,7 @@ import { operationOf } from "./requests.js";
 const PHONE = { width: 360, height: 740 };
 const LAPTOP = { width: 1440, height: 900 };
 const HALL = { width: 1280, height: 720 };
-const ARABIC = messagesOf("breakout", "ar");
+const ARABIC = messagesOf("pages", "ar");
 const [OFFLINE, TRAINING, IN_ARABIC] = ["Our posts are offline", "We train in one class", "ينقطع الاتصال في معابرنا"];
 /** What a page requests more than once while it starts. */
 const AT_START: Readonly<Record<string, number>> = { MyAdmission: 2 };

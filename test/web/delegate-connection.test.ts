@@ -108,7 +108,7 @@ describeInBrowser("the delegate page: voting when the connection fails", () => {
     const id = await openBallot();
     const { page } = await visit("zm");
     let isTextMissing = false;
-    await page.route("**/messages.refusals.*", () => {
+    await page.route("**/*.refusals.en.json", () => {
       isTextMissing = true;
     });
     await choose(page, "FOR");

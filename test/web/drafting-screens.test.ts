@@ -26,7 +26,7 @@ import {
   type Visit,
 } from "./environment.js";
 
-const ARABIC = messagesOf("drafting", "ar");
+const ARABIC = messagesOf("pages", "ar");
 
 describeInBrowser("the drafting screens", () => {
   let environment: TestEnvironment;
@@ -358,7 +358,7 @@ describeInBrowser("the drafting screens", () => {
     await expectCount(phone.locator(".ballot"), 0);
     await expectText(nextStep(chair), "Vote on the text");
     await expectText(chair.locator(".resolution"), "Invites bureaus");
-    await expectCount(chair.getByText(messagesOf("facilitator", "en")["text.lastVote"]!), 0);
+    await expectCount(chair.getByText(messagesOf("pages", "en")["text.lastVote"]!), 0);
     await hall.context().close();
   });
 
@@ -378,15 +378,5 @@ describeInBrowser("the drafting screens", () => {
     await expectText(hall.locator(".hall-page"), /1.+2/);
     await expectCount(hall.locator(".drafting-positions"), 0);
     await hall.context().close();
-  });
-
-  it("leave the chair the ordinary page if they cannot be downloaded", async () => {
-    await room.nextText();
-    const chair = await openChair();
-    await expectText(nextStep(chair), "Vote on the text");
-    await chair.route("**/assets/messages.drafting.*", (route) => route.abort());
-    await room.focus(1);
-    await chair.getByText("A part of this page could not be downloaded.").waitFor();
-    await expectText(nextStep(chair), "Vote on the text");
   });
 });

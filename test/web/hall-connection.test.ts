@@ -56,7 +56,7 @@ describeInBrowser("the hall screen with a bad connection", () => {
 
   it("downloads its languages again by itself after a failure", async () => {
     const { page } = hall;
-    await page.route("**/assets/messages.hall.fr-*", (route) => route.abort(), { times: 1 });
+    await page.route("**/assets/hall-*.fr.json", (route) => route.abort(), { times: 1 });
     await Promise.all([
       page.waitForEvent("requestfailed", (request) => request.url().includes("hall.fr")),
       page.reload(),

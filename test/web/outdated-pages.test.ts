@@ -143,8 +143,9 @@ describeInBrowser("a page that lacks something", () => {
     expect(downloaded).toEqual([...new Set(downloaded)]);
 
     const failure = page.getByText("A part of this page could not be downloaded.");
-    await page.route("**/assets/phone-*.css", (route) => route.abort());
+    await page.route("**/assets/floor-*.css", (route) => route.abort());
     await room.focus(6);
+    await page.reload();
     await failure.waitFor();
     await page.unrouteAll();
     const support = button(changeOn(page, "Invites"), "Support");

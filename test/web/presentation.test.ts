@@ -251,31 +251,22 @@ describeInBrowser("a presentation", () => {
   });
 
   it("leaves the rest of the page alone when a dialog cannot be loaded, and loads it by itself later", async () => {
-    const { page } = await environment.visit("demo-facilitator-plenary", `/table/${plenary.id}/agenda`);
-    const script = "**/presentation-dialog-*.js";
-    await page.route(script, (route) => route.abort());
-    await page.getByRole("button", { name: /^Speakers and slides … Training/ }).click();
     const failure = "A part of this page could not be downloaded.";
-    await page.getByText(failure).waitFor();
-    await expectCount(page.getByRole("heading", { level: 1 }), 1);
-    await page.unroute(script);
-    await page.getByRole("dialog").waitFor();
-
-    await chair!.route("**/sitting-dialogs-*.js", (route) => route.abort());
+    await chair!.route("**/staff-dialogs-*.js", (route) => route.abort());
     await chair!.reload();
     await chair!.locator(".other-steps summary").click();
-    await chair!.getByRole("button", { name: "Suspend the sitting …" }).click();
+    await chair!.getByRole("button", { name: "Write a chair’s text …" }).click();
     await chair!.getByText(failure).waitFor();
     await chair!.getByRole("heading", { name: "Questions from the floor" }).waitFor();
-    await chair!.unroute("**/sitting-dialogs-*.js");
+    await chair!.unroute("**/staff-dialogs-*.js");
     await chair!.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
 
     // After an upgrade, the server no longer has the scripts of an open page.
-    await hall!.route("**/presentation-scene-*.js", (route) => route.fulfill({ status: 404 }));
+    await hall!.route("**/hall-*.js", (route) => route.fulfill({ status: 404 }));
     await hall!.reload();
     await hall!.getByText(failure).waitFor();
     await hall!.waitForEvent("load");
-    await hall!.unroute("**/presentation-scene-*.js");
+    await hall!.unroute("**/hall-*.js");
     await hall!.locator(".hall-headline").waitFor();
   });
 

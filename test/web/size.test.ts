@@ -1,68 +1,97 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it } from "@jest/globals";
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Request, Route } from "playwright-core";
 import { packageRoot } from "../../src/platform/package-root.js";
+import { startRoundTable } from "../support/joining.js";
+import { read } from "../support/structure.js";
+import { openDelegateRoundTable } from "./delegate-round-table.js";
+import { HALL, LAPTOP, PHONE } from "./drafting-round-table.js";
+import { describeInBrowser, eventually, openEnvironment, type TestEnvironment, type Visit } from "./environment.js";
+import { operationOf } from "./requests.js";
 
-const DIST = join(packageRoot(), "dist/clients/web");
-const files = readdirSync(join(DIST, "assets")).map((name) => `assets/${name}`);
-const gzippedBytes = (name: string): number => statSync(join(DIST, `${name}.gz`)).size;
+/** Requests and gzipped KB, a fifth above the figures in docs/reference/performance.md. */
+const LIMITS = {
+  "sign-in": { "scripts and messages": [0, 0], "styles, fonts and pictures": [0, 0] },
+  delegate: { "scripts and messages": [0, 0], "styles, fonts and pictures": [0, 0] },
+  facilitator: { "scripts and messages": [0, 0], "styles, fonts and pictures": [0, 0] },
+  hall: { "scripts and messages": [0, 0], "styles, fonts and pictures": [0, 0] },
+  secretariat: { "scripts and messages": [0, 0], "styles, fonts and pictures": [0, 0] },
+};
 
-/** Returns the built script or file of messages whose name starts with `start`. */
-function findScript(start: string): string {
-  const found = files.filter((name) => name.startsWith(`assets/${start}-`) && /\.js(on)?$/.test(name));
-  // The entry point is called "index", like the entries of some packages. It is the largest of them.
-  return found.sort((a, b) => gzippedBytes(b) - gzippedBytes(a))[0]!;
-}
+describeInBrowser("what pages download", () => {
+  let environment: TestEnvironment;
+  beforeAll(async () => void (environment = await openEnvironment()));
+  afterAll(() => environment?.close());
 
-/** Returns the given files with all their imports. */
-function withImports(names: readonly string[]): Set<string> {
-  const all = new Set<string>();
-  const add = (name: string): void => {
-    if (all.has(name)) return;
-    all.add(name);
-    const text = readFileSync(join(DIST, name), "utf8");
-    for (const [, imported] of text.matchAll(/(?:from|import)\s*["']\.\/([^"']+\.js)["']/g)) add(`assets/${imported}`);
-  };
-  names.forEach(add);
-  return all;
-}
+  /** Opens a page in Arabic, whose messages are the largest, and returns the built files that it fetches. */
+  async function filesOf(code: string, path: string, size: Visit, usable: string): Promise<string[]> {
+    const paths = new Set<string>();
+    const onRequest = (request: Request) => paths.add(new URL(request.url()).pathname);
+    const { page, context } = await environment.visit(code, path, { ...size, language: "ar", onRequest });
+    await page.locator(usable).first().waitFor();
+    await sleep(6_000);
+    await context.close();
+    return [...paths].filter((file) => file.startsWith("/web/"));
+  }
 
-const gzippedKilobytes = (names: Iterable<string>): number =>
-  [...names].reduce((sum, name) => sum + gzippedBytes(name), 0) / 1000;
+  it("stays within the limits without a click, until six seconds after a page is usable", async () => {
+    const { id, path, chair } = await openDelegateRoundTable(environment);
+    const { accessCode } = await chair.mutate("openHallScreen", { roundTableId: id }, "accessCode");
+    const { conference } = await read(chair, "roundTable", id, "conference { id }");
+    const pages: Record<keyof typeof LIMITS, Parameters<typeof filesOf>> = {
+      "sign-in": ["", path, PHONE, "form.code-form"],
+      delegate: ["demo-delegate-zm", path, PHONE, ".asked .button"],
+      facilitator: ["demo-facilitator-africa", path, LAPTOP, ".track .is-main"],
+      hall: [accessCode, `/hall/${id}`, HALL, ".hall-stage > *"],
+      secretariat: ["demo-secretariat", `/conference/${conference.id}`, LAPTOP, ".desk-main h1"],
+    };
+    const rows = [];
+    for (const [page, limits] of Object.entries(LIMITS)) {
+      const all = await filesOf(...pages[page]);
+      for (const [kind, [maxRequests, maxKilobytes]] of Object.entries(limits)) {
+        const files = all.filter((file) => /\.js(on)?$/.test(file) === kind.startsWith("scripts"));
+        rows.push({ page, kind, requests: files.length, maxRequests, kilobytes: kilobytesOf(files), maxKilobytes });
+      }
+    }
+    console.table(rows);
+    expect(rows.filter(({ requests }) => requests === 0)).toEqual([]);
+    expect(rows.filter((row) => row.requests > row.maxRequests || row.kilobytes > row.maxKilobytes)).toEqual([]);
+  });
 
-it.each([
-  ["facilitator", 120],
-  ["delegate", 110],
-  ["hall", 90],
-  ["secretariat", 110],
-])("the %s page needs at most %i KB of gzipped scripts", (page, limit) => {
-  const all = withImports([
-    findScript("index"),
-    findScript("signed-in"),
-    findScript("round-table-page"),
-    findScript(page),
-    findScript("messages.shell.ar"),
-    findScript(`messages.${page}.ar`),
-  ]);
-  const size = gzippedKilobytes(all);
-  console.info(`${page}: ${size.toFixed(1)} KB in ${all.size} files`);
-  expect(size).toBeLessThanOrEqual(limit);
-  // Guards against an empty list of files.
-  expect(size).toBeGreaterThan(60);
+  it("is there before a phone is admitted, which then has its page after four round trips", async () => {
+    const table = await startRoundTable(environment.server);
+    const { page } = await environment.visit("", "/programme", PHONE);
+    await page.goto(`${environment.origin}/en/join/${table.code}`);
+    await page.getByLabel("Your country").selectOption("KE");
+    await page.getByLabel("Your name").fill("Wanjiru");
+    await page.getByRole("button", { name: "Ask to join" }).click();
+    const resources = () => page.evaluate<string[]>(`performance.getEntriesByType("resource").map(({ name }) => name)`);
+    await page.locator("link[href*='/delegate-']").waitFor({ state: "attached" });
+    await page.getByRole("heading", { name: "Waiting to be admitted" }).waitFor();
+    const known = new Set(await resources());
+
+    // All requests that wait are answered together, as one round trip.
+    const held: Route[] = [];
+    await page.route("**/graphql", (route) => (operationOf(route.request()) ? held.push(route) : route.continue()));
+    await eventually("the next question of the phone", async () => held.length > 0);
+    await table.admit(await table.waiting());
+    const isUsable = () => page.locator(".delegate .room-now").isVisible();
+    const roundTrips: string[] = [];
+    while (!(await isUsable())) {
+      const routes = held.splice(0);
+      roundTrips.push(routes.map((route) => operationOf(route.request())!.name).join());
+      await Promise.all(routes.map((route) => route.continue()));
+      await Promise.all(routes.map((route) => route.request().response()));
+      await eventually("a request or the page", async () => held.length > 0 || (await isUsable()));
+    }
+    expect(roundTrips).toEqual([]);
+    expect((await resources()).filter((url) => /\.(js|css)$/.test(url) && !known.has(url))).toEqual([]);
+  });
 });
 
-it("the sign-in page needs at most 35 KB of gzipped scripts", () => {
-  const size = gzippedKilobytes(withImports([findScript("index"), findScript("messages.shell.ar")]));
-  console.info(`sign-in: ${size.toFixed(1)} KB`);
-  expect(size).toBeLessThanOrEqual(35);
-});
-
-it("the delegate page does not load the code of other pages", () => {
-  const phone = withImports([
-    findScript("index"),
-    findScript("signed-in"),
-    findScript("round-table-page"),
-    findScript("delegate"),
-  ]);
-  expect([...phone].filter((name) => /facilitator|secretariat|hall/.test(name))).toEqual([]);
-});
+const kilobytesOf = (files: readonly string[]): number =>
+  Math.round(
+    files.reduce((sum, file) => sum + statSync(join(packageRoot(), "dist/clients", `${file}.gz`)).size, 0) / 1000,
+  );

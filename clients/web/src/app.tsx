@@ -8,7 +8,10 @@ import { DownloadNotice } from "./parts/download-notice.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
 import { LoadingPage } from "./parts/page-loading.js";
 import { StripMenu, VisitorStrip } from "./parts/strip.js";
-import { language, setLanguage, withMessages } from "./messages/messages.js";
+import { language, setLanguage } from "./messages/messages.js";
+import { Invitation } from "./pages/sign-in/invitation.js";
+import { Join } from "./pages/join/join.js";
+import { NewCodes } from "./pages/sign-in/new-codes.js";
 
 const loadSignedIn = () => import("./signed-in.js");
 /**
@@ -16,11 +19,8 @@ const loadSignedIn = () => import("./signed-in.js");
  * sooner.
  */
 const SignedIn = lazy(loadSignedIn);
-const StartPage = lazy(() => withMessages("demo", import("./pages/demo/start-page.js")));
-const Invitation = lazy(() => withMessages("mail", import("./pages/sign-in/invitation.js")));
-const Join = lazy(() => withMessages("join", withMessages("refusals", import("./pages/join/join.js"))));
-const NewCodes = lazy(() => withMessages("identity", import("./pages/sign-in/new-codes.js")));
-const DemoMenu = lazy(() => withMessages("demo", import("./pages/demo/demo-menu.js")));
+const StartPage = lazy(() => import("./pages/demo/start-page.js"));
+const DemoMenu = lazy(() => import("./pages/demo/demo-menu.js"));
 
 interface AppProps {
   readonly session: Session;
@@ -53,9 +53,7 @@ export function WebApp({ typed: typedBefore, invitation: opened, ...props }: Web
         {invitation === null ? (
           <Content {...props} typed={typed} onType={setTyped} />
         ) : (
-          <Suspense fallback={<VisitorStrip />}>
-            <Invitation session={props.session} token={invitation} onDone={() => setInvitation(null)} />
-          </Suspense>
+          <Invitation session={props.session} token={invitation} onDone={() => setInvitation(null)} />
         )}
       </ErrorBoundary>
     </Router>
@@ -82,19 +80,10 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
     );
   const hasJoined = !isSignedIn && code === null && !path.startsWith("/hall/") && localStorage.getItem(JOINED_KEY);
   if (hasJoined || path.startsWith("/join"))
-    return (
-      <Suspense fallback={<VisitorStrip />}>
-        <Join session={session} signIn={(more) => <SignIn {...form}>{more}</SignIn>} />
-      </Suspense>
-    );
+    return <Join session={session} signIn={(more) => <SignIn {...form}>{more}</SignIn>} />;
   if (!isSignedIn) return <SignIn {...form} />;
   // Nobody reads a notice on a hall screen, and each screen has a code of its own.
-  if (newCodes.length > 0 && !path.startsWith("/hall/") && !visit)
-    return (
-      <Suspense fallback={<LoadingPage />}>
-        <NewCodes session={session} />
-      </Suspense>
-    );
+  if (newCodes.length > 0 && !path.startsWith("/hall/") && !visit) return <NewCodes session={session} />;
   const menu = visit && (
     <Suspense fallback={null}>
       <DemoMenu session={session} />

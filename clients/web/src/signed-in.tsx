@@ -8,23 +8,20 @@ import { isDemo } from "./parts/demo-visit.js";
 import { AppProvider } from "./parts/app-context.js";
 import { keepFieldsInPlace } from "./parts/keep-fields-in-place.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
-import { LazyMissingPage } from "./features/frame/lazy-missing-page.js";
 import { LoadingPage } from "./parts/page-loading.js";
-import { withMessages } from "./messages/messages.js";
 import { ignoreDroppedFiles } from "./parts/ignore-dropped-files.js";
+import { MissingPage } from "./features/frame/missing-page.js";
+import { Hall, RoundTablePage } from "./pages/round-table-page.js";
 
-const Lobby = lazy(async () => ({ default: (await withMessages("lobby", import("./pages/lobby/lobby.js"))).Lobby }));
-const RoundTablePage = lazy(() => import("./pages/round-table-page.js"));
-const Hall = lazy(() => withMessages("hall", import("./pages/hall/hall.js")));
-const otherPages = () => import("./pages/other-pages.js");
-const Watch = lazy(async () => (await otherPages()).loadWatch());
-const ResultSheet = lazy(async () => (await otherPages()).loadResultSheet());
-const OwnData = lazy(async () => (await otherPages()).loadOwnData());
-const Desk = lazy(async () => (await otherPages()).loadDesk());
-const Search = lazy(async () => (await otherPages()).loadSearch());
-const Start = lazy(async () => (await otherPages()).loadStart());
+const Lobby = lazy(() => import("./pages/lobby/lobby.js"));
+const Watch = lazy(() => import("./pages/demo/watch-page.js"));
+const ResultSheet = lazy(() => import("./pages/result-sheet/result-sheet.js"));
+const OwnData = lazy(() => import("./pages/own-data/own-data.js"));
+const Desk = lazy(() => import("./pages/translation-desk/desk-page.js"));
+const Search = lazy(() => import("./pages/search/search-page.js"));
+const Start = lazy(() => import("./pages/start/start.js"));
 const ConferencePage = lazy(() => import("./pages/conference-page.js"));
-const Agenda = lazy(async () => (await otherPages()).loadAgenda());
+const Agenda = lazy(() => import("./pages/agenda/agenda-page.js"));
 
 /** Everything that needs a signed-in user: the API client, the server's clock and the routes to the pages. */
 export default function SignedIn({ session }: { readonly session: Session }) {
@@ -75,7 +72,7 @@ export default function SignedIn({ session }: { readonly session: Session }) {
                 <Lobby />
               </Route>
               <Route>
-                <LazyMissingPage isLoading={false} error={undefined} reason="page.nothing" />
+                <MissingPage isLoading={false} error={undefined} reason="page.nothing" />
               </Route>
             </Switch>
           </Suspense>

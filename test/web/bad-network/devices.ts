@@ -79,6 +79,14 @@ export class Devices {
     return port;
   }
 
+  /** A page fetches scripts only when it opens, and only those that the browser has not kept. */
+  async reload(roleName: string): Promise<void> {
+    for (const { page } of this.all.filter(({ role }) => role.name === roleName)) {
+      await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+      await page.reload({ waitUntil: "commit" });
+    }
+  }
+
   /** Ends the faults, and waits until each page equals a freshly loaded one. Returns the differences that stay. */
   async compare(): Promise<string[]> {
     const found = await Promise.all(

@@ -3,7 +3,7 @@ import { SeededRandom } from "../../support/seeded-random.js";
 import type { Network } from "../network.js";
 
 /** A document can begin with its fragments. */
-const REQUESTS = { query: /(?:"query":"|\\n)query (?!WebServerTime)(\w+)/, script: /^GET \S*\/(\S+\.js)[ ?]/m };
+const REQUESTS = { query: /(?:"query":"|\\n)query (?!WebServerTime)(\w+)/, script: /^GET \S*\/(hall-\S+\.js)[ ?]/m };
 const CUT_MS = 2_000;
 
 /** What happens to the next request of a kind. */

@@ -1,9 +1,9 @@
 import { fetchFile } from "../api/downloads.js";
 
-/** One hash for all files of messages, from vite.config.mjs. A list of their names would add 3 KB to each page. */
-declare const MESSAGES_HASH: string;
+/** A catalogue is named after the path of its script. This is the one that every page has. */
+export const SHELL: string = new URL(import.meta.url).pathname;
 
-/** Returns the compiled messages of clients/web/messages/PART/LANGUAGE.json. It is a copy, because Lingui adds to it. */
-export async function loadCatalogue(part: string, language: string): Promise<Record<string, string>> {
-  return { ...((await fetchFile(`/web/assets/messages.${part}.${language}-${MESSAGES_HASH}.json`)) as object) };
+/** Returns compiled messages, as clients/web/split-messages.mjs has written them. */
+export async function loadCatalogue(catalogue: string, language: string): Promise<Record<string, string>> {
+  return (await fetchFile(`${catalogue}.${language}.json`)) as Record<string, string>;
 }

@@ -1,7 +1,6 @@
 import { setupI18n } from "@lingui/core";
 import { useEffect, useState } from "react";
-import { loadCatalogue } from "./catalogues.js";
-import { type Key, type Language, language, type Part, t, TAGS } from "./messages.js";
+import { type Key, type Language, language, messagesIn, t, TAGS } from "./messages.js";
 
 /** Says messages without arguments in one language, which need not be that of the page. */
 export interface Translator {
@@ -10,25 +9,24 @@ export interface Translator {
 }
 
 /** Returns a translator for each language. Until their messages have arrived, returns one for the language of the page. */
-export function useTranslators(languages: readonly Language[], parts: readonly Part[]): readonly Translator[] {
+export function useTranslators(languages: readonly Language[]): readonly Translator[] {
   const [loaded, setLoaded] = useState<readonly Translator[] | null>(null);
   const wanted = languages.join();
   useEffect(() => {
     let isHere = true;
-    void Promise.all((wanted.split(",") as Language[]).map((one) => loadTranslator(one, parts))).then(
+    void Promise.all((wanted.split(",") as Language[]).map(loadTranslator)).then(
       (translators) => isHere && setLoaded(translators),
     );
     return () => {
       isHere = false;
     };
-  }, [wanted, parts]);
+  }, [wanted]);
   return loaded ?? [{ language: language(), say: t }];
 }
 
-async function loadTranslator(chosen: Language, parts: readonly Part[]): Promise<Translator> {
+async function loadTranslator(chosen: Language): Promise<Translator> {
   const i18n = setupI18n();
-  for (const catalogue of await Promise.all(parts.map((part) => loadCatalogue(part, chosen))))
-    i18n.load(chosen, catalogue);
+  i18n.load(chosen, await messagesIn(chosen));
   i18n.activate(chosen, TAGS[chosen]);
   return { language: chosen, say: (key) => i18n._(key) };
 }

@@ -1,26 +1,19 @@
 import { lazy } from "react";
-import { withMessages } from "../messages/messages.js";
+import { RecordPage } from "./files/record-page.js";
+import { Conclusions } from "./conclusions/conclusions.js";
+import { ConsultationPage } from "./consultation/consultation-page.js";
+import { FilesPage } from "./files/files-page.js";
+import { FollowUpPage } from "./follow-up/follow-up-page.js";
+import { ProgrammePage } from "./programme/programme-page.js";
 
-const Secretariat = lazy(() => withMessages("secretariat", import("./secretariat/secretariat.js")));
-const RecordPage = lazy(() => withMessages("files", import("./files/record-page.js")));
+const Secretariat = lazy(() => import("./secretariat/secretariat.js"));
 /** The pages for all participants. The others belong to the secretariat. */
 const PAGES = new Map([
-  [
-    "conclusions",
-    lazy(() =>
-      withMessages(
-        "conclusions",
-        withMessages("files", withMessages("corrigenda", import("./conclusions/conclusions.js"))),
-      ),
-    ),
-  ],
-  ["consultation", lazy(() => withMessages("consultation", import("./consultation/consultation-page.js")))],
-  ["files", lazy(() => withMessages("files", import("./files/files-page.js")))],
-  [
-    "follow-up",
-    lazy(() => withMessages("conclusions", withMessages("corrigenda", import("./follow-up/follow-up-page.js")))),
-  ],
-  ["programme", lazy(() => withMessages("programme", import("./programme/programme-page.js")))],
+  ["conclusions", Conclusions],
+  ["consultation", ConsultationPage],
+  ["files", FilesPage],
+  ["follow-up", FollowUpPage],
+  ["programme", ProgrammePage],
 ]);
 
 interface ConferencePageProps {
@@ -30,7 +23,7 @@ interface ConferencePageProps {
   readonly path?: string | undefined;
 }
 
-/** Opens a page of a conference. The pages of round tables do not need this list, so they do not load it. */
+/** Opens a page of a conference. */
 export default function ConferencePage({ id, page = "", path }: ConferencePageProps) {
   if (page === "record" && path) return <RecordPage id={path} key={path} />;
   const Page = PAGES.get(page);

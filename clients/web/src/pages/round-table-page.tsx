@@ -1,21 +1,21 @@
 import { lazy, useEffect, useState } from "react";
 import { MyAdmissionDocument } from "../api/generated/session.js";
-import { t, withMessages } from "../messages/messages.js";
+import { t } from "../messages/messages.js";
 import { causeOf } from "../parts/failure.js";
 import { useQuery } from "../parts/use-query.js";
-import { LazyMissingPage } from "../features/frame/lazy-missing-page.js";
 import { LoadingPage } from "../parts/page-loading.js";
 import { Strip } from "../parts/strip.js";
+import { MissingPage } from "../features/frame/missing-page.js";
 
-const Facilitator = lazy(() => withMessages("facilitator", import("./facilitator/facilitator.js")));
-const Delegate = lazy(() => withMessages("delegate", import("./delegate/delegate.js")));
-const Hall = lazy(() => withMessages("hall", import("./hall/hall.js")));
+const Facilitator = lazy(() => import("./facilitator/facilitator.js"));
+const Delegate = lazy(() => import("./delegate/delegate.js"));
+export const Hall = lazy(() => import("./hall/hall.js"));
 
 /**
  * Opens the page of a round table that fits the user: the facilitator page for staff, the delegate page for delegates,
  * the hall screen for observers.
  */
-export default function RoundTablePage(props: {
+export function RoundTablePage(props: {
   readonly id: string;
   /** The text that a link opens. */
   readonly textId?: string;
@@ -37,8 +37,8 @@ export default function RoundTablePage(props: {
   if (page === "hall") return <Hall id={id} />;
   if (fetching || admission) return <LoadingPage />;
   const retry = (): void => refetch({ requestPolicy: "network-only" });
-  if (!error) return <LazyMissingPage isLoading={false} error={error} reason="connection.notAdmitted" retry={retry} />;
-  // The network may be down, so this needs no download and no request.
+  if (!error) return <MissingPage isLoading={false} error={error} reason="connection.notAdmitted" retry={retry} />;
+  // The network may be down, so this sends no request.
   return (
     <>
       <Strip />

@@ -1,12 +1,10 @@
 import { useEffect, useSyncExternalStore } from "react";
-import { type DownloadProblem, getDownloadProblem, watchDownloads } from "../api/downloads.js";
+import { getDownloadProblem, watchDownloads } from "../api/downloads.js";
 import { t } from "../messages/messages.js";
-
-export const useDownloadProblem = (): DownloadProblem => useSyncExternalStore(watchDownloads, getDownloadProblem);
 
 /** Says that a part of the page is missing. Nobody sits at a hall screen, so it reloads itself when nothing else helps. */
 export function DownloadNotice() {
-  const problem = useDownloadProblem();
+  const problem = useSyncExternalStore(watchDownloads, getDownloadProblem);
   useEffect(() => {
     if (problem !== "stuck" || !(location.pathname.includes("/hall/") || document.querySelector(".hall"))) return;
     // Without the server, the browser would show an error page for good.

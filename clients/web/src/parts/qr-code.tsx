@@ -1,19 +1,12 @@
-import { useEffect, useState } from "react";
+import { useMemo } from "react";
+import { qrPath } from "./qr.js";
 
 /** Width of the empty border that QR readers need, in modules. */
 const QUIET = 4;
 
-/** A QR code with its border, always black on white. The library that computes it is loaded with the first code. */
+/** A QR code with its border, always black on white. */
 export function Qr({ text, label }: { readonly text: string; readonly label: string }) {
-  const [path, setPath] = useState<{ readonly d: string; readonly size: number } | null>(null);
-  useEffect(() => {
-    let isHere = true;
-    void import("./qr.js").then(({ qrPath }) => isHere && setPath(qrPath(text)));
-    return () => {
-      isHere = false;
-    };
-  }, [text]);
-  if (!path) return null;
+  const path = useMemo(() => qrPath(text), [text]);
   const width = path.size + 2 * QUIET;
   return (
     <svg

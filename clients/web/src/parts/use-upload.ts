@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { postFile } from "../api/post-file.js";
-import { loadMessages, loadRefusals, t } from "../messages/messages.js";
+import { loadRefusals, t } from "../messages/messages.js";
 import { errorMessage } from "./action.js";
 import { useApp, useTimes } from "./app-context.js";
 
@@ -34,7 +34,7 @@ export function useUpload<Result>(path: string, onRead: (result: Result, file: F
     const { signal } = (running.current = new AbortController());
     const onProgress = (share: number): void => void (signal.aborted || setState({ kind: "sending", file, share }));
     onProgress(0);
-    void loadMessages("refusals");
+    void loadRefusals();
     // A folder, or a file that was saved again since it was chosen, would look like a failure of the network.
     const content = await file.arrayBuffer().catch(() => null);
     const response =

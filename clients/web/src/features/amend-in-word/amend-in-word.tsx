@@ -1,8 +1,7 @@
 import { lazy, Suspense, useState } from "react";
 import { t } from "../../messages/messages.js";
-import { withWordMessages } from "./load-messages.js";
 
-const WordDialog = lazy(() => withWordMessages(import("./word-dialog.js")));
+const WordDialog = lazy(() => import("./word-dialog.js"));
 
 /** The button of a delegation. Its dialog goes when the button goes, so that it does not hide a vote on the text. */
 export function AmendInWord({ textId, onOpen }: { readonly textId: string; readonly onOpen?: (id: string) => void }) {

@@ -1,4 +1,4 @@
-import { type FormEvent, Suspense, useState } from "react";
+import { type FormEvent, useState } from "react";
 import { DelegateProposeAmendmentDocument } from "../../api/generated/delegate.js";
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
@@ -8,10 +8,10 @@ import { Problem } from "../../parts/problem.js";
 import { Select } from "../../parts/select.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { AmendmentPart } from "./amendment-part.js";
-import { OwnLanguageForm } from "./lazy-own-language.js";
 import { draftNameOf, type Part, targetOf, wordingBefore } from "./parts.js";
 import { showRevision } from "../../parts/text/revised-meanwhile.js";
 import type { Text } from "../delegation/text-query.js";
+import { OwnLanguageForm } from "./own-language-form.js";
 
 interface AmendmentFormProps {
   readonly text: Text;
@@ -44,15 +44,13 @@ export default function AmendmentForm({ text, paragraphId, onClose }: AmendmentF
       <OriginalForm text={text} paragraphId={paragraphId} onClose={close} onOwn={mayUseOwn ? choice.remove : null} />
     );
   return (
-    <Suspense fallback={<p>{t("page.loading")}</p>}>
-      <OwnLanguageForm
-        text={text}
-        part={part}
-        onKind={(kind) => setParts([{ ...part, kind }])}
-        onOriginal={() => choice.write(originalLocale)}
-        onClose={(id) => (id !== null && remove(), close(id))}
-      />
-    </Suspense>
+    <OwnLanguageForm
+      text={text}
+      part={part}
+      onKind={(kind) => setParts([{ ...part, kind }])}
+      onOriginal={() => choice.write(originalLocale)}
+      onClose={(id) => (id !== null && remove(), close(id))}
+    />
   );
 }
 

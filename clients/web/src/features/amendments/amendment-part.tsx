@@ -1,15 +1,15 @@
-import { Suspense, useId, useState } from "react";
+import { useId, useState } from "react";
 import { locale, t } from "../../messages/messages.js";
 import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { Difference, RevisedMeanwhile } from "../../parts/text/revised-meanwhile.js";
 import type { Text } from "../delegation/text-query.js";
-import { HyphenNotes } from "../reading/lazy-hyphen-notes.js";
 import type { Locale } from "../../api/generated/types.js";
-import { OtherLanguage } from "./lazy-own-language.js";
 import { draftNameOf, headingOf, KINDS, type Part, wordingBefore } from "./parts.js";
 import { typedLanguage } from "./typed-language.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
+import { HyphenNotes } from "../reading/hyphen-notes.js";
+import { OtherLanguage } from "./own-language-form.js";
 
 interface AmendmentPartProps {
   readonly text: Text;
@@ -97,9 +97,7 @@ function OtherWords({
       tabIndex={-1}
       data-revised={[typed, originalLocale].includes("AR") || undefined}
     >
-      <Suspense>
-        <OtherLanguage text={text} part={part} draft={draft} typed={typed} onKeep={() => keep(typed)} onSent={onSent} />
-      </Suspense>
+      <OtherLanguage text={text} part={part} draft={draft} typed={typed} onKeep={() => keep(typed)} onSent={onSent} />
     </div>
   );
 }

@@ -50,6 +50,7 @@ export function WaitingProposals({
   const list = useRef<HTMLDivElement>(null);
   const hasArrived = proposals.some(({ id }) => id === proposedId);
   useEffect(() => list.current?.querySelector("[data-new]")?.scrollIntoView({ block: "center" }), [hasArrived]);
+  if (proposals.length === 0) return null;
   const ownId = viewer && maySpeakForDelegation(viewer) ? viewer.delegation.id : null;
   return (
     <div className="waiting-proposals" ref={list}>
@@ -91,6 +92,7 @@ export function ProposalsOfText({
 
 /** Tells the chair before a step that passes waiting proposals over. */
 export function ProposalWarning({ count, before }: { readonly count: number; readonly before: "agreeing" | "vote" }) {
+  if (count === 0) return null;
   const isVote = before === "vote";
   return (
     <p className={isVote ? "notice is-warning" : "notice is-warning small proposal-warning"} role="status">

@@ -7,7 +7,7 @@ import { Problem } from "../../parts/problem.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** Arranges the bilateral meetings. The secretariat sees about how many tables are in use, and never by whom. */
-export default function Arrangement({ conferenceId: id }: { readonly conferenceId: string }) {
+export function Arrangement({ conferenceId: id }: { readonly conferenceId: string }) {
   const times = useTimes();
   const [{ data }, reload] = useQuery({
     query: ArrangementDocument,

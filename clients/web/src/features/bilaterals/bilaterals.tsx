@@ -25,7 +25,7 @@ type Request = NonNullable<NonNullable<BilateralsQuery["conference"]>["bilateral
 const INTERVAL = 30_000;
 
 /** The bilateral meetings of the user's delegation; nothing for people who are neither head nor alternate. */
-export default function Bilaterals({ conferenceId: id }: { readonly conferenceId: string }) {
+export function Bilaterals({ conferenceId: id }: { readonly conferenceId: string }) {
   const [{ data }, execute] = useQuery({
     query: BilateralsDocument,
     variables: { id, locale: locale() },

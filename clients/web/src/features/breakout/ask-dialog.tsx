@@ -7,10 +7,10 @@ import { type Item, useRoundTable } from "../chair/round-table-context.js";
 import { writingLanguage } from "../chair/writing-language.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
-import { Unreadable } from "../translation/lazy-unreadable.js";
+import { Unreadable } from "../translation/unreadable.js";
 
 /** Opens the breakout of an agenda item. One that was ended keeps its question and its ideas. */
-export default function AskDialog({ item, onClose }: Closable & { readonly item: Item }) {
+export function AskForIdeasDialog({ item, onClose }: Closable & { readonly item: Item }) {
   const { roundTable, chooseText } = useRoundTable();
   const open = useAction(BoardOpenBreakoutDocument);
   const question = useDraft(`question of ${item.id}`);

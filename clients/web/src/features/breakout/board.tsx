@@ -1,7 +1,7 @@
 import "./board.css";
 import "./board-leading.css";
-import { lazy, Suspense, useEffect, useMemo, useRef, useState } from "react";
-import { t, withMessages } from "../../messages/messages.js";
+import { useEffect, useMemo, useRef, useState } from "react";
+import { t } from "../../messages/messages.js";
 import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
@@ -10,7 +10,6 @@ import { useMarkIdeasRead } from "../unread/use-mark-read.js";
 import type { WithPageParts } from "../chair/page-parts.js";
 import { type Item, useRoundTable } from "../chair/round-table-context.js";
 import { currentItem } from "../chair/shown.js";
-import { BreakoutDownloads } from "../files/lazy-downloads.js";
 import { TranslationScope } from "../translation/scope.js";
 import { BoardContext, type BoardState } from "./board-context.js";
 import { Topics, Ungrouped } from "./board-main.js";
@@ -20,11 +19,11 @@ import { BoardSteps } from "./board-steps.js";
 import { ideasByTopic } from "./breakout-state.js";
 import { useAuthors } from "./use-authors.js";
 import { type LiveBreakout, useBreakout } from "./use-breakout.js";
-
-const Presentation = lazy(() => withMessages("presentation", import("../presentation/beside-breakout.js")));
+import { DiscussionDownloads } from "../files/discussion-downloads.js";
+import { BesideBreakout } from "../presentation/beside-breakout.js";
 
 /** The facilitator page while it shows a breakout: the ideas that are not grouped yet, the topics, and the next step. */
-export default function Board({ item, page }: WithPageParts & { readonly item: Item }) {
+export function Board({ item, page }: WithPageParts & { readonly item: Item }) {
   const { Header, Steps } = page;
   const { roundTable, chooseText, mayPreside } = useRoundTable();
   const { phase } = useFeedState();
@@ -62,13 +61,13 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
               <page.StrawPolls />
               {isUnderWay && item.presentation && (
                 <ErrorBoundary>
-                  <Suspense>
-                    <Presentation id={item.presentation.id} mayPreside={mayPreside} key={item.presentation.id} />
-                  </Suspense>
+                  <BesideBreakout id={item.presentation.id} mayPreside={mayPreside} key={item.presentation.id} />
                 </ErrorBoundary>
               )}
               <ErrorBoundary>{board ? <Topics /> : <Loading error={live.error} retry={live.reload} />}</ErrorBoundary>
-              {Boolean(live.breakout?.ideas.size) && <BreakoutDownloads id={item.breakout!.id} />}
+              {Boolean(live.breakout?.ideas.size) && (
+                <DiscussionDownloads kind="BREAKOUT_REPORT" id={item.breakout!.id} />
+              )}
               <ErrorBoundary>{board && <OnAllScreens />}</ErrorBoundary>
             </main>
             {board && isUnderWay ? <BoardSteps page={page} /> : <Steps roundTable={roundTable} />}

@@ -3,7 +3,6 @@ import { t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
-import { BreakoutDownloads } from "../files/lazy-downloads.js";
 import { useMarkIdeasRead } from "../unread/use-mark-read.js";
 import { NewText } from "../writing/lazy-writing.js";
 import { useView } from "../delegation/place.js";
@@ -13,6 +12,7 @@ import { titleOf } from "../../parts/topic-title.js";
 import { TranslationScope } from "../translation/scope.js";
 import { Participation } from "./participation.js";
 import { useBreakout } from "./use-breakout.js";
+import { DiscussionDownloads } from "../files/discussion-downloads.js";
 
 interface PhoneProps {
   readonly viewer: Viewer;
@@ -35,7 +35,7 @@ interface DraftedTopic {
 }
 
 /** The breakout on the delegate page. */
-export default function Phone({ viewer, item, maySpeak, isSittingOver, isWide = false, onSent, onClose }: PhoneProps) {
+export function PhoneBreakout({ viewer, item, maySpeak, isSittingOver, isWide = false, onSent, onClose }: PhoneProps) {
   const { roundTable, delegation } = viewer;
   const { breakout, error, reload, change, sendAnswer } = useBreakout(item, delegation.id);
   useMarkIdeasRead(item.id, breakout?.ideas);
@@ -88,7 +88,7 @@ export default function Phone({ viewer, item, maySpeak, isSittingOver, isWide = 
               mayRank: isOpen && maySpeak,
             }}
             isWide={isWide}
-            report={breakout.ideas.size > 0 && <BreakoutDownloads id={breakout.id} />}
+            report={breakout.ideas.size > 0 && <DiscussionDownloads kind="BREAKOUT_REPORT" id={breakout.id} />}
             actionFor={maySpeak && !isItemOver ? draftButton : undefined}
           />
         </TranslationScope>

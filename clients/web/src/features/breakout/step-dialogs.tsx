@@ -13,9 +13,9 @@ import { useReportChange } from "../chair/undo.js";
 import { useBoard } from "./board-context.js";
 import { expectedAnswers } from "./breakout-state.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
-import { Unreadable } from "../translation/lazy-unreadable.js";
 import { Stressed } from "./idea-parts.js";
 import { WordingsDialog } from "./wordings-dialog.js";
+import { Unreadable } from "../translation/unreadable.js";
 
 const USUAL_PRIORITIES = 3;
 const MAX_PRIORITIES = 10;

@@ -8,7 +8,7 @@ import type { Participant } from "./participant.js";
 import { useTicks } from "./use-ticks.js";
 
 /** What the user had typed or ticked when a breakout ended and left the screen. */
-export default function Unsent({ breakoutId }: { readonly breakoutId: string }) {
+export function Unsent({ breakoutId }: { readonly breakoutId: string }) {
   const ticks = useDraft(ticksDraft(breakoutId));
   return (
     <>

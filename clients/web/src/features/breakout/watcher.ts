@@ -2,7 +2,7 @@ import { breakoutFacts } from "../delegation/asked-facts.js";
 import { useReport, type WatcherProps } from "../delegation/use-report.js";
 import { useBreakout } from "./use-breakout.js";
 
-export default function BreakoutWatcher(props: WatcherProps): null {
+export function BreakoutWatcher(props: WatcherProps): null {
   const { roundTable, delegation } = props.viewer;
   const item = roundTable.agendaItems.find(({ breakout }) => breakout?.id === props.id)!;
   const { breakout } = useBreakout(item, delegation.id);

@@ -25,7 +25,7 @@ export interface PageParts {
 
 export interface StepsProps {
   readonly roundTable: RoundTable;
-  /** Given by the board of an open breakout, which brings the code and the messages of its steps. */
+  /** Given by the board of an open breakout, which brings its own steps. */
   readonly breakout?:
     | {
         readonly situation: BreakoutSituation;
@@ -33,8 +33,6 @@ export interface StepsProps {
         readonly otherSteps: readonly OtherStep[];
       }
     | undefined;
-  /** Whether the board could not be downloaded. The steps are then those of an item without a breakout. */
-  readonly lacksBoard?: boolean | undefined;
 }
 
 export interface OtherStepsProps {

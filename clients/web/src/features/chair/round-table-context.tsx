@@ -7,10 +7,10 @@ import { sortByName } from "../../parts/names.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { useTextLink } from "../../parts/use-text-link.js";
-import { LazyMissingPage } from "../frame/lazy-missing-page.js";
 import { LoadingPage } from "../../parts/page-loading.js";
 import { type Shown, shownWithDraft, whatIsShown } from "./shown.js";
 import type { RoundTable, Seat, Text } from "./types.js";
+import { MissingPage } from "../frame/missing-page.js";
 
 export type { Item, RoundTable, Seat, Text } from "./types.js";
 
@@ -77,7 +77,7 @@ export function RoundTableProvider({
   const value = useWithDrafts(shown, chosen);
   if (!roundTable || !value) {
     if (!error && !ended) return <LoadingPage />;
-    return <LazyMissingPage isLoading={false} error={error ?? undefined} reason="connection.notAdmitted" />;
+    return <MissingPage isLoading={false} error={error ?? undefined} reason="connection.notAdmitted" />;
   }
   return (
     <TimesProvider conference={roundTable.conference}>

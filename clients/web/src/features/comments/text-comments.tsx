@@ -2,10 +2,10 @@ import { useSyncExternalStore } from "react";
 import { t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { Loading } from "../../parts/loading.js";
-import { CommentDownloads } from "../files/lazy-downloads.js";
 import { paragraphDraft, ParagraphForm, TextForm } from "./comment-forms.js";
 import { useDiscussion } from "./discussion.js";
 import { Threads } from "./thread.js";
+import { DiscussionDownloads } from "../files/discussion-downloads.js";
 
 /** The comments on the whole text and on paragraphs that it no longer has, with the form for a new one. */
 export function TextComments({ className }: { readonly className: string }) {
@@ -38,7 +38,7 @@ export function TextComments({ className }: { readonly className: string }) {
         <ParagraphForm key={paragraphId} paragraphId={paragraphId} label={t("comments.onRemoved")} />
       ))}
       <TextForm />
-      {threads.size > 0 && <CommentDownloads id={textId} />}
+      {threads.size > 0 && <DiscussionDownloads kind="COMMENTS" id={textId} />}
     </section>
   );
 }

@@ -2,18 +2,19 @@ import "./corrections.css";
 import { lazy, type ReactNode } from "react";
 import { UndoEditorialCorrectionDocument } from "../../api/generated/corrections.js";
 import type { CorrectableFragment, CorrectionFieldsFragment } from "../../api/generated/types.js";
-import { t, withMessages } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { useReportChange } from "../chair/undo.js";
+import { WithdrawDialog } from "./withdraw-dialog.js";
 
-const WordingDialog = lazy(() => withMessages("delegate", import("./wording-dialog.js")));
-const WithdrawDialog = lazy(() => import("./withdraw-dialog.js"));
-const ProposerDialog = lazy(() => withMessages("drafting", import("./proposer-dialog.js")));
-const EditorialDialog = lazy(() => withMessages("delegate", withMessages("reading", import("./editorial-dialog.js"))));
+// They bring the editor and the queries of the chair, which most phones never need.
+const ProposerDialog = lazy(() => import("./proposer-dialog.js"));
+const WordingDialog = lazy(() => import("./wording-dialog.js"));
+const EditorialDialog = lazy(() => import("./editorial-dialog.js"));
 
 interface AmendmentButtonsProps {
   readonly amendment: CorrectableFragment;

@@ -2,8 +2,8 @@ import { t } from "../../messages/messages.js";
 import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Difference, RevisedMeanwhile } from "../../parts/text/revised-meanwhile.js";
 import type { DraftField } from "../../parts/use-draft.js";
-import { HyphenNotes } from "../reading/lazy-hyphen-notes.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
+import { HyphenNotes } from "../reading/hyphen-notes.js";
 
 interface CorrectedFieldProps {
   /** The number of the paragraph, if it has one. */

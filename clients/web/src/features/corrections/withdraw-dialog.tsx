@@ -11,7 +11,7 @@ interface WithdrawDialogProps extends Closable {
   readonly isStaff: boolean;
 }
 
-export default function WithdrawDialog({ amendment, isStaff, onClose }: WithdrawDialogProps) {
+export function WithdrawDialog({ amendment, isStaff, onClose }: WithdrawDialogProps) {
   const withdraw = useAction(WithdrawOpenAmendmentDocument);
   const { id: amendmentId, proposedBy } = amendment;
   const name = nameOf(proposedBy);

@@ -19,7 +19,7 @@ interface CorrigendumDeskProps {
 }
 
 /** What staff can do about an adopted text: propose a corrigendum, and confirm or end the proposed ones. */
-export default function CorrigendumDesk({ text, language = locale(), title, ...props }: CorrigendumDeskProps) {
+export function CorrigendumDesk({ text, language = locale(), title, ...props }: CorrigendumDeskProps) {
   const openDialog = useDialogs();
   return (
     <>

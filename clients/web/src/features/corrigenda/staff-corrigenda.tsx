@@ -2,8 +2,8 @@ import { CorrigendumDeskDocument } from "../../api/generated/corrigendum-desk.js
 import type { Locale } from "../../api/generated/types.js";
 import { Loading } from "../../parts/loading.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
-import CorrigendumDesk from "./corrigendum-desk.js";
-import TextCorrigenda, { changesCorrigenda } from "./text-corrigenda.js";
+import { CorrigendumDesk } from "./corrigendum-desk.js";
+import { TextCorrigenda, changesCorrigenda } from "./text-corrigenda.js";
 
 interface StaffCorrigendaProps {
   readonly textId: string;
@@ -12,7 +12,8 @@ interface StaffCorrigendaProps {
   readonly language?: Locale;
 }
 
-export default function StaffCorrigenda({ textId, ...props }: StaffCorrigendaProps) {
+/** Like `TextCorrigenda`, with what staff can do about them. Its query is personal, so phones must not send it. */
+export function StaffCorrigenda({ textId, ...props }: StaffCorrigendaProps) {
   const { data, error, refetch } = useRoundTableQuery(
     CorrigendumDeskDocument,
     { id: textId },

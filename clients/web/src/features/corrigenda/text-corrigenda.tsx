@@ -7,7 +7,7 @@ import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { Corrigenda, Corrigendum } from "./corrigenda.js";
 
 /** The corrigenda of a text, after those of the texts from which it comes. */
-export default function TextCorrigenda({ textId, isStaff }: { readonly textId: string; readonly isStaff?: boolean }) {
+export function TextCorrigenda({ textId, isStaff }: { readonly textId: string; readonly isStaff?: boolean }) {
   const { data, error, refetch } = useRoundTableQuery(
     TextCorrigendaDocument,
     { id: textId },

@@ -13,7 +13,7 @@ import { useQuery } from "../../parts/use-query.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 
 /** The dialog in which the chair gives a text to some delegations. */
-export default function FormGroupDialog(props: { readonly textId: string; readonly onClose: () => void }) {
+export function FormGroupDialog(props: { readonly textId: string; readonly onClose: () => void }) {
   const { textId: recommendationId, onClose } = props;
   const form = useAction(FacilitatorFormDraftingGroupDocument);
   const [delegationIds, choose] = useState<string[]>([]);

@@ -5,15 +5,28 @@ import { TextDraftingGroupsDocument } from "../../api/generated/drafting-groups.
 import type { DraftingGroupFieldsFragment as Group } from "../../api/generated/types.js";
 import { isOfDraftingGroup } from "../../live/event-subjects.js";
 import { list } from "../../messages/formats.js";
-import { locale, t, withMessages } from "../../messages/messages.js";
+import { locale, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { SHORT_SPREAD } from "../../live/round-table-feed.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
-import ReturnDialog from "./return-dialog.js";
+import { ReturnDialog } from "./return-dialog.js";
 
-const AddMember = lazy(() => withMessages("structure", import("./add-member.js")));
+/** It brings the forms of the staff, which phones do not need. */
+const AddMember = lazy(() => import("./add-member.js"));
+
+interface TextWithGroups {
+  readonly id: string;
+  readonly draftingGroups: readonly unknown[];
+  readonly copyFor: object | null;
+}
+
+/** Says which drafting group has or had a text. Most texts have none, and then no query is sent. */
+export function DraftingGroups({ text, mayPreside }: { readonly text: TextWithGroups; readonly mayPreside: boolean }) {
+  if (text.draftingGroups.length === 0 && !text.copyFor) return null;
+  return <Groups textId={text.id} mayPreside={mayPreside} />;
+}
 
 interface GroupsProps {
   readonly textId: string;
@@ -21,7 +34,7 @@ interface GroupsProps {
 }
 
 /** The groups of a text with the way to their round tables and their history. In a group, it leads back. */
-export default function Groups({ textId, mayPreside }: GroupsProps) {
+function Groups({ textId, mayPreside }: GroupsProps) {
   const { data, error, refetch } = useRoundTableQuery(
     TextDraftingGroupsDocument,
     { id: textId, locale: locale() },

@@ -4,7 +4,7 @@ import { useAction } from "../../parts/action.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 
 /** Asks before a drafting group ends. `textId` is its copy, or the text that it has taken. */
-export default function ReturnDialog({ textId, label, onClose }: Closable & { textId: string; label: string }) {
+export function ReturnDialog({ textId, label, onClose }: Closable & { textId: string; label: string }) {
   const giveBack = useAction(FacilitatorReturnFromDraftingGroupDocument);
   const send = () => giveBack.run({ input: { recommendationId: textId, idempotencyKey: giveBack.key() } });
   return (

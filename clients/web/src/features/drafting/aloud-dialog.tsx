@@ -12,8 +12,8 @@ import { useReportChange } from "../chair/undo.js";
 import { useDesk } from "./chair-context.js";
 import { numberIn } from "./labels.js";
 import type { Passage } from "./outline.js";
-import { HyphenNotes } from "../reading/lazy-hyphen-notes.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
+import { HyphenNotes } from "../reading/hyphen-notes.js";
 
 const KINDS = ["REPLACE", "DELETE", "ADD", "TITLE"] as const;
 type Kind = (typeof KINDS)[number];

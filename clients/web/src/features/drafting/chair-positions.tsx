@@ -9,7 +9,6 @@ import { OpenPollContext } from "../chair/open-poll.js";
 import type { WithPageParts } from "../chair/page-parts.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { numberOf, useText } from "../chair/text-query.js";
-import { AmendmentButtons } from "../corrections/lazy-corrections.js";
 import { Count } from "./brackets.js";
 import { useDesk } from "./chair-context.js";
 import { type Amendment, withoutPosition } from "./drafting-state.js";
@@ -17,6 +16,7 @@ import { isInterrupted, mayAgree, obstacleToDrafting } from "./drafting-step.js"
 import { headingOf, nameOfChange, someOf } from "./labels.js";
 import type { Change } from "./outline.js";
 import { useChairActions } from "./use-chair-actions.js";
+import { AmendmentButtons } from "../corrections/buttons.js";
 
 interface PositionsProps extends WithPageParts {
   readonly changes: readonly Change[];

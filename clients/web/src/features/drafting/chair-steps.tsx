@@ -2,7 +2,6 @@ import { use, useState } from "react";
 import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
-import { ReturnDialog } from "../drafting-group/lazy-groups.js";
 import { OpenPollContext } from "../chair/open-poll.js";
 import type { WithPageParts } from "../chair/page-parts.js";
 import { obstacleToBallot } from "../chair/questions.js";
@@ -10,12 +9,14 @@ import { useRoundTable } from "../chair/round-table-context.js";
 import { openAmendments, useText } from "../chair/text-query.js";
 import type { OtherStep, TextDetails } from "../chair/types.js";
 import { LastChange } from "../chair/undo.js";
-import { Unreadable } from "../translation/lazy-unreadable.js";
 import type { Desk } from "./chair-context.js";
 import { type DraftingStep, draftingStep, isInterrupted, obstacleToDrafting, PLACES } from "./drafting-step.js";
 import { nameOfChange, numberIn } from "./labels.js";
 import { useChairActions } from "./use-chair-actions.js";
-import { proposalsAt, ProposalWarning } from "../amendments/lazy-proposals.js";
+import { ReturnDialog } from "../drafting-group/return-dialog.js";
+import { Unreadable } from "../translation/unreadable.js";
+import { ProposalWarning } from "../amendments/waiting-proposals.js";
+import { proposalsAt } from "../amendments/proposals-at.js";
 
 interface DraftingStepsProps extends WithPageParts {
   readonly id: string;

@@ -5,8 +5,6 @@ import { NewComments, TextComments } from "../comments/text-comments.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { Corrected } from "../../parts/text/corrected.js";
-import { CorrectButton } from "../corrections/lazy-corrections.js";
-import { DraftingGroups } from "../drafting-group/lazy-groups.js";
 import type { WithPageParts } from "../chair/page-parts.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { currentItem } from "../chair/shown.js";
@@ -23,7 +21,10 @@ import { type Passage, wordingOf } from "./outline.js";
 import { PositionDialog } from "./position-dialog.js";
 import { TitleNote } from "./reading.js";
 import { useChairActions } from "./use-chair-actions.js";
-import { proposalsAt, WaitingProposals } from "../amendments/lazy-proposals.js";
+import { CorrectButton } from "../corrections/buttons.js";
+import { DraftingGroups } from "../drafting-group/groups.js";
+import { WaitingProposals } from "../amendments/waiting-proposals.js";
+import { proposalsAt } from "../amendments/proposals-at.js";
 
 /** The whole text with its brackets and comments. The paragraph in focus has the positions on its changes. */
 export function ChairText({ page }: WithPageParts) {

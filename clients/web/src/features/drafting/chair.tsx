@@ -29,7 +29,7 @@ const TABS = [
 ] as const;
 
 /** The facilitator page while the room goes through a text: its paragraphs, the text with brackets, and the next step. */
-export default function Chair({ id, page }: WithPageParts & { readonly id: string }) {
+export function ChairDrafting({ id, page }: WithPageParts & { readonly id: string }) {
   const { roundTable } = useRoundTable();
   const { phase } = useFeedState();
   const { outline, error, store } = useDrafting(id);

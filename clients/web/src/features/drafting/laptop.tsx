@@ -19,7 +19,8 @@ import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
 import { TitleNote } from "./reading.js";
 import type { TextStore } from "./use-drafting.js";
 import { AmendInWord } from "../amend-in-word/amend-in-word.js";
-import { proposalsAt, WaitingProposals } from "../amendments/lazy-proposals.js";
+import { WaitingProposals } from "../amendments/waiting-proposals.js";
+import { proposalsAt } from "../amendments/proposals-at.js";
 
 interface LaptopProps {
   readonly outline: Outline;

@@ -6,12 +6,12 @@ import { Mark } from "../../parts/ballot/mark.js";
 import { Problem } from "../../parts/problem.js";
 import { useSend } from "../../parts/use-send.js";
 import { EnteredByStaff } from "../amendments/entered-by-staff.js";
-import { AmendmentButtons } from "../corrections/lazy-corrections.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
 import { type TextStore, unlessShown, untilShown } from "./use-drafting.js";
 import { type Drafting, stanceOf } from "./drafting-state.js";
 import { headingOf } from "./labels.js";
 import type { Change } from "./outline.js";
+import { AmendmentButtons } from "../corrections/buttons.js";
 
 /** Whether all words on the page are those on which a position would be taken. */
 export const HasCurrentWords = createContext(false);

@@ -21,7 +21,8 @@ import { LatestCorrection } from "./latest-correction.js";
 import { LeadIn } from "./lead-in.js";
 import type { Outline, Passage } from "./outline.js";
 import { ChangeRow } from "./phone-change.js";
-import { proposalsAt, WaitingProposals } from "../amendments/lazy-proposals.js";
+import { WaitingProposals } from "../amendments/waiting-proposals.js";
+import { proposalsAt } from "../amendments/proposals-at.js";
 
 interface PassageViewProps {
   readonly passage: Passage;

@@ -20,7 +20,8 @@ import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
 import { Brackets, TitleNote } from "./reading.js";
 import { type TextStore, useDrafting } from "./use-drafting.js";
 import { AmendInWord } from "../amend-in-word/amend-in-word.js";
-import { proposalsAt, WaitingProposals } from "../amendments/lazy-proposals.js";
+import { WaitingProposals } from "../amendments/waiting-proposals.js";
+import { proposalsAt } from "../amendments/proposals-at.js";
 
 interface PhoneProps {
   readonly id: string;
@@ -34,7 +35,7 @@ interface PhoneProps {
 }
 
 /** The delegate page while the room goes through a text. The result of a ballot stays for a moment before it. */
-export default function Phone({ id, viewer, ballotId, isWide, cardOf, read }: PhoneProps) {
+export function PhoneDrafting({ id, viewer, ballotId, isWide, cardOf, read }: PhoneProps) {
   const { outline, error, isCurrent, store } = useDrafting(id, useFeed());
   const [showsResult, leaveResult] = useFreshResult(ballotId);
   const said = outline?.focus && t("drafting.isTakenUp", { number: numberIn(outline.focus) });

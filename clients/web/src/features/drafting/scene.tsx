@@ -4,13 +4,7 @@ import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { Icon } from "../../parts/icon.js";
 import { Corrected } from "../../parts/text/corrected.js";
-import {
-  HallLanguagesProvider,
-  Multilingual,
-  Title,
-  useHallLanguages,
-  useLoadedLanguages,
-} from "../hall/hall-languages.js";
+import { Multilingual, Title, useHallLanguages } from "../hall/hall-languages.js";
 import { PageNumber, usePagination } from "../hall/pagination.js";
 import type { HallRoundTable } from "../hall/types.js";
 import { Count, progressOf } from "./brackets.js";
@@ -29,20 +23,13 @@ const MAX_DOTS = 20;
 const MAX_CHANGES = 8;
 
 /** The paragraph in focus with its brackets and the positions, or the whole text while no paragraph is taken up. */
-export default function DraftingScene({
-  id,
-  roundTable,
-}: {
-  readonly id: string;
-  readonly roundTable: HallRoundTable;
-}) {
+export function DraftingScene({ id, roundTable }: { readonly id: string; readonly roundTable: HallRoundTable }) {
   const { outline, error } = useDrafting(id);
-  const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "drafting");
-  if (!outline || !languages) return error ? <p>{causeOf(error)}</p> : null;
+  if (!outline) return error ? <p>{causeOf(error)}</p> : null;
   const { focus } = outline;
   const titles = roundTable.agendaItems.flatMap((item) => item.recommendations).find((one) => one.id === id);
   return (
-    <HallLanguagesProvider value={languages}>
+    <>
       <div className="hall-head drafting-head">
         <h2 className="hall-headline">
           {focus ? (
@@ -54,7 +41,7 @@ export default function DraftingScene({
         <Progress outline={outline} />
       </div>
       <Words outline={outline} />
-    </HallLanguagesProvider>
+    </>
   );
 }
 

@@ -12,7 +12,7 @@ interface DiscussionDownloadsProps {
 }
 
 /** Asks for the files only when it is opened, so that the first idea or comment does not make every phone send a query. */
-export default function DiscussionDownloads({ id, kind }: DiscussionDownloadsProps) {
+export function DiscussionDownloads({ id, kind }: DiscussionDownloadsProps) {
   const [isOpen, setOpen] = useState(false);
   const [{ data, error }, execute] = useQuery({
     query: DiscussionFilesDocument,

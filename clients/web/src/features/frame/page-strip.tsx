@@ -6,10 +6,10 @@ import { TimesProvider } from "../../parts/app-context.js";
 import { type DeskNavigationProps, GroupLinks, PageLinks } from "./desk-navigation.js";
 import { deskGroups, findDeskPage } from "./desk-pages.js";
 import { Icon } from "../../parts/icon.js";
-import { NoticesButton } from "../notices/lazy-notices.js";
 import { AccountMenu } from "../../parts/status-strip.js";
 import { Strip } from "../../parts/strip.js";
 import { useQuery } from "../../parts/use-query.js";
+import { Bell } from "../notices/bell.js";
 
 interface PageStripProps {
   /** Without it, the strip shows the conference that is in the address. */
@@ -37,7 +37,7 @@ export function PageStrip({ title }: PageStripProps) {
         {navigation && <GroupLinks {...navigation} />}
         {ownConference && (
           <TimesProvider conference={ownConference}>
-            <NoticesButton conferenceId={ownConference.id} />
+            <Bell conferenceId={ownConference.id} />
           </TimesProvider>
         )}
         <PersonMenu name={person?.viewer.displayName ?? "…"} />

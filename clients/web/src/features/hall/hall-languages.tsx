@@ -1,9 +1,8 @@
 import { type I18n, setupI18n } from "@lingui/core";
 import { createContext, type CSSProperties, use, useEffect, useState } from "react";
 import type { Key } from "../../parts/action.js";
-import { loadCatalogue } from "../../messages/catalogues.js";
 import { nameOf } from "../../parts/names.js";
-import { isRightToLeft, type Language, language, type Part, TAGS, type Values } from "../../messages/messages.js";
+import { isRightToLeft, type Language, language, messagesIn, TAGS, type Values } from "../../messages/messages.js";
 import type { HallRoundTable } from "./types.js";
 
 /** One of the languages that the hall screen shows at the same time. */
@@ -18,25 +17,21 @@ export interface HallLanguage {
  * Loads the language of the URL and the working languages of the conference, in this order. Returns null until their
  * messages have loaded.
  */
-export function useLoadedLanguages(
-  working: readonly string[] | undefined,
-  part: Part = "hall",
-): readonly HallLanguage[] | null {
+export function useLoadedLanguages(working: readonly string[] | undefined): readonly HallLanguage[] | null {
   const [languages, setLanguages] = useState<readonly HallLanguage[] | null>(null);
   const wanted = working && [...new Set([language(), ...working.map((one) => one.toLowerCase())])].join(" ");
   useEffect(() => {
     if (!wanted) return;
     let isWanted = true;
-    const loading = (wanted.split(" ") as Language[]).map((one) => loadLanguage(one, part));
+    const loading = (wanted.split(" ") as Language[]).map(loadLanguage);
     void Promise.all(loading).then((loaded) => isWanted && setLanguages(loaded));
     return () => void (isWanted = false);
-  }, [wanted, part]);
+  }, [wanted]);
   return languages;
 }
 
-async function loadLanguage(of: Language, part: Part): Promise<HallLanguage> {
-  const parts = await Promise.all(["shell", part].map((one) => loadCatalogue(one, of)));
-  const messages = Object.assign({}, ...parts) as Record<string, string>;
+async function loadLanguage(of: Language): Promise<HallLanguage> {
+  const messages = await messagesIn(of);
   const i18n: I18n = setupI18n({ locale: of, locales: TAGS[of], messages: { [of]: messages } });
   const t = (key: Key, values: Values = {}): string => i18n._(key, isolated(values));
   return {

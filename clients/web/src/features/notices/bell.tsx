@@ -1,3 +1,4 @@
+import "./notices.css";
 import { useEffect, useState } from "react";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
@@ -12,7 +13,7 @@ import { type Notice, rowsOf } from "./notice-list.js";
 import { NoticeContent } from "./notice-row.js";
 import { useReadMarks } from "./use-read-marks.js";
 
-export interface BellProps {
+interface BellProps {
   readonly conferenceId: string;
   /** The list closes when a ballot opens, so that it does not cover it. */
   readonly ballotId?: string | undefined;
@@ -27,7 +28,7 @@ export function Bell({ conferenceId, ballotId }: BellProps) {
   }, [ballotId]);
   const label = unreadCount ? t("notices.button", { count: unreadCount }) : t("notices.title");
   return (
-    <>
+    <div className="bell-place">
       <button type="button" className="bell" aria-haspopup="dialog" aria-label={label} onClick={() => setOpen(true)}>
         <svg className="icon" viewBox="0 0 24 24" aria-hidden="true">
           <path d="M4.5 17.5h15l-2-3V10a5.5 5.5 0 0 0-11 0v4.5zM10 21h4" />
@@ -35,7 +36,7 @@ export function Bell({ conferenceId, ballotId }: BellProps) {
         {Boolean(unreadCount) && <span className="bell-count number">{number(unreadCount!)}</span>}
       </button>
       {isOpen && <NoticesDialog conferenceId={conferenceId} onClose={() => setOpen(false)} />}
-    </>
+    </div>
   );
 }
 

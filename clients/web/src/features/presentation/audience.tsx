@@ -20,7 +20,7 @@ interface AudienceProps {
 }
 
 /** A presentation for the people who listen: open polls first, then questions from the floor. */
-export default function Audience({ id, mayFold = false }: AudienceProps) {
+export function AudiencePresentation({ id, mayFold = false }: AudienceProps) {
   const [isUnfolded, unfold] = useState(false);
   const { presentation, error, refetch, change } = usePresentation(id, LONG_SPREAD, useFeed());
   const answerCountOf = useAnswerCounts(presentation);

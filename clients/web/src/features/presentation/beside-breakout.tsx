@@ -8,7 +8,7 @@ import { type ChairProps, Controls } from "./chair.js";
 import { usePresentation } from "./use-presentation.js";
 
 /** The presentation of an item whose breakout fills the chair's page. It is one line until it is opened. */
-export default function BesideBreakout({ id, mayPreside }: ChairProps) {
+export function BesideBreakout({ id, mayPreside }: ChairProps) {
   const { presentation, error, refetch } = usePresentation(id, 0, useFeed());
   const [isOpen, setOpen] = useState(false);
   const isInHall = Boolean(presentation?.shownQuestion ?? presentation?.polls.some(({ state }) => state === "OPEN"));

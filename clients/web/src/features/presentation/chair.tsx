@@ -19,12 +19,12 @@ import { useHeld } from "../../parts/use-held.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { useFeed } from "../../parts/app-context.js";
-import { Unreadable } from "../translation/lazy-unreadable.js";
 import { TranslationScope } from "../translation/scope.js";
 import { TranslatedLine, TranslatedParagraph } from "../translation/translated.js";
 import { About } from "./about.js";
 import { PollControls } from "./poll-controls.js";
 import { type Presentation, type Question, usePresentation } from "./use-presentation.js";
+import { Unreadable } from "../translation/unreadable.js";
 
 export interface ChairProps {
   readonly id: string;
@@ -32,7 +32,7 @@ export interface ChairProps {
 }
 
 /** A presentation for the chair: the questions from the floor, those with the most support first, and the polls. */
-export default function Chair({ id, mayPreside }: ChairProps) {
+export function ChairPresentation({ id, mayPreside }: ChairProps) {
   const { presentation, error, refetch } = usePresentation(id, 0, useFeed());
   if (!presentation) return <Loading error={error} retry={refetch} />;
   return (

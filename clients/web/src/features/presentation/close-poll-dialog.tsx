@@ -9,7 +9,7 @@ import { usePolls } from "./use-polls.js";
 import { type Presentation, usePresentation } from "./use-presentation.js";
 
 /** Asks before the chair's next step closes the last open poll of a presentation. */
-export default function ClosePollDialog({ id, onClose }: Closable & { readonly id: string }) {
+export function ClosePollDialog({ id, onClose }: Closable & { readonly id: string }) {
   const { presentation } = usePresentation(id, 0, useFeed());
   return presentation && <Question presentation={presentation} onClose={onClose} />;
 }

@@ -47,7 +47,7 @@ interface PresentationDialogProps {
 }
 
 /** Makes an agenda item a presentation, or changes its speakers, abstract and slides. */
-export default function PresentationDialog({ agendaItemId, title, languages, onClose }: PresentationDialogProps) {
+export function PresentationDialog({ agendaItemId, title, languages, onClose }: PresentationDialogProps) {
   const [{ data, error }, execute] = useQuery({
     query: PresentationToEditDocument,
     variables: { id: agendaItemId },

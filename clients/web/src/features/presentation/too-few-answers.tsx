@@ -12,7 +12,7 @@ export function warningOf({ answerCount, requiredAnswerCount: required }: Counte
 }
 
 /** Warns of the polls that would close with the round table and have too few answers. */
-export default function TooFewAnswers({ roundTableId: id }: { readonly roundTableId: string }) {
+export function TooFewAnswers({ roundTableId: id }: { readonly roundTableId: string }) {
   const [{ data }] = useQuery({ query: PollsOfRoundTableDocument, variables: { id }, requestPolicy: "network-only" });
   const polls = data?.roundTable?.agendaItems.flatMap(({ presentation }) => presentation?.polls ?? []) ?? [];
   return polls

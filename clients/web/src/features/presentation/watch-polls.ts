@@ -8,7 +8,7 @@ interface WatchPollsProps {
 }
 
 /** Shows nothing, and reports whether a presentation has an open poll. */
-export default function WatchPolls({ id, onChange }: WatchPollsProps): null {
+export function WatchPolls({ id, onChange }: WatchPollsProps): null {
   const { presentation } = usePresentation(id, 0, useFeed());
   const hasOpenPoll = presentation?.polls.some(({ state }) => state === "OPEN") ?? false;
   useLayoutEffect(() => {

@@ -14,7 +14,7 @@ interface ShownTableProps {
 }
 
 /** The table of all regions on the delegate page and the facilitator page of the plenary. */
-export default function ShownTable({ heading: Heading, arrangeIn }: ShownTableProps) {
+export function PriorityTable({ heading: Heading, arrangeIn }: ShownTableProps) {
   const { plenary, error, reload } = useLiveTable<PriorityTableFieldsFragment>(
     useFeed().roundTableId,
     PlenaryPrioritiesDocument,

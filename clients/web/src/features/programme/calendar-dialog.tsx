@@ -18,7 +18,7 @@ interface CalendarDialogProps {
  * Creates an address from which calendar programs load the own sittings. It cannot be shown again later, so somebody who has
  * lost it makes a new one.
  */
-export default function CalendarDialog({ conferenceId, onClose }: CalendarDialogProps) {
+export function CalendarDialog({ conferenceId, onClose }: CalendarDialogProps) {
   const [{ data, error }, refetch] = useQuery({ query: CalendarDocument, requestPolicy: "network-only" });
   const create = useAction(CreateCalendarDocument);
   const remove = useAction(DeleteCalendarDocument);

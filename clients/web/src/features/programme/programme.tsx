@@ -1,5 +1,5 @@
 import "./programme.css";
-import { lazy, type ReactNode, Suspense, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { Link } from "wouter";
 import type { ProgrammeQuery } from "../../api/generated/types.js";
 import { list, weekday, zoneName } from "../../messages/formats.js";
@@ -11,9 +11,7 @@ import { findNextSitting, phaseOf } from "../../parts/next-sitting.js";
 import { useNow } from "../../parts/use-now.js";
 import { Empty } from "../../parts/empty.js";
 import { groupByDay } from "./days.js";
-
-/** Loaded when it is opened, with the library for QR codes. */
-const CalendarDialog = lazy(() => import("./calendar-dialog.js"));
+import { CalendarDialog } from "./calendar-dialog.js";
 
 export type Conference = NonNullable<ProgrammeQuery["conference"]>;
 export type Sitting = Conference["sittings"][number];
@@ -58,9 +56,7 @@ export function Programme({ conference, children, extraOf }: ProgrammeProps) {
       {next && scope === "mine" && <NextSitting sitting={next} now={now} />}
       {isCalendarOpen && (
         <ErrorBoundary onClose={() => setCalendarOpen(false)}>
-          <Suspense>
-            <CalendarDialog conferenceId={conference.id} onClose={() => setCalendarOpen(false)} />
-          </Suspense>
+          <CalendarDialog conferenceId={conference.id} onClose={() => setCalendarOpen(false)} />
         </ErrorBoundary>
       )}
       {days.length === 0 && <Empty title={t("programme.empty")}>{t("programme.emptyWords")}</Empty>}

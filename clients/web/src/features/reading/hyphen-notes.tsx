@@ -4,7 +4,7 @@ import { t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { causeOf } from "../../parts/failure.js";
 
-export interface HyphenNotesProps {
+interface HyphenNotesProps {
   readonly text: string;
   /** What the text replaces, in its language; empty if it adds a paragraph. */
   readonly before: string;
@@ -13,8 +13,11 @@ export interface HyphenNotesProps {
 /** The pause in typing after which the server is asked, in milliseconds. */
 const PAUSE = 250;
 
-/** Names each divided word that the server will join without its hyphen. */
-export default function HyphenNotes({ text, before }: HyphenNotesProps) {
+/** Names each divided word that the server will join without its hyphen. It asks only if a line ends with one. */
+export const HyphenNotes = (props: HyphenNotesProps) =>
+  /[-\u2010][\p{Cf}\p{Zs}\t]*[\n\r\v\f\u2028]/u.test(props.text) && <Notes {...props} />;
+
+function Notes({ text, before }: HyphenNotesProps) {
   // Without the cache, which would keep every state of the text.
   const client = useApp().api.uncached.urql;
   const [notes, setNotes] = useState<readonly string[]>([]);

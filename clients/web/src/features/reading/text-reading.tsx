@@ -18,7 +18,7 @@ interface TextReadingProps {
 }
 
 /** Shows how the server reads the text that the user types, and lets them correct each paragraph. */
-export default function TextReading({ field, locale, ...revised }: TextReadingProps) {
+export function TextReading({ field, locale, ...revised }: TextReadingProps) {
   const { text, corrections } = field;
   const { reading, failure, retry, text: readText } = useReading({ text, corrections, locale, ...revised });
   const [heading, times] = [useId(), useTimes()];

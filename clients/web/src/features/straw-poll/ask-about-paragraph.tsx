@@ -1,9 +1,7 @@
-import { lazy } from "react";
-import { t, withMessages } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { useRoundTable } from "../chair/round-table-context.js";
-
-const AskDialog = lazy(() => withMessages("strawPoll", import("./ask-dialog.js")));
+import { AskDialog } from "./ask-dialog.js";
 
 interface AskAboutParagraphProps {
   readonly text: { readonly id: string; readonly currentVersion: { readonly number: number } };

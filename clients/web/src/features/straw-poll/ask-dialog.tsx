@@ -7,9 +7,9 @@ import { Dialog } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { LanguageChoice, useWrittenLanguage, type WrittenLanguage } from "../../parts/language-choice.js";
-import { Unreadable } from "../translation/lazy-unreadable.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { Wording } from "./parts.js";
+import { Unreadable } from "../translation/unreadable.js";
 
 interface AskDialogProps {
   readonly agendaItemId: string;
@@ -26,7 +26,7 @@ interface AskDialogProps {
 }
 
 /** Asks the room. The standard question needs no typing, nor does the choice between the wordings of a bracket. */
-export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) {
+export function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) {
   const { roundTable } = useRoundTable();
   const open = useAction(FacilitatorOpenStrawPollDocument);
   const form = useId();

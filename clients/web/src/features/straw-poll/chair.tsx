@@ -1,4 +1,4 @@
-import { lazy, useEffect, useId, useRef, useState } from "react";
+import { useEffect, useId, useRef, useState } from "react";
 import { FacilitatorCloseStrawPollDocument } from "../../api/generated/straw-polls.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
@@ -9,15 +9,15 @@ import { StepButton } from "../../parts/step-button.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { Answers } from "./answers.js";
-import { CloseDialog, CorrectionButtons } from "./correction-buttons.js";
+import { CorrectionButtons } from "./correction-buttons.js";
+import { CloseDialog } from "./correction-dialogs.js";
 import { askedAmong, Question } from "./parts.js";
 import { useStrawPoll } from "./use-straw-poll.js";
-
-const AskDialog = lazy(() => import("./ask-dialog.js"));
-const EarlierDialog = lazy(() => import("./earlier-dialog.js"));
+import { AskDialog } from "./ask-dialog.js";
+import { EarlierDialog } from "./earlier-dialog.js";
 
 /** The straw polls on the facilitator page: the buttons to ask and to look up, and the poll that is open. */
-export default function Chair() {
+export function StrawPolls() {
   const { roundTable, mayPreside, textId, boardItem } = useRoundTable();
   const openDialog = useDialogs();
   const id = useStrawPollId(roundTable);

@@ -1,13 +1,8 @@
-import { lazy } from "react";
 import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import type { StrawPoll } from "./straw-poll-store.js";
-
-const dialogs = () => import("./correction-dialogs.js");
-const CorrectDialog = lazy(async () => ({ default: (await dialogs()).CorrectDialog }));
-const DiscardDialog = lazy(async () => ({ default: (await dialogs()).DiscardDialog }));
-export const CloseDialog = lazy(async () => ({ default: (await dialogs()).CloseDialog }));
+import { CorrectDialog, DiscardDialog } from "./correction-dialogs.js";
 
 /** The chair's buttons that correct and discard a straw poll. A closed standard question has no spelling to correct. */
 export function CorrectionButtons({ poll }: { readonly poll: StrawPoll }) {

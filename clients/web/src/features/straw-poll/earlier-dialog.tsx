@@ -12,7 +12,7 @@ import { Question } from "./parts.js";
 import { useStrawPoll } from "./use-straw-poll.js";
 
 /** The closed straw polls of an agenda item, the newest first. The answers are loaded for the chosen one only. */
-export default function EarlierDialog({
+export function EarlierDialog({
   agendaItemId,
   onClose,
 }: {

@@ -20,7 +20,7 @@ interface PhoneProps {
 }
 
 /** A straw poll for a delegation. It never takes the focus, because somebody may be typing. */
-export default function Phone({ id, viewer, maySpeak, onRefused }: PhoneProps) {
+export function PhoneStrawPoll({ id, viewer, maySpeak, onRefused }: PhoneProps) {
   const { poll, error, store } = useStrawPoll(id);
   if (!poll) return <Loading error={error} retry={store.reload} />;
   if (poll.isDiscarded) return <Discarded poll={poll} />;

@@ -17,7 +17,7 @@ interface HallProps {
 }
 
 /** A straw poll on the hall screen. */
-export default function Hall({ id, seats, declaredAt, children }: HallProps) {
+export function StrawPollScene({ id, seats, declaredAt, children }: HallProps) {
   const { poll } = useStrawPoll(id);
   const wordsOf = useHallWords(poll?.questionLocale ? poll.agendaItem.id : null);
   const languages = useHallLanguages();

@@ -8,7 +8,7 @@ import { ChangeDialog } from "./change-dialog.js";
 import { TextField } from "./field.js";
 import type { SendChange } from "./use-change.js";
 
-export interface ReopenProps {
+interface ReopenProps {
   readonly kind: "conference" | "roundTable";
   readonly id: string;
   readonly name: string;
@@ -16,7 +16,7 @@ export interface ReopenProps {
 }
 
 /** Lets the secretariat undo the close of a conference or a round table. */
-export default function ReopenButton({ className = "button", ...closed }: ReopenProps) {
+export function ReopenButton({ className = "button", ...closed }: ReopenProps) {
   const openDialog = useDialogs();
   const open = (): void => openDialog((close) => <ReopenDialog {...closed} onClose={close} />);
   return (

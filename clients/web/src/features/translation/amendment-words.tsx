@@ -1,11 +1,8 @@
-import { lazy, Suspense, useState } from "react";
+import { useState } from "react";
 import type { AmendmentReadingFragment } from "../../api/generated/types.js";
-import { language, withMessages } from "../../messages/messages.js";
+import { language } from "../../messages/messages.js";
 import { Pieces } from "../../parts/text/pieces.js";
-
-const Label = lazy(async () => ({
-  default: (await withMessages("translation", import("./label.js"))).TranslationLabel,
-}));
+import { TranslationLabel } from "./label.js";
 
 interface AmendmentWordsProps {
   readonly amendment: AmendmentReadingFragment;
@@ -28,14 +25,12 @@ export function AmendmentWords({ amendment: { pieces, inLanguage }, lang, classN
         <Pieces pieces={translated || pieces} />
       </p>
       {inLanguage && (
-        <Suspense>
-          <Label
-            state={inLanguage.pieces ? "translated" : "waiting"}
-            from={inLanguage.originalLocale}
-            showsOriginal={showsOriginal}
-            onToggle={() => setOriginal(!showsOriginal)}
-          />
-        </Suspense>
+        <TranslationLabel
+          state={inLanguage.pieces ? "translated" : "waiting"}
+          from={inLanguage.originalLocale}
+          showsOriginal={showsOriginal}
+          onToggle={() => setOriginal(!showsOriginal)}
+        />
       )}
     </>
   );

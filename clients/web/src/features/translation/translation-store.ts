@@ -4,7 +4,6 @@ import type { Locale, TranslationEventsSubscription, TranslationsQueryVariables 
 import type { Api } from "../../live/client.js";
 import { ask, Store } from "../../live/stores.js";
 import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
-import { loadMessages } from "../../messages/messages.js";
 import { type BySubject, type Translation, withTranslations } from "./reading.js";
 
 export interface Translations {
@@ -31,10 +30,7 @@ export function createTranslationStore(api: Api, id: string, parent: Parent, int
       : [parent.agendaItemId, { agendaItemIds: [parent.agendaItemId] }];
   const variables = { id, into, filterBy: { kinds: KINDS, ...filter } };
   return new Store<Translations, TranslationEventsSubscription>({
-    load: async (signal, extend) => {
-      const loading = load(api, { id, parentId, into }, signal, extend);
-      return (await Promise.all([loading, loadMessages("translation")]))[0];
-    },
+    load: (signal, extend) => load(api, { id, parentId, into }, signal, extend),
     subscription: { subscribe: uncachedSubscribe(api), query: TranslationEventsDocument, variables },
     apply: (before, events) => ({ ...before, bySubject: withTranslations(before.bySubject, events.flatMap(newIn)) }),
     spread: 2_000,

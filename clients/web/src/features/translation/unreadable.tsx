@@ -8,7 +8,7 @@ import { language, t } from "../../messages/messages.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
 import { useStore } from "../../parts/use-store.js";
 
-export interface UnreadableProps {
+interface UnreadableProps {
   /** What the room is asked about: topics, a text or amendments. */
   readonly subjectIds?: readonly string[];
   /** Of a text, only this paragraph. */
@@ -17,8 +17,8 @@ export interface UnreadableProps {
   readonly typedIn?: Locale | null | undefined;
 }
 
-/** Tells the chair which part of the room cannot read what it is about to be asked. */
-export default function Unreadable({ subjectIds = [], paragraphId, typedIn }: UnreadableProps) {
+/** Tells the chair which part of the room cannot read what it is about to be asked. Only staff may ask this. */
+export function Unreadable({ subjectIds = [], paragraphId, typedIn }: UnreadableProps) {
   const { api } = useApp();
   const { roundTableId: id } = useFeed();
   const ids = subjectIds.join(" ");

@@ -6,7 +6,7 @@ import { useUnread } from "./unread-store.js";
 const MOST = 99;
 
 /** How many things the user has not read under these texts and agenda items. */
-export default function UnreadOfSubjects({ of }: { readonly of: readonly { readonly id: string }[] }) {
+export function UnreadCount({ of }: { readonly of: readonly { readonly id: string }[] }) {
   const store = useUnread();
   return <UnreadMark count={of.reduce((sum, { id }) => sum + store.idsOf(id).length, 0)} />;
 }

@@ -1,8 +1,7 @@
 /** Loaded only when somebody writes a text, or reads one that staff have entered. */
 import { lazy } from "react";
-import { withMessages } from "../../messages/messages.js";
 
-const load = () => withMessages("writing", withMessages("upload", import("./text-form.js")));
+const load = () => import("./text-form.js");
 
 export const NewText = lazy(async () => ({ default: (await load()).NewText }));
 export const RevisedText = lazy(async () => ({ default: (await load()).RevisedText }));

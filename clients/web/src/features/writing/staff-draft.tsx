@@ -10,7 +10,6 @@ import { Loading } from "../../parts/loading.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useSend } from "../../parts/use-send.js";
-import { Unreadable } from "../translation/lazy-unreadable.js";
 import { type Item, useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { ColleaguesEdits } from "./colleagues-edits.js";
@@ -18,6 +17,7 @@ import { DraftEditor } from "./draft-editor.js";
 import { TopicIdeas } from "./topic-ideas.js";
 import { useEdit } from "./use-edit.js";
 import { type PrivateDraft, useDraftWork, usePrivateDraft } from "./use-private-draft.js";
+import { Unreadable } from "../translation/unreadable.js";
 
 /** A private draft of the staff on the facilitator page. */
 export function StaffDraft({ id }: { readonly id: string }) {

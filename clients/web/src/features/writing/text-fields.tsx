@@ -1,7 +1,7 @@
 import "./writing.css";
-import { lazy, Suspense, useId } from "react";
+import { useId } from "react";
 import type { Locale } from "../../api/generated/types.js";
-import { t, withMessages } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { LimitedInput } from "../../parts/limited-field.js";
 import type { DraftField } from "../../parts/use-draft.js";
@@ -10,8 +10,7 @@ import { TextArea } from "./text-area.js";
 import { TopicIdeas } from "./topic-ideas.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 import { TextFromFile } from "../text-file/text-from-file.js";
-
-const TextReading = lazy(() => withMessages("reading", import("../reading/text-reading.js")));
+import { TextReading } from "../reading/text-reading.js";
 
 interface TextFieldsProps {
   /** Locks the fields. What is typed during a save would be merged against the old version, and so appear twice. */
@@ -72,14 +71,12 @@ export function TextFields(props: TextFieldsProps) {
       </TextFromFile>
       {text.text.trim() !== "" && (
         <ErrorBoundary>
-          <Suspense fallback={null}>
-            <TextReading
-              field={text}
-              locale={locale}
-              recommendationId={recommendationId ?? null}
-              privateDraftId={privateDraftId ?? null}
-            />
-          </Suspense>
+          <TextReading
+            field={text}
+            locale={locale}
+            recommendationId={recommendationId ?? null}
+            privateDraftId={privateDraftId ?? null}
+          />
         </ErrorBoundary>
       )}
     </>

@@ -1,6 +1,6 @@
-import { lazy, Suspense, useRef, useState } from "react";
+import { useRef, useState } from "react";
 import type { AgendaItemKind } from "../../api/generated/types.js";
-import { locale, t, withMessages } from "../../messages/messages.js";
+import { locale, t } from "../../messages/messages.js";
 import { enumLabel, idempotencyKey } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
@@ -11,10 +11,7 @@ import { SourcesDialog } from "./sources-dialog.js";
 import { TitleFields } from "../../features/planning/title-fields.js";
 import { titleIn } from "../../features/planning/titles.js";
 import { whenAndWhere } from "../../features/planning/when-and-where.js";
-
-const PresentationDialog = lazy(() =>
-  withMessages("presentation", import("../../features/presentation/presentation-dialog.js")),
-);
+import { PresentationDialog } from "../../features/presentation/presentation-dialog.js";
 
 const KINDS: readonly AgendaItemKind[] = ["INFORMATION", "DISCUSSION", "DECISION"];
 
@@ -122,14 +119,12 @@ function ItemRow({ roundTable, item, position, isLast, onChange, onMove, onRemov
         )}
         {isPresenting && (
           <ErrorBoundary onClose={() => setPresenting(false)}>
-            <Suspense>
-              <PresentationDialog
-                agendaItemId={item.id}
-                title={name}
-                languages={roundTable.conference.workingLanguages}
-                onClose={() => setPresenting(false)}
-              />
-            </Suspense>
+            <PresentationDialog
+              agendaItemId={item.id}
+              title={name}
+              languages={roundTable.conference.workingLanguages}
+              onClose={() => setPresenting(false)}
+            />
           </ErrorBoundary>
         )}
       </div>

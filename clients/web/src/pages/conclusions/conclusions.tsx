@@ -1,5 +1,4 @@
 import "./conclusions.css";
-import { lazy, Suspense } from "react";
 import { Link } from "wouter";
 import { ConclusionsSheetDocument } from "../../api/generated/conclusions.js";
 import type { ConclusionsSheetQuery } from "../../api/generated/types.js";
@@ -14,14 +13,13 @@ import { Downloads } from "../../features/files/downloads.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { Corrigenda, markOf } from "../../features/corrigenda/corrigenda.js";
 import { Dialogs } from "../../parts/dialog.js";
-
-const CorrigendumDesk = lazy(() => import("../../features/corrigenda/corrigendum-desk.js"));
+import { CorrigendumDesk } from "../../features/corrigenda/corrigendum-desk.js";
 
 type Conference = NonNullable<ConclusionsSheetQuery["conference"]>;
 type Document = NonNullable<Conference["conclusionsDocument"]>;
 
 /** The conclusions of a conference in the language of the page, to read and to print. The secretariat also sees the draft. */
-export default function Conclusions({ id }: { readonly id: string }) {
+export function Conclusions({ id }: { readonly id: string }) {
   const [{ data, fetching, error }, execute] = useQuery({
     query: ConclusionsSheetDocument,
     variables: { id, locale: locale() },
@@ -141,9 +139,7 @@ function Item({ item, conferenceId, reload }: ItemProps) {
       <Corrigenda corrigenda={corrigenda} />
       {recommendation?.mayProposeCorrigendum && (
         <div className="no-print">
-          <Suspense>
-            <CorrigendumDesk text={recommendation} conferenceId={conferenceId} title={title} onAnswer={reload} />
-          </Suspense>
+          <CorrigendumDesk text={recommendation} conferenceId={conferenceId} title={title} onAnswer={reload} />
         </div>
       )}
     </section>

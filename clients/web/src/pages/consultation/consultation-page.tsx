@@ -1,7 +1,7 @@
 import "../../features/consultation/consultation.css";
 import { lazy, useEffect } from "react";
 import { ConsultationPageDocument } from "../../api/generated/consultation.js";
-import { locale, t, withMessages } from "../../messages/messages.js";
+import { locale, t } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
@@ -12,7 +12,7 @@ import { Heading } from "../../features/consultation/heading.js";
 import { Themes } from "../../features/consultation/themes.js";
 import { Totals } from "../../features/consultation/totals.js";
 
-const Secretariat = lazy(() => withMessages("secretariat", import("../secretariat/secretariat.js")));
+const Secretariat = lazy(() => import("../secretariat/secretariat.js"));
 
 /**
  * How often the page looks for the answers of colleagues, in milliseconds. An event would reveal when a bureau answers, and a
@@ -21,7 +21,7 @@ const Secretariat = lazy(() => withMessages("secretariat", import("../secretaria
 const INTERVAL = 10_000;
 
 /** The consultations of a conference. The secretariat sees them on one of its pages, where it can prepare and close them. */
-export default function ConsultationPage({ id }: { readonly id: string }) {
+export function ConsultationPage({ id }: { readonly id: string }) {
   const [{ data, fetching, error }, execute] = useQuery({
     query: ConsultationPageDocument,
     variables: { id, locale: locale() },

@@ -3,11 +3,10 @@ import { DelegateAgendaOriginsDocument } from "../../api/generated/delegate.js";
 import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
 import { enumLabel } from "../../parts/action.js";
 import { ItemOrigin } from "../../parts/item-origin.js";
-import { UnreadCount } from "../../features/unread/unread-count.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
-import { Breakout } from "./lazy-breakout.js";
+import { Breakout } from "./breakout.js";
 import { useView } from "../../features/delegation/place.js";
 import { NewText } from "../../features/writing/lazy-writing.js";
 import {
@@ -17,6 +16,7 @@ import {
   maySpeakForDelegation,
   type Viewer,
 } from "../../features/delegation/viewer.js";
+import { UnreadCount } from "../../features/unread/unread-mark.js";
 
 interface AgendaProps {
   readonly viewer: Viewer;
@@ -26,7 +26,7 @@ interface AgendaProps {
 }
 
 /** The agenda. The item under discussion is marked, and each item lists its texts. Delegations can propose texts. */
-export default function Agenda({ viewer, read, onSent }: AgendaProps) {
+export function Agenda({ viewer, read, onSent }: AgendaProps) {
   const { roundTable } = viewer;
   const writing = useView("writing");
   /** The item for which the user writes, and the private draft unless the text is new. */

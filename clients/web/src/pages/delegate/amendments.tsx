@@ -8,11 +8,11 @@ import { numberOf } from "../../parts/text/voting-order.js";
 import { t } from "../../messages/messages.js";
 import { Confirmation } from "../../parts/confirmation.js";
 import { Dialogs } from "../../parts/dialog.js";
-import { AmendmentButtons } from "../../features/corrections/lazy-corrections.js";
 import { EnteredByStaff } from "../../features/amendments/entered-by-staff.js";
 import type { Text } from "../../features/delegation/text-query.js";
 import { maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
-import { ProposalsOfText } from "../../features/amendments/lazy-proposals.js";
+import { AmendmentButtons } from "../../features/corrections/buttons.js";
+import { ProposalsOfText } from "../../features/amendments/waiting-proposals.js";
 
 type Amendment = Text["amendments"][number];
 
@@ -37,7 +37,7 @@ export function Amendments({ text, viewer, proposedId }: AmendmentsProps) {
   return (
     <section className="panel stack" aria-labelledby="amendments">
       <h2 id="amendments">{t("delegate.amendments.title")}</h2>
-      <ProposalsOfText viewer={viewer} text={text} proposedId={proposedId} />
+      {text.waitingProposals.length > 0 && <ProposalsOfText viewer={viewer} text={text} proposedId={proposedId} />}
       {amendments.length === 0 && <p className="quiet">{t("delegate.amendments.none")}</p>}
       <Dialogs>
         <ul className="stack" ref={list}>

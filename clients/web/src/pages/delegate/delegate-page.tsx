@@ -1,13 +1,12 @@
-import { lazy, Suspense, useEffect, useRef, useState, useSyncExternalStore } from "react";
+import { useEffect, useRef, useState, useSyncExternalStore } from "react";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { useNotices } from "../../features/notices/lazy-notices.js";
 import { t } from "../../messages/messages.js";
 import { Call } from "./call.js";
 import { useNotifications } from "./notifications.js";
 import { Colleagues } from "./colleagues.js";
 import { FloorPanel } from "./floor.js";
 import { FloorScreen } from "./floor-screen.js";
-import { StrawPoll } from "./lazy-straw-poll.js";
+import { StrawPoll } from "./straw-poll.js";
 import { useShownStrawPollId } from "./use-shown-straw-poll-id.js";
 import { NowPanel } from "./now.js";
 import { FloorLines, RoomLines } from "./room-lines.js";
@@ -21,12 +20,11 @@ import {
 } from "../../features/delegation/viewer.js";
 import { useOwnEvents } from "../../features/delegation/ballot-query.js";
 import { Tabs } from "./tabs.js";
-import { loadText, TextTab, useShownText } from "./text-tab.js";
+import { TextTab, useShownText } from "./text-tab.js";
 import { useAsked } from "./use-asked.js";
 import { type Layout, useReading } from "./use-reading.js";
-
-const loadAgenda = () => import("./agenda.js");
-const Agenda = lazy(loadAgenda);
+import { LatestNotice } from "../../features/notices/latest-notice.js";
+import { Agenda } from "./agenda.js";
 
 const WIDE = matchMedia("(min-width: 1024px)");
 const watchWide = (watcher: () => void): (() => void) => {
@@ -56,10 +54,8 @@ export function DelegatePage({
   useFocusOnOpening(now, opened, showsNow);
   const text = useShownText(roundTable, chosenText);
   const read = (id: string): void => go("text", id);
-  const Notices = useNotices();
   const strawPollId = useShownStrawPollId(roundTable);
   const { asked, watchers } = useAsked(viewer, strawPollId, showsNow);
-  useEffect(preloadTabs, []);
   /** The text that the user has just written. */
   const [sentText, setSentText] = useState<string | null>(null);
   const showSent = (id: string): void => {
@@ -81,7 +77,7 @@ export function DelegatePage({
       {showsFloor && <FloorScreen viewer={viewer} />}
       <main className="room" data-layout={layout} hidden={showsFloor && !isWide}>
         <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>
-        {Notices && <Notices.LatestNotice conferenceId={roundTable.conference.id} canVote={canVote} ballot={newest} />}
+        <LatestNotice conferenceId={roundTable.conference.id} canVote={canVote} ballot={newest} />
         {showsNow && (
           <section className="room-now" ref={now} tabIndex={-1}>
             <StrawPoll id={strawPollId} viewer={viewer} />
@@ -102,11 +98,7 @@ export function DelegatePage({
             {layout === "split" && tabs}
             <ErrorBoundary key={tab}>
               {tab === "text" && <TextTab {...text} sentText={sentText} viewer={viewer} read={read} onEdit={stay} />}
-              {tab === "agenda" && (
-                <Suspense fallback={<p className="panel">{t("page.loading")}</p>}>
-                  <Agenda viewer={viewer} read={read} onSent={showSent} />
-                </Suspense>
-              )}
+              {tab === "agenda" && <Agenda viewer={viewer} read={read} onSent={showSent} />}
               {tab === "floor" && <FloorPanel viewer={viewer} item={currentItem(roundTable)} />}
               {tab === "delegation" && <Colleagues viewer={viewer} ballots={currentBallots(roundTable)} />}
               {tab === "delegation" && layout === "whole" && <RoomLines viewer={viewer} />}
@@ -126,12 +118,6 @@ export function DelegatePage({
       {layout === "phone" && tabs}
     </>
   );
-}
-
-/** A phone shows no text and no agenda at first, so their code is loaded a moment after the page. Returns a function that cancels this. */
-function preloadTabs(): () => void {
-  const timer = setTimeout(() => void (loadText(), loadAgenda()), 3_000);
-  return () => clearTimeout(timer);
 }
 
 /** Moves the focus to the heading of a ballot that opens, unless the user has the focus elsewhere. */

@@ -3,7 +3,6 @@ import { Link } from "wouter";
 import { DelegateRoundTableDocument } from "../../api/generated/delegate.js";
 import { FeedProvider, TimesProvider, useFeed, useFeedState } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
-import { NoticesButton } from "../../features/notices/lazy-notices.js";
 import { AccountMenu, StatusStrip } from "../../parts/status-strip.js";
 import { Strip } from "../../parts/strip.js";
 import { t } from "../../messages/messages.js";
@@ -14,6 +13,7 @@ import { currentBallots, type Viewer, viewerIn } from "../../features/delegation
 import { DelegatePage } from "./delegate-page.js";
 import { useColleagueNames, useDelegateFeed } from "./use-delegate-feed.js";
 import { useReadingLanguage } from "./use-reading-language.js";
+import { Bell } from "../../features/notices/bell.js";
 
 /**
  * Loads the delegate page, which is designed for phones: the current ballot, the text and the actions of a delegation.
@@ -41,10 +41,7 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
       <div className="delegate" data-phase-of-room={phase}>
         <StatusStrip title={viewer?.roundTable.title ?? ""} who={viewer ? nameOf(viewer.delegation) : "…"}>
           {viewer && (
-            <NoticesButton
-              conferenceId={viewer.roundTable.conference.id}
-              ballotId={currentBallots(viewer.roundTable)[0]}
-            />
+            <Bell conferenceId={viewer.roundTable.conference.id} ballotId={currentBallots(viewer.roundTable)[0]} />
           )}
         </StatusStrip>
         {viewer ? (

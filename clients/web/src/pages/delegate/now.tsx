@@ -1,15 +1,13 @@
-import { lazy, Suspense } from "react";
 import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { enumLabel } from "../../parts/action.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
-import { t, withMessages } from "../../messages/messages.js";
-import { PriorityTable } from "../../features/priority-table/lazy-table.js";
+import { t } from "../../messages/messages.js";
 import { useFreshResult } from "../../features/delegation/use-fresh-result.js";
 import { BallotCard } from "./ballot-card.js";
 import { objectionDraft } from "./consensus.js";
-import { Breakout, UnsentOfBreakouts } from "./lazy-breakout.js";
+import { Breakout, UnsentOfBreakouts } from "./breakout.js";
 import { CheckIn } from "./presence.js";
 import {
   breakoutItem,
@@ -21,14 +19,9 @@ import {
   type RoundTable,
   type Viewer,
 } from "../../features/delegation/viewer.js";
-
-const Presentation = lazy(() => withMessages("presentation", import("../../features/presentation/audience.js")));
-const Drafting = lazy(() =>
-  withMessages(
-    "translation",
-    withMessages("comments", withMessages("drafting", import("../../features/drafting/phone.js"))),
-  ),
-);
+import { PriorityTable } from "../../features/priority-table/shown-table.js";
+import { AudiencePresentation } from "../../features/presentation/audience.js";
+import { PhoneDrafting } from "../../features/drafting/phone.js";
 
 interface NowProps {
   readonly viewer: Viewer;
@@ -78,24 +71,24 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
       )}
       {item?.presentation && (
         <ErrorBoundary>
-          <Suspense fallback={<p>{t("page.loading")}</p>}>
-            <Presentation id={item.presentation.id} mayFold={Boolean(asking ?? drafted)} key={item.presentation.id} />
-          </Suspense>
+          <AudiencePresentation
+            id={item.presentation.id}
+            mayFold={Boolean(asking ?? drafted)}
+            key={item.presentation.id}
+          />
         </ErrorBoundary>
       )}
       <UnsentOfBreakouts roundTable={roundTable} />
       {drafted && (
         <ErrorBoundary key={drafted.id}>
-          <Suspense fallback={<p>{t("page.loading")}</p>}>
-            <Drafting
-              id={drafted.id}
-              viewer={viewer}
-              isWide={isWhole}
-              ballotId={currentBallots(roundTable)[0]}
-              cardOf={cardOf}
-              read={read}
-            />
-          </Suspense>
+          <PhoneDrafting
+            id={drafted.id}
+            viewer={viewer}
+            isWide={isWhole}
+            ballotId={currentBallots(roundTable)[0]}
+            cardOf={cardOf}
+            read={read}
+          />
         </ErrorBoundary>
       )}
       {asking && <Breakout viewer={viewer} item={asking} isWide={isWhole} onSent={onSent} />}

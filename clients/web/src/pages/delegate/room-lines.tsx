@@ -9,13 +9,13 @@ import {
   whyDelegationMayNotVote,
   whyPersonMayNotVote,
 } from "../../features/delegation/viewer.js";
-import { useNotices } from "../../features/notices/lazy-notices.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { RequestStatement } from "./floor.js";
 import { Line, SpeakerLine } from "./line.js";
 import { shownBallots } from "./now.js";
+import { PresentDelegations } from "../../features/notices/present-delegations.js";
 
 interface LinesProps {
   readonly viewer: Viewer;
@@ -26,7 +26,6 @@ interface LinesProps {
 export function RoomLines({ viewer, go }: Pick<LinesProps, "viewer"> & Partial<LinesProps>) {
   const { roundTable, seat } = viewer;
   const [, navigate] = useLocation();
-  const Notices = useNotices();
   const item = currentItem(roundTable);
   const ballots = shownBallots(roundTable);
   // Under an open vote, an earlier result would be taken for that of this one.
@@ -58,7 +57,7 @@ export function RoomLines({ viewer, go }: Pick<LinesProps, "viewer"> & Partial<L
       ) : (
         <ul className="lines">{result}</ul>
       )}
-      {Notices && isOn && <Notices.PresentDelegations seats={roundTable.seats} />}
+      {isOn && <PresentDelegations seats={roundTable.seats} />}
     </>
   );
 }

@@ -1,13 +1,10 @@
-import { lazy, Suspense, useRef } from "react";
+import { useRef } from "react";
 import { commentDraft } from "../../features/comments/comment-draft.js";
 import { currentItem, currentText, type Item, type RoundTable, type Viewer } from "../../features/delegation/viewer.js";
-import { t, withMessages } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
-
-export const loadText = () =>
-  withMessages("translation", withMessages("comments", withMessages("textPanel", import("./text.js"))));
-const TextPanel = lazy(loadText);
+import { TextPanel } from "./text.js";
 
 interface ShownText {
   readonly textId: string | undefined;
@@ -31,9 +28,7 @@ export function TextTab({ textId, isRemoved, onEdit, ...props }: TextTabProps) {
     <>
       {textId && <TextNotice textId={textId} {...props} />}
       {textId && !isRemoved ? (
-        <Suspense fallback={<p className="panel">{t("page.loading")}</p>}>
-          <TextPanel id={textId} viewer={props.viewer} onEdit={onEdit} key={textId} />
-        </Suspense>
+        <TextPanel id={textId} viewer={props.viewer} onEdit={onEdit} key={textId} />
       ) : (
         <NoText isRemoved={isRemoved} item={currentItem(props.viewer.roundTable)} />
       )}

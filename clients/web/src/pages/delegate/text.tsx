@@ -1,13 +1,12 @@
-import { Fragment, lazy, Suspense, useState } from "react";
+import { Fragment, Suspense, useState } from "react";
 import { Link } from "wouter";
 import { useBallot } from "../../features/delegation/ballot-query.js";
 import { useView } from "../../features/delegation/place.js";
-import { useText } from "../../features/delegation/text-query.js";
+import { useText, type Text } from "../../features/delegation/text-query.js";
 import { enumLabel } from "../../parts/action.js";
 import { Discussion } from "../../features/comments/discussion.js";
 import { Commented, ParagraphComments, Words } from "../../features/comments/paragraph-comments.js";
 import { TextComments } from "../../features/comments/text-comments.js";
-import { TextCorrigenda } from "../../features/corrigenda/lazy-corrigenda.js";
 import { CopyButton } from "../../parts/copy-button.js";
 import { linkToText } from "../../parts/routes.js";
 import { nameOf } from "../../parts/names.js";
@@ -18,17 +17,17 @@ import { TranslationLabel } from "../../features/translation/label.js";
 import { ChangedSince, OutdatedTitleOf } from "../../features/translation/outdated.js";
 import { locale, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
-import { DraftingGroups } from "../../features/drafting-group/lazy-groups.js";
 import { AmendInWord } from "../../features/amend-in-word/amend-in-word.js";
 import { Amendments } from "./amendments.js";
 import { Changes } from "./changes.js";
 import { EnteredText, RevisedText } from "../../features/writing/lazy-writing.js";
 import { TextActions } from "./text-actions.js";
-import type { Text } from "../../features/delegation/text-query.js";
 import { isTakingVotes, maySpeakForDelegation, type Viewer, votedTexts } from "../../features/delegation/viewer.js";
+import { TextCorrigenda } from "../../features/corrigenda/text-corrigenda.js";
+import { DraftingGroups } from "../../features/drafting-group/groups.js";
+import { AmendmentForm } from "../../features/amendments/lazy-amendment-form.js";
 
 /** Loaded only when somebody writes an amendment. */
-const AmendmentForm = lazy(() => import("../../features/amendments/amendment-form.js"));
 
 interface TextPanelProps {
   readonly id: string;
@@ -38,7 +37,7 @@ interface TextPanelProps {
 }
 
 /** A text in the current language, with its changes, amendments and comments. */
-export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
+export function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
   const amending = useView(`amendment ${id}`);
   const revising = useView(`revision ${id}`);
   const [proposed, setProposed] = useState<string | null>(null);
@@ -54,16 +53,14 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
   // What the user has typed is stored, and returns with the form.
   if (amending.value && !isOld)
     return (
-      <Suspense fallback={<p>{t("page.loading")}</p>}>
-        <AmendmentForm
-          text={text}
-          paragraphId={amending.value}
-          onClose={(amendmentId) => {
-            amending.close();
-            setProposed(amendmentId);
-          }}
-        />
-      </Suspense>
+      <AmendmentForm
+        text={text}
+        paragraphId={amending.value}
+        onClose={(amendmentId) => {
+          amending.close();
+          setProposed(amendmentId);
+        }}
+      />
     );
   if (revising.value && !isOld)
     return (

@@ -1,14 +1,13 @@
-import { type ComponentType, lazy, type ReactNode, Suspense, useCallback, useRef, useState } from "react";
+import { type ComponentType, type ReactNode, useCallback, useRef, useState } from "react";
 import { type Asked, type Facts, whatIsAsked } from "../../features/delegation/asked.js";
 import { ballotFacts, seatFacts } from "../../features/delegation/asked-facts.js";
 import { useBallot, useOwnSecretVote } from "../../features/delegation/ballot-query.js";
 import { useReport, type WatcherProps } from "../../features/delegation/use-report.js";
 import { currentBallots, currentItem, type Viewer } from "../../features/delegation/viewer.js";
-
-const StrawPollWatcher = lazy(() => import("../../features/straw-poll/watcher.js"));
-const PresentationWatcher = lazy(() => import("../../features/presentation/watcher.js"));
-const DraftingWatcher = lazy(() => import("../../features/drafting/watcher.js"));
-const BreakoutWatcher = lazy(() => import("../../features/breakout/watcher.js"));
+import { StrawPollWatcher } from "../../features/straw-poll/watcher.js";
+import { PresentationWatcher } from "../../features/presentation/watcher.js";
+import { DraftingWatcher } from "../../features/drafting/watcher.js";
+import { BreakoutWatcher } from "../../features/breakout/watcher.js";
 
 /** Returns what is asked of the user. The page must draw `watchers`, which collect the facts. */
 export function useAsked(
@@ -34,11 +33,7 @@ export function useAsked(
     .flatMap((id) => id || [])
     .filter((id) => (showsNow && !facts.isVoting) || seenIds.current.includes(id));
   const watch = (Watcher: ComponentType<WatcherProps>, id: string | undefined): ReactNode =>
-    id && (
-      <Suspense key={id}>
-        <Watcher id={id} viewer={viewer} report={report} />
-      </Suspense>
-    );
+    id && <Watcher key={id} id={id} viewer={viewer} report={report} />;
   return {
     asked: whatIsAsked({ ...facts, seenIds: seenIds.current }),
     watchers: [

@@ -2,10 +2,10 @@ import { useEffect, useRef } from "react";
 import { Link } from "wouter";
 import { enumLabel } from "../../parts/action.js";
 import { Icon } from "../../parts/icon.js";
-import { UnreadCount } from "../../features/unread/unread-count.js";
 import { t } from "../../messages/messages.js";
 import { isDecided, type Item, type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
 import { decidedAmendments, openAmendments, numberOf, useText } from "../../features/chair/text-query.js";
+import { UnreadCount } from "../../features/unread/unread-mark.js";
 
 /**
  * The agenda with the texts of the item under discussion. Choosing an item or a text changes only what this page shows and

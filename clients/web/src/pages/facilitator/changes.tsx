@@ -1,7 +1,6 @@
 import { useState } from "react";
 import { FacilitatorRuleOnAmendmentDocument } from "../../api/generated/facilitator-actions.js";
 import { NotAdmissibleDialog } from "../../features/chair/not-admissible-dialog.js";
-import { AmendmentButtons } from "../../features/corrections/lazy-corrections.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
@@ -10,12 +9,13 @@ import { t } from "../../messages/messages.js";
 import { Contradictions, OtherAmendments } from "./amendment-effects.js";
 import { ChangeTitle } from "./change-title.js";
 import { VoteDialog } from "./vote-dialog.js";
-import { References } from "./lazy-references.js";
 import { isUndecided, obstacleToBallot } from "../../features/chair/questions.js";
 import { currentItem } from "../../features/chair/shown.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { ballotToRepeat, isOpen, numberOf } from "../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../features/chair/types.js";
+import { AmendmentButtons } from "../../features/corrections/buttons.js";
+import { References } from "./references.js";
 
 interface ChangeProps {
   readonly text: TextDetails;

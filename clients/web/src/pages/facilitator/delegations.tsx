@@ -12,12 +12,12 @@ import { nameOf, searchable } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { comma } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { AllPresentDialog } from "./lazy-dialogs.js";
 import { useBallot } from "./ballot-panel.js";
 import { ReadInDialog } from "./read-ins.js";
 import { type RoundTable, type Seat, useRoundTable } from "../../features/chair/round-table-context.js";
 import type { Ballot } from "../../features/chair/types.js";
 import { useReportChange } from "../../features/chair/undo.js";
+import { AllPresentDialog } from "./all-present-dialog.js";
 
 /** One delegation in the list. */
 interface Row {

@@ -1,23 +1,19 @@
 import "./facilitator.css";
-import { lazy, Suspense, useEffect, useState } from "react";
+import { Suspense, useEffect, useState } from "react";
 import { Link } from "wouter";
 import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.js";
 import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { Dialogs, useDialogs } from "../../parts/dialog.js";
-import { useDownloadProblem } from "../../parts/download-notice.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon, type IconName } from "../../parts/icon.js";
-import { t, withMessages } from "../../messages/messages.js";
-import { PriorityTable } from "../../features/priority-table/lazy-table.js";
+import { t } from "../../messages/messages.js";
 import { LoadingPage } from "../../parts/page-loading.js";
 import { Agenda } from "./agenda.js";
 import { Announcements } from "./announcements.js";
 import { BallotPanel } from "./ballot-panel.js";
 import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
-import { JoiningPart, JoiningProvider, useIsGathering } from "./lazy-joining.js";
-import { StrawPolls } from "./lazy-straw-polls.js";
 import { OpenPollProvider } from "./open-poll.js";
 import { ElsewhereNotice, OtherItem } from "./other-item.js";
 import { PAGE_PARTS } from "./page-parts.js";
@@ -27,35 +23,19 @@ import { Speakers } from "./speakers.js";
 import { Steps } from "./steps.js";
 import { UndoProvider } from "../../features/chair/undo.js";
 import { ChairsTextDialog, StaffDraft, StaffDraftIdeas } from "./writing-steps.js";
-import { AskForIdeasDialog, preloadDialogs } from "./lazy-dialogs.js";
-
-const loadBoard = () => withMessages("breakout", import("../../features/breakout/board.js"));
-const loadDrafting = () =>
-  (["drafting", "breakout", "comments", "files", "translation"] as const).reduce(
-    (page, part) => withMessages(part, page),
-    import("../../features/drafting/chair.js"),
-  );
-const Preparation = lazy(async () => ({ default: (await import("./preparation.js")).Preparation }));
-const Presentation = lazy(() => withMessages("presentation", import("../../features/presentation/chair.js")));
-const loadText = () =>
-  withMessages("translation", withMessages("comments", withMessages("textPanel", import("./text-panel.js"))));
-const LoadedText = lazy(loadText);
-
-/** The steps of the chair work without the text, also if its code cannot be loaded. */
-const TextPanel = ({ id }: { readonly id: string }) => (
-  <ErrorBoundary>
-    <Suspense fallback={<p>{t("page.loading")}</p>}>
-      <LoadedText id={id} />
-    </Suspense>
-  </ErrorBoundary>
-);
+import { PriorityTable } from "../../features/priority-table/shown-table.js";
+import { JoiningPart, JoiningProvider, useIsGathering } from "./joining.js";
+import { StrawPolls } from "../../features/straw-poll/chair.js";
+import { AskForIdeasDialog } from "../../features/breakout/ask-dialog.js";
+import { Preparation } from "./preparation.js";
+import { ChairPresentation } from "../../features/presentation/chair.js";
+import { TextPanel } from "./text-panel.js";
+import { Board } from "../../features/breakout/board.js";
+import { ChairDrafting } from "../../features/drafting/chair.js";
 
 /** The facilitator page: the agenda, what is decided now, the speakers or the voters, and the one next step. */
 export default function Facilitator({ id, textId }: { readonly id: string; readonly textId?: string }) {
   const feed = useRoomFeed(FacilitatorRoundTableDocument, id, { withOutlook: true, withVoters: true });
-  useEffect(preloadDialogs, []);
-  // The code of the text arrives while the round table loads.
-  useEffect(() => void loadText(), []);
   if (!feed) return <LoadingPage />;
   return (
     <FeedProvider value={feed}>
@@ -68,40 +48,28 @@ export default function Facilitator({ id, textId }: { readonly id: string; reado
 
 function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
   const { boardItem, draftedId } = useRoundTable();
-  const board = useDownload(loadBoard, boardItem !== undefined);
-  const drafting = useDownload(loadDrafting, draftedId !== undefined);
   return (
     <UndoProvider>
       <Announcements />
       <JoiningProvider>
         <OpenPollProvider>
           <Dialogs>
-            {(boardItem && board !== null) || (draftedId && drafting !== null) ? (
-              <ErrorBoundary>
-                {boardItem && board ? (
-                  <board.default item={boardItem} page={PAGE_PARTS} key={boardItem.id} />
-                ) : draftedId && drafting ? (
-                  <drafting.default id={draftedId} page={PAGE_PARTS} key={draftedId} />
-                ) : (
-                  <LoadingPage />
-                )}
+            {boardItem ? (
+              <ErrorBoundary key={boardItem.id}>
+                <Board item={boardItem} page={PAGE_PARTS} />
+              </ErrorBoundary>
+            ) : draftedId ? (
+              <ErrorBoundary key={draftedId}>
+                <ChairDrafting id={draftedId} page={PAGE_PARTS} />
               </ErrorBoundary>
             ) : (
-              <Sitting roundTable={roundTable} lacksBoard={Boolean(boardItem ?? draftedId)} />
+              <Sitting roundTable={roundTable} />
             )}
           </Dialogs>
         </OpenPollProvider>
       </JoiningProvider>
     </UndoProvider>
   );
-}
-
-/** Downloads a screen when it is needed. It is null after a failure: the ordinary page then stays until it arrives. */
-function useDownload<Screen>(download: () => Promise<Screen>, isNeeded: boolean): Screen | null | undefined {
-  const [screen, setScreen] = useState<Screen>();
-  const problem = useDownloadProblem();
-  useEffect(() => void (isNeeded && download().then(setScreen)), [isNeeded, download]);
-  return screen ?? (problem ? null : undefined);
 }
 
 /** On narrow screens, one part is shown at a time. The next step is always there. */
@@ -112,13 +80,7 @@ const TABS: Readonly<Record<"now" | "agenda" | "speakers" | "delegations", IconN
   delegations: "people",
 };
 
-interface SittingProps {
-  readonly roundTable: RoundTable;
-  /** Whether this page stands in for a board or a drafting screen that could not be downloaded. */
-  readonly lacksBoard: boolean;
-}
-
-function Sitting({ roundTable, lacksBoard }: SittingProps) {
+function Sitting({ roundTable }: { readonly roundTable: RoundTable }) {
   const { phase, texts } = useFeedState();
   const { clock } = useApp();
   const times = useTimes();
@@ -141,7 +103,11 @@ function Sitting({ roundTable, lacksBoard }: SittingProps) {
         {roundTable.resumesAt && (
           <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
         )}
-        {!liveBallotId && roundTable.state !== "SCHEDULED" && <StrawPolls />}
+        {!liveBallotId && roundTable.state !== "SCHEDULED" && (
+          <ErrorBoundary>
+            <StrawPolls />
+          </ErrorBoundary>
+        )}
         <ErrorBoundary>
           <Matter roundTable={roundTable} />
         </ErrorBoundary>
@@ -156,7 +122,7 @@ function Sitting({ roundTable, lacksBoard }: SittingProps) {
           <Delegations roundTable={roundTable} />
         </ErrorBoundary>
       </aside>
-      <Steps roundTable={roundTable} lacksBoard={lacksBoard} />
+      <Steps roundTable={roundTable} />
       <nav className="tabs" aria-label={t("facilitator.tabs")}>
         {tabs.map((one) => (
           <button key={one} type="button" aria-pressed={shown === one} onClick={() => setTab(one)}>
@@ -180,7 +146,11 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
     return (
       <>
         <BallotPanel id={liveBallotId} key={liveBallotId} />
-        {isReadingOn && textId && <TextPanel id={textId} key={textId} />}
+        {isReadingOn && textId && (
+          <ErrorBoundary key={textId}>
+            <TextPanel id={textId} />
+          </ErrorBoundary>
+        )}
       </>
     );
   if (draftId)
@@ -198,23 +168,16 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
       <>
         {!isReadingOn && table}
         {otherItem && <ElsewhereNotice />}
-        <TextPanel id={textId} key={textId} />
+        <ErrorBoundary key={textId}>
+          <TextPanel id={textId} />
+        </ErrorBoundary>
       </>
     );
   if (table) return table;
   if (isGathering) return <JoiningPart place="main" />;
-  if (roundTable.state === "SCHEDULED")
-    return (
-      <Suspense fallback={<p>{t("page.loading")}</p>}>
-        <Preparation roundTable={roundTable} />
-      </Suspense>
-    );
+  if (roundTable.state === "SCHEDULED") return <Preparation roundTable={roundTable} />;
   if (current?.presentation)
-    return (
-      <Suspense fallback={<p>{t("page.loading")}</p>}>
-        <Presentation id={current.presentation.id} mayPreside={mayPreside} key={current.presentation.id} />
-      </Suspense>
-    );
+    return <ChairPresentation id={current.presentation.id} mayPreside={mayPreside} key={current.presentation.id} />;
   return (
     <section aria-label={t("text.title")}>
       <h1 dir="auto">{current?.title ?? roundTable.title}</h1>

@@ -1,12 +1,12 @@
 import type { ReactNode } from "react";
 import { StatusStrip } from "../../parts/status-strip.js";
 import { Icon } from "../../parts/icon.js";
-import { NoticesButton } from "../../features/notices/lazy-notices.js";
 import { comma } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import type { RoundTable } from "../../features/chair/round-table-context.js";
 import { useJoining } from "../../features/joining/use-joining.js";
-import { JoiningPart } from "./lazy-joining.js";
+import { Bell } from "../../features/notices/bell.js";
+import { JoiningPart } from "./joining.js";
 
 /** The header: the round table, the number of delegations present, and how far this is from the quorum. */
 export function Header({ roundTable, children }: { readonly roundTable: RoundTable; readonly children?: ReactNode }) {
@@ -27,7 +27,7 @@ export function Header({ roundTable, children }: { readonly roundTable: RoundTab
             : t("quorum.short", { missing: -quorum.margin })}
         </span>
       </span>
-      <NoticesButton conferenceId={roundTable.conference.id} />
+      <Bell conferenceId={roundTable.conference.id} />
     </StatusStrip>
   );
 }

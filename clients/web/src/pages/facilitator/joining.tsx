@@ -1,9 +1,10 @@
+import { type ReactNode, useEffect } from "react";
 import { FacilitatorOpenHallScreenDocument } from "../../api/generated/facilitator.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { addressOf } from "../../features/joining/address.js";
 import { CodePanel } from "../../features/joining/code-panel.js";
 import { JoiningDesk } from "../../features/joining/desk.js";
-import { type Joining, useJoining } from "../../features/joining/use-joining.js";
+import { type Joining, JoiningContext, useJoining, useLoadedJoining } from "../../features/joining/use-joining.js";
 import { AdmitButton, type JoiningProps, Waiting } from "../../features/joining/waiting.js";
 import { language, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
@@ -12,12 +13,34 @@ import type { Closable } from "../../parts/form-dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { Qr } from "../../parts/qr-code.js";
 import { signInLink } from "../../parts/routes.js";
-import { HallScreenDialog } from "./lazy-dialogs.js";
+import { HallScreenDialog } from "./hall-screen-dialog.js";
+import { useFeed } from "../../parts/app-context.js";
 
-export type JoiningPlace = "main" | "side" | "step" | "header";
+/** Follows joining for a chair who also belongs to the secretariat. Others of the secretariat have a page for it. */
+export function JoiningProvider({ children }: { readonly children: ReactNode }) {
+  const { id, conference, myAdmission } = useRoundTable().roundTable;
+  const admits =
+    Boolean(conference.myParticipation?.isSecretariat) && (myAdmission.isPresiding || myAdmission.mayTakeChair);
+  const { joining, reload } = useLoadedJoining(conference.id, id, admits);
+  const feed = useFeed();
+  useEffect(
+    () => feed.onEvent(({ __typename }) => admits && __typename.startsWith("Joining") && reload()),
+    [feed, admits, reload],
+  );
+  return <JoiningContext value={joining}>{children}</JoiningContext>;
+}
+
+/** Whether joining fills the page: before the sitting, while people can ask or wait. */
+export function useIsGathering(): boolean {
+  const joining = useJoining();
+  const { state } = useRoundTable().roundTable;
+  return state === "SCHEDULED" && joining !== null && (joining.terms.isOpen || joining.requests.length > 0);
+}
 
 /** What joining adds to one place of the chair's page. */
-export default function JoiningPart({ place, joining }: JoiningProps & { readonly place: JoiningPlace }) {
+export function JoiningPart({ place }: { readonly place: "main" | "side" | "step" | "header" }) {
+  const joining = useJoining();
+  if (!joining) return null;
   if (place === "main") return <Gathering joining={joining} />;
   if (place === "step") return <AdmitButton joining={joining} />;
   if (place === "header") return <Latecomers joining={joining} />;

@@ -38,7 +38,7 @@ const KINDS: readonly MotionKind[] = ["NO_ACTION", "SEPARATE_VOTE"];
 const MAX_PARAGRAPHS = 50;
 
 /** The dialog in which the chair puts a motion to the vote. It says what Yes will do. */
-export default function MotionDialog({ text, onClose }: { readonly text: TextDetails; readonly onClose: () => void }) {
+export function MotionDialog({ text, onClose }: { readonly text: TextDetails; readonly onClose: () => void }) {
   const open = useAction(FacilitatorOpenMotionDocument);
   const [hasOpened] = useState(trackOpenings);
   const [kind, setKind] = useState<MotionKind>("NO_ACTION");

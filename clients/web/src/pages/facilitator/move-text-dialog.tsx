@@ -10,7 +10,7 @@ import { Problem } from "../../parts/problem.js";
 const isOpen = ({ state }: Item): boolean => state === "PENDING" || state === "UNDER_DISCUSSION";
 
 /** Moves a text to the item that the chair chooses, and offers to undo it. The second half of a double click chooses nothing. */
-export default function MoveTextDialog({ id, onClose }: Closable & { readonly id: string }) {
+export function MoveTextDialog({ id, onClose }: Closable & { readonly id: string }) {
   const { agendaItems } = useRoundTable().roundTable;
   const move = useAction(FacilitatorMoveTextDocument);
   const report = useReportChange();

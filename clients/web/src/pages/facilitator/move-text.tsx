@@ -1,11 +1,9 @@
-import { lazy } from "react";
 import { isWithGroup } from "../../features/chair/questions.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import type { TextDetails } from "../../features/chair/types.js";
-import { t, withMessages } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
-
-const MoveTextDialog = lazy(() => withMessages("planning", import("./move-text-dialog.js")));
+import { MoveTextDialog } from "./move-text-dialog.js";
 
 const MOVABLE: readonly string[] = ["DRAFT", "PROPOSED", "UNDER_CONSIDERATION"];
 

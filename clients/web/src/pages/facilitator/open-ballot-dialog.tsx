@@ -5,12 +5,10 @@ import { idempotencyKey, useAction } from "../../parts/action.js";
 import { Dialog } from "../../parts/dialog.js";
 import { AmendmentWords } from "../../features/translation/amendment-words.js";
 import { t } from "../../messages/messages.js";
-import { References } from "./lazy-references.js";
 import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
 import { ballotToRepeat, numberOf } from "../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../features/chair/types.js";
 import { Problem } from "../../parts/problem.js";
-import { Unreadable } from "../../features/translation/lazy-unreadable.js";
 import {
   ApplicableRules,
   Deadlines,
@@ -24,7 +22,9 @@ import {
 } from "./ballot-terms.js";
 import { useChangedMeanwhile } from "./changed-meanwhile.js";
 import { trackOpenings } from "./track-openings.js";
-import { ProposalWarning } from "../../features/amendments/lazy-proposals.js";
+import { References } from "./references.js";
+import { Unreadable } from "../../features/translation/unreadable.js";
+import { ProposalWarning } from "../../features/amendments/waiting-proposals.js";
 
 interface OpenBallotDialogProps {
   /** The text when the dialog was opened. */

@@ -19,15 +19,21 @@ import { useAction } from "../../parts/action.js";
 import { Dialog } from "../../parts/dialog.js";
 import { Menu } from "../../parts/menu.js";
 import { Problem } from "../../parts/problem.js";
-import * as dialogs from "./lazy-dialogs.js";
-import { JoiningDialog } from "./lazy-joining.js";
-import { OpenBallotDialog } from "./lazy-vote-dialogs.js";
 import { ReadInDialog } from "./read-ins.js";
 import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";
 import { useGoingThrough } from "./use-going-through.js";
 import { useNextItem } from "./use-next-item.js";
 import { useOpening } from "./use-opening.js";
 import { useWritingSteps } from "./use-writing-steps.js";
+import { AskForIdeasDialog } from "../../features/breakout/ask-dialog.js";
+import { CancelBallotDialog, SuspendDialog, EndTodayDialog, CloseSittingDialog } from "./sitting-dialogs.js";
+import { ChooseItemDialog } from "./choose-item-dialog.js";
+import { MotionDialog } from "./motion-dialog.js";
+import { FormGroupDialog } from "../../features/drafting-group/form-dialog.js";
+import { AllPresentDialog } from "./all-present-dialog.js";
+import { HallScreenDialog } from "./hall-screen-dialog.js";
+import { JoiningDialog } from "./joining.js";
+import { OpenBallotDialog } from "./open-ballot-dialog.js";
 
 type Possible = ReturnType<typeof possibleSteps>;
 type Groups = Partial<Record<"now" | "text" | "agenda" | "sitting", readonly OtherStep[]>>;
@@ -46,18 +52,18 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
       ...first,
       ...(ofBoard ?? []),
       [may.endBreakout && !ofBoard, `${t("endBreakout.title")} …`, opening(EndBreakoutDialog, { item })],
-      [may.askForIdeas, t("other.askForIdeas"), opening(dialogs.AskForIdeasDialog, { item })],
+      [may.askForIdeas, t("other.askForIdeas"), opening(AskForIdeasDialog, { item })],
       [
         may.showPriorities,
         t(item?.showsPriorityTable ? "steps.hidePriorities" : "other.showPriorities"),
         () => simple.showPriorities(item.id, !item.showsPriorityTable),
       ],
       [may.noteVote, t("readIn.note"), opening(ReadInDialog, { ballot: ballot! })],
-      [may.cancelVote, t("other.cancel"), opening(dialogs.CancelBallotDialog, { ballot: ballot! })],
+      [may.cancelVote, t("other.cancel"), opening(CancelBallotDialog, { ballot: ballot! })],
     ],
     text: [...useStepsOnText(may, text), ...useWritingSteps(text)],
     agenda: [
-      [may.chooseItem, t("other.item"), opening(dialogs.ChooseItemDialog, { roundTable })],
+      [may.chooseItem, t("other.item"), opening(ChooseItemDialog, { roundTable })],
       [may.endItem, t("steps.finishItem", { number }), finish.run],
       [may.endItem, t("other.defer", { number }), () => simple.defer(item.id, number)],
     ],
@@ -81,8 +87,8 @@ function useStepsOnText(may: Possible, text: TextDetails | null): OtherStep[] {
   return [
     [may.goThrough && !draftedId, t("other.goThrough"), () => goThrough(text.id)],
     [may.consensus, t("other.consensus"), opening(OpenBallotDialog, consensus)],
-    [may.motion, t("other.motion"), opening(dialogs.MotionDialog, { text })],
-    [may.formGroup, t("other.draftingGroup"), opening(dialogs.FormGroupDialog, { textId: text.id })],
+    [may.motion, t("other.motion"), opening(MotionDialog, { text })],
+    [may.formGroup, t("other.draftingGroup"), opening(FormGroupDialog, { textId: text.id })],
   ];
 }
 
@@ -93,15 +99,15 @@ function useStepsOnSitting(may: Possible, roundTable: RoundTable): OtherStep[] {
   // A chair who also admits people has no page of the secretariat at hand.
   const admits = useJoining() !== null;
   return [
-    [may.allPresent, t("delegations.allHere"), opening(dialogs.AllPresentDialog, {})],
+    [may.allPresent, t("delegations.allHere"), opening(AllPresentDialog, {})],
     [admits && state !== "CLOSED" && state !== "CANCELLED", `${t("desk.joining")} …`, opening(JoiningDialog, {})],
     [admits && !may.cancelVote, t("other.files"), () => navigate(`/conference/${conference.id}/files`)],
-    [true, t("other.hall"), opening(dialogs.HallScreenDialog, { roundTable })],
+    [true, t("other.hall"), opening(HallScreenDialog, { roundTable })],
     [conference.workingLanguages.length > 1, t("other.desk"), () => navigate(`/desk/${roundTable.id}`)],
     [true, t("shortcuts.title"), opening(ShortcutsDialog, {})],
-    [may.endSitting, t("other.suspend"), opening(dialogs.SuspendDialog, { roundTable })],
-    [may.endSitting, t("endToday.open"), opening(dialogs.EndTodayDialog, { roundTable })],
-    [may.endSitting, t("steps.closeSitting"), opening(dialogs.CloseSittingDialog, { roundTable })],
+    [may.endSitting, t("other.suspend"), opening(SuspendDialog, { roundTable })],
+    [may.endSitting, t("endToday.open"), opening(EndTodayDialog, { roundTable })],
+    [may.endSitting, t("steps.closeSitting"), opening(CloseSittingDialog, { roundTable })],
   ];
 }
 

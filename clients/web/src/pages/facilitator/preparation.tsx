@@ -4,8 +4,8 @@ import { useTimes } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { t } from "../../messages/messages.js";
-import { HallScreenDialog } from "./lazy-dialogs.js";
 import type { RoundTable } from "../../features/chair/round-table-context.js";
+import { HallScreenDialog } from "./hall-screen-dialog.js";
 
 /** What the chair should know before the sitting opens. */
 export function Preparation({ roundTable }: { readonly roundTable: RoundTable }) {

@@ -18,14 +18,16 @@ import type { TextDetails } from "../../features/chair/types.js";
 
 type Reference = ShiftedReferenceFieldsFragment;
 
-export interface ReferencesProps {
+interface ReferencesProps {
   readonly text: TextDetails;
   /** Shows what the adoption of this amendment would shift. Without it, shows what the chair has yet to correct. */
   readonly amendmentId?: string | null;
 }
 
-export default function References({ text, amendmentId }: ReferencesProps) {
-  return amendmentId ? <ShiftsOfAmendment text={text} id={amendmentId} /> : <OpenReferences text={text} />;
+/** The references that an amendment would shift, or that the chair has yet to correct. */
+export function References({ text, amendmentId }: ReferencesProps) {
+  if (amendmentId) return <ShiftsOfAmendment text={text} id={amendmentId} />;
+  return text.currentVersion.shiftedReferences.length > 0 && <OpenReferences text={text} />;
 }
 
 function ShiftsOfAmendment({ text, id }: { readonly text: TextDetails; readonly id: string }) {

@@ -4,7 +4,6 @@ import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { openAmendments } from "../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../features/chair/types.js";
 import { Commented, ParagraphComments, Words } from "../../features/comments/paragraph-comments.js";
-import { CorrectButton } from "../../features/corrections/lazy-corrections.js";
 import { AskAboutParagraph } from "../../features/straw-poll/ask-about-paragraph.js";
 import { TranslationLabel } from "../../features/translation/label.js";
 import { ChangedSince } from "../../features/translation/outdated.js";
@@ -12,6 +11,7 @@ import { language, locale } from "../../messages/messages.js";
 import { Corrected } from "../../parts/text/corrected.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { Change } from "./changes.js";
+import { CorrectButton } from "../../features/corrections/buttons.js";
 
 /** The paragraphs, each followed by the amendments to it. The next change replaces the words of its paragraph. */
 export function Resolution({ text }: { readonly text: TextDetails }) {

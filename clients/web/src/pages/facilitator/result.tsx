@@ -1,4 +1,4 @@
-import { lazy, type ReactNode, Suspense } from "react";
+import type { ReactNode } from "react";
 import { Link } from "wouter";
 import {
   FacilitatorConfirmAnnulmentDocument,
@@ -18,9 +18,7 @@ import { AddSecondPerson } from "./second-person.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { numberOf, useText } from "../../features/chair/text-query.js";
 import { Problem } from "../../parts/problem.js";
-
-/** Loaded with the first result, so that the page appears sooner. */
-const Proof = lazy(async () => ({ default: (await import("./proof.js")).Proof }));
+import { Proof } from "./proof.js";
 
 /** The result of a ballot: the sentence for the chair to read out, the votes, the rule and the quorum. */
 export function Result({ ballot, children: votes }: { readonly ballot: Ballot; readonly children: ReactNode }) {
@@ -112,9 +110,7 @@ export function AfterResult({ ballot }: { readonly ballot: Ballot }) {
       {(mayPreside || ballot.annulment) && <Annulment ballot={ballot} mayPreside={mayPreside} />}
       {decision?.proof && (
         <ErrorBoundary>
-          <Suspense>
-            <Proof ballotId={ballot.id} proof={decision.proof} />
-          </Suspense>
+          <Proof ballotId={ballot.id} proof={decision.proof} />
         </ErrorBoundary>
       )}
     </div>

@@ -1,11 +1,11 @@
-import { type FormEvent, lazy, Suspense, useState } from "react";
+import { type FormEvent, useState } from "react";
 import {
   FacilitatorCancelBallotDocument,
   FacilitatorCloseRoundTableDocument,
   FacilitatorResumeRoundTableDocument,
   FacilitatorSuspendRoundTableDocument,
 } from "../../api/generated/facilitator-actions.js";
-import { t, withMessages } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
 import { withOffset } from "../../parts/dates.js";
@@ -16,10 +16,7 @@ import { isUndecided } from "../../features/chair/questions.js";
 import { type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
 import type { Ballot } from "../../features/chair/types.js";
 import { useReportChange } from "../../features/chair/undo.js";
-
-const TooFewAnswers = lazy(() =>
-  withMessages("presentation", import("../../features/presentation/too-few-answers.js")),
-);
+import { TooFewAnswers } from "../../features/presentation/too-few-answers.js";
 
 /** Lengths of a break that the chair can choose with one click, in minutes. */
 const BREAKS = [10, 15, 30, 60];
@@ -180,9 +177,7 @@ export function CloseSittingDialog({
       <Unfinished />
       <p>{t("closeSitting.explanation")}</p>
       {roundTable.agendaItems.some(({ presentation }) => presentation) && (
-        <Suspense>
-          <TooFewAnswers roundTableId={roundTable.id} />
-        </Suspense>
+        <TooFewAnswers roundTableId={roundTable.id} />
       )}
       <Problem message={close.problem} />
     </Dialog>

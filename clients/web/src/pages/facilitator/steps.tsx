@@ -17,7 +17,6 @@ import { useText } from "../../features/chair/text-query.js";
 import type { Ballot, OtherStep, TextDetails } from "../../features/chair/types.js";
 import { LastChange } from "../../features/chair/undo.js";
 import { useJoining } from "../../features/joining/use-joining.js";
-import { LazyReopenButton } from "../../features/structure/lazy-reopen-button.js";
 import { t } from "../../messages/messages.js";
 import { useTimes } from "../../parts/app-context.js";
 import { useSecondsUntil } from "../../parts/countdown.js";
@@ -26,19 +25,22 @@ import { Problem } from "../../parts/problem.js";
 import { StepButton } from "../../parts/step-button.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useBallot } from "./ballot-panel.js";
-import { JoiningPart } from "./lazy-joining.js";
-import { Obstacle, OtherSteps, RapporteurSteps, StrawPollStep } from "./lazy-steps.js";
 import { rollCallState } from "./roll-call.js";
 import { firstItem, useStep } from "./use-step.js";
 import { useItemDraft } from "./writing-steps.js";
+import { ReopenButton } from "../../features/structure/reopen-button.js";
+import { JoiningPart } from "./joining.js";
+import { Obstacle } from "./obstacle.js";
+import { OtherSteps, RapporteurSteps } from "./other-steps.js";
+import { CloseStep } from "../../features/straw-poll/chair.js";
 
 /** The bar at the bottom: what is done, the one button that comes next, and what follows. Its height never changes. */
-export function Steps({ roundTable, breakout, lacksBoard }: StepsProps) {
+export function Steps({ roundTable, breakout }: StepsProps) {
   const { liveBallotId, currentTextId, mayPreside } = useRoundTable();
   const ballot = useBallot(liveBallotId);
   const { text } = useText(currentTextId);
   const { label, run } = useStep(roundTable, ballot, text);
-  const situation = useSituation({ roundTable, breakout, lacksBoard }, ballot, text);
+  const situation = useSituation({ roundTable, breakout }, ballot, text);
   if (!mayPreside)
     return (
       <footer className="steps" aria-label={t("steps.title")}>
@@ -82,13 +84,13 @@ export function Steps({ roundTable, breakout, lacksBoard }: StepsProps) {
 
 /** Adds what only this page knows, or what has queries of its own. */
 function useSituation(props: StepsProps, ballot: Ballot | null, text: TextDetails | null): Situation {
-  const { roundTable, breakout, lacksBoard } = props;
+  const { roundTable, breakout } = props;
   const { seats, boardItem, draftId, otherItem } = useRoundTable();
   const draft = useItemDraft();
   const awaitsPlenary = roundTable.kind === "REGIONAL" && text?.forwardingTargets?.length === 0;
   usePolledQuery(FacilitatorForwardingTargetsDocument, { id: text?.id ?? "" }, awaitsPlenary ? 10 : null);
   const item = currentItem(roundTable);
-  const hasBreakout = item?.breakout?.isOpen && !lacksBoard;
+  const hasBreakout = item?.breakout?.isOpen;
   const rollCall = ballot?.mode === "ROLL_CALL" ? rollCallState(ballot, seats) : null;
   return {
     ...situationOf(roundTable, ballot, text, otherItem),
@@ -105,7 +107,7 @@ function Closed({ roundTable: { id, title, conference } }: { readonly roundTable
     <p className="last-change">
       {t("steps.over")}{" "}
       {conference.myParticipation?.isSecretariat && (
-        <LazyReopenButton kind="roundTable" id={id} name={title} className="button is-small" />
+        <ReopenButton kind="roundTable" id={id} name={title} className="button is-small" />
       )}
     </p>
   );
@@ -121,7 +123,7 @@ function CurrentStep({ step, obstacle, alternative, ballot, text }: StepProps) {
   const { label, run, problem, isBusy } = useStep(useRoundTable().roundTable, ballot, text);
   const seconds = useSecondsUntil(step === "countdown" ? (ballot?.closesAt ?? null) : null);
   if (step === "admit") return <JoiningPart place="step" />;
-  if (step === "closeStrawPoll") return <StrawPollStep />;
+  if (step === "closeStrawPoll") return <CloseStep />;
   if (step === "countdown") return <p className="countdown-step">{t("steps.closingIn", { seconds: seconds ?? 0 })}</p>;
   return (
     <>

@@ -2,7 +2,6 @@ import { Fragment, useState } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { Discussion } from "../../features/comments/discussion.js";
 import { TextComments } from "../../features/comments/text-comments.js";
-import { StaffCorrigenda } from "../../features/corrigenda/lazy-staff-corrigenda.js";
 import { CopyButton } from "../../parts/copy-button.js";
 import { linkToText } from "../../parts/routes.js";
 import { nameOf } from "../../parts/names.js";
@@ -11,10 +10,8 @@ import { Corrected } from "../../parts/text/corrected.js";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
-import { DraftingGroups } from "../../features/drafting-group/lazy-groups.js";
 import { BallotPanel } from "./ballot-panel.js";
 import { Change } from "./changes.js";
-import { References } from "./lazy-references.js";
 import { MoveText } from "./move-text.js";
 import { RemoveText } from "./remove-text.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
@@ -23,10 +20,13 @@ import type { TextDetails } from "../../features/chair/types.js";
 import { Correct, Resolution } from "./resolution.js";
 import { OutdatedTitleOf } from "../../features/translation/outdated.js";
 import { Versions } from "./versions.js";
-import { ProposalsOfText } from "../../features/amendments/lazy-proposals.js";
+import { StaffCorrigenda } from "../../features/corrigenda/staff-corrigenda.js";
+import { DraftingGroups } from "../../features/drafting-group/groups.js";
+import { References } from "./references.js";
+import { ProposalsOfText } from "../../features/amendments/waiting-proposals.js";
 
 /** The chosen text with its amendments in their places. */
-export default function TextPanel({ id }: { readonly id: string }) {
+export function TextPanel({ id }: { readonly id: string }) {
   const { text, error, refetch } = useText(id);
   const { roundTable } = useRoundTable();
   if (!text)
@@ -69,7 +69,7 @@ export default function TextPanel({ id }: { readonly id: string }) {
       <DraftingGroups text={text} mayPreside={roundTable.myAdmission.mayPreside} />
       <Discussion textId={text.id} version={text.currentVersion} roundTable={roundTable} user={user}>
         <News amendments={text.amendments} />
-        <ProposalsOfText viewer={null} text={text} />
+        {text.waitingProposals.length > 0 && <ProposalsOfText viewer={null} text={text} />}
         <References text={text} />
         <Resolution text={text} />
         <TextComments className="stack" />

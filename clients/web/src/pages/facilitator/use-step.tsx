@@ -12,13 +12,16 @@ import { useDialogs } from "../../parts/dialog.js";
 import { nameOf } from "../../parts/names.js";
 import { presentWithoutVote } from "./ballot-panel.js";
 import { CloseVoteDialog } from "./close-vote-dialog.js";
-import { ClosePollDialog, CloseSittingDialog, ForwardDialog, MotionDialog } from "./lazy-dialogs.js";
 import { rollCallState } from "./roll-call.js";
 import { useGoToItem } from "./use-go-to-item.js";
 import { useGoingThrough } from "./use-going-through.js";
 import { useNextItem } from "./use-next-item.js";
 import { VoteDialog } from "./vote-dialog.js";
 import { ShowTextDialog, useItemDraft } from "./writing-steps.js";
+import { ClosePollDialog } from "../../features/presentation/close-poll-dialog.js";
+import { CloseSittingDialog } from "./sitting-dialogs.js";
+import { ForwardDialog } from "../../parts/forward-dialog.js";
+import { MotionDialog } from "./motion-dialog.js";
 
 /** Some steps, and the state of their mutations. */
 interface Steps {

@@ -1,6 +1,7 @@
 import type { VoteDialogProps } from "../../features/chair/page-parts.js";
-import { DecideDialog, OpenBallotDialog } from "./lazy-vote-dialogs.js";
 import { isOpen } from "../../features/chair/text-query.js";
+import { DecideDialog } from "./decide-dialog.js";
+import { OpenBallotDialog } from "./open-ballot-dialog.js";
 
 /** Opens a vote. If adopted amendments contradict the amendment, the chair first decides what happens to it. */
 export function VoteDialog({ text, amendmentId, onClose }: VoteDialogProps) {

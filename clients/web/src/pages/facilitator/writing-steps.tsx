@@ -1,9 +1,8 @@
 import { lazy } from "react";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { itemDraft } from "../../features/chair/shown.js";
-import { withMessages } from "../../messages/messages.js";
 
-const load = () => withMessages("writing", withMessages("upload", import("../../features/writing/staff-dialogs.js")));
+const load = () => import("../../features/writing/staff-dialogs.js");
 
 export const StaffDraft = lazy(async () => ({ default: (await load()).StaffDraft }));
 export const StaffDraftIdeas = lazy(async () => ({ default: (await load()).StaffDraftIdeas }));

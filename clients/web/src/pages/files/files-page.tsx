@@ -14,7 +14,7 @@ import { Masthead } from "./masthead.js";
 const OPEN_TABLES = 10;
 
 /** The files of a conference in the language of the page. */
-export default function FilesPage({ id }: { readonly id: string }) {
+export function FilesPage({ id }: { readonly id: string }) {
   const [{ data, fetching, error }] = useQuery({
     query: FilesPageDocument,
     variables: { id, locale: locale() },

@@ -14,7 +14,7 @@ import { Note, NoteEditor, type Section } from "./note.js";
 type RoundTable = NonNullable<RecordPageQuery["roundTable"]>;
 
 /** The summary record of a round table. The rapporteur adds prose here. */
-export default function RecordPage({ id }: { readonly id: string }) {
+export function RecordPage({ id }: { readonly id: string }) {
   const [{ data, fetching, error }, execute] = useQuery({
     query: RecordPageDocument,
     variables: { id, locale: locale() },

@@ -1,16 +1,16 @@
 import { lazy } from "react";
 import { FollowUpPageDocument } from "../../api/generated/follow-up.js";
-import { locale, withMessages } from "../../messages/messages.js";
+import { locale } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
 import { FollowUp } from "../../features/follow-up/follow-up.js";
 
-const Secretariat = lazy(() => withMessages("secretariat", import("../secretariat/secretariat.js")));
+const Secretariat = lazy(() => import("../secretariat/secretariat.js"));
 
 /** The follow-up for delegations. The secretariat sees it on one of its pages. */
-export default function FollowUpPage({ id }: { readonly id: string }) {
+export function FollowUpPage({ id }: { readonly id: string }) {
   const [{ data, fetching, error }, execute] = useQuery({
     query: FollowUpPageDocument,
     variables: { id, locale: locale() },

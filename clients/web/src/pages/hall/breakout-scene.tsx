@@ -1,46 +1,39 @@
-import { lazy, Suspense } from "react";
 import { expectedAnswers, ideasByTopic, type Ranking } from "../../features/breakout/breakout-state.js";
 import { useBreakout } from "../../features/breakout/use-breakout.js";
-import { useLoadedLanguages } from "../../features/hall/hall-languages.js";
+import { useHallLanguages } from "../../features/hall/hall-languages.js";
 import { writtenQuestion } from "../../features/breakout/written.js";
 import { useHallWords } from "../../features/hall/hall-words.js";
 import { Place, varsOf } from "../../features/priority-table/regions.js";
 import { number } from "../../messages/formats.js";
-import { t, withMessages } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { IdeaBy, IdeaWords, languageOf, type PartProps, titlesOf, wordingsOf } from "./breakout-contents.js";
 import { Head, Paged, Wordings } from "./breakout-parts.js";
 import { ShownScene, shownIn } from "./shown-scene.js";
 import { SpeakerScene } from "./speaker-scene.js";
 import { HowToTakePart } from "./taking-part.js";
-
-const PresentationFirst = lazy(async () => ({
-  default: (await withMessages("presentation", import("./presentation-scene.js"))).PresentationFirst,
-}));
+import { PresentationFirst } from "./presentation-scene.js";
 
 const NEWEST_IDEAS = 4;
 
 /** An item can have a presentation too, whose polls and questions interrupt the breakout. */
-export default function BreakoutScene({ item, roundTable }: Pick<PartProps, "item" | "roundTable">) {
+export function BreakoutScene({ item, roundTable }: Pick<PartProps, "item" | "roundTable">) {
   const { breakout, error } = useBreakout(item, null);
-  const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "priorities");
+  const languages = useHallLanguages();
   const wordsOf = useHallWords(item.id);
-  const scene =
-    breakout && languages ? (
-      <StepScene item={item} roundTable={roundTable} breakout={breakout} languages={languages} wordsOf={wordsOf} />
-    ) : roundTable.speaker ? (
-      <SpeakerScene roundTable={roundTable} />
-    ) : (
-      error && <p>{causeOf(error)}</p>
-    );
+  const scene = breakout ? (
+    <StepScene item={item} roundTable={roundTable} breakout={breakout} languages={languages} wordsOf={wordsOf} />
+  ) : roundTable.speaker ? (
+    <SpeakerScene roundTable={roundTable} />
+  ) : (
+    error && <p>{causeOf(error)}</p>
+  );
   if (!item.presentation) return scene;
   const step = [breakout?.shown?.id, breakout?.ranking?.id, breakout?.ranking?.isOpen].join();
   return (
-    <Suspense fallback={scene}>
-      <PresentationFirst id={item.presentation.id} step={step}>
-        {scene}
-      </PresentationFirst>
-    </Suspense>
+    <PresentationFirst id={item.presentation.id} step={step}>
+      {scene}
+    </PresentationFirst>
   );
 }
 

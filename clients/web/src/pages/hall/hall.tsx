@@ -1,15 +1,13 @@
 import "./hall.css";
-import { lazy, Suspense } from "react";
 import { HallRoundTableDocument } from "../../api/generated/hall.js";
 import { MyAdmissionDocument } from "../../api/generated/session.js";
 import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider } from "../../parts/app-context.js";
-import { t, withMessages } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { HallScreen } from "./hall-screen.js";
 import { useQuery } from "../../parts/use-query.js";
-
-const ObserverRequired = lazy(() => withMessages("takingPart", import("./observer-required.js")));
+import { ObserverRequired } from "./observer-required.js";
 
 /**
  * The screen in the hall. It signs in as an observer, and the API gives observers only what everybody in the hall may
@@ -23,12 +21,7 @@ export default function Hall({ id }: { readonly id: string }) {
   });
   const standing = data?.roundTable?.myAdmission.standing;
   if (standing === "OBSERVER") return <FollowedHall id={id} leave={() => refetch({ requestPolicy: "network-only" })} />;
-  if (standing)
-    return (
-      <Suspense>
-        <ObserverRequired id={id} />
-      </Suspense>
-    );
+  if (standing) return <ObserverRequired id={id} />;
   return (
     <main className="page">
       <p role="status">{error ? causeOf(error) : fetching ? t("page.loading") : t("connection.notAdmitted")}</p>

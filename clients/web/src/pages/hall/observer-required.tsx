@@ -3,7 +3,7 @@ import { t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 
 /** What a person gets who may see more than the hall. */
-export default function ObserverRequired({ id }: { readonly id: string }) {
+export function ObserverRequired({ id }: { readonly id: string }) {
   const { session } = useApp();
   return (
     <main className="page hall-refusal">

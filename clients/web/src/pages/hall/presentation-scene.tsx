@@ -27,7 +27,7 @@ interface PresentationSceneProps {
 }
 
 /** What the hall looks at: an open poll, the question that is answered, the speaker, the last results, or the title. */
-export default function PresentationScene({ id, roundTable }: PresentationSceneProps) {
+export function PresentationScene({ id, roundTable }: PresentationSceneProps) {
   const { presentation } = usePresentation(id);
   const answerCountOf = useAnswerCounts(presentation);
   const wordsOf = useHallWords(presentation?.agendaItem.id ?? null);

@@ -6,7 +6,7 @@ import { causeOf } from "../../parts/failure.js";
 import { filledRows, Place, regionCount, Regions, type Table } from "../../features/priority-table/regions.js";
 import { useLiveTable } from "../../features/priority-table/use-live-table.js";
 import { Head, pagesOf, usePage } from "./breakout-parts.js";
-import { type HallLanguage, useLoadedLanguages } from "../../features/hall/hall-languages.js";
+import { type HallLanguage, useHallLanguages } from "../../features/hall/hall-languages.js";
 import { PageNumber } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 
@@ -14,15 +14,15 @@ const ROWS_ON_PAGE = 6;
 const REPORTS_ON_PAGE = 8;
 
 /** The plenary's table of all regions. It stays while somebody speaks, because the speeches are about it. */
-export default function RegionsScene({ roundTable }: { readonly roundTable: HallRoundTable }) {
+export function RegionsScene({ roundTable }: { readonly roundTable: HallRoundTable }) {
   const { plenary, error } = useLiveTable<PriorityTableFieldsFragment>(
     roundTable.id,
     PlenaryPrioritiesDocument,
     PriorityTableEventsDocument,
   );
-  const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "priorities");
+  const languages = useHallLanguages();
   const table = plenary?.priorityTable;
-  if (!table || !languages) return error ? <p>{causeOf(error)}</p> : null;
+  if (!table) return error ? <p>{causeOf(error)}</p> : null;
   if (table.reports.length === 0) return <p className="hall-headline">{t("priorities.none")}</p>;
   return <Pages table={table} languages={languages} />;
 }

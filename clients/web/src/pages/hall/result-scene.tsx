@@ -1,7 +1,7 @@
-import { type CSSProperties, lazy, Suspense, useEffect, useState } from "react";
+import { type CSSProperties, useEffect, useState } from "react";
 import { outcomeOf, ruleSentence } from "../../parts/ballot/decision-sentences.js";
 import { Mark, type MarkKind } from "../../parts/ballot/mark.js";
-import { t, withMessages } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { Figures } from "./figures.js";
 import { Multilingual, Title } from "../../features/hall/hall-languages.js";
 import { PAGE_DURATION } from "../../features/hall/pagination.js";
@@ -9,8 +9,7 @@ import type { HallRoundTable } from "../../features/hall/types.js";
 import type { HallBallot } from "./scene.js";
 import { fitByName, Seats } from "./seats.js";
 import { Headline } from "./subject.js";
-
-const Corrigenda = lazy(() => withMessages("corrigenda", import("../../features/corrigenda/text-corrigenda.js")));
+import { TextCorrigenda } from "../../features/corrigenda/text-corrigenda.js";
 
 const hasCorrigenda = ({ recommendation: text }: HallBallot): boolean =>
   text.corrigenda.length + text.originCorrigenda.length > 0;
@@ -58,9 +57,9 @@ export function ResultScene({ ballot, roundTable }: ResultProps) {
           {verdict}
         </p>
         <Counts ballot={ballot} decision={decision} />
-        <Suspense>
-          {decision.outcome === "ADOPTED" && hasCorrigenda(ballot) && <Corrigenda textId={ballot.recommendation.id} />}
-        </Suspense>
+        {decision.outcome === "ADOPTED" && hasCorrigenda(ballot) && (
+          <TextCorrigenda textId={ballot.recommendation.id} />
+        )}
       </div>
       {isByName && <Ring ballot={ballot} />}
     </div>

@@ -1,7 +1,5 @@
-import { lazy, Suspense, useEffect } from "react";
 import type { HallTextQuery } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
-import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { BallotScene } from "./ballot-scene.js";
@@ -9,19 +7,14 @@ import { Multilingual, Title } from "../../features/hall/hall-languages.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import type { HallBallot, Scene } from "./scene.js";
 import { SpeakerScene } from "./speaker-scene.js";
-
-const loadResult = () => import("./result-scene.js");
-const ResultScene = lazy(async () => ({ default: (await loadResult()).ResultScene }));
-const TextScene = lazy(async () => ({ default: (await import("./text-scene.js")).TextScene }));
-const StrawPollScene = lazy(() => withMessages("strawPoll", import("../../features/straw-poll/scene.js")));
-const PresentationScene = lazy(() => withMessages("presentation", import("./presentation-scene.js")));
-const loadBreakout = () => withMessages("takingPart", withMessages("breakout", import("./breakout-scene.js")));
-const BreakoutScene = lazy(() => withMessages("priorities", loadBreakout()));
-const DraftingScene = lazy(() => withMessages("drafting", import("../../features/drafting/scene.js")));
-const loadTakingPart = () => withMessages("takingPart", import("./taking-part.js"));
-const PauseScene = lazy(async () => ({ default: (await loadTakingPart()).PauseScene }));
-const TakingPartLine = lazy(async () => ({ default: (await loadTakingPart()).TakingPartLine }));
-const RegionsScene = lazy(() => withMessages("priorities", import("./regions-scene.js")));
+import { ResultScene } from "./result-scene.js";
+import { TextScene } from "./text-scene.js";
+import { StrawPollScene } from "../../features/straw-poll/scene.js";
+import { PresentationScene } from "./presentation-scene.js";
+import { BreakoutScene } from "./breakout-scene.js";
+import { DraftingScene } from "../../features/drafting/scene.js";
+import { PauseScene, TakingPartLine } from "./taking-part.js";
+import { RegionsScene } from "./regions-scene.js";
 
 /** A scene with all data that it needs. */
 export interface HallContent {
@@ -40,9 +33,7 @@ export function Stage(content: HallContent) {
           <SceneOrStrawPoll {...content} />
         </ErrorBoundary>
       </section>
-      <Suspense>
-        <TakingPartLine roundTable={content.roundTable} />
-      </Suspense>
+      <TakingPartLine roundTable={content.roundTable} />
     </>
   );
 }
@@ -55,11 +46,9 @@ function SceneOrStrawPoll(content: HallContent) {
   const other = <SceneOf {...content} />;
   if (!id || declaredAt === null || roundTable.state !== "OPEN") return other;
   return (
-    <Suspense fallback={other}>
-      <StrawPollScene id={id} seats={roundTable.seats} declaredAt={declaredAt}>
-        {other}
-      </StrawPollScene>
-    </Suspense>
+    <StrawPollScene id={id} seats={roundTable.seats} declaredAt={declaredAt}>
+      {other}
+    </StrawPollScene>
   );
 }
 
@@ -76,55 +65,25 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
     case "item":
       return <ItemScene item={scene.item} />;
     case "presentation":
-      return (
-        <Suspense>
-          <PresentationScene id={scene.presentationId} roundTable={roundTable} />
-        </Suspense>
-      );
+      return <PresentationScene id={scene.presentationId} roundTable={roundTable} />;
     case "breakout":
-      return (
-        <Suspense>
-          <BreakoutScene item={scene.item} roundTable={roundTable} key={scene.item.id} />
-        </Suspense>
-      );
+      return <BreakoutScene item={scene.item} roundTable={roundTable} key={scene.item.id} />;
     case "drafting":
-      return (
-        <Suspense>
-          <DraftingScene id={scene.textId} roundTable={roundTable} key={scene.textId} />
-        </Suspense>
-      );
+      return <DraftingScene id={scene.textId} roundTable={roundTable} key={scene.textId} />;
     case "regions":
-      return (
-        <Suspense>
-          <RegionsScene roundTable={roundTable} />
-        </Suspense>
-      );
+      return <RegionsScene roundTable={roundTable} />;
     case "text":
-      return <Suspense>{text && <TextScene text={text} key={text.id} />}</Suspense>;
+      return text && <TextScene text={text} key={text.id} />;
     case "ballot":
       if (!ballot) return null;
-      return <BallotOrResult ballot={ballot} roundTable={roundTable} />;
+      if (ballot.declaredAt) return <ResultScene ballot={ballot} roundTable={roundTable} key={ballot.id} />;
+      return <BallotScene ballot={ballot} roundTable={roundTable} />;
     default:
-      return (
-        <Suspense>
-          <PauseScene kind={scene.kind} roundTable={roundTable} />
-        </Suspense>
-      );
+      return <PauseScene kind={scene.kind} roundTable={roundTable} />;
   }
 }
 
 /** The code of the result loads while the room votes. */
-function BallotOrResult(props: { readonly ballot: HallBallot; readonly roundTable: HallRoundTable }) {
-  useEffect(() => void loadResult(), []);
-  const voting = <BallotScene {...props} />;
-  if (!props.ballot.declaredAt) return voting;
-  return (
-    <Suspense fallback={voting}>
-      <ResultScene {...props} key={props.ballot.id} />
-    </Suspense>
-  );
-}
-
 /** An agenda item without a text, or with several. */
 function ItemScene({ item }: { readonly item: Extract<Scene, { kind: "item" }>["item"] }) {
   return (

@@ -2,7 +2,7 @@ import "./taking-part.css";
 import { type ComponentProps, useEffect } from "react";
 import { JoiningStateDocument } from "../../api/generated/joining-state.js";
 import type { JoiningFieldsFragment } from "../../api/generated/types.js";
-import { HallLanguagesProvider, Multilingual, useLoadedLanguages } from "../../features/hall/hall-languages.js";
+import { Multilingual } from "../../features/hall/hall-languages.js";
 import { PageNumber, usePagination } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import { addressOf } from "../../features/joining/address.js";
@@ -55,8 +55,7 @@ export function TakingPartLine({ roundTable }: Props) {
 /** The scenes outside of a sitting. Before it, the QR code takes their place while joining is open. */
 export function PauseScene({ kind, roundTable }: ComponentProps<typeof BreakScene>) {
   const address = useAddress(roundTable);
-  const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "takingPart");
-  if (kind !== "welcome" || !address?.code || !languages)
+  if (kind !== "welcome" || !address?.code)
     return (
       <>
         <BreakScene kind={kind} roundTable={roundTable} />
@@ -64,31 +63,29 @@ export function PauseScene({ kind, roundTable }: ComponentProps<typeof BreakScen
       </>
     );
   return (
-    <HallLanguagesProvider value={languages}>
-      <div className="hall-join">
-        <Qr text={address.link} label={t("takingPart.scan")} />
-        <div>
-          <h2>
-            <Multilingual text={({ t }) => t("takingPart.scan")} />
-          </h2>
-          <dl>
-            <dt>
-              <Multilingual text={({ t }) => t("takingPart.open")} />
-            </dt>
-            <dd>
-              <bdi>{address.typed}</bdi>
-            </dd>
-            <dt>
-              <Multilingual text={({ t }) => t("takingPart.code")} />
-            </dt>
-            <dd className="hall-join-code">
-              <bdi>{address.code}</bdi>
-            </dd>
-          </dl>
-        </div>
-        <Present roundTable={roundTable} />
+    <div className="hall-join">
+      <Qr text={address.link} label={t("takingPart.scan")} />
+      <div>
+        <h2>
+          <Multilingual text={({ t }) => t("takingPart.scan")} />
+        </h2>
+        <dl>
+          <dt>
+            <Multilingual text={({ t }) => t("takingPart.open")} />
+          </dt>
+          <dd>
+            <bdi>{address.typed}</bdi>
+          </dd>
+          <dt>
+            <Multilingual text={({ t }) => t("takingPart.code")} />
+          </dt>
+          <dd className="hall-join-code">
+            <bdi>{address.code}</bdi>
+          </dd>
+        </dl>
       </div>
-    </HallLanguagesProvider>
+      <Present roundTable={roundTable} />
+    </div>
   );
 }
 
@@ -104,8 +101,7 @@ export function HowToTakePart({ roundTable }: Props) {
 
 /** The address with its QR code, and how many are present. Whoever joins with the code is checked in by the admission. */
 function Directions({ roundTable, address }: Props & { readonly address: Address | undefined }) {
-  const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "takingPart");
-  if (!address || !languages) return <div className="hall-directions" />;
+  if (!address) return <div className="hall-directions" />;
   const { link, host, typed, code } = address;
   const count = roundTable.seats.filter(({ isPresent }) => isPresent).length;
   return (
@@ -113,9 +109,7 @@ function Directions({ roundTable, address }: Props & { readonly address: Address
       <Qr text={link} label={t("takingPart.scan")} />
       <div>
         <p className="hall-request">
-          <HallLanguagesProvider value={languages}>
-            <Multilingual text={({ t }) => t(code ? "takingPart.scan" : "takingPart.checkIn")} />
-          </HallLanguagesProvider>
+          <Multilingual text={({ t }) => t(code ? "takingPart.scan" : "takingPart.checkIn")} />
         </p>
         <p className="hall-address">
           <bdi>{code ? typed : host}</bdi>

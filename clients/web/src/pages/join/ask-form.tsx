@@ -2,7 +2,7 @@ import { type FormEvent, type ReactNode, useId, useRef, useState } from "react";
 import { JoinAsk, JoinInvitation } from "../../api/generated/join.js";
 import type { JoinInvitationQuery } from "../../api/generated/types.js";
 import { send } from "../../api/session.js";
-import { locale, t, tag } from "../../messages/messages.js";
+import { locale, t, tag, loadRefusals } from "../../messages/messages.js";
 import { errorMessage } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { LimitedInput } from "../../parts/limited-field.js";
@@ -10,6 +10,9 @@ import { Problem } from "../../parts/problem.js";
 import { CodeForm } from "./code-form.js";
 import { newSecret, type OwnRequest, remember } from "./own-requests.js";
 import { useAnswer } from "./use-answer.js";
+
+/** In milliseconds. Only the reason of a refusal tells a newcomer what to do. */
+const WAIT_FOR_REASON = 10_000;
 
 export interface Typed {
   readonly countryCode: string;
@@ -37,6 +40,7 @@ export function AskForm(props: AskFormProps) {
     async () => {
       const { joiningInvitation } = await send(JoinInvitation, { code, locale: locale() });
       if ("conferenceId" in joiningInvitation) onInvited(joiningInvitation.conferenceId);
+      else await loadRefusals(WAIT_FOR_REASON);
       return joiningInvitation;
     },
     (answer) => "reason" in answer && answer.reason !== "JOINING_CODE_UNKNOWN",
@@ -149,8 +153,9 @@ function useAsking(
     const response = await send(JoinAsk, { input: { code, secret: request.secret, ...typed }, locale: locale() }).catch(
       () => null,
     );
-    setBusy(false);
     const result = response?.askToJoin;
+    if (result && "code" in result) await loadRefusals(WAIT_FOR_REASON);
+    setBusy(false);
     if (!result) setProblem(t("join.notSent"));
     else if ("joinRequest" in result) onAsked(request);
     else setProblem(errorMessage(result.code, result, times, result.message));

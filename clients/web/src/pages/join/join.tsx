@@ -19,7 +19,7 @@ interface JoinProps {
  * `/join` and `/join/CODE`: asking to join, and waiting. At any other address, it signs a device in again that was admitted
  * before.
  */
-export default function Join({ session, signIn }: JoinProps) {
+export function Join({ session, signIn }: JoinProps) {
   const [path] = useLocation();
   const [isJoining, code = ""] = /^\/join(?:\/([^/]*))?/.exec(path) ?? [];
   if (!isJoining) return <Returning session={session} signIn={signIn} />;

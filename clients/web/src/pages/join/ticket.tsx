@@ -1,4 +1,4 @@
-import { type ReactNode, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { JoinOwnRequest } from "../../api/generated/join.js";
 import type { OwnRequestFragment } from "../../api/generated/types.js";
 import { send, type Session } from "../../api/session.js";
@@ -26,6 +26,8 @@ export const asksBeforeEntering = (session: Session, { secret }: OwnRequest): bo
 /** Waits for the decision on a request, and signs in once it is admitted. */
 export function Ticket(props: TicketProps) {
   const [asksFirst, setAsksFirst] = useState(() => asksBeforeEntering(props.session, props.request));
+  // The page loads while the phone waits, and not when the whole room is admitted at once.
+  useEffect(() => void import("../delegate/delegate.js"), []);
   return <Following {...props} asksFirst={asksFirst} onContinue={() => setAsksFirst(false)} key={String(asksFirst)} />;
 }
 

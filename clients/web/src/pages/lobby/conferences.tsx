@@ -12,7 +12,7 @@ import { useQuery } from "../../parts/use-query.js";
 type Summary = NonNullable<AdministeredConferencesQuery["conferenceSummaries"]>["nodes"][number];
 
 /** The conferences of the server for an administrator: one page of them, and the next one on request. */
-export default function Conferences({ after = null }: { readonly after?: string | null }) {
+export function Conferences({ after = null }: { readonly after?: string | null }) {
   const [{ data, error }, refetch] = useQuery({
     query: AdministeredConferencesDocument,
     variables: { after },

@@ -7,7 +7,7 @@ import { Loading } from "../../parts/loading.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** The desks of a translator. `ids`: their round tables. */
-export default function Desks({ ids }: { readonly ids: readonly string[] }) {
+export function Desks({ ids }: { readonly ids: readonly string[] }) {
   const [{ data, error }, execute] = useQuery({ query: OwnTranslationDesksDocument, variables: { locale: locale() } });
   const key = ids.join();
   useEffect(() => execute({ requestPolicy: "network-only" }), [execute, key]);

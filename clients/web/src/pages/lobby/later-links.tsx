@@ -4,7 +4,7 @@ import { t } from "../../messages/messages.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** The links in the lobby to the search and the files, and to the consultations and the follow-up if there is something to see. */
-export default function LaterLinks({ conferenceId }: { readonly conferenceId: string }) {
+export function LaterLinks({ conferenceId }: { readonly conferenceId: string }) {
   const [{ data }] = useQuery({
     query: LaterLinksDocument,
     variables: { id: conferenceId },

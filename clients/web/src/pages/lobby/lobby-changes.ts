@@ -32,7 +32,7 @@ const KINDS: ReloadOptions["kinds"] = [
 const INTERVAL = 300_000;
 
 /** Keeps the lobby up to date. It is a component so that it is loaded after the lobby has appeared. */
-export default function LobbyChanges(options: Omit<ReloadOptions, "kinds" | "interval">): null {
+export function LobbyChanges(options: Omit<ReloadOptions, "kinds" | "interval">): null {
   useReloadAfterChanges({ ...options, kinds: KINDS, interval: INTERVAL });
   return null;
 }

@@ -1,8 +1,8 @@
 import "./lobby.css";
-import { lazy, Suspense, useState } from "react";
+import { useState } from "react";
 import { Link } from "wouter";
 import { LobbyDocument } from "../../api/generated/lobby.js";
-import { locale, t, withMessages } from "../../messages/messages.js";
+import { locale, t } from "../../messages/messages.js";
 import { Empty } from "../../parts/empty.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { LoadingContent } from "../../parts/loading.js";
@@ -13,17 +13,13 @@ import { useQuery } from "../../parts/use-query.js";
 import { NextSitting } from "./next-sitting.js";
 import { RoundTables } from "./round-tables.js";
 import type { Conference, Participation } from "./types.js";
-
-/** They come last in their list, so that no link moves when they have loaded. */
-const LaterLinks = lazy(() =>
-  withMessages("conclusions", withMessages("consultation", withMessages("files", import("./later-links.js")))),
-);
-const Conferences = lazy(() => withMessages("secretariat", withMessages("conference", import("./conferences.js"))));
-const Desks = lazy(() => import("./desks.js"));
-const LobbyChanges = lazy(() => import("./lobby-changes.js"));
+import { LaterLinks } from "./later-links.js";
+import { Desks } from "./desks.js";
+import { LobbyChanges } from "./lobby-changes.js";
+import { Conferences } from "./conferences.js";
 
 /** The home page: what is happening now, the round tables that the user may enter, and the other pages of the conference. */
-export function Lobby() {
+export default function Lobby() {
   const [{ data, error, fetching, stale }, refetch] = useQuery({
     query: LobbyDocument,
     variables: { locale: locale() },
@@ -51,9 +47,7 @@ export function Lobby() {
             <NextSitting conference={participation.conference} />
             {deskIds.length > 0 && (
               <ErrorBoundary>
-                <Suspense>
-                  <Desks ids={deskIds} />
-                </Suspense>
+                <Desks ids={deskIds} />
               </ErrorBoundary>
             )}
             {(roundTables.length > 0 || deskIds.length === 0) && (
@@ -61,14 +55,12 @@ export function Lobby() {
             )}
             <OtherPages conference={participation.conference} />
             <ErrorBoundary>
-              <Suspense>
-                <LobbyChanges
-                  conference={participation.conference}
-                  participationId={participation.id}
-                  reload={reload}
-                  isLoading={fetching || (stale && !error)}
-                />
-              </Suspense>
+              <LobbyChanges
+                conference={participation.conference}
+                participationId={participation.id}
+                reload={reload}
+                isLoading={fetching || (stale && !error)}
+              />
             </ErrorBoundary>
           </>
         )}
@@ -84,9 +76,7 @@ export function Lobby() {
         )}
         {data?.viewer.isAdmin && (
           <ErrorBoundary>
-            <Suspense>
-              <Conferences />
-            </Suspense>
+            <Conferences />
           </ErrorBoundary>
         )}
       </main>
@@ -155,9 +145,7 @@ function OtherPages({ conference }: { readonly conference: Conference }) {
           </li>
         )}
         <ErrorBoundary>
-          <Suspense>
-            <LaterLinks conferenceId={conference.id} />
-          </Suspense>
+          <LaterLinks conferenceId={conference.id} />
         </ErrorBoundary>
       </ul>
     </section>

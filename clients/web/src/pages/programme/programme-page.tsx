@@ -1,17 +1,16 @@
-import { lazy, Suspense } from "react";
-import { withMessages } from "../../messages/messages.js";
+import { lazy } from "react";
 import { TimesProvider } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { Programme } from "../../features/programme/programme.js";
 import { useProgramme } from "./use-programme.js";
+import { Bilaterals } from "../../features/bilaterals/bilaterals.js";
 
-const Bilaterals = lazy(() => import("../../features/bilaterals/bilaterals.js"));
-const Secretariat = lazy(() => withMessages("secretariat", import("../secretariat/secretariat.js")));
+const Secretariat = lazy(() => import("../secretariat/secretariat.js"));
 
 /** The programme of a conference. The secretariat sees it as one of its pages, where it can change it. */
-export default function ProgrammePage({ id }: { readonly id: string }) {
+export function ProgrammePage({ id }: { readonly id: string }) {
   const { conference, error, isLoading } = useProgramme(id);
   if (!conference) return <MissingPage isLoading={isLoading} error={error} reason="refusal.NOT_FOUND" />;
   if (conference.programmeVersion !== null) return <Secretariat id={id} page="programme" />;
@@ -22,9 +21,7 @@ export default function ProgrammePage({ id }: { readonly id: string }) {
         <main className="page">
           <Programme conference={conference} />
           <ErrorBoundary>
-            <Suspense>
-              <Bilaterals conferenceId={id} />
-            </Suspense>
+            <Bilaterals conferenceId={id} />
           </ErrorBoundary>
         </main>
       </div>

@@ -1,44 +1,37 @@
 import "./secretariat.css";
-import { lazy, type ReactNode, Suspense, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { SecretariatConferenceDocument, SecretariatViewerDocument } from "../../api/generated/secretariat.js";
 import type { SecretariatConferenceQuery } from "../../api/generated/types.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
-import { PageLoading } from "../../parts/page-loading.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
-import { t, withMessages } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { Overview } from "./overview/overview.js";
 import { StructureVersion } from "./parts/structure-version.js";
 import { useQuery } from "../../parts/use-query.js";
-
-/** Loaded when they are opened, because most visits need only the overview. */
-const Badges = lazy(async () => ({ default: (await import("./badges/badges.js")).Badges }));
-const ConferenceFile = lazy(() => withMessages("conference", import("./new-conference/conference-file.js")));
-const Delegations = lazy(async () => ({ default: (await import("./delegations/delegations.js")).Delegations }));
-const Enrolment = lazy(() => import("./enrolment/enrolment.js"));
-const SetUp = lazy(() => withMessages("structure", withMessages("conference", import("./set-up/set-up.js"))));
-const Rehearsal = lazy(() => import("./rehearsal/rehearsal.js"));
-const IdentityLinks = lazy(() => withMessages("identity", import("./identity-links/identity-links.js")));
-const Texts = lazy(() => withMessages("texts", withMessages("upload", import("./texts/texts.js"))));
-const Translation = lazy(() => withMessages("queue", import("./translation/translation.js")));
-const ProgrammeEditor = lazy(() =>
-  withMessages("programme", withMessages("planning", import("./programme/programme-editor.js"))),
-);
-const ConsultationDesk = lazy(() =>
-  withMessages("consultation", withMessages("planning", import("./consultation/desk.js"))),
-);
-const FollowUpDesk = lazy(() => withMessages("conclusions", import("./follow-up/desk.js")));
-const Announcements = lazy(() => withMessages("notices", import("./announcements/announcements.js")));
-const PriorityDesk = lazy(() => withMessages("priorities", withMessages("files", import("./priorities/desk.js"))));
-const PersonalData = lazy(() => withMessages("privacy", withMessages("search", import("./personal-data/desk.js"))));
-const ApiTokens = lazy(() => withMessages("tokens", import("./api-tokens/api-tokens.js")));
-const Mail = lazy(() => withMessages("mail", import("./mail/mail.js")));
-const Joining = lazy(() => withMessages("joining", import("./joining/joining.js")));
-const Webhooks = lazy(() => withMessages("webhooks", import("./webhooks/webhooks.js")));
-const ConferenceForm = lazy(() => withMessages("conference", import("./new-conference/new-conference.js")));
-const StructureChanges = lazy(() => import("./parts/structure-changes.js"));
+import { Badges } from "./badges/badges.js";
+import { ConferenceFile } from "./new-conference/conference-file.js";
+import { Delegations } from "./delegations/delegations.js";
+import { Enrolment } from "./enrolment/enrolment.js";
+import { SetUp } from "./set-up/set-up.js";
+import { Rehearsal } from "./rehearsal/rehearsal.js";
+import { IdentityLinks } from "./identity-links/identity-links.js";
+import { Texts } from "./texts/texts.js";
+import { Translation } from "./translation/translation.js";
+import { ProgrammeEditor } from "./programme/programme-editor.js";
+import { ConsultationDesk } from "./consultation/desk.js";
+import { FollowUpDesk } from "./follow-up/desk.js";
+import { Announcements } from "./announcements/announcements.js";
+import { PriorityDesk } from "./priorities/desk.js";
+import { PersonalDataDesk } from "./personal-data/desk.js";
+import { ApiTokens } from "./api-tokens/api-tokens.js";
+import { Mail } from "./mail/mail.js";
+import { JoiningPage } from "./joining/joining.js";
+import { Webhooks } from "./webhooks/webhooks.js";
+import { NewConference as ConferenceForm } from "./new-conference/new-conference.js";
+import { StructureChanges } from "./parts/structure-changes.js";
 
 /** The pages that are shown here. features/frame/desk-pages.ts puts them into the groups of the navigation. */
 const PAGES = [
@@ -101,7 +94,7 @@ function NewConference({ isFile }: { readonly isFile: boolean }) {
   return (
     <Layout>
       {!isAdmin && <p role="alert">{t("refusal.NOT_ENTITLED")}</p>}
-      {isAdmin && <Suspense fallback={<PageLoading />}>{isFile ? <ConferenceFile /> : <ConferenceForm />}</Suspense>}
+      {isAdmin && (isFile ? <ConferenceFile /> : <ConferenceForm />)}
     </Layout>
   );
 }
@@ -131,28 +124,26 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
     <Following conference={conference} page={current}>
       <Layout>
         <ErrorBoundary key={current}>
-          <Suspense fallback={<PageLoading />}>
-            {current === "overview" && <Overview conference={conference} />}
-            {current === "programme" && <ProgrammeEditor id={id} />}
-            {SECRETARIAT_ONLY.includes(current) && !isSecretariat && <p role="alert">{t("refusal.NOT_ENTITLED")}</p>}
-            {current === "announcements" && isSecretariat && <Announcements id={id} />}
-            {current === "consultation" && isSecretariat && <ConsultationDesk id={id} />}
-            {current === "priorities" && isSecretariat && <PriorityDesk id={id} />}
-            {current === "texts" && isSecretariat && <Texts conference={conference} path={path} />}
-            {current === "translation" && isSecretariat && <Translation id={id} />}
-            {current === "follow-up" && isSecretariat && <FollowUpDesk id={id} />}
-            {current === "personal-data" && isSecretariat && <PersonalData id={id} />}
-            {current === "api-tokens" && isSecretariat && <ApiTokens id={id} />}
-            {current === "mail" && isSecretariat && <Mail id={id} path={path} />}
-            {current === "webhooks" && isSecretariat && <Webhooks id={id} />}
-            {current === "joining" && isSecretariat && <Joining id={id} />}
-            {current === "set-up" && <SetUp conference={conference} addsStaff={path === "add-staff"} />}
-            {current === "delegations" && <Delegations conference={conference} />}
-            {current === "list" && <Enrolment conference={conference} />}
-            {current === "badges" &&
-              (path === "single-sign-on" ? <IdentityLinks id={id} /> : <Badges conference={conference} />)}
-            {current === "rehearsal" && conference.isDemo && <Rehearsal />}
-          </Suspense>
+          {current === "overview" && <Overview conference={conference} />}
+          {current === "programme" && <ProgrammeEditor id={id} />}
+          {SECRETARIAT_ONLY.includes(current) && !isSecretariat && <p role="alert">{t("refusal.NOT_ENTITLED")}</p>}
+          {current === "announcements" && isSecretariat && <Announcements id={id} />}
+          {current === "consultation" && isSecretariat && <ConsultationDesk id={id} />}
+          {current === "priorities" && isSecretariat && <PriorityDesk id={id} />}
+          {current === "texts" && isSecretariat && <Texts conference={conference} path={path} />}
+          {current === "translation" && isSecretariat && <Translation id={id} />}
+          {current === "follow-up" && isSecretariat && <FollowUpDesk id={id} />}
+          {current === "personal-data" && isSecretariat && <PersonalDataDesk id={id} />}
+          {current === "api-tokens" && isSecretariat && <ApiTokens id={id} />}
+          {current === "mail" && isSecretariat && <Mail id={id} path={path} />}
+          {current === "webhooks" && isSecretariat && <Webhooks id={id} />}
+          {current === "joining" && isSecretariat && <JoiningPage id={id} />}
+          {current === "set-up" && <SetUp conference={conference} addsStaff={path === "add-staff"} />}
+          {current === "delegations" && <Delegations conference={conference} />}
+          {current === "list" && <Enrolment conference={conference} />}
+          {current === "badges" &&
+            (path === "single-sign-on" ? <IdentityLinks id={id} /> : <Badges conference={conference} />)}
+          {current === "rehearsal" && conference.isDemo && <Rehearsal />}
         </ErrorBoundary>
       </Layout>
     </Following>
@@ -173,9 +164,7 @@ function Following({ conference, page, children }: FollowingProps) {
       <StructureVersion value={version}>{children}</StructureVersion>
       {conference.myParticipation && (
         <ErrorBoundary>
-          <Suspense>
-            <StructureChanges conference={conference} page={page} onChange={() => setVersion((last) => last + 1)} />
-          </Suspense>
+          <StructureChanges conference={conference} page={page} onChange={() => setVersion((last) => last + 1)} />
         </ErrorBoundary>
       )}
     </TimesProvider>

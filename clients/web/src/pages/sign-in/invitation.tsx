@@ -21,7 +21,7 @@ interface InvitationProps {
 }
 
 /** The page of a link in a mail. Mail scanners open links, so it only reads until a button is pressed. */
-export default function Invitation(props: InvitationProps) {
+export function Invitation(props: InvitationProps) {
   const { token } = props;
   const [found, setFound] = useState<Found | null>(null);
   useEffect(() => void lookUp(token, "ready").then(setFound), [token]);

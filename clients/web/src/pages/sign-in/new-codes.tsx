@@ -7,7 +7,7 @@ import { t } from "../../messages/messages.js";
  * Shows the access codes that were issued to the user since the last sign-in, before any other page. Somebody else may
  * have one of them.
  */
-export default function NewCodes({ session }: { readonly session: Session }) {
+export function NewCodes({ session }: { readonly session: Session }) {
   const times = useTimes();
   return (
     <>

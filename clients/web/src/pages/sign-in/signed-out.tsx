@@ -4,7 +4,7 @@ import { post } from "../../api/session.js";
 import { type Key, t } from "../../messages/messages.js";
 
 /** Says why the server has ended the sign-in. */
-export default function SignedOut({ refreshToken }: { readonly refreshToken: string }) {
+export function SignedOut({ refreshToken }: { readonly refreshToken: string }) {
   const [message, setMessage] = useState<Key | null>(null);
   useEffect(() => void messageFor(refreshToken).then(setMessage), [refreshToken]);
   return (

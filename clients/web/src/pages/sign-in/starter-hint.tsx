@@ -4,7 +4,7 @@ import { t } from "../../messages/messages.js";
 const NEW_LINK_COMMAND = "npm run meeting -- --new-link";
 
 /** Somebody who starts a round table has no badge, and no secretariat to ask. */
-export default function StarterHint(): ReactNode {
+export function StarterHint(): ReactNode {
   return (
     <p className="notice">
       {t("signIn.starter")}

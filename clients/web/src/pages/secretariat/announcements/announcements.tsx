@@ -24,7 +24,7 @@ type Locale = Conference["workingLanguages"][number];
 const MAX_LENGTH = 500;
 
 /** The secretariat makes and withdraws announcements. */
-export default function Announcements({ id }: { readonly id: string }) {
+export function Announcements({ id }: { readonly id: string }) {
   const [{ data, error }, execute] = useQuery({
     query: SecretariatAnnouncementsDocument,
     variables: { id, locale: locale() },

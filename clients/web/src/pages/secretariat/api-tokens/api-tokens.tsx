@@ -14,7 +14,7 @@ import { NewToken } from "./new-token.js";
 type ApiToken = NonNullable<NonNullable<SecretariatApiTokensQuery["conference"]>["apiTokens"]>["nodes"][number];
 
 /** The secretariat creates and revokes the tokens of programs. */
-export default function ApiTokens({ id }: { readonly id: string }) {
+export function ApiTokens({ id }: { readonly id: string }) {
   const [{ data, error }, execute] = useQuery({
     query: SecretariatApiTokensDocument,
     variables: { id },

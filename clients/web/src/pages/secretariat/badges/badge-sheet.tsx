@@ -1,5 +1,5 @@
 import "./badges.css";
-import { type Language, type Part, t } from "../../../messages/messages.js";
+import { type Language, t } from "../../../messages/messages.js";
 import { type Translator, useTranslators } from "../../../messages/use-translators.js";
 import { usePublicOrigin } from "../../../features/joining/use-public-origin.js";
 import { signInLink } from "../../../parts/routes.js";
@@ -25,15 +25,13 @@ interface BadgeSheetProps {
   readonly onDone: () => void;
 }
 
-const PARTS: readonly Part[] = ["shell", "secretariat"];
-
 /**
  * Badges to print, four of size A6 on a sheet of A4. The access codes cannot be shown again later, so the page asks before
  * it is left.
  */
 export function BadgeSheet({ conference, badges, onDone }: BadgeSheetProps) {
   const languages = conference.workingLanguages.map((one) => one.toLowerCase() as Language);
-  const translators = useTranslators(languages, PARTS);
+  const translators = useTranslators(languages);
   return (
     <>
       <LeaveWarning title={t("badge.leave")}>

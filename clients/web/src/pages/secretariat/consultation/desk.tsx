@@ -21,7 +21,7 @@ import { Totals } from "../../../features/consultation/totals.js";
 import type { DeskConference } from "../../../features/consultation/types.js";
 
 /** The consultations on the secretariat page: prepare, open, close, read the answers and file the themes. */
-export default function ConsultationDesk({ id }: { readonly id: string }) {
+export function ConsultationDesk({ id }: { readonly id: string }) {
   const [{ data, error }, execute] = useQuery({
     query: ConsultationDeskDocument,
     variables: { id, locale: locale() },

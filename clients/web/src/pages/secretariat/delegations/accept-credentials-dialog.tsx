@@ -19,7 +19,7 @@ interface AcceptCredentialsDialogProps {
 }
 
 /** Accepts all credentials that await a decision, except those that the user leaves out. */
-export default function AcceptCredentialsDialog({ conference, onClose }: AcceptCredentialsDialogProps) {
+export function AcceptCredentialsDialog({ conference, onClose }: AcceptCredentialsDialogProps) {
   const [{ data, error }, refetch] = useQuery({
     query: SecretariatDelegationsDocument,
     variables: { id: conference.id, locale: locale() },

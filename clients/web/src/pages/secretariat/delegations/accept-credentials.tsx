@@ -1,9 +1,7 @@
-import { lazy } from "react";
-import { t, withMessages } from "../../../messages/messages.js";
+import { t } from "../../../messages/messages.js";
 import { useDialogs } from "../../../parts/dialog.js";
 import type { Conference } from "../parts/types.js";
-
-const AcceptCredentialsDialog = lazy(() => withMessages("conference", import("./accept-credentials-dialog.js")));
+import { AcceptCredentialsDialog } from "./accept-credentials-dialog.js";
 
 interface AcceptCredentialsProps {
   readonly conference: Conference;

@@ -1,5 +1,5 @@
-import { type ChangeEvent, lazy, useId, useRef, useState } from "react";
-import { t, withMessages } from "../../../messages/messages.js";
+import { type ChangeEvent, useId, useRef, useState } from "react";
+import { t } from "../../../messages/messages.js";
 import { useDialogs } from "../../../parts/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { CheckedList } from "./checked-list.js";
@@ -13,10 +13,7 @@ import type { Conference, DelegateList, ListAnswers, ListFile } from "../parts/t
 import { type Reading, useDelegateList } from "./use-delegate-list.js";
 import { WideOnly } from "../parts/wide-only.js";
 import "./enrolment.css";
-
-const AddDelegationDialog = lazy(async () => ({
-  default: (await withMessages("structure", import("../set-up/add-delegation-dialog.js"))).AddDelegationDialog,
-}));
+import { AddDelegationDialog } from "../set-up/add-delegation-dialog.js";
 
 const NO_ANSWERS: ListAnswers = { columns: [], functions: [], countries: [] };
 /** The page names the cause if it cannot read one of the last two. */
@@ -26,7 +23,7 @@ const FILE_TYPES = ".xlsx,.xlsm,.csv,.tsv,.txt,text/csv,text/plain,.xls,.ods";
  * Enrols delegates from a workbook or a CSV file. The server first reads it and asks what it cannot know, then checks every line
  * without changing anything. Lines with problems are left out when the list is enrolled.
  */
-export default function Enrolment({ conference }: { readonly conference: Conference }) {
+export function Enrolment({ conference }: { readonly conference: Conference }) {
   const { read, enrol } = useDelegateList(conference.id);
   const { opened, reading, problem, isChecking, choose, check } = useReading(read);
   const [isEnrolling, setEnrolling] = useState(false);

@@ -5,7 +5,7 @@ import { useQuery } from "../../../parts/use-query.js";
 import { FollowUp } from "../../../features/follow-up/follow-up.js";
 
 /** The follow-up on the secretariat page. */
-export default function FollowUpDesk({ id }: { readonly id: string }) {
+export function FollowUpDesk({ id }: { readonly id: string }) {
   const [{ data, error }, execute] = useQuery({
     query: FollowUpPageDocument,
     variables: { id, locale: locale() },

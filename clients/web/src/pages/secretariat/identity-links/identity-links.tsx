@@ -21,7 +21,7 @@ import { type Entries, type Kind, readPasted, withWrongEntry } from "./entries.j
 const MAX_LINKS = 500;
 
 /** The secretariat decides who can use single sign-on: it types or pastes addresses, checks them and saves them together. */
-export default function IdentityLinks({ id }: { readonly id: string }) {
+export function IdentityLinks({ id }: { readonly id: string }) {
   const { described, error, reload } = useDescribedPeople(id);
   const link = useAction(SecretariatLinkIdentitiesDocument);
   const [kind, setKind] = useState<Kind>("email");

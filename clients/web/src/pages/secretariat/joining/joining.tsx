@@ -10,7 +10,7 @@ import { useQuery } from "../../../parts/use-query.js";
 import { StructureVersion } from "../parts/structure-version.js";
 
 /** The desk for people who arrive without a badge. */
-export default function JoiningPage({ id }: { readonly id: string }) {
+export function JoiningPage({ id }: { readonly id: string }) {
   const { joining, error, reload } = useLoadedJoining(id, null);
   const version = use(StructureVersion);
   useEffect(() => void (version > 0 && reload()), [version, reload]);

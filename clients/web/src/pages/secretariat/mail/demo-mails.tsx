@@ -9,7 +9,7 @@ import { usePolledQuery } from "../../../parts/use-polled-query.js";
 const REFRESH_SECONDS = 2;
 
 /** The mails that the demo shows instead of sending them. A link opens a new tab, which has a sign-in of its own. */
-export default function DemoMails({ id }: { readonly id: string }) {
+export function DemoMails({ id }: { readonly id: string }) {
   const times = useTimes();
   const { data, error, reload } = usePolledQuery(SecretariatDemoMailsDocument, { id }, REFRESH_SECONDS);
   if (!data) return <LoadingContent error={error} retry={reload} />;

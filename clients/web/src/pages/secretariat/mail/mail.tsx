@@ -1,5 +1,5 @@
 import "./mail.css";
-import { lazy, useState } from "react";
+import { useState } from "react";
 import { Link } from "wouter";
 import {
   SecretariatMailDocument,
@@ -15,11 +15,10 @@ import { LoadingContent } from "../../../parts/loading.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
 import { isDemo } from "../../../parts/demo-visit.js";
 import { type Counts, Recipients, REFRESH_SECONDS } from "./recipients.js";
-
-const DemoMails = lazy(() => import("./demo-mails.js"));
+import { DemoMails } from "./demo-mails.js";
 
 /** Addresses, invitations and reminders, on the secretariat page. */
-export default function Mail({ id, path }: { readonly id: string; readonly path: string }) {
+export function Mail({ id, path }: { readonly id: string; readonly path: string }) {
   return isDemo && path === "demo" ? <DemoMails id={id} /> : <MailDesk id={id} />;
 }
 

@@ -13,7 +13,7 @@ import { WideOnly } from "../parts/wide-only.js";
  * Imports a conference file. The server checks it first and shows a preview. Only administrators of the server see
  * this.
  */
-export default function ConferenceFile() {
+export function ConferenceFile() {
   const { check, importFile, isBusy, problem, imported } = useConferenceImport();
   const { file, asPracticeCopy, checked, choose, setPracticeCopy } = useChosenFile(check);
   const label = useId();

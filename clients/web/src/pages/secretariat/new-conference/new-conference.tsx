@@ -19,7 +19,7 @@ import { useConferenceDraft } from "./use-conference-draft.js";
 import { useFileCheck } from "./use-file-check.js";
 
 /** The form for a new conference. It writes a conference file and imports it. */
-export default function NewConference() {
+export function NewConference() {
   const [{ data, error }] = useQuery({ query: SecretariatNewConferenceDocument, variables: { locale: locale() } });
   const editions = useMemo(() => data?.lastEditions?.map((file) => JSON.parse(file) as Edition), [data]);
   const countries = useMemo(() => new Map(data?.countries.map(({ code, name }) => [code, name])), [data]);

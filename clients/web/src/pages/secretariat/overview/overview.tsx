@@ -11,13 +11,13 @@ import { useNow } from "../../../parts/use-now.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { locale, t } from "../../../messages/messages.js";
 import { LoadingContent } from "../../../parts/loading.js";
-import { LazyReopenButton } from "../../../features/structure/lazy-reopen-button.js";
 import { Empty } from "../../../parts/empty.js";
 import { RoundTableRow } from "./round-table-row.js";
 import { shareSubscription } from "./share-subscription.js";
 import { TaskGroup, type TaskGroupProps } from "./task-group.js";
 import { findTasks, groupTasks, type Sitting } from "./tasks.js";
 import type { Conference, Delegation } from "../parts/types.js";
+import { ReopenButton } from "../../../features/structure/reopen-button.js";
 
 /** All round tables at a glance, and what needs the secretariat now. The tasks come last, so that no row moves when one arises. */
 export function Overview({ conference }: { readonly conference: Conference }) {
@@ -40,7 +40,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
       {conference.state === "CLOSED" && conference.myParticipation?.isSecretariat && (
         <p className="notice desk-buttons">
           {t("lobby.ended")}
-          <LazyReopenButton kind="conference" id={conference.id} name={conference.title} />
+          <ReopenButton kind="conference" id={conference.id} name={conference.title} />
         </p>
       )}
       {!roundTables && <LoadingContent error={error} retry={() => refetch()} />}

@@ -4,7 +4,6 @@ import { SecretariatRoundTableDocument, SecretariatTranslationsDocument } from "
 import type { SecretariatTranslationsQuery } from "../../../api/generated/types.js";
 import { FeedProvider, useFeedState } from "../../../parts/app-context.js";
 import { useDialogs } from "../../../parts/dialog.js";
-import { LazyReopenButton } from "../../../features/structure/lazy-reopen-button.js";
 import { Icon } from "../../../parts/icon.js";
 import { useRoundTableFeed } from "../../../parts/use-round-table-feed.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
@@ -15,6 +14,7 @@ import { AppointmentsDialog } from "../parts/appointments-dialog.js";
 import { type RoundTable, RoundTableCells } from "./round-table-cells.js";
 import type { shareSubscription } from "./share-subscription.js";
 import { isDue, type Sitting } from "./tasks.js";
+import { ReopenButton } from "../../../features/structure/reopen-button.js";
 
 interface RowProps {
   readonly id: string;
@@ -85,7 +85,7 @@ function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
       <td>
         <div className="glance-actions">
           {appointsIn && roundTable.state === "CLOSED" && (
-            <LazyReopenButton kind="roundTable" id={id} name={name} className="button is-small" />
+            <ReopenButton kind="roundTable" id={id} name={name} className="button is-small" />
           )}
           {appointsIn && (
             <button

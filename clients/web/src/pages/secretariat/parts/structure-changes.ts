@@ -24,7 +24,7 @@ interface StructureChangesProps {
  * Loads what the open page shows of the structure into the cache after each change. It is a component so that it is
  * loaded after the page has appeared.
  */
-export default function StructureChanges({ conference, page, onChange }: StructureChangesProps): null {
+export function StructureChanges({ conference, page, onChange }: StructureChangesProps): null {
   const { urql } = useApp().api;
   const reload = (): void => {
     const { id } = conference;

@@ -12,7 +12,7 @@ import { type TextFilter, Texts } from "./texts.js";
 type Records = NonNullable<NonNullable<PersonalDataRecordsQuery["conference"]>["personalDataRecords"]>;
 
 /** The secretariat corrects names, anonymises people and erases texts. */
-export default function PersonalDataDesk({ id }: { readonly id: string }) {
+export function PersonalDataDesk({ id }: { readonly id: string }) {
   const [filter, setFilter] = useState<TextFilter | null>(null);
   const [{ data, error }, execute] = useQuery({
     query: PersonalDataRecordsDocument,

@@ -26,7 +26,7 @@ interface Theme {
 }
 
 /** The page on which the secretariat puts the topics of different regions into one row. `id`: that of the conference. */
-export default function PriorityDesk({ id }: { readonly id: string }) {
+export function PriorityDesk({ id }: { readonly id: string }) {
   const [{ data, error }, refetch] = useQuery({
     query: PriorityDeskDocument,
     variables: { id, locale: locale() },

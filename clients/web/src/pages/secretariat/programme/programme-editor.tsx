@@ -1,5 +1,5 @@
 import "../../../features/planning/planning.css";
-import { lazy, Suspense, useState } from "react";
+import { useState } from "react";
 import { ChangeProgrammeDocument, ProgrammePlanDocument } from "../../../api/generated/planning.js";
 import { locale, t } from "../../../messages/messages.js";
 import { idempotencyKey, useAction } from "../../../parts/action.js";
@@ -26,15 +26,13 @@ import {
 import { SaveBar } from "./save-bar.js";
 import { SittingDialog } from "./sitting-dialog.js";
 import { whenAndWhere } from "../../../features/planning/when-and-where.js";
-
-/** Loaded after the programme, which is needed first. */
-const Arrangement = lazy(() => import("../../../features/bilaterals/arrangement.js"));
+import { Arrangement } from "../../../features/bilaterals/arrangement.js";
 
 /**
  * The programme on the secretariat page. Changes are collected and saved in one step, so that two sittings can swap their rooms.
  * Until then they are a draft, which survives a reload.
  */
-export default function ProgrammeEditor({ id }: { readonly id: string }) {
+export function ProgrammeEditor({ id }: { readonly id: string }) {
   const [{ data, error, fetching }, execute] = useQuery({
     query: ProgrammePlanDocument,
     variables: { id, locale: locale() },
@@ -90,9 +88,7 @@ function Editor({ plan, reload }: { readonly plan: Plan; readonly reload: () => 
         </Programme>
       </fieldset>
       <ErrorBoundary>
-        <Suspense>
-          <Arrangement conferenceId={plan.id} />
-        </Suspense>
+        <Arrangement conferenceId={plan.id} />
       </ErrorBoundary>
       <SaveBar
         plan={plan}

@@ -19,7 +19,7 @@ const SIZE = { delegationCount: 24, agendaItemsPerRoundTable: 2, speed: 10 };
  * Starts and stops a simulated conference. Its delegations are invented, and the public API is used for everything.
  * People can watch it and take part.
  */
-export default function Rehearsal() {
+export function Rehearsal() {
   const [{ data }, refetch] = useQuery({ query: SecretariatRehearsalDocument, requestPolicy: "cache-and-network" });
   const start = useAction(SecretariatStartRehearsalDocument);
   const stop = useAction(SecretariatStopRehearsalDocument);

@@ -2,7 +2,6 @@ import { SecretariatCloseConferenceDocument } from "../../../api/generated/secre
 import type { RoundTableState } from "../../../api/generated/types.js";
 import { ChangeDialog } from "../../../features/structure/change-dialog.js";
 import type { Effect } from "../../../features/structure/effects.js";
-import ReopenButton from "../../../features/structure/reopen-button.js";
 import { list } from "../../../messages/formats.js";
 import { type Key, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
@@ -12,6 +11,7 @@ import { OpenConference } from "../parts/open-conference.js";
 import type { Conference } from "../parts/types.js";
 import { DialogButton } from "./dialog-button.js";
 import { shortNameOf, titleOf, useStructure } from "./structure.js";
+import { ReopenButton } from "../../../features/structure/reopen-button.js";
 
 /** The state of the conference. The secretariat can open it, close it and reopen it. */
 export function ConferenceState({ conference }: { readonly conference: Conference }) {

@@ -1,6 +1,5 @@
 import { Link } from "wouter";
 import { StructureAgendaDocument } from "../../../api/generated/structure.js";
-import ReopenButton from "../../../features/structure/reopen-button.js";
 import { locale, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import { useTimes } from "../../../parts/app-context.js";
@@ -14,6 +13,7 @@ import { RegionDialog, RemoveRegionDialog } from "./region-dialogs.js";
 import { NewRoundTableDialog, RemoveRoundTableDialog, RenameRoundTableDialog } from "./round-table-dialogs.js";
 import { RoundTableSeatsDialog } from "./seat-dialogs.js";
 import { nameOfRegion, type Region, type RoundTable, titleOf, useStructure } from "./structure.js";
+import { ReopenButton } from "../../../features/structure/reopen-button.js";
 
 interface PlaceDialogProps extends Closable {
   readonly roundTableId?: string;

@@ -27,7 +27,7 @@ interface SetUpProps {
 }
 
 /** The structure of a conference: its details, regions, round tables, delegations, staff and rules. */
-export default function SetUp({ conference, addsStaff }: SetUpProps) {
+export function SetUp({ conference, addsStaff }: SetUpProps) {
   const { loaded, error, reload } = useLiveStructure(conference.id);
   if (!loaded) return <LoadingContent error={error} retry={reload} />;
   const isSecretariat = conference.myParticipation?.isSecretariat ?? false;

@@ -1,6 +1,5 @@
 import type { FormEvent } from "react";
 import { TextsAmendmentsDocument, TextsFileAmendmentTranslationDocument } from "../../../api/generated/texts.js";
-import { HyphenNotes } from "../../../features/reading/lazy-hyphen-notes.js";
 import { ofText } from "../../../live/event-subjects.js";
 import type { Locale, TextsAmendmentsQuery } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
@@ -18,6 +17,7 @@ import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 import { OtherTranslation } from "./other-translation.js";
 import { directionOf, type Row, type Typed, withoutBlankLines } from "./translation.js";
 import { useFormattedPaste } from "../../../features/pasting/use-formatted-paste.js";
+import { HyphenNotes } from "../../../features/reading/hyphen-notes.js";
 
 type Amendment = NonNullable<TextsAmendmentsQuery["recommendation"]>["amendments"][number];
 

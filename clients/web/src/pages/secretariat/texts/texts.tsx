@@ -13,7 +13,7 @@ interface TextsProps {
 }
 
 /** The secretariat's pages about texts. */
-export default function Texts({ conference, path }: TextsProps) {
+export function Texts({ conference, path }: TextsProps) {
   const [first, language = ""] = path.split("/");
   if (!first) return <TextList conference={conference} />;
   if (first === "merge") return <MergePage conference={conference} />;

@@ -1,7 +1,6 @@
 import { useState } from "react";
 import { Link } from "wouter";
 import { TextsPlaceDocument, TextsTranslationDocument } from "../../../api/generated/texts.js";
-import { StaffCorrigenda } from "../../../features/corrigenda/lazy-staff-corrigenda.js";
 import { textIdOf } from "../../../live/event-subjects.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { list } from "../../../messages/formats.js";
@@ -35,6 +34,7 @@ import {
   type TypedTranslation,
 } from "./translation.js";
 import { TranslationFromFile } from "./translation-from-file.js";
+import { StaffCorrigenda } from "../../../features/corrigenda/staff-corrigenda.js";
 
 interface TranslateProps {
   readonly conference: Conference;

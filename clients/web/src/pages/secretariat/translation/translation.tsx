@@ -16,7 +16,7 @@ import { type Conference, Translators } from "./translators.js";
 const RELOAD_SECONDS = 5;
 
 /** The secretariat opens the desks, assigns translators, and turns machine translation on or off. */
-export default function Translation({ id }: { readonly id: string }) {
+export function Translation({ id }: { readonly id: string }) {
   const { data, error, reload } = usePolledQuery(
     SecretariatTranslationDocument,
     { id, locale: locale() },

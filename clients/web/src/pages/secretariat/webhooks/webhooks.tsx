@@ -13,7 +13,7 @@ import { DeliveryLog } from "./delivery-log.js";
 import { NewWebhookDialog } from "./new-webhook-dialog.js";
 
 /** The webhooks of a conference, on the secretariat page. */
-export default function Webhooks({ id }: { readonly id: string }) {
+export function Webhooks({ id }: { readonly id: string }) {
   const openDialog = useDialogs();
   const [{ data, error }, execute] = useQuery({
     query: SecretariatWebhooksDocument,

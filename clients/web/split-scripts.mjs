@@ -1,0 +1,47 @@
+/**
+ * Divides the code into scripts by who needs it. Without this, each combination of pages that share a module would get a
+ * script of its own, and a page would fetch dozens.
+ */
+export const codeSplitting = {
+  includeDependenciesRecursively: false,
+  groups: [
+    // The entry awaits its messages, and some browsers cannot import from a script that has done so.
+    { name: "shell", tags: ["$initial"], test: (id) => !/(main\.tsx|\.html|\.css)$/.test(id) },
+    { name: sharedScriptOf, debugName: "shared" },
+  ],
+};
+
+/**
+ * Phones have the worst network, so a delegate gets only what the delegate page imports. Each script imports only from those
+ * above it.
+ * @param {string} id
+ * @param {import("rolldown").ChunkingContext} graph
+ * @returns {string | null} Null leaves the module with its only page, or to the bundler.
+ */
+function sharedScriptOf(id, graph) {
+  const entries = entriesThatImport(id, graph);
+  const isUsedBy = (path) => entries.some((entry) => entry.includes(`/clients/web/${path}`));
+  if (entries.length < 2 || isUsedBy("index.html")) return null;
+  if (isUsedBy("src/signed-in")) return "client";
+  if (isUsedBy("src/pages/delegate/")) return isUsedBy("src/pages/hall/") ? "room" : "floor";
+  if (isUsedBy("src/pages/lobby/")) return "home";
+  if (isUsedBy("src/features/amendments/")) return "editor";
+  return isUsedBy("src/pages/facilitator/") ? "staff" : null;
+}
+
+/**
+ * Returns the HTML page and the targets of `import()` that need a module before they can run.
+ * @param {string} id
+ * @param {import("rolldown").ChunkingContext} graph
+ * @returns {string[]}
+ */
+function entriesThatImport(id, graph) {
+  const ids = new Set([id]);
+  const entries = [];
+  for (const next of ids) {
+    const { isEntry, importers, dynamicImporters } = graph.getModuleInfo(next);
+    if (isEntry || dynamicImporters.length > 0) entries.push(next);
+    for (const importer of importers) ids.add(importer);
+  }
+  return entries;
+}
