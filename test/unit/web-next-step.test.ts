@@ -6,6 +6,7 @@ import {
   PLACES,
   type Situation,
 } from "../../clients/web/src/features/chair/next-step.js";
+import { offerIn, situationOf } from "../../clients/web/src/features/chair/situation.js";
 
 /** An open sitting with nothing left to do. */
 const open: Situation = {
@@ -128,5 +129,33 @@ describe("the next step of the facilitator", () => {
   it("is nothing after the end of the sitting", () => {
     expect(nextStep({ ...open, sitting: "CLOSED", question: "TEXT" })).toBeNull();
     expect(nextStep({ ...open, sitting: "CANCELLED", mayTakeChair: true })).toBeNull();
+  });
+});
+
+describe("an item without a text to decide", () => {
+  function offerFor(ofItem: object, speaker: object | null = null, ofPage: object = {}) {
+    const speakersList = { isOpen: false, queue: [] };
+    const item = { state: "UNDER_DISCUSSION", recommendations: [], speakersList, ...ofItem };
+    const roundTable: any = { state: "OPEN", openStrawPoll: null, speaker, agendaItems: [item] };
+    return offerIn({ ...situationOf(roundTable, null, null, undefined), ...ofPage }, roundTable, null);
+  }
+
+  it("begins with ideas, and can be finished without them", () => {
+    expect(offerFor({})).toEqual({ step: "askForIdeas", alternative: "finishItem", obstacle: null });
+  });
+
+  it.each([
+    { breakout: { isOpen: false } },
+    { recommendations: [{ id: "text", state: "ADOPTED" }] },
+    { presentation: {} },
+    { showsPriorityTable: true },
+    { speakersList: { isOpen: true, queue: [] } },
+    { speakersList: { isOpen: false, queue: [{}] } },
+  ])("is finished next if it has %j", (item) => {
+    expect(offerFor(item).step).toBe("finishItem");
+  });
+
+  it("asks for no ideas while somebody speaks or a draft waits", () => {
+    expect([offerFor({}, {}).step, offerFor({}, null, { draft: "WAITING" }).step]).toEqual(["finishItem", "showText"]);
   });
 });

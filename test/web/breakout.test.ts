@@ -77,7 +77,7 @@ describeInBrowser("a whole breakout", () => {
     for (const page of [rapporteur, zambia, sudan, hall]) await page.getByText("Challenges 1").first().waitFor();
 
     await step("the chair asks for ideas", async () => {
-      await button(chair.getByRole("main"), "Ask for ideas …").click();
+      await chair.locator(".track .is-main", { hasText: "Ask for ideas …" }).click();
       await chair.getByLabel("Question (optional)").fill("What holds us back?");
       await chair.keyboard.press("Enter");
       await expectText(stage(hall), /What holds us back\?[^]*Post your ideas from your phone/);

@@ -30,6 +30,8 @@ export interface Situation {
   readonly mayForward: boolean;
   /** Whether the item has another text that is not decided. */
   readonly hasNextText?: boolean;
+  /** Whether nothing has begun under the item under discussion. */
+  readonly isItemEmpty?: boolean;
   readonly hasCurrentItem: boolean;
   readonly hasNextItem: boolean;
 }
@@ -61,6 +63,7 @@ export const PLACES = {
   admit: 1,
   openSitting: 1,
   resumeSitting: 1,
+  askForIdeas: 1,
   callNext: 1,
   goThrough: 1,
   voteAgain: 1,
@@ -116,7 +119,12 @@ function workStep(situation: Situation): Step | null {
   if (situation.showsPriorities && (breakout || situation.question)) return "hidePriorities";
   if (breakout === "LOADING") return null;
   if (breakout) return breakout === "HIDDEN" ? "backToBoard" : breakoutStep(breakout, draft !== undefined);
-  return textStep(situation) ?? (draft ? "showText" : (followingStep(situation) ?? "closeSitting"));
+  return textStep(situation) ?? stepWithoutText(situation);
+}
+
+function stepWithoutText(situation: Situation): Step {
+  if (situation.draft) return "showText";
+  return situation.isItemEmpty ? "askForIdeas" : (followingStep(situation) ?? "closeSitting");
 }
 
 /** Finishing an item takes up the next one. The last item is finished too, because the end of the sitting leaves it pending. */
@@ -144,7 +152,7 @@ function breakoutStep({ ideaCount, topicCount, ranking, needsText }: BreakoutSit
 
 /**
  * Returns a step that the chair can take instead of the next one. A text does not have to go to the plenary before the next item
- * begins, and a motion takes precedence over the vote on a text or an amendment.
+ * begins, an item does not need ideas, and a motion takes precedence over the vote on a text or an amendment.
  */
 export function alternativeStep(situation: Situation): Step | null {
   const next = nextStep(situation);
@@ -153,7 +161,7 @@ export function alternativeStep(situation: Situation): Step | null {
   if (next === "goToItem") return situation.hasCurrentItem ? "backToItem" : null;
   if (situation.otherItem && (next === "backToItem" || next === "nextItem" || next === "closeSitting"))
     return "goToItem";
-  return next === "forward" ? followingStep(situation) : null;
+  return next === "forward" || next === "askForIdeas" ? followingStep(situation) : null;
 }
 
 /**

@@ -42,9 +42,15 @@ export function situationOf(
       !!text && allowsConsensus(roundTable) && !isWithGroup(text) && focusedText(roundTable)?.id !== text.id,
     mayForward: roundTable.kind === "REGIONAL" && text?.state === "ADOPTED" && Boolean(text.forwardingTargets?.length),
     hasNextText: nextText(roundTable, text) !== undefined,
+    isItemEmpty: item !== undefined && roundTable.speaker === null && isEmpty(item),
     hasCurrentItem: item !== undefined,
     hasNextItem: nextItem(roundTable.agendaItems) !== undefined,
   };
+}
+
+function isEmpty({ recommendations, breakout, presentation, showsPriorityTable, speakersList }: Item): boolean {
+  const hasDebate = speakersList.isOpen || speakersList.queue.length > 0;
+  return recommendations.length === 0 && !breakout && !presentation && !showsPriorityTable && !hasDebate;
 }
 
 export function offerIn(situation: Situation, roundTable: RoundTable, text: TextDetails | null): Offer {

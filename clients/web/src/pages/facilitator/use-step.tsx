@@ -22,6 +22,7 @@ import { ClosePollDialog } from "../../features/presentation/close-poll-dialog.j
 import { CloseSittingDialog } from "./sitting-dialogs.js";
 import { ForwardDialog } from "../../parts/forward-dialog.js";
 import { MotionDialog } from "./motion-dialog.js";
+import { AskForIdeasDialog } from "../../features/breakout/ask-dialog.js";
 
 /** Some steps, and the state of their mutations. */
 interface Steps {
@@ -42,6 +43,7 @@ export function useStep(roundTable: RoundTable, ballot: Ballot | null, text: Tex
       return t(key, { number: numberOf(amendment) });
     }
     if (step === "adoptByConsensus" && ballot?.motion) return t("steps.decideByConsensus");
+    if (step === "askForIdeas") return t("other.askForIdeas");
     if (step === "callNext") {
       const { next, unmarked } = rollCallState(ballot!, seats);
       return next ? t("rollCall.next", { name: nameOf(next.delegation) }) : t("rollCall.finish", { count: unmarked });
@@ -92,6 +94,7 @@ function useSittingSteps(roundTable: RoundTable): Steps {
       report(t("steps.sittingIsOpen"), () => undoOpening.run({ input }));
     },
     resumeSitting: () => resume.run({ input }),
+    askForIdeas: () => openDialog((close) => <AskForIdeasDialog item={item!} onClose={close} />),
     finishItem: changeItem.run,
     nextItem: changeItem.run,
     goToItem: () => goTo.go(otherItem!),
