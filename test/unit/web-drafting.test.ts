@@ -22,7 +22,8 @@ const brackets = (...all: string[][]) => ({
 });
 const open = (id: string, more: object = {}) => ({
   id,
-  supporterIds: [],
+  proposedBy: { id: "Zambia" },
+  supporterIds: ["Zambia", "Kenya"],
   opponentIds: [],
   canBeAgreed: true,
   sameAs: null,
@@ -36,6 +37,7 @@ interface Situation {
   readonly lines?: readonly object[];
   readonly title?: object;
   readonly amendments?: readonly object[];
+  readonly waiting?: readonly object[];
   readonly agreed?: readonly string[];
   readonly focus?: string | null;
 }
@@ -43,6 +45,7 @@ interface Situation {
 function draftingIn({ lines = ["1", "2", "3"].map((id) => line(id)), title, amendments = [], ...more }: Situation) {
   const text = {
     agreedParagraphIds: more.agreed ?? [],
+    waitingProposals: more.waiting ?? [],
     votingOrder: amendments.map((amendment) => ({ amendment })),
     negotiatingText: { title: line("title", { kind: "TITLE", anchorId: "1", ...title }), paragraphs: lines },
     id: "text",
@@ -125,6 +128,26 @@ describe("the next step while the room goes through a text", () => {
     ["an amendment has no bracket", { amendments: [opposed("a")], agreed: ["1", "2", "3"], focus: "3" }, "takeUp 1"],
   ])("if %s", (_what, situation, expected) => {
     expect(stepOf(draftingIn(situation))).toBe(expected);
+  });
+
+  it.each([
+    [[], "vote a"],
+    [["Zambia"], "vote a"],
+    [["Kenya"], "agree a"],
+  ])("needs more support than the proposer's: %j", (supporterIds, expected) => {
+    expect(stepOf(draftingIn({ lines: [line("1", brackets(["a"]))], amendments: [open("a", { supporterIds })] }))).toBe(
+      expected,
+    );
+  });
+
+  it.each([
+    [{ paragraphId: "1" }, "vote a"],
+    [{ afterParagraphId: "1" }, "vote a"],
+    [{ paragraphId: "text" }, "vote a"],
+    [{ paragraphId: "2" }, "agree a"],
+  ])("takes a proposal that waits for its translation for a rival: %j", (proposal, expected) => {
+    const lines = [line("1", brackets(["a"])), line("2")];
+    expect(stepOf(draftingIn({ lines, amendments: [open("a")], waiting: [proposal] }))).toBe(expected);
   });
 
   it("follows the positions", () => {

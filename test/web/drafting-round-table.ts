@@ -29,6 +29,11 @@ export const button = (within: Page | Locator, name: string | RegExp): Locator =
   within.getByRole("button", { name, exact: true });
 export const nextStep = (chair: Page): Locator => chair.locator(".track [data-now]");
 export const takeStep = (chair: Page, name: string | RegExp): Promise<void> => button(nextStep(chair), name).click();
+/** Agrees the only change on its row, as a chair does who has heard no objection. The filled button offers a vote. */
+export async function agreeAloud(chair: Page, change: string): Promise<void> {
+  await button(nextStep(chair), new RegExp(`^Vote on .*${change}`)).waitFor();
+  await button(chair.locator(".positions [data-next]"), "Agree").click();
+}
 /** The row of a change on a phone. */
 export const changeOn = (phone: Page, words: string): Locator =>
   phone.getByRole("group", { name: new RegExp(`^${words}`) });

@@ -49,7 +49,7 @@ describeInBrowser("the drafting screens", () => {
 
   it("let the chair undo each step, reopen a paragraph, download the text and leave", async () => {
     await room.nextText();
-    await room.replace("ml", 6, "Urges", "Invites");
+    await room.takePositions(await room.replace("ml", 6, "Urges", "Invites"), "SUPPORT", ["sn"]);
     const chair = await openChair();
     await button(nextStep(chair), "Vote on amendment A.1").waitFor();
     await expectText(nextStep(chair).locator(".is-main"), "Go through the text");
@@ -65,14 +65,14 @@ describeInBrowser("the drafting screens", () => {
     await chair.getByText("Paragraph 1 is open again.").waitFor();
     await button(chair.getByRole("main"), "Take up paragraph 6").click();
 
-    await expectText(chair.locator(".positions .silent"), /^33 have taken no position/);
+    await expectText(chair.locator(".positions .silent"), /^32 have taken no position/);
     await button(chair, "Note a position").click();
     await chair.getByRole("dialog").getByLabel("Delegation", { exact: true }).fill("Nige");
     await chair.getByText("Several names begin like this.").waitFor();
     await chair.keyboard.type("r");
     await chair.keyboard.press("Enter");
     await expectText(nextStep(chair), "Vote on “Invites”");
-    await expectText(chair.locator(".positions .silent"), /^32 have taken no position/);
+    await expectText(chair.locator(".positions .silent"), /^31 have taken no position/);
     await undo(chair, "Noted: Niger opposes “Invites”.");
     await takeStep(chair, "Agree on “Invites”");
     await undo(chair, "Agreed: “Invites”.");
@@ -110,7 +110,7 @@ describeInBrowser("the drafting screens", () => {
 
   it("tell the chair that the quorum is missing in the place of the button that agrees a change", async () => {
     await room.nextText();
-    await room.replace("ml", 6, "Urges", "Invites");
+    await room.takePositions(await room.replace("ml", 6, "Urges", "Invites"), "SUPPORT", ["sn"]);
     await room.focus(6);
     const chair = await openChair();
     await expectText(nextStep(chair), "Agree on");
@@ -132,7 +132,7 @@ describeInBrowser("the drafting screens", () => {
 
   it("lead from a contradicted amendment to the ruling, and keep a wording that was typed over an older one", async () => {
     await room.nextText();
-    await room.replace("ml", 6, "Urges", "Invites");
+    await room.takePositions(await room.replace("ml", 6, "Urges", "Invites"), "SUPPORT", ["sn"]);
     await room.takePositions(await room.replace("gh", 6, "Urges", "Requests"), "OPPOSE", ["ml"]);
     await room.focus(6);
     const [chair, rapporteur] = [await openChair(), await open("demo-rapporteur-africa", LAPTOP)];
@@ -273,7 +273,7 @@ describeInBrowser("the drafting screens", () => {
     await button(chair, "Close it now").click();
     await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
 
-    await room.replace("ml", 6, "Urges", "Invites");
+    await room.takePositions(await room.replace("ml", 6, "Urges", "Invites"), "SUPPORT", ["sn"]);
     await expectText(nextStep(chair), "Agree on “Invites”");
     await button(chair, /^Ask the room.*6/).click();
     await button(chair, "Ask now").click();
@@ -296,7 +296,7 @@ describeInBrowser("the drafting screens", () => {
 
   it("keep the paragraph in focus below a title of several lines", async () => {
     await room.nextText(PARAGRAPHS, `${TITLE}, `.repeat(8));
-    await room.replace("ml", 6, "Urges", "Invites");
+    await room.takePositions(await room.replace("ml", 6, "Urges", "Invites"), "SUPPORT", ["sn"]);
     await room.replace("bi", 6, "six", "three");
     await room.focus(6);
     const chair = await openChair();

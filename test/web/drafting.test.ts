@@ -13,6 +13,7 @@ import {
   PRESENT,
   takeStep,
   TITLE,
+  agreeAloud,
 } from "./drafting-round-table.js";
 import { describeInBrowser, expectCount, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
 
@@ -115,7 +116,7 @@ describeInBrowser("drafting on the screen", () => {
       expect(await clicksOf(rapporteur, () => enterAloud(rapporteur, "two", "three", "ango"))).toBe(2);
       await expectText(hall.locator(".brackets"), /\[two\]\[three\s\(Angola\)\] years/);
       await expectText(changeOn(phone, "three"), "1 supports · Nobody opposes");
-      expect(await clicksOf(chair, () => takeStep(chair, "Agree on “three”"))).toBe(1);
+      expect(await clicksOf(chair, () => agreeAloud(chair, "“three”"))).toBe(1);
       await expectText(phone.locator(".brackets"), "the last three years");
       await mark(2);
     });
@@ -128,7 +129,7 @@ describeInBrowser("drafting on the screen", () => {
       await chair.getByText("Botswana speaks").waitFor();
       expect(await clicksOf(chair, () => enterAloud(chair, "its busiest", "its five busiest"))).toBe(2);
       await expectText(hall.locator(".brackets"), /its \[five\s\(Botswana\)\] busiest/);
-      await takeStep(chair, "Agree on “five”");
+      await agreeAloud(chair, "“five”");
       await mark(3);
     });
 
@@ -138,7 +139,7 @@ describeInBrowser("drafting on the screen", () => {
       await button(phone, "Propose a change").click();
       await phone.locator(".amendment-form textarea").fill(PARAGRAPHS[3]!.replace("Encourages", "Asks"));
       await phone.locator(".amendment-form [type=submit]").click();
-      await takeStep(chair, "Agree on “Asks”");
+      await agreeAloud(chair, "“Asks”");
       await mark(4);
       await pass(5);
     });
@@ -184,7 +185,7 @@ describeInBrowser("drafting on the screen", () => {
       await pass(7);
       await takeUp(8);
       await enterAloud(rapporteur, "national budgets", "a regional fund", "Burundi");
-      await takeStep(chair, "Agree on “a regional fund”");
+      await agreeAloud(chair, "“a regional fund”");
       await mark(8);
       await pass(9, 10);
       await takeUp(11);
@@ -198,7 +199,7 @@ describeInBrowser("drafting on the screen", () => {
         await rapporteur.getByRole("dialog").getByLabel("Delegation").fill(name);
         await button(rapporteur, "Enter the change").click();
         await expectText(hall.locator(".brackets"), new RegExp(`\\((new paragraph|delete) · ${name}\\)`));
-        await takeStep(chair, `Agree on ${name}’s change`);
+        await agreeAloud(chair, `${name}’s change`);
         await expectCount(rapporteur.locator(".bracket"), 0);
       }
       await pass(11, 12);

@@ -5,7 +5,7 @@ import { openPoll, openPresentation } from "../support/presentation.js";
 import { addTranslator } from "../support/translation-desk.js";
 import { pseudoTranslation, TranslationEngine } from "../support/translation-engine.js";
 import { expectUsable } from "./breakout-round-table.js";
-import { button, DraftingRoundTable, LAPTOP, PHONE, PRESENT, takeStep } from "./drafting-round-table.js";
+import { button, DraftingRoundTable, LAPTOP, PHONE, PRESENT, takeStep, agreeAloud } from "./drafting-round-table.js";
 import {
   describeInBrowser,
   expectCount,
@@ -176,7 +176,7 @@ describeInBrowser("a room that shares no language", () => {
     await button(desk, /^Save anyway/).click();
     await translateAtDesk(desk, AMENDED.en, "fr", AMENDED.fr);
     await expectOnPhones(".brackets", { en: "three", fr: "trois", ar: "ثلاثة" });
-    await takeStep(chair, "Agree on “three”");
+    await agreeAloud(chair, "“three”");
     await expectOnPhones(".brackets", AMENDED);
 
     // The vote

@@ -3,7 +3,15 @@ import type { Client } from "../support/client.js";
 import { correctWords } from "../support/drafting.js";
 import { expectSuccess } from "../support/presentation.js";
 import { addTranslator, saveTask, tasksOf } from "../support/translation-desk.js";
-import { button, changeOn, DraftingRoundTable, LAPTOP, PARAGRAPHS, takeStep } from "./drafting-round-table.js";
+import {
+  button,
+  changeOn,
+  DraftingRoundTable,
+  LAPTOP,
+  PARAGRAPHS,
+  takeStep,
+  agreeAloud,
+} from "./drafting-round-table.js";
 import {
   describeInBrowser,
   expectAccessible,
@@ -151,7 +159,7 @@ describeInBrowser("a text in the language of its readers", () => {
     await expectSuccess(saveTask(translator, task, task.earlierText.replace("six", "three")));
     await expectText(phone.locator(".drafting-changes"), /ثلاثة أشهر[^]+within three months[^]+Camille/);
     await expectCount(waiting, 0);
-    await takeStep(chair, "Agree on “three”");
+    await agreeAloud(chair, "“three”");
     await expectText(phone.locator(".brackets .paragraph-line"), /ثلاثة أشهر/);
 
     // Arabic words in the English sentence do not become an amendment.

@@ -2,7 +2,7 @@ import { expect } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { recordOf } from "../../support/drafting.js";
 import { step } from "../../support/step.js";
-import { button, changeOn, LAPTOP, nextStep, PHONE, takeStep } from "../drafting-round-table.js";
+import { button, changeOn, LAPTOP, nextStep, PHONE, agreeAloud } from "../drafting-round-table.js";
 import { expectAccessible, expectNoSidewaysScroll } from "../environment.js";
 import { choose, mend, type Sitting, typeInto } from "./sitting.js";
 
@@ -121,14 +121,14 @@ async function mendAmendments({ room }: Sitting, { chair, phone }: Screens): Pro
     return [...steps, ...(await rowOf(chair, "Nigeria").getByRole("button").allInnerTexts())];
   };
   const before = await choices();
-  await takeStep(chair, /^Agree on .*online/);
+  await agreeAloud(chair, "online");
   await mend("an agreement by mistake", chair, async () => {
     await see(chair, /^Agreed: /);
     await button(chair.locator(".last-change"), "Undo").click();
-    await button(nextStep(chair), /^Agree on .*online/).waitFor();
+    await button(nextStep(chair), /^Vote on .*online/).waitFor();
   });
   expect(await choices()).toEqual(before);
-  await takeStep(chair, /^Agree on .*online/);
+  await agreeAloud(chair, "online");
   await button(nextStep(chair), "Mark paragraph 1 as agreed").waitFor();
 }
 
@@ -168,7 +168,7 @@ async function mendText({ chair, phone, hall }: Screens): Promise<void> {
     await button(dialog(chair), "Enter the change").click();
     await onAllScreens(/\(\W*Chair\W*\)/);
   });
-  await takeStep(chair, /^Agree on .*four/);
+  await agreeAloud(chair, "four");
   await button(nextStep(chair), "Mark paragraph 1 as agreed").waitFor();
   await expectAccessible(phone);
 }

@@ -12,7 +12,7 @@ import { numberOf, useText } from "../chair/text-query.js";
 import { Count } from "./brackets.js";
 import { useDesk } from "./chair-context.js";
 import { type Amendment, withoutPosition } from "./drafting-state.js";
-import { isInterrupted, mayAgree, obstacleToDrafting } from "./drafting-step.js";
+import { isInterrupted, isReadyToAgree, mayAgree, obstacleToDrafting } from "./drafting-step.js";
 import { headingOf, nameOfChange, someOf } from "./labels.js";
 import type { Change } from "./outline.js";
 import { useChairActions } from "./use-chair-actions.js";
@@ -26,6 +26,7 @@ interface PositionsProps extends WithPageParts {
 /** The changes to the paragraph in focus: who supports, opposes or is silent on each, and the steps that concern it. */
 export function Positions({ changes, next, page }: PositionsProps) {
   const { roundTable } = useRoundTable();
+  const { outline } = useDesk();
   return (
     <table className="positions">
       <thead className="unseen">
@@ -52,7 +53,7 @@ export function Positions({ changes, next, page }: PositionsProps) {
               </td>
               <td>
                 <Count stance="OPPOSE" count={opponentIds.length} />
-                {mayAgree(change) && roundTable.quorum.isMet ? (
+                {isReadyToAgree(change, outline) && roundTable.quorum.isMet ? (
                   <small>{t("drafting.mayAgree")}</small>
                 ) : (
                   <Names ids={opponentIds} />
@@ -94,7 +95,7 @@ function Names({ ids }: { readonly ids: readonly string[] }) {
   );
 }
 
-/** With these, the chair decides the changes in another order than the next step does. */
+/** With these, the chair decides the changes in another order than the next step does, or agrees one that the room accepts aloud. */
 function ChangeSteps({ change, page }: WithPageParts & { readonly change: Change }) {
   const desk = useDesk();
   const { roundTable, mayPreside } = useRoundTable();

@@ -1,3 +1,4 @@
+import { proposalsAt } from "../amendments/proposals-at.js";
 import { type Obstacle, obstacleToBallot } from "../chair/questions.js";
 import { currentItem } from "../chair/shown.js";
 import type { RoundTable, TextDetails } from "../chair/types.js";
@@ -12,10 +13,11 @@ export type DraftingStep =
 export const PLACES = { takeUp: 1, vote: 1, voteOnText: 1, agree: 2, mark: 3 } as const;
 
 /** Returns the step of the chair that comes next. Paragraphs that were passed over come at the end. */
-export function draftingStep({ passages, focus }: Outline): DraftingStep {
+export function draftingStep(outline: Outline): DraftingStep {
+  const { passages, focus } = outline;
   const changes = focus?.changes.toSorted((a, b) => a.rank - b.rank) ?? [];
   if (changes[0]) {
-    const change = changes.find((one) => mayAgree(one) && !hasUnopposedRival(one, changes));
+    const change = changes.find((candidate) => isReadyToAgree(candidate, outline));
     return change ? { kind: "agree", change } : { kind: "vote", change: changes[0] };
   }
   if (focus && !focus.isAgreed) return { kind: "mark", passage: focus };
@@ -42,6 +44,19 @@ export function obstacleToDrafting(
   const obstacle = text && obstacleToBallot(roundTable, text, kind === "voteOnText" ? "TEXT" : "AMENDMENT");
   // An agreement needs the quorum under all rules.
   return obstacle ?? (kind === "agree" && !roundTable.quorum.isMet ? "quorum" : null);
+}
+
+/**
+ * Whether the page suggests agreeing a change to the paragraph in focus. Silence is not enough: somebody other than the proposer
+ * must support it. A proposal that waits for its translation has no place in the paragraph yet, so it is a rival of every change.
+ */
+export function isReadyToAgree(change: Change, { text, focus }: Outline): boolean {
+  if (!focus || !mayAgree(change)) return false;
+  const { supporterIds, proposedBy } = change.amendment;
+  // Changes of the title, and new paragraphs at the start, are taken up with the first paragraph.
+  const places = focus.index === 0 ? [focus.id, text.id] : [focus.id];
+  const hasRival = places.some((id) => proposalsAt(text, id).length > 0) || hasUnopposedRival(change, focus.changes);
+  return !hasRival && supporterIds.some((id) => id !== proposedBy.id);
 }
 
 /** `canBeAgreed` is as old as the last query, and the opponents are current. */
