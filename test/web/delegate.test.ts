@@ -54,6 +54,28 @@ describeInBrowser("the delegate page: voting", () => {
     expect(await voteOf(roundTable, id)).toBe("AGAINST");
   });
 
+  it.each([
+    ["at 200 % zoom", { width: 683, height: 384 }],
+    ["on a turned phone", { width: 780, height: 340 }],
+  ])("covers neither the question nor the text %s", async (_where, size) => {
+    const { page, context } = await environment.visit("demo-delegate-zm", roundTable.path, size);
+    await openBallot();
+    await page.locator(".slip").waitFor();
+    const bottomOf = (selector: string) =>
+      page
+        .locator(selector)
+        .boundingBox()
+        .then((box) => box!.y + box!.height);
+    expect(await bottomOf(".ballot h2")).toBeLessThan(size.height);
+    expect(await bottomOf(".ballot > :has(+ .slip)")).toBeLessThanOrEqual(
+      (await page.locator(".slip").boundingBox())!.y,
+    );
+    await choose(page, "FOR");
+    await send(page);
+    await waitForRecordedVote(page, "FOR");
+    await context.close();
+  });
+
   it("says that a vote is recorded only after the server has confirmed it", async () => {
     const { page } = zambia;
     const id = await openBallot();
