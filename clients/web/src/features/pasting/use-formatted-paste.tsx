@@ -18,7 +18,7 @@ interface Paste extends PastedText {
 
 /**
  * Lets a field read the formatting of what is pasted or dragged into it. Spread `props` on the field, and show `note` below
- * it, outside of its label. All of it comes with the form, and its messages with the shell, so a paste needs no network.
+ * it, outside of its label. All of it comes with the form, so a paste needs no network.
  */
 export function useFormattedPaste(value: string, write: (text: string) => void) {
   const [paste, setPaste] = useState<Paste | null>(null);

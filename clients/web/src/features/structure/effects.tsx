@@ -15,7 +15,7 @@ export interface Effect {
 export function Effects({ effects }: { readonly effects: readonly Effect[] }) {
   const keptLast = effects.toSorted((a, b) => Number(a.icon === "check") - Number(b.icon === "check"));
   return (
-    <div className="effects" tabIndex={0} role="group" aria-label={t("change.effects")}>
+    <div className="structure-effects" tabIndex={0} role="group" aria-label={t("change.effects")}>
       <p>{t("change.atOnce")}</p>
       <ul>
         {keptLast.map(({ icon, title, words }, index) => (

@@ -27,8 +27,6 @@ import { TextCorrigenda } from "../../features/corrigenda/text-corrigenda.js";
 import { DraftingGroups } from "../../features/drafting-group/groups.js";
 import { AmendmentForm } from "../../features/amendments/lazy-amendment-form.js";
 
-/** Loaded only when somebody writes an amendment. */
-
 interface TextPanelProps {
   readonly id: string;
   readonly viewer: Viewer;

@@ -17,7 +17,7 @@ export function Stages({ step, problems, onOpen }: StagesProps) {
           return (
             <li key={one}>
               <button type="button" aria-current={one === step ? "step" : undefined} onClick={() => onOpen(one)}>
-                <span className="rank">{place + 1}</span>
+                <span className="stage-number">{place + 1}</span>
                 <span className="stage-name">{t(`stage.${one}`)}</span>
                 {count > 0 && <span className="problem">{t("stage.problems", { count })}</span>}
               </button>
