@@ -53,7 +53,7 @@ export async function buildWebApp(target = join(here, "../../dist/clients/web"))
  */
 function headOf(language, files, early) {
   const catalogue = files.find(
-    ({ file }) => file.startsWith("assets/shell-") && file.endsWith(`.js.${language}.json`),
+    ({ file }) => file.startsWith("assets/shell-") && file.endsWith(`.messages.${language}.json`),
   )?.file;
   if (!catalogue) throw new Error(`web app: no messages were built for "${language}"`);
   return `<script src="/web/${early}"></script><link rel="preload" as="fetch" href="/web/${catalogue}" crossorigin>`;

@@ -3,7 +3,7 @@ import { compileMessageOrThrow } from "@lingui/message-utils/compileMessage";
 import { LANGUAGES } from "./page.mjs";
 
 /**
- * Writes a catalogue for each script and language, SCRIPT.LANGUAGE.json, with the messages that the script names and its
+ * Writes a catalogue for each script and language, SCRIPT.messages.LANGUAGE.json, with the messages that the script names and its
  * imports do not. The reasons of refusals are many and rarely needed, so they have a catalogue of their own. Messages are
  * compiled here, so that the web app needs no parser.
  * @returns {import("vite").Plugin}
@@ -13,11 +13,20 @@ export function splitMessages() {
   const [keys, refusals] = ["en", "refusals/en"].map((file) => Object.keys(read(file)));
   // Browsers keep a catalogue for ever, so whatever decides its content must change the name of its script.
   const version = JSON.stringify([compiled, refusals, readFileSync(new URL(import.meta.url), "utf8")]);
+  const catalogues = new Set();
+  /** What an `import()` fetches. Vite's own list is empty for a script without imports. */
+  const resolveDependencies = (file, all, { hostType }) => {
+    if (hostType === "html") return all;
+    const scripts = [...new Set([file, ...all])];
+    return [...scripts, ...scripts.map((script) => `${script}.messages`).filter((name) => catalogues.has(name))];
+  };
   return {
     name: "rotunda-messages",
+    config: () => ({ build: { modulePreload: { resolveDependencies } } }),
     augmentChunkHash: () => version,
     generateBundle(_, bundle) {
       const emit = (name, wanted) => {
+        catalogues.add(name);
         for (const language of LANGUAGES) {
           const source = JSON.stringify(Object.fromEntries(wanted.map((key) => [key, compiled[language][key]])));
           this.emitFile({ type: "asset", fileName: `${name}.${language}.json`, source });
@@ -27,11 +36,9 @@ export function splitMessages() {
       const named = new Map(scripts.map(({ fileName, code }) => [fileName, keysNamedIn(code, keys)]));
       for (const { name, fileName, imports } of scripts) {
         const imported = new Set(imports.flatMap((file) => named.get(file)));
-        emit(
-          fileName,
-          named.get(fileName).filter((key) => !imported.has(key)),
-        );
-        if (name === "shell") emit(`${fileName}.refusals`, refusals);
+        const own = named.get(fileName).filter((key) => !imported.has(key));
+        if (own.length > 0) emit(`${fileName}.messages`, own);
+        if (name === "shell") emit(`${fileName}.messages.refusals`, refusals);
       }
     },
     configureServer({ middlewares }) {

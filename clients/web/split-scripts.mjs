@@ -12,8 +12,8 @@ export const codeSplitting = {
 };
 
 /**
- * Phones have the worst network, so a delegate gets only what the delegate page imports. Each script imports only from those
- * above it.
+ * Phones have the worst network, so a delegate gets only what the delegate page imports. A module has at least the users of
+ * those that import it, so these rules make no cycle.
  * @param {string} id
  * @param {import("rolldown").ChunkingContext} graph
  * @returns {string | null} Null leaves the module with its only page, or to the bundler.
@@ -21,8 +21,11 @@ export const codeSplitting = {
 function sharedScriptOf(id, graph) {
   const entries = entriesThatImport(id, graph);
   const isUsedBy = (path) => entries.some((entry) => entry.includes(`/clients/web/${path}`));
-  if (entries.length < 2 || isUsedBy("index.html")) return null;
-  if (isUsedBy("src/signed-in")) return "client";
+  if (isUsedBy("index.html")) return null;
+  if (isUsedBy("src/signed-in")) return "signed-in";
+  if (isUsedBy("src/pages/hall/") && !isUsedBy("src/pages/delegate/"))
+    return entries.every((entry) => /\/pages\/(hall|demo)\//.test(entry)) ? "hall" : "screens";
+  if (entries.length < 2) return null;
   if (isUsedBy("src/pages/delegate/")) return isUsedBy("src/pages/hall/") ? "room" : "floor";
   if (isUsedBy("src/pages/lobby/")) return "home";
   if (isUsedBy("src/features/amendments/")) return "editor";

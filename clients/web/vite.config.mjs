@@ -70,7 +70,7 @@ export default ({ command }) => ({
     target: ["chrome109", "firefox121", "safari16.4"],
     sourcemap: false,
     assetsInlineLimit: 0,
-    modulePreload: { polyfill: false, resolveDependencies: (file, all) => (all.length > 0 ? all : [file]) },
+    modulePreload: { polyfill: false },
     reportCompressedSize: false,
     rolldownOptions: { output: { codeSplitting } },
   },

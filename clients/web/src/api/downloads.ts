@@ -11,10 +11,11 @@ const started = new Map<string, Promise<unknown>>();
  * Tries an `import()` until it succeeds. It first fetches the files into the browser's cache, because an import that hangs
  * cannot be aborted, and some browsers never repeat one that has failed.
  */
-export async function download<Module>(load: () => Promise<Module>, urls: readonly string[]): Promise<Module> {
-  await Promise.all(urls.map(fetchFile));
+export async function download<Module>(load: () => Promise<Module>, files: readonly string[] = []): Promise<Module> {
+  const missing = files.map((file) => `/web/${file}`).filter((url) => started.has(url) || !isInPage(url));
+  await Promise.all(missing.map(fetchFile));
   // In the order of the list, on which their rules depend.
-  const styles = urls.filter((url) => url.endsWith(".css")).map((url) => repeat(() => addStyleSheet(url)));
+  const styles = missing.filter((url) => url.endsWith(".css")).map((url) => repeat(() => addStyleSheet(url)));
   await Promise.all(styles);
   return repeat(load);
 }
@@ -25,10 +26,6 @@ export function watchDownloads(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
 }
-
-/** Returns the addresses of built files, without those that came with the page. */
-export const filesToFetch = (files: readonly string[]): string[] =>
-  files.map((file) => `/web/${file}`).filter((url) => started.has(url) || !isInPage(url));
 
 const isInPage = (url: string): boolean => document.querySelector(`[href="${url}"], [src="${url}"]`) !== null;
 
