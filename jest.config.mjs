@@ -39,13 +39,16 @@ export const settings = {
   globalTeardown: "<rootDir>/test/support/global-teardown.mjs",
   maxWorkers: Math.max(2, availableParallelism() >> 1),
   testTimeout: 60_000,
+  // A worker with a large heap needs more than the default of half a second to exit on a slow machine.
+  workerGracefulExitTimeout: 10_000,
 };
 
-/** `npm test`: everything but the folders that have a command and a configuration of their own. */
+/** `npm test`. A name can select any file that needs only Node; without one, short-suite.mjs chooses. */
 export default {
   ...settings,
   moduleNameMapper: { "^(pg|ws)$": "<rootDir>/test/support/$1.cjs", ...settings.moduleNameMapper },
   testMatch: ["<rootDir>/test/**/*.test.ts"],
   testPathIgnorePatterns: ["<rootDir>/test/(web|cluster|verification|soak)/"],
-  globalTeardown: "<rootDir>/test/support/require-all-events.mjs",
+  testSequencer: "<rootDir>/test/support/short-suite.mjs",
+  reporters: ["default", "<rootDir>/test/support/name-other-suites.mjs"],
 };

@@ -31,7 +31,11 @@ function run(command: string, FAILING = "") {
 
 describe(".ci/run", () => {
   it("counts the tests and the other steps", () => {
-    expect(run(".ci/run")).toMatchObject({ status: 0, last: "43 passed, 0 failed" });
+    expect(run(".ci/run")).toMatchObject({
+      status: 0,
+      last: "53 passed, 0 failed",
+      ran: expect.arrayContaining(["test", "run test:api"]),
+    });
   });
 
   it("stops after a failed build or check", () => {
@@ -41,7 +45,7 @@ describe(".ci/run", () => {
 
   it("goes on after failed tests, and prints the slowest files", () => {
     const { status, last, stdout } = run(".ci/run", "test");
-    expect([status, last]).toEqual([1, "41 passed, 2 failed"]);
+    expect([status, last]).toEqual([1, "51 passed, 2 failed"]);
     expect(stdout).toMatch(/slowest files\n +70 s {2}test\/slow.test.ts\n +10 s {2}test\/quick/);
   });
 });

@@ -88,6 +88,19 @@ it("docs/README.md links to every page of the manual", () => {
   expect(pages.filter((path) => !linked.includes(path))).toEqual([]);
 });
 
+const config = [...read("src/config.ts").matchAll(/^ {2}([A-Z][A-Z_]+): (?:z|flag|wholeNumber)\b/gm)].map(
+  ([, name]) => name!,
+);
+const programs = FILES.filter((path) => /^(scripts|test)\/.*\.(ts|mjs)$/.test(path)).map(read);
+const ofScripts = [...programs.join("\n").matchAll(/(?:process\.env(?:\.|\["?)|variable(?::| =) ")(\w+)/g)].map(
+  ([, name]) => name!,
+);
+const known = new Set([...config, ...ofScripts, ...SHELL_VARIABLES]);
+const source = FILES.filter((path) => /^(src|scripts|schema|clients\/sdk)\/.*\.(ts|graphql)$/.test(path))
+  .map(read)
+  .join("\n");
+const wordsOfSource = new Set(source.match(/\b[A-Z][A-Z_]{2,}\b/g));
+
 describe.each(DOCS)("%s", (doc) => {
   it("mentions only existing npm commands", () => {
     const { scripts } = JSON.parse(read("package.json")) as { scripts: Record<string, string> };
@@ -106,22 +119,11 @@ describe.each(DOCS)("%s", (doc) => {
   });
 
   it("mentions only existing environment variables, codes and states", () => {
-    const config = [...read("src/config.ts").matchAll(/^ {2}([A-Z][A-Z_]+): (?:z|flag|wholeNumber)\b/gm)].map(
-      ([, name]) => name!,
-    );
-    const scripts = FILES.filter((path) => /^(scripts|test)\/.*\.(ts|mjs)$/.test(path)).map(read);
-    const ofScripts = [...scripts.join("\n").matchAll(/(?:process\.env(?:\.|\["?)|variable(?::| =) ")(\w+)/g)].map(
-      ([, name]) => name!,
-    );
-    const known = new Set([...config, ...ofScripts, ...SHELL_VARIABLES]);
     const assigned = [...codeOf(doc).matchAll(/(?<![\w.-])([A-Z][A-Z_]{2,})=/g)].map(([, name]) => name!);
     expect(assigned.filter((name) => !known.has(name))).toEqual([]);
     // Other words in capitals are states or codes. They must exist in the source.
-    const source = FILES.filter((path) => /^(src|scripts|schema|clients\/sdk)\/.*\.(ts|graphql)$/.test(path))
-      .map(read)
-      .join("\n");
     const words = spansOf(doc).filter((span) => /^[A-Z][A-Z_]{2,}$/.test(span) && !known.has(span));
-    expect(words.filter((word) => !new RegExp(`\\b${word}\\b`).test(source))).toEqual([]);
+    expect(words.filter((word) => !wordsOfSource.has(word))).toEqual([]);
   });
 
   it("contains no local paths or registries", () => {

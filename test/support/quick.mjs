@@ -1,6 +1,6 @@
 /**
- * QUICK_TESTS=1, which CI sets, makes the browser, cluster and soak tests repeat their work less often. The browser and
- * cluster tests then also start the server and the commands from a bundle (bundle.mjs).
+ * QUICK_TESTS=1, which CI sets, makes the browser, cluster and soak tests repeat their work less often. They and
+ * `npm run test:api` then also start the server and the commands from a bundle (bundle.mjs).
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";

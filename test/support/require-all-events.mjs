@@ -1,18 +1,17 @@
 /**
- * The teardown of `npm test`. After a run of all tests it requires that each type of event in the schema was written: a mutation that
+ * The teardown of `npm run test:api`. After a run of all tests it requires that each type of event in the schema was written: a mutation that
  * no longer writes its event, or an event without a test, fails the run.
  */
 import { readFileSync } from "node:fs";
 import pg from "pg";
 import { eventKind } from "./event-kinds.mjs";
 import globalTeardown from "./global-teardown.mjs";
+import { isWholeRun } from "./short-suite.mjs";
 
-export default async function requireAllEvents({ testPathPatterns, ...options }) {
-  const { testNamePattern, onlyChanged, onlyFailures, shard } = options;
-  const isWholeRun = !testPathPatterns.isSet() && !testNamePattern && !onlyChanged && !onlyFailures && !shard;
+export default async function requireAllEvents(config) {
   try {
-    const missing = isWholeRun ? await missingEvents() : [];
-    if (missing.length > 0) throw new Error(`No test caused these events: ${missing.join(", ")}`);
+    const missing = isWholeRun(config) && !config.shard ? await missingEvents() : [];
+    if (missing.length > 0) throw new Error(`No test of npm run test:api caused these events: ${missing.join(", ")}`);
   } finally {
     await globalTeardown();
   }

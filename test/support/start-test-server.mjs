@@ -41,7 +41,7 @@ export async function startTestServer(environment = {}, intervals = {}) {
     : programFile("test/support/test-server.mjs");
   const child = fork(program, [], {
     env: { PATH: process.env.PATH, HOME: process.env.HOME, ...settings }, // nothing else from the developer's environment
-    execArgv: ["--enable-source-maps"],
+    execArgv: ["--enable-source-maps", "--max-semi-space-size=64"], // collects garbage less often
     stdio: ["ignore", output, output, "ipc"],
   });
   closeSync(output);

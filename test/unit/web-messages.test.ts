@@ -81,6 +81,8 @@ function shapeOf(message: CompiledMessage): { readonly takes: Set<string>; reado
 }
 
 const all = PARTS.flatMap((part) => TRANSLATIONS.map((language) => ({ part, language })));
+const keysWhere = (part: string, language: string, isWrong: (icu: string, key: string) => boolean): string[] =>
+  Object.entries(messagesOf(part, language)).flatMap(([key, icu]) => (isWrong(icu, key) ? key : []));
 const everything = PARTS.flatMap((part) => (["en", ...TRANSLATIONS] as const).map((language) => ({ part, language })));
 
 describe("the messages of the web app", () => {
@@ -109,26 +111,24 @@ describe("the messages of the web app", () => {
 
   it("are all used by the web app", () => {
     const code = webAppCode();
-    const quoted = [...code.matchAll(/"([\w.]+)"/g)].map(([, text]) => text!);
+    const quoted = new Set([...code.matchAll(/"([\w.]+)"/g)].map(([, text]) => text!));
     const enums = Object.values(builtSchema.getTypeMap()).filter((type) => isEnumType(type));
     const codes = readFileSync(join(packageRoot(), "docs/reference/errors.md"), "utf8").match(/\b[A-Z_]{5,}\b/g)!;
     const values = new Set([...quoted, ...codes, ...enums.flatMap((type) => type.getValues().map(({ name }) => name))]);
     // Some keys are built from a value, such as `steps.${step}` and enumLabel("textState", state).
-    const built = [
-      ...[...code.matchAll(/`([\w.]+)\$\{[^}]+\}([\w.]*)`/g)].map(([, start, end]) => [start!, end!] as const),
-      ...quoted.map((kind) => [`${kind}.`, ""] as const),
-    ];
+    const templates = [...code.matchAll(/`([\w.]+)\$\{[^}]+\}([\w.]*)`/g)].map(([, start, end]) => [start!, end!]);
+    const built = [...templates, ...[...quoted].map((kind) => [`${kind}.`, ""])];
     const isBuilt = (key: string): boolean =>
-      built.some(([start, end]) => {
-        const value = key.slice(start.length, key.length - end.length);
-        return key.startsWith(start) && key.endsWith(end) && values.has(value);
-      });
+      built.some(
+        ([start, end]) =>
+          key.startsWith(start) && key.endsWith(end) && values.has(key.slice(start.length, key.length - end.length)),
+      );
     // A refusal names the field of an input.
     const fields = Object.values(builtSchema.getTypeMap())
       .filter(isInputObjectType)
       .flatMap((type) => Object.keys(type.getFields()).map((name) => `field.${name}`));
     const keys = PARTS.flatMap((part) => Object.keys(messagesOf(part, "en")));
-    expect(keys.filter((key) => !quoted.includes(key) && !isBuilt(key) && !fields.includes(key))).toEqual([]);
+    expect(keys.filter((key) => !quoted.has(key) && !isBuilt(key) && !fields.includes(key))).toEqual([]);
   });
 
   it.each(everything)("$part in $language has each key once", ({ part, language }) => {
@@ -157,20 +157,17 @@ describe("the messages of the web app", () => {
 
   it.each(all)("$part is translated into $language", ({ part, language }) => {
     const english = messagesOf(part, "en");
-    for (const [key, icu] of Object.entries(messagesOf(part, language))) {
-      const bare = english[key]!.replaceAll(/\{[^{}]*\}|[^\p{L}]/gu, "");
-      if (bare === "" || SHARED.has(icu)) continue;
-      expect([key, icu]).not.toEqual([key, english[key]]);
-      if (language === "ar") expect([key, icu]).toEqual([key, expect.stringMatching(ARABIC)]);
-    }
+    const isUntranslated = (icu: string, key: string): boolean => {
+      if (english[key]!.replaceAll(/\{[^{}]*\}|[^\p{L}]/gu, "") === "" || SHARED.has(icu)) return false;
+      return icu === english[key] || (language === "ar" && !ARABIC.test(icu));
+    };
+    expect(keysWhere(part, language, isUntranslated)).toEqual([]);
   });
 
   it.each(everything)("$part in $language follows the typographic rules", ({ part, language }) => {
-    for (const [key, icu] of Object.entries(messagesOf(part, language))) {
-      expect([key, icu]).toEqual([key, expect.not.stringMatching(/^\s|\s$| {2}|[\u0660-\u0669]/)]);
-      // In ICU messages, a straight apostrophe can start quoted text. A typographic one cannot.
-      if (language === "fr") expect([key, icu]).toEqual([key, expect.not.stringMatching(/'|\p{L} [:;!?]/u)]);
-    }
+    expect(keysWhere(part, language, (icu) => /^\s|\s$| {2}|[\u0660-\u0669]/.test(icu))).toEqual([]);
+    // In ICU messages, a straight apostrophe can start quoted text. A typographic one cannot.
+    if (language === "fr") expect(keysWhere(part, language, (icu) => /'|\p{L} [:;!?]/u.test(icu))).toEqual([]);
   });
 });
 
@@ -225,9 +222,10 @@ describe("messages for values of the API", () => {
 });
 
 describe("numbers in messages", () => {
+  const catalogues = {};
   const messageIn = (language: Language): ((key: string, values: Record<string, unknown>) => string) => {
     const i18n = setupI18n();
-    i18n.load(language, compiled(messagesOf("pages", language)));
+    i18n.load(language, (catalogues[language] ??= compiled(messagesOf("pages", language))));
     i18n.activate(language, TAGS[language]);
     return (key, values) => i18n._(key, values);
   };
@@ -280,10 +278,12 @@ describe("numbers in messages", () => {
 
   it.each(["ar", "en", "fr", "es"] as const)("are written with the digits 0-9 in %s", (language) => {
     const say = messageIn(language);
-    for (const [key, icu] of Object.entries(messagesOf("pages", language))) {
+    const isWrong = (icu: string, key: string): boolean => {
       const takes = [...shapeOf(compileMessageOrThrow(icu)).takes].map((take) => take.split(" ")[0]!);
-      const message = say(key, Object.fromEntries(takes.map((name) => [name, 1_234_567])));
-      expect([key, message]).toEqual([key, expect.not.stringMatching(/[^\P{Nd}0-9]|[{}#]|undefined|NaN/u)]);
-    }
+      return /[^\P{Nd}0-9]|[{}#]|undefined|NaN/u.test(
+        say(key, Object.fromEntries(takes.map((name) => [name, 1_234_567]))),
+      );
+    };
+    expect(keysWhere("pages", language, isWrong)).toEqual([]);
   });
 });

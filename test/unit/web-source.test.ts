@@ -1,8 +1,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import ts from "typescript";
+import type TypeScript from "typescript";
 import { packageRoot } from "../../src/platform/package-root.js";
+
+declare const requireOnce: NodeJS.Require; // see test-environment.mjs
+const ts = requireOnce("typescript") as typeof TypeScript;
 
 const SOURCE = join(packageRoot(), "clients/web/src");
 const filesOf = (extension: string): { file: string; text: string }[] =>
@@ -40,7 +43,7 @@ const hasText = (text: string): boolean => /\p{L}{2}/u.test(text);
 function textInMarkup(text: string): string[] {
   const source = ts.createSourceFile("part.tsx", text, ts.ScriptTarget.Latest, true, ts.ScriptKind.TSX);
   const found: string[] = [];
-  const texts = (node: ts.Expression | undefined): void => {
+  const texts = (node: TypeScript.Expression | undefined): void => {
     if (!node) return;
     if (ts.isStringLiteralLike(node)) found.push(node.text);
     else if (ts.isTemplateExpression(node))
@@ -52,7 +55,7 @@ function textInMarkup(text: string): string[] {
       if (node.operatorToken.kind !== ts.SyntaxKind.AmpersandAmpersandToken) texts(node.left);
     }
   };
-  const walk = (node: ts.Node): void => {
+  const walk = (node: TypeScript.Node): void => {
     if (ts.isJsxText(node)) found.push(node.text.trim());
     else if (ts.isJsxExpression(node) && !ts.isJsxAttribute(node.parent)) texts(node.expression);
     else if (ts.isJsxAttribute(node) && SPOKEN.has(node.name.getText()) && node.initializer) {
@@ -74,9 +77,10 @@ const TOO_NEW = new Set([
   ...["showPopover", "hidePopover", "togglePopover", "startViewTransition", "requestClose", "bytes"],
 ]);
 function unsupportedMethods(text: string): string[] {
+  if (!text.match(/\w+/g)?.some((word) => TOO_NEW.has(word))) return []; // much faster than parsing
   const source = ts.createSourceFile("part.tsx", text, ts.ScriptTarget.Latest, true, ts.ScriptKind.TSX);
   const found: string[] = [];
-  const walk = (node: ts.Node): void => {
+  const walk = (node: TypeScript.Node): void => {
     if (ts.isIdentifier(node) && TOO_NEW.has(node.text) && !isOwnName(node)) found.push(node.text);
     ts.forEachChild(node, walk);
   };
@@ -85,7 +89,7 @@ function unsupportedMethods(text: string): string[] {
 }
 
 /** Only `requestIdleCallback` is used without an object. */
-const isOwnName = (name: ts.Identifier): boolean =>
+const isOwnName = (name: TypeScript.Identifier): boolean =>
   name.text !== "requestIdleCallback" && !(ts.isPropertyAccessExpression(name.parent) && name.parent.name === name);
 
 describe("the stylesheets of the web app", () => {
@@ -116,8 +120,8 @@ describe("the components of the web app", () => {
     expect(parts.filter(({ text }) => text.includes("maxLength=")).map(({ file }) => file)).toEqual([]);
   });
 
-  it.each(parts)("$file has its texts in clients/web/messages/", ({ text }) => {
-    expect(textInMarkup(text)).toEqual([]);
+  it("have their texts in clients/web/messages/", () => {
+    expect(parts.flatMap(({ file, text }) => textInMarkup(text).map((found) => `${file}: ${found}`))).toEqual([]);
   });
 
   it("are checked correctly", () => {
@@ -129,8 +133,10 @@ describe("the components of the web app", () => {
 describe("the code of the web app", () => {
   const modules = [...filesOf(".ts"), ...filesOf(".tsx")];
 
-  it.each(modules)("$file runs in the oldest supported browser", ({ text }) => {
-    expect(unsupportedMethods(text)).toEqual([]);
+  it("runs in the oldest supported browser", () => {
+    expect(modules.flatMap(({ file, text }) => unsupportedMethods(text).map((found) => `${file}: ${found}`))).toEqual(
+      [],
+    );
   });
 
   it("is checked correctly", () => {
@@ -158,7 +164,7 @@ describe("the code of the web app", () => {
 function queriesWithoutSpread(text: string): string[] {
   const source = ts.createSourceFile("part.tsx", text, ts.ScriptTarget.Latest, true, ts.ScriptKind.TSX);
   const found: string[] = [];
-  const walk = (node: ts.Node): void => {
+  const walk = (node: TypeScript.Node): void => {
     if (ts.isObjectLiteralExpression(node)) {
       const names = node.properties.map((one) => one.name?.getText(source));
       if (names.includes("changedBy") && !names.includes("spread")) found.push(node.getText(source));
