@@ -280,3 +280,11 @@ describe("another round on the same question", () => {
     expect(await decide(roundTable, second)).toMatchObject({ round: 2, decision: { outcome: "ADOPTED" } });
   });
 });
+
+it("applies no decision to a text whose state cannot lead to it", async () => {
+  const { roundTable } = await openWith(6, 4);
+  const ballotId = await openBallot(roundTable);
+  await vote(roundTable, ballotId, [4]);
+  await server.sql("UPDATE recommendation SET state = 'WITHDRAWN' WHERE id = $1", [roundTable.recommendationId]);
+  await expect(decide(roundTable, ballotId)).rejects.toThrow("INTERNAL");
+});

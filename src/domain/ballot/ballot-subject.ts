@@ -30,6 +30,7 @@ import { type Question, questionOnAmendment, questionOnText } from "./question.r
 import { reopenMotion, settleMotion } from "./settle-motion.js";
 import { hasOperativeParagraph } from "./operative.rules.js";
 import { readCurrentText } from "../recommendation/text-versions.js";
+import { changeState } from "../recommendation/change-state.js";
 
 /** What a ballot is about: the text or amendment as it was at the opening, with its hashes and the default question. */
 export interface BallotSubject extends Question {
@@ -124,7 +125,7 @@ export async function settleSubject(tx: Transaction, ballot: Ballot, outcome: Ou
   const isAdopted = outcome === Outcome.ADOPTED;
   if (ballot.amendmentId !== null) return vote.settleAmendment(tx, ballot.amendmentId, isAdopted);
   const state = isAdopted ? RecommendationState.ADOPTED : RecommendationState.NOT_ADOPTED;
-  await tx.update(Recommendation, { id: ballot.recommendationId }, { state });
+  await changeState(tx, [ballot.recommendationId], state);
 }
 
 /**
@@ -161,7 +162,7 @@ export async function reopenSubject(tx: Transaction, roundTable: RoundTable, bal
       `The recommendation is ${text.state}. The ballot cannot be annulled, because later steps depend on its decision.`,
     );
   await requireUnpublished(tx, text);
-  await tx.update(Recommendation, { id: text.id }, { state: UNDER_CONSIDERATION });
+  await changeState(tx, [text.id], UNDER_CONSIDERATION);
   return returnToAgenda(tx, text.agendaItemId);
 }
 

@@ -5,7 +5,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { rulesOf } from "../conference/rule-set.rules.js";
-import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
+import { type Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
 import { requireNotWithGroup } from "../recommendation/require-not-with-group.js";
 import { refuseState, requireRoom } from "../refusals.js";
@@ -34,8 +34,9 @@ import { allowsAnotherRound, previousRound } from "./rounds.js";
 import { publishBallotEvent } from "./publish-ballot-event.js";
 import { MotionKind } from "./motions/motion.enums.js";
 import type { motionAsSubject } from "./motions/motion-subject.js";
-import { changeState } from "./settle-motion.js";
+import { applyMotionState } from "./settle-motion.js";
 import { lapseProposals } from "../recommendation/end-proposals.js";
+import { changeState } from "../recommendation/change-state.js";
 import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
 
 export interface OpenedBallot {
@@ -129,8 +130,8 @@ async function beginConsideration(
   { motion, amendmentId }: ValidatedRequest,
 ): Promise<void> {
   const state = RecommendationState.UNDER_CONSIDERATION;
-  if (motion) return changeState(tx, recommendation, state);
-  await tx.update(Recommendation, { id: recommendation.id }, { state });
+  if (motion) return applyMotionState(tx, recommendation, state);
+  await changeState(tx, [recommendation.id], state);
   if (amendmentId === null)
     await lapseProposals(tx, { recommendationId: recommendation.id }, ProposalLapseCause.TEXT_PUT_TO_VOTE);
 }

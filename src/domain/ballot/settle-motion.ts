@@ -22,6 +22,7 @@ import { MotionResult } from "./motions/motion.enums.js";
 import { RecommendationStateChangedEvent } from "./motion.events.js";
 import { divide, resultOf } from "./motion.rules.js";
 import { lapseProposals } from "../recommendation/end-proposals.js";
+import { changeState } from "../recommendation/change-state.js";
 import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
 
 const { DEFERRED, NOT_ADOPTED, UNDER_CONSIDERATION } = RecommendationState;
@@ -31,7 +32,7 @@ export async function settleMotion(tx: Transaction, ballot: Ballot, outcome: Out
   const text = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });
   const effect = await effectOf(tx, ballot, outcome);
   if (!effect) return;
-  await changeState(tx, text, effect.state);
+  await applyMotionState(tx, text, effect.state);
   if (effect.remaining) await revise(tx, text, effect.votedOn, { paragraphs: effect.remaining });
 }
 
@@ -41,7 +42,7 @@ export async function reopenMotion(tx: Transaction, ballot: Ballot): Promise<voi
   const effect = await appliedEffectOf(tx, ballot);
   if (!effect) return;
   const text = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });
-  await changeState(tx, text, UNDER_CONSIDERATION);
+  await applyMotionState(tx, text, UNDER_CONSIDERATION);
   if (effect.remaining) {
     const current = await readCurrentText(tx, text);
     const { votedOn } = effect;
@@ -81,9 +82,13 @@ async function requireMotionReopenable(tx: EntityManager, ballot: Ballot): Promi
 }
 
 /** Sets the state of a text for a motion, and publishes it if it is new. */
-export async function changeState(tx: Transaction, text: Recommendation, state: RecommendationState): Promise<void> {
+export async function applyMotionState(
+  tx: Transaction,
+  text: Recommendation,
+  state: RecommendationState,
+): Promise<void> {
   if (text.state === state) return;
-  await tx.update(Recommendation, { id: text.id }, { state });
+  await changeState(tx, [text.id], state);
   tx.publish(RecommendationStateChangedEvent, text.roundTableId, { recommendationId: text.id });
   if (state === DEFERRED || state === NOT_ADOPTED)
     await lapseProposals(tx, { recommendationId: text.id }, ProposalLapseCause.TEXT_ENDED);

@@ -10,6 +10,7 @@ import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
+import { changeState } from "../recommendation/change-state.js";
 import { AgendaItem, AgendaItemKind, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { findAdmission, isItemOver, requireChair, requireItemNotOver, requireNotOver } from "../round-table/access.js";
 import { findPlenaryId, lockWithPlenary } from "../round-table/lock-with-plenary.js";
@@ -83,7 +84,7 @@ export class ForwardingService {
         relation: LineageRelation.FORWARDED,
         sources: [source],
       });
-      await tx.update(Recommendation, { id }, { state: RecommendationState.FORWARDED });
+      await changeState(tx, [id], RecommendationState.FORWARDED);
       tx.publish(RecommendationForwardedEvent, roundTable.id, { recommendationId: id });
       tx.publish(RecommendationReceivedEvent, plenaryId, { recommendationId: copyId });
       return readForwardResult(tx, viewer, id, copyId);

@@ -32,6 +32,7 @@ import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource } from "./create-text.js";
 import { isChairsText } from "../recommendation/chairs-text.js";
 import { lapseProposals } from "../recommendation/end-proposals.js";
+import { changeState } from "../recommendation/change-state.js";
 import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
 
 export const MAX_MERGED = 20;
@@ -88,7 +89,7 @@ export class MergeService {
         titleTranslations: translationsOf(title, locale, recommendations, sources),
         outdatedTitles: recommendations.find((one) => one.title === title)?.outdatedTitles ?? {},
       });
-      await tx.update(Recommendation, { id: In(ids) }, { state: RecommendationState.MERGED });
+      await changeState(tx, ids, RecommendationState.MERGED);
       const payload = { recommendationId: id, sourceIds: ids };
       tx.publish(RecommendationsMergedEvent, roundTable.id, payload);
       for (const recommendationId of ids) await lapseProposals(tx, { recommendationId }, ProposalLapseCause.TEXT_ENDED);

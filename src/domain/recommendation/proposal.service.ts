@@ -28,6 +28,7 @@ import type { Note } from "./reading/read-text.rules.js";
 import { addSponsor, requireSponsors } from "./sponsorship.service.js";
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
 import { readCurrentText } from "./text-versions.js";
+import { changeState } from "./change-state.js";
 
 /** A new or revised recommendation, and what its author should check in the reading of its text. */
 export interface SubmittedText {
@@ -69,7 +70,7 @@ export class ProposalService {
       const { rules } = await tx.findOneByOrFail(RuleSet, { id: conference.ruleSetId });
       await requireSponsors(tx, recommendation, rules.texts.minimumSponsors);
       const proposedAt = () => "clock_timestamp()";
-      await tx.update(Recommendation, { id }, { state: RecommendationState.PROPOSED, proposedAt });
+      await changeState(tx, [id], RecommendationState.PROPOSED, { proposedAt });
       tx.publish(RecommendationProposedEvent, roundTable.id, { recommendationId: id });
     });
   }
@@ -92,7 +93,7 @@ export class ProposalService {
       const next = wasVotedOn ? RecommendationState.UNDER_CONSIDERATION : RecommendationState.PROPOSED;
       const isForChair = await actsForChair(tx, admission, recommendation);
       const proposedById = isForChair ? recommendation.proposedById : admission.seat!.delegationId;
-      await tx.update(Recommendation, { id }, { state: next, proposedById });
+      await changeState(tx, [id], next, { proposedById });
       if (!isForChair) await addSponsor(tx, id, proposedById, admission.participationId);
       tx.publish(RecommendationTakenUpEvent, roundTable.id, { recommendationId: id });
     });

@@ -1,5 +1,30 @@
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../../platform/kernel/json.js";
+import type { RecommendationState } from "./recommendation.entity.js";
+
+type State = `${RecommendationState}`;
+
+/**
+ * The states that can follow each state. An annulment or another round takes a decided text back to
+ * UNDER_CONSIDERATION. Another round depends only on the ballots, so it can also follow FORWARDED and MERGED.
+ */
+const TRANSITIONS: Readonly<Record<State, readonly State[]>> = {
+  DRAFT: ["PROPOSED", "WITHDRAWN"],
+  PROPOSED: ["UNDER_CONSIDERATION", "WITHDRAWN", "MERGED"],
+  UNDER_CONSIDERATION: ["ADOPTED", "NOT_ADOPTED", "DEFERRED", "WITHDRAWN", "MERGED"],
+  ADOPTED: ["FORWARDED", "UNDER_CONSIDERATION"],
+  NOT_ADOPTED: ["UNDER_CONSIDERATION"],
+  DEFERRED: ["UNDER_CONSIDERATION"],
+  WITHDRAWN: ["PROPOSED", "UNDER_CONSIDERATION"],
+  FORWARDED: ["UNDER_CONSIDERATION"],
+  MERGED: ["UNDER_CONSIDERATION"],
+  ENDORSED: [], // stored as ADOPTED
+};
+
+/** Returns the states from which a recommendation can reach this one. It can always keep its state. */
+export function statesBefore(next: State): State[] {
+  return (Object.keys(TRANSITIONS) as State[]).filter((state) => state === next || TRANSITIONS[state].includes(next));
+}
 
 /** Returns the symbol of a recommendation, for example HNCB/15/AFR/R.3. It is unique in the conference series. */
 export function symbolOf(series: string, edition: number, roundTableCode: string, number: number): string {

@@ -34,6 +34,7 @@ import { requireNotWithGroup } from "./require-not-with-group.js";
 import { requireProposer } from "./chairs-text.js";
 import type { Sponsorship } from "./sponsorship.entity.js";
 import { hadOnlyUndoneAgreements } from "./undone-agreements.js";
+import { changeState } from "./change-state.js";
 import { isSameWording } from "./writing/merge-edits.rules.js";
 import { requireChoices, requireMerged } from "./writing/require-merged.js";
 
@@ -170,7 +171,7 @@ export async function removeText(tx: Transaction, recommendation: Recommendation
   const { id, roundTableId, agendaItemId } = recommendation;
   await lapseAmendmentsTo(tx, recommendation, "The recommendation was removed.");
   const removedAt = (): string => "clock_timestamp()";
-  await tx.update(Recommendation, { id }, { state: RecommendationState.WITHDRAWN, removedAt });
+  await changeState(tx, [id], RecommendationState.WITHDRAWN, { removedAt });
   tx.publish(RecommendationRemovedEvent, roundTableId, { recommendationId: id, agendaItemId });
 }
 
@@ -187,7 +188,7 @@ async function withdrawText(tx: Transaction, text: Recommendation, sponsors: rea
     tx,
     sponsors.map((sponsorship) => sponsorship.id),
   );
-  await tx.update(Recommendation, { id: text.id }, { state: RecommendationState.WITHDRAWN });
+  await changeState(tx, [text.id], RecommendationState.WITHDRAWN);
   tx.publish(RecommendationWithdrawnEvent, text.roundTableId, { recommendationId: text.id });
   await lapseAmendmentsTo(tx, text, "The recommendation was withdrawn.");
 }
