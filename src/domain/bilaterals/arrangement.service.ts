@@ -3,25 +3,35 @@ import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
 import { InvalidState } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { runLimited } from "../../platform/kernel/limited-process.js";
+import { Overloaded, Semaphore } from "../../platform/kernel/semaphore.js";
 import type { Conference } from "../conference/conference.entity.js";
 import { lockConference } from "../conference/lock-conference.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
+import type { SolverTask } from "./arrangement.process.js";
 import type { ArrangementProblem } from "./arrangement.rules.js";
 import { readProblem } from "./availability.js";
 import { BilateralArrangement } from "./bilateral-arrangement.entity.js";
 import { roundTotals } from "./rounded-totals.rules.js";
 import type { Arrangement } from "./solve-arrangement.js";
-import { solveInProcess } from "./solve-in-process.js";
 
 /** The time limit of the solver. */
 const SECONDS = 30;
+/** The solver checks its time limit only now and then. Most arrangements end within five seconds, even with a low priority. */
+const LIMITS = { seconds: SECONDS + 10, heapMegabytes: 1024, lowPrioritySeconds: 5 };
 /**
  * After this time an arrangement counts as crashed, and another one can begin. It is longer than any arrangement takes,
  * including the time that it waits for those of other conferences.
  */
 const CRASHED_AFTER = "90 seconds";
+
+/**
+ * A large arrangement needs 220 MB and a processor core, so a server solves one at a time. Those of other conferences wait for
+ * this time at most. Then their clients receive UNAVAILABLE, which asks them to try again.
+ */
+const solver = new Semaphore(1, 45_000);
 
 const ACTION = "Arranging bilateral meetings";
 
@@ -63,6 +73,13 @@ export class ArrangementService {
       );
     }
   }
+}
+
+async function solveInProcess(task: SolverTask): Promise<Arrangement> {
+  const module = new URL("./arrangement.process.js", import.meta.url);
+  const arrangement = await solver.run(() => runLimited<Arrangement>(module, task, LIMITS));
+  if (!arrangement) throw new Overloaded(); // the machine was too busy, or had too little memory
+  return arrangement;
 }
 
 /** Notes that an arrangement is running, for all servers of the database. Returns its start. */

@@ -1,20 +1,26 @@
 import { fork } from "node:child_process";
 import { Worker } from "node:worker_threads";
-import { lowerPriority } from "./lower-priority.js";
+import { lowerAutogroupPriority, lowerPriority } from "./lower-priority.js";
 
 export interface ProcessLimits {
   readonly seconds: number;
   readonly heapMegabytes: number;
+  /**
+   * Gives a long task its own session, which has a low priority for this time. Linux can share the processor between
+   * sessions, and the task must not use up the server's share.
+   */
+  readonly lowPrioritySeconds?: number;
 }
 
 /**
- * Sends a task to a new process, so that no file can hold up the server or use up its memory. Returns its result, or
+ * Sends a task to a new process, so that it cannot hold up the server or use up its memory. Returns its result, or
  * null if it went past a limit. `module` must call `answerTask()`.
  */
 export function runLimited<Result>(module: URL, task: object, limits: ProcessLimits): Promise<Result | null> {
   return new Promise((resolve, reject) => {
     const child = fork(module, {
       env: {},
+      detached: Boolean(limits.lowPrioritySeconds),
       execArgv: [`--max-old-space-size=${limits.heapMegabytes}`],
       serialization: "advanced",
       stdio: ["ignore", "ignore", "ignore", "ipc"],
@@ -32,6 +38,7 @@ export function runLimited<Result>(module: URL, task: object, limits: ProcessLim
     });
     child.send(task);
     lowerPriority(child);
+    if (limits.lowPrioritySeconds) lowerAutogroupPriority(child, limits.lowPrioritySeconds * 1000);
   });
 }
 
