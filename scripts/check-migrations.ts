@@ -1,4 +1,4 @@
-/** Part of `npm run check`: checks that the migrations create exactly the tables that the entities describe. */
+/** Part of `npm run check`: checks that the migrations create the tables that entities and hand-written SQL expect. */
 import "reflect-metadata";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,6 +7,7 @@ import { DataSource } from "typeorm";
 import { dataSourceOptions } from "../src/server/data-source.js";
 import { startEmbeddedServer } from "../src/embedded-postgres/embedded-server.js";
 import { migrate } from "../src/platform/database/migrate.js";
+import { checkSql } from "./check-sql.js";
 
 const directory = mkdtempSync(join(tmpdir(), "rotunda-migrations-"));
 const server = await startEmbeddedServer({ dataDir: directory, durable: false });
@@ -15,9 +16,11 @@ try {
   await migrate(options);
   const source = await new DataSource(options).initialize();
   const drift = await source.driver.createSchemaBuilder().log();
+  const faults = await checkSql(server.url, source);
   await source.destroy();
   for (const { query } of drift.upQueries) console.error(`missing in migrations/: ${query}`);
-  process.exitCode = drift.upQueries.length === 0 ? 0 : 1;
+  for (const fault of faults) console.error(fault);
+  process.exitCode = drift.upQueries.length + faults.length === 0 ? 0 : 1;
 } finally {
   await server.stop();
   rmSync(directory, { recursive: true, force: true });

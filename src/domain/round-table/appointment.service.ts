@@ -97,7 +97,7 @@ export async function appoint(
   const person = await tx.findOneBy(Participation, { id: personId, conferenceId: roundTable.conferenceId });
   if (!person) return refuse(new NotFound());
   await requirePerson(tx, personId);
-  const existing: Appointment[] = await tx.query(
+  const existing: { id: string }[] = await tx.query(
     "SELECT id FROM appointment WHERE round_table_id = $1 AND participation_id = $2 AND role = $3 AND ended_at IS NULL",
     [id, personId, role],
   );
