@@ -19,6 +19,7 @@ import { type EmbeddedServer, startEmbeddedServer } from "../embedded-postgres/e
 import { runningServerUrl } from "../embedded-postgres/running-server.js";
 import { migrate } from "../platform/database/migrate.js";
 import { openTransport } from "./transports.js";
+import { addTokenToConference } from "../domain/conference/add-api-tokens.js";
 import { ApiTokenService } from "../domain/identity/api-token.service.js";
 import { deleteWebhooksOf } from "../domain/webhooks/webhook.service.js";
 import { requireAllowedAfterTrail } from "../domain/audit-trail/closed-trail.policy.js";
@@ -130,7 +131,7 @@ function settingsOf(config: Config, options: InfrastructureOptions): Pick<Resour
 
 function identityServices(database: Database, keys: Keys): Pick<Infrastructure, "signIns" | "apiTokens" | "codes"> {
   const signIns = new SignInService(database, keys, new AccessTokens(keys));
-  const apiTokens = new ApiTokenService(keys, signIns);
+  const apiTokens = new ApiTokenService(keys, signIns, addTokenToConference);
   const codes = new AccessCodeService(keys, signIns, async (tx, accountId) => {
     await apiTokens.revoke(tx, "creator_id", accountId);
     await deleteWebhooksOf(tx, accountId);

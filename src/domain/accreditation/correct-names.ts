@@ -5,6 +5,7 @@ import { groupBy } from "../../platform/kernel/group-by.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Participation } from "../conference/participation.entity.js";
 import { PERSONAL_DATA_ROWS } from "../conference/personal-data.audit.js";
+import { storeNames } from "../conference/write-participations.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "../personal-data/personal-data.entity.js";
 import { NameCorrectedEvent, PersonRenamedEvent } from "./accreditation.events.js";
 
@@ -40,17 +41,6 @@ export async function correctNames(
     const topicIds = (showing.get(subjectId) ?? []).map(({ id }) => id);
     tx.publish(PersonRenamedEvent, topicIds, { participationId: subjectId });
   }
-}
-
-/** Changes the names of participations and their accounts, without a record. */
-export async function storeNames(tx: EntityManager, names: Names): Promise<void> {
-  const values = [[...names.keys()], [...names.values()]];
-  const rows = "unnest($1::uuid[], $2::text[]) AS n(id, name)";
-  await tx.query(
-    `UPDATE account a SET display_name = n.name FROM ${rows} JOIN participation p USING (id) WHERE a.id = p.account_id`,
-    values,
-  );
-  await tx.query(`UPDATE participation p SET display_name = n.name FROM ${rows} WHERE p.id = n.id`, values);
 }
 
 /** Where each person is or was admitted, has written, or is named as a speaker. The plenary also has the texts of the regions. */

@@ -6,8 +6,8 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
+import { insertPerson } from "../conference/write-participations.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
-import { Account } from "../identity/account.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
@@ -175,12 +175,7 @@ async function participationFor(
   { participationId, name }: Person,
 ): Promise<Pick<Participation, "id" | "accountId" | "conferenceId">> {
   const { conferenceId } = delegation;
-  if (participationId === null) {
-    const [id, accountId, displayName] = [uuidv7(), uuidv7(), name!];
-    await tx.insert(Account, { id: accountId, conferenceId, displayName });
-    await tx.insert(Participation, { id, accountId, conferenceId, displayName });
-    return { id, accountId, conferenceId };
-  }
+  if (participationId === null) return insertPerson(tx, conferenceId, name!);
   // The row is locked so that two delegations cannot add the same person at the same time.
   const where = { id: participationId, conferenceId };
   const person = await tx.findOne(Participation, { where, lock: { mode: "pessimistic_write" } });

@@ -2,8 +2,8 @@ import { type EntityManager, In } from "typeorm";
 import { insertInBatches } from "../../platform/database/batch-insert.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { Participation } from "../conference/participation.entity.js";
+import { insertPeople, storeExternalIds } from "../conference/write-participations.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
-import { Account } from "../identity/account.entity.js";
 import type { PlannedRow } from "./enrolment-rows.rules.js";
 import { HEAD } from "./enrolment.rules.js";
 import { setsExternalId } from "./external-ids.rules.js";
@@ -33,16 +33,11 @@ export async function writeEnrolment(
   );
   const added = await addPeople(tx, conferenceId, rows);
   await setFunctions(tx, changes.filter(isHead));
-  await setExternalIds(tx, rows.filter(setsExternalId));
+  const identified = rows
+    .filter(setsExternalId)
+    .map((row) => ({ id: (row.member ?? row.former)!.participationId, externalId: row.externalId ?? null }));
+  await storeExternalIds(tx, identified);
   return added;
-}
-
-async function setExternalIds(tx: EntityManager, rows: readonly PlannedRow[]): Promise<void> {
-  if (rows.length === 0) return;
-  await tx.query(
-    "UPDATE participation p SET external_id = n.external_id FROM unnest($1::uuid[], $2::text[]) AS n(id, external_id) WHERE p.id = n.id",
-    [rows.map((row) => (row.member ?? row.former)!.participationId), rows.map((row) => row.externalId)],
-  );
 }
 
 async function setFunctions(tx: EntityManager, rows: readonly PlannedRow[]): Promise<void> {
@@ -73,10 +68,7 @@ async function addPeople(
     .filter(([row]) => !row.former)
     .map(([row, { participationId }]) => ({
       path: [indexes.get(row)!],
-      name: row.name,
-      externalId: row.externalId ?? null,
-      participationId,
-      accountId: uuidv7(),
+      row: { id: participationId, accountId: uuidv7(), displayName: row.name, externalId: row.externalId ?? null },
     }));
   const delegates = [...added].map(([row, { delegateId, participationId }]) => ({
     path: [indexes.get(row)!],
@@ -88,19 +80,7 @@ async function addPeople(
       function: DelegateFunction[row.function as DelegateFunction],
     },
   }));
-  await insertInBatches(
-    tx,
-    Account,
-    people.map(({ path, accountId, name }) => ({ path, row: { id: accountId, conferenceId, displayName: name } })),
-  );
-  await insertInBatches(
-    tx,
-    Participation,
-    people.map(({ path, participationId: id, accountId, name, externalId }) => ({
-      path,
-      row: { id, accountId, conferenceId, displayName: name, externalId },
-    })),
-  );
+  await insertPeople(tx, conferenceId, people);
   await insertInBatches(tx, Delegate, delegates);
   return added;
 }

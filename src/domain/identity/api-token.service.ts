@@ -6,10 +6,9 @@ import type { Keys } from "../../platform/auth/keys.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { Conference } from "../conference/conference.entity.js";
 import { Participation } from "../conference/participation.entity.js";
-import { Account } from "./account.entity.js";
 import { VALID_API_TOKEN } from "./api-token-viewers.js";
 import { ApiToken } from "./api-token.entity.js";
-import { ApiTokenCreatedEvent, type ApiTokenPayload, ApiTokenRevokedEvent } from "./api-token.events.js";
+import { type ApiTokenPayload, ApiTokenRevokedEvent } from "./api-token.events.js";
 import type { SignInService } from "./sign-in.service.js";
 
 export interface NewApiToken extends Pick<ApiToken, "name" | "scopes" | "expiresAt"> {
@@ -24,13 +23,15 @@ export interface CreatedApiToken {
 }
 
 /** Without this lock, a new token for all conferences could miss a conference that is being imported. */
-const ALL_CONFERENCES = "hashtextextended('API tokens for all conferences', 0)";
+export const ALL_CONFERENCES = "hashtextextended('API tokens for all conferences', 0)";
 
 /** Creates and revokes API tokens, and records this in the audit trail. Does not check permissions: callers must do this. */
 export class ApiTokenService {
   constructor(
     private readonly keys: Keys,
     private readonly signIns: SignInService,
+    /** Gives a token its participation, whose table belongs to a later module. */
+    private readonly addToConference: (tx: Transaction, apiToken: ApiToken, conferenceId: string) => Promise<void>,
   ) {}
 
   async create(tx: Transaction, { conferenceId, ...values }: NewApiToken): Promise<CreatedApiToken> {
@@ -41,7 +42,7 @@ export class ApiTokenService {
     await tx.insert(ApiToken, { ...values, id, tokenHash, isForAllConferences, creatorId: tx.actorId });
     const apiToken = await tx.findOneByOrFail(ApiToken, { id });
     for (const conference of await tx.findBy(Conference, isForAllConferences ? {} : { id: conferenceId }))
-      await addToConference(tx, apiToken, conference.id);
+      await this.addToConference(tx, apiToken, conference.id);
     return { apiToken, token };
   }
 
@@ -54,35 +55,13 @@ export class ApiTokenService {
     for (const { id } of rows) {
       const apiToken = await tx.findOneByOrFail(ApiToken, { id });
       for (const participation of await tx.findBy(Participation, { apiTokenId: id }))
-        await record(tx, ApiTokenRevokedEvent, apiToken, participation);
+        await publishTokenEvent(tx, ApiTokenRevokedEvent, apiToken, participation);
       tx.afterCommit(() => this.signIns.announceEnd([id]));
     }
   }
 }
 
-/** Lets the tokens for all conferences open a new conference. */
-export async function addTokensForAllConferences(tx: Transaction, conferenceId: string): Promise<void> {
-  await tx.query(`SELECT pg_advisory_xact_lock_shared(${ALL_CONFERENCES})`);
-  const query = tx.createQueryBuilder(ApiToken, "t").where(`t.is_for_all_conferences AND ${VALID_API_TOKEN}`);
-  for (const apiToken of await query.getMany()) await addToConference(tx, apiToken, conferenceId);
-}
-
-async function addToConference(tx: Transaction, apiToken: ApiToken, conferenceId: string): Promise<void> {
-  const { id: apiTokenId, name: displayName } = apiToken;
-  const accountId = uuidv7();
-  await tx.insert(Account, { id: accountId, conferenceId, displayName });
-  await tx.insert(Participation, {
-    id: uuidv7(),
-    accountId,
-    conferenceId,
-    displayName,
-    isSecretariat: true,
-    apiTokenId,
-  });
-  await record(tx, ApiTokenCreatedEvent, apiToken, { accountId, conferenceId });
-}
-
-async function record(
+export async function publishTokenEvent(
   tx: Transaction,
   kind: EventClass<ApiTokenPayload>,
   { id: apiTokenId, scopes, isForAllConferences, expiresAt }: ApiToken,

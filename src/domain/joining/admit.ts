@@ -9,10 +9,10 @@ import { requireVacancy } from "../accreditation/delegate.service.js";
 import { accessCodeExpiry } from "../conference-import/file/import-warnings.rules.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
-import { insertPeople } from "../conference/insert-people.js";
+import { insertPeople } from "../conference/write-participations.js";
 import { REASONS } from "../error-reason.enums.js";
-import { AccessCode } from "../identity/access-code.entity.js";
 import { lockOwnAccount } from "../identity/open-sessions.js";
+import { type HashedCode, insertHashedCodes } from "../identity/write-access-codes.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { addDelegations } from "../structure/add-delegations.js";
@@ -73,7 +73,7 @@ async function addDelegates(
   await requireRoomForDelegates(tx, conferenceId, requests.length);
   const { delegations, addedIds } = await delegationsFor(change, requests);
   if (requests.length === 1) await requireVacancy(tx, delegations[0]!.id, to);
-  const people = requests.map(({ name }) => newPerson(name!));
+  const people = requests.map(({ name }) => ({ id: uuidv7(), accountId: uuidv7(), displayName: name! }));
   await insertPeople(tx, conferenceId, people.map(withoutPath));
   const roundTables = await roundTablesOf(
     tx,
@@ -81,12 +81,12 @@ async function addDelegates(
   );
   const expiresAt = accessCodeExpiry({ conference }, Date.now());
   const delegates: Delegate[] = [];
-  const codes: Partial<AccessCode>[] = [];
+  const codes: HashedCode[] = [];
   for (const [index, { id, secretHash }] of requests.entries()) {
     const [{ id: participationId, accountId }, { id: delegationId }] = [people[index]!, delegations[index]!];
     const delegate = { id: uuidv7(), delegationId, participationId, conferenceId, function: to, withdrawnAt: null };
     delegates.push(delegate);
-    codes.push({ id: uuidv7(), accountId, codeHash: secretHash, expiresAt, createdBy: viewer.accountId });
+    codes.push({ accountId, codeHash: secretHash, expiresAt, createdBy: viewer.accountId });
     const until = (): string => `now() + interval '${JOINING_LIMITS.undoMinutes} minutes'`;
     const hasAddedDelegation = addedIds.has(delegationId);
     await tx.update(JoinRequest, id, {
@@ -101,17 +101,9 @@ async function addDelegates(
     tx.publish(DelegateAddedEvent, topicIds, { delegationId, delegateId: delegate.id }, { rechecks: [accountId] });
   }
   await insertInBatches(tx, Delegate, delegates.map(withoutPath));
-  await insertInBatches(tx, AccessCode, codes.map(withoutPath));
+  await insertHashedCodes(tx, codes);
   return delegates;
 }
-
-const newPerson = (displayName: string) => ({
-  id: uuidv7(),
-  accountId: uuidv7(),
-  displayName,
-  isSecretariat: false,
-  isCredentialsOfficer: false,
-});
 
 const withoutPath = <Row>(row: Row): { path: never[]; row: Row } => ({ path: [], row });
 

@@ -1,10 +1,9 @@
-import { randomBytes } from "node:crypto";
 import { In, IsNull } from "typeorm";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { REASONS } from "../error-reason.enums.js";
-import { AccessCode } from "../identity/access-code.entity.js";
+import { releaseSecret } from "../identity/write-access-codes.js";
 import { lockContacts } from "../mail/lock-contacts.js";
 import { forgetPerson } from "../personal-data/forget-person.js";
 import { refuseState } from "../refusals.js";
@@ -43,8 +42,7 @@ async function undo(change: StructureChange, request: JoinRequest): Promise<void
   await endFunctions(change, person);
   await leaveDelegation(change, request);
   await endAccess(change, [person]);
-  // The revoked code stays on record, but gives up the secret for the next admission.
-  await tx.update(AccessCode, { codeHash: request.secretHash }, { codeHash: randomBytes(32) });
+  await releaseSecret(tx, request.secretHash);
   await tx.update(JoinRequest, request.id, {
     isAdmitted: false,
     name: person.displayName,

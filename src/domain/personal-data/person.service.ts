@@ -9,6 +9,7 @@ import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { holdStructure } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
+import { changeParticipation } from "../conference/write-participations.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { lockContacts } from "../mail/lock-contacts.js";
@@ -58,7 +59,7 @@ export class PersonService {
         if (holder && holder.id !== id)
           refuseInput("EXTERNAL_ID_IN_USE", "externalId", `This is the id of ${holder.displayName}.`, [holder]);
       }
-      await tx.update(Participation, { id }, { externalId });
+      await changeParticipation(tx, id, { externalId });
       return tx.findOneByOrFail(Participation, { id });
     });
   }

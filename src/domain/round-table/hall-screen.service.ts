@@ -11,8 +11,8 @@ import {
 } from "../conference/conference.events.js";
 import { Participation } from "../conference/participation.entity.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
+import { insertPerson } from "../conference/write-participations.js";
 import type { AccessCodeService, IssuedCode } from "../identity/access-code.service.js";
-import { Account } from "../identity/account.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
@@ -107,9 +107,7 @@ export async function revokeHallScreens(
 async function screenOf(tx: EntityManager, { id, conferenceId }: RoundTable): Promise<Participation> {
   const known = await tx.findOneBy(HallScreen, { roundTableId: id });
   if (known) return tx.findOneByOrFail(Participation, { id: known.participationId });
-  const [participationId, accountId] = [uuidv7(), uuidv7()];
-  await tx.insert(Account, { id: accountId, conferenceId, displayName: NAME });
-  await tx.insert(Participation, { id: participationId, accountId, conferenceId, displayName: NAME });
+  const { id: participationId } = await insertPerson(tx, conferenceId, NAME);
   await tx.insert(HallScreen, { roundTableId: id, participationId, conferenceId });
   return tx.findOneByOrFail(Participation, { id: participationId });
 }

@@ -1,14 +1,13 @@
-import { randomBytes } from "node:crypto";
 import { type EntityManager, In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId } from "../../platform/graphql/input.js";
-import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { expiryOrDefault, lockOwners } from "../conference/access-codes.service.js";
 import type { Participation } from "../conference/participation.entity.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { insertIdentityLinks } from "../identity/write-access-codes.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
@@ -69,7 +68,7 @@ export class IdentityLinkService {
       requireUnused(added, kept);
 
       for (const link of existing) if (changed.has(link.accountId)) await this.revoke(tx, conferenceId, link);
-      await insertLinks(tx, added, expiresAt, viewer);
+      await insertIdentityLinks(tx, added, expiresAt, viewer.accountId);
       for (const { accountId } of added) tx.publish(IdentityLinkedEvent, conferenceId, { accountId });
       return added.length;
     });
@@ -131,19 +130,4 @@ function requireUnused(added: readonly NewLink[], kept: readonly Link[]): void {
     const message = "Two people of the conference would have the same identity. Correct or unlink one of them.";
     refuseInput("IDENTITY_IN_USE", "links", message, [{ id: one.participationId }, { id: other.participationId }]);
   }
-}
-
-async function insertLinks(
-  tx: EntityManager,
-  links: readonly NewLink[],
-  expiresAt: Date,
-  viewer: Viewer,
-): Promise<void> {
-  const rows = links.map((link) => ({ ...link, id: uuidv7(), hash: randomBytes(32).toString("hex") }));
-  await tx.query(
-    `INSERT INTO access_code (id, account_id, code_hash, issuer, subject, email, expires_at, created_by, created_at)
-     SELECT id, "accountId", decode(hash, 'hex'), issuer, subject, email, $2, $3, clock_timestamp()
-     FROM jsonb_to_recordset($1) AS r(id uuid, "accountId" uuid, hash text, issuer text, subject text, email text)`,
-    [JSON.stringify(rows), expiresAt, viewer.accountId],
-  );
 }

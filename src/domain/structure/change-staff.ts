@@ -3,7 +3,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
-import { insertPeople } from "../conference/insert-people.js";
+import { changeParticipation, insertPeople } from "../conference/write-participations.js";
 import { Participation } from "../conference/participation.entity.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import { LENGTHS, MOST } from "../conference/structure.rules.js";
@@ -106,7 +106,7 @@ async function setSecretariat(change: StructureChange, person: Participation, is
   const { id: participationId, accountId } = person;
   if (participationId === actor.id)
     refuseViewer("SECOND_PERSON_NEEDED", "Another member of the secretariat must take you out of it.", [person]);
-  await tx.update(Participation, { id: participationId }, { isSecretariat });
+  await changeParticipation(tx, participationId, { isSecretariat });
   const ids = roundTables.map(({ id }) => id);
   if (isSecretariat) return tx.publish(AdmissionGrantedEvent, ids, { participationId }, { rechecks: [accountId] });
   tx.publish(AdmissionEndedEvent, ids, { participationId }, { revokes: [accountId] });

@@ -1,7 +1,8 @@
 import { IsNull } from "typeorm";
 import { CredentialsOfficerDismissedEvent } from "../accreditation/accreditation.events.js";
 import { AccessCodesRevokedEvent } from "../conference/conference.events.js";
-import { Participation } from "../conference/participation.entity.js";
+import type { Participation } from "../conference/participation.entity.js";
+import { changeParticipation } from "../conference/write-participations.js";
 import { lockAccounts } from "../identity/lock-accounts.js";
 import { lockRoundTable } from "../round-table/access.js";
 import { Appointment } from "../round-table/appointment.entity.js";
@@ -18,7 +19,7 @@ export async function endFunctions(change: StructureChange, person: Participatio
   consequences.endedAppointmentCount += appointments.length;
   const wasTranslator = await dismissTranslator(tx, conference.id, { participationId: person.id });
   if (!person.isCredentialsOfficer) return appointments.length > 0 || wasTranslator;
-  await tx.update(Participation, { id: person.id }, { isCredentialsOfficer: false });
+  await changeParticipation(tx, person.id, { isCredentialsOfficer: false });
   const topicIds = [conference.id, ...roundTables.map(({ id }) => id)];
   tx.publish(CredentialsOfficerDismissedEvent, topicIds, { participationId: person.id });
   return true;

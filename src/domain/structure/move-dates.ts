@@ -1,7 +1,7 @@
 import { type EntityManager, IsNull, Not } from "typeorm";
 import { addDays, dayOf, daysBetween, sameTimeLater } from "../conference/clock-times.rules.js";
 import { Conference } from "../conference/conference.entity.js";
-import { VALID_CODE } from "../identity/open-sessions.js";
+import { moveExpiry } from "../identity/write-access-codes.js";
 import { moveSittings } from "../programme/programme.service.js";
 import { Sitting } from "../programme/sitting.entity.js";
 import { refuseInput } from "../refusals.js";
@@ -64,29 +64,10 @@ async function heldSittings(tx: EntityManager, conferenceId: string): Promise<Se
   return new Set(rows.map(({ id }) => id));
 }
 
-/**
- * The valid codes that last until $4 follow the last day, except those of hall screens. Days in the past count as today,
- * and two weeks always remain, so that a mistyped date locks nobody out. A code that outlasts the conference by more than
- * an invitation does is only prolonged, if it must. Expired codes stay so: replacing a lost badge does not revoke them.
- */
-const MOVE_CODES = `
-  WITH days AS (SELECT greatest($2::date, now()::date) AS before, greatest($3::date, now()::date) AS after),
-  moved AS (
-    SELECT c.id, CASE
-      WHEN c.expires_at < before + 32
-        THEN greatest(c.expires_at + (after - before) * interval '24 hours', least(c.expires_at, now() + interval '14 days'))
-      ELSE greatest(c.expires_at, after + 31) END AS expires_at
-    FROM days, participation p JOIN account a ON a.id = p.account_id JOIN access_code c ON c.account_id = a.id
-    WHERE p.conference_id = $1 AND ${VALID_CODE} AND c.expires_at >= $4
-      AND NOT EXISTS (SELECT FROM hall_screen WHERE participation_id = p.id)
-  )
-  UPDATE access_code c SET expires_at = m.expires_at FROM moved m WHERE c.id = m.id AND c.expires_at <> m.expires_at`;
-
 /** Returns how many codes have changed: those that last until the evening of the last day or, after it, for another day. */
 async function moveAccessCodes(tx: EntityManager, before: Conference, { endsOn }: Dates): Promise<number> {
   const [{ now }]: [{ now: Date }] = await tx.query("SELECT now()");
   const evening = sameTimeLater(new Date(`${before.endsOn}T18:00:00Z`), 0, "UTC", before.timeZone);
   const until = dayOf(now, before.timeZone) > before.endsOn ? new Date(now.getTime() + DAY) : evening;
-  const [, count]: [unknown, number] = await tx.query(MOVE_CODES, [before.id, before.endsOn, endsOn, until]);
-  return count;
+  return moveExpiry(tx, before, endsOn, until);
 }

@@ -3,7 +3,7 @@ import { insertInBatches, type SourcedRow } from "../../../platform/database/bat
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { countryNames } from "../../conference/country-names.rules.js";
 import { insertDelegations } from "../../conference/delegations/insert-delegations.js";
-import { insertPeople } from "../../conference/insert-people.js";
+import { insertPeople } from "../../conference/write-participations.js";
 import { Delegate, DelegateFunction } from "../../conference/delegations/delegate.entity.js";
 import { Credentials, DelegationKind } from "../../conference/delegations/delegation.entity.js";
 import type { ConferenceFile } from "../file/conference-file.rules.js";
