@@ -64,6 +64,44 @@ const spreadOfLiteral = {
   message: "Write the properties themselves instead of ...{ a, b }.",
 };
 
+const sql = (pattern) => `Literal[value=/${pattern}/i], TemplateElement[value.raw=/${pattern}/i]`;
+const WRITE = "/^(insert|into|update|upsert|save|delete|remove|getRepository)/";
+const writesTo = (entity, table) => [
+  `CallExpression:matches([callee.name=${WRITE}], [callee.property.name=${WRITE}]) > Identifier[name=${entity}]`,
+  sql(String.raw`(INTO|UPDATE|DELETE\s+FROM)\s+"?${table}\b`),
+];
+const CHANGE =
+  "CallExpression[callee.property.name=/^(update|upsert|getRepository)$/][arguments.0.name=Recommendation]";
+
+/** The writes that only these files may make. Columns that are not written out could include the state. */
+const OWNERS = {
+  "src/domain/identity/**": writesTo("AccessCode", "access_code"),
+  "src/domain/conference/**": writesTo("Participation", "participation"),
+  "src/domain/recommendation/change-state.ts": [
+    `${CHANGE} > :nth-child(3) > :matches([key.name=state], SpreadElement)`,
+    `${CHANGE}[arguments.2.type!=ObjectExpression]`,
+    sql(String.raw`UPDATE\s+"?recommendation\b((?!WHERE)[^])*[\s,]state\s*=`),
+  ],
+};
+
+const serverSyntax = (ownFiles) => ({
+  "no-restricted-syntax": [
+    "error",
+    spreadOfLiteral,
+    {
+      selector: "MemberExpression[object.name='tx'][property.name='append']",
+      message: "Declare the event and use tx.publish(), which checks its payload.",
+    },
+    {
+      selector: "MemberExpression[object.name='tx'][property.name=/^(save|remove)$/]",
+      message: "Use insert(), update() or delete(), which name their table.",
+    },
+    ...Object.entries(OWNERS)
+      .filter(([owner]) => owner !== ownFiles)
+      .map(([owner, writes]) => ({ selector: writes.join(", "), message: `Write this with a function of ${owner}.` })),
+  ],
+});
+
 const useSeed =
   "Use `random` of test/support/seed.ts for a choice, and randomUUID() or randomBytes() for a unique name.";
 const importsWithoutSeed = [
@@ -168,19 +206,8 @@ export default tseslint.config(
     files: ["src/main.ts", "src/cli/**", "scripts/**", "ormconfig.ts", "src/embedded-postgres/guard.ts"],
     rules: { "no-restricted-properties": "off" },
   },
-  {
-    files: ["src/domain/**", "src/cli/**", "src/server/**"],
-    rules: {
-      "no-restricted-syntax": [
-        "error",
-        spreadOfLiteral,
-        {
-          selector: "MemberExpression[object.name='tx'][property.name='append']",
-          message: "Declare the event and use tx.publish(), which checks its payload.",
-        },
-      ],
-    },
-  },
+  { files: ["src/domain/**", "src/cli/**", "src/server/**"], rules: serverSyntax() },
+  ...Object.keys(OWNERS).map((owner) => ({ files: [owner], rules: serverSyntax(owner) })),
   // A migration is its SQL, in one piece.
   { files: ["migrations/**"], rules: { "max-lines-per-function": "off" } },
   { files: ["test/**/*.ts"], languageOptions: { parserOptions: { project: "./tsconfig.json" } } },
