@@ -211,6 +211,8 @@ describe("another round on the same question", () => {
       majority: "TWO_THIRDS",
       decision: { outcome: "ADOPTED", threshold: 3 },
     });
+    // The tie of the first round does not open the adopted text again.
+    expect(await chair.mutate("openBallot", input)).toMatchObject({ code: "INVALID_STATE" });
   });
 
   it("is not possible after more votes against, after the last round, or without the rule", async () => {

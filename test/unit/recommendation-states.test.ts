@@ -4,7 +4,7 @@ import { statesBefore } from "../../src/domain/recommendation/recommendation.rul
 it.each([
   ["DRAFT", []],
   ["PROPOSED", ["DRAFT", "WITHDRAWN"]],
-  ["UNDER_CONSIDERATION", ["PROPOSED", "WITHDRAWN", "ADOPTED", "NOT_ADOPTED", "DEFERRED", "FORWARDED", "MERGED"]],
+  ["UNDER_CONSIDERATION", ["PROPOSED", "WITHDRAWN", "ADOPTED", "NOT_ADOPTED", "DEFERRED"]],
   ["ADOPTED", ["UNDER_CONSIDERATION"]],
   ["NOT_ADOPTED", ["UNDER_CONSIDERATION"]],
   ["DEFERRED", ["UNDER_CONSIDERATION"]],

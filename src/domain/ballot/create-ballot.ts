@@ -165,7 +165,8 @@ async function requireVotable(
       unsettled,
     );
   }
-  if (!isVotable(state) && !isAnotherRound) {
+  // The tie of an earlier round stays on the record when a later round adopts the text.
+  if (!isVotable(state) && !(isAnotherRound && state === RecommendationState.NOT_ADOPTED)) {
     refuseState(
       "RECOMMENDATION_STATE",
       recommendation,

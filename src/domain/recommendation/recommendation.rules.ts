@@ -6,7 +6,7 @@ type State = `${RecommendationState}`;
 
 /**
  * The states that can follow each state. An annulment or another round takes a decided text back to
- * UNDER_CONSIDERATION. Another round depends only on the ballots, so it can also follow FORWARDED and MERGED.
+ * UNDER_CONSIDERATION.
  */
 const TRANSITIONS: Readonly<Record<State, readonly State[]>> = {
   DRAFT: ["PROPOSED", "WITHDRAWN"],
@@ -16,8 +16,8 @@ const TRANSITIONS: Readonly<Record<State, readonly State[]>> = {
   NOT_ADOPTED: ["UNDER_CONSIDERATION"],
   DEFERRED: ["UNDER_CONSIDERATION"],
   WITHDRAWN: ["PROPOSED", "UNDER_CONSIDERATION"],
-  FORWARDED: ["UNDER_CONSIDERATION"],
-  MERGED: ["UNDER_CONSIDERATION"],
+  FORWARDED: [],
+  MERGED: [],
   ENDORSED: [], // stored as ADOPTED
 };
 
