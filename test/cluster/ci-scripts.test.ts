@@ -52,9 +52,9 @@ describe(".ci/run", () => {
 
 describe(".ci/full", () => {
   it("runs only the named parts, and says how to repeat a failed one", () => {
-    const { status, ran, stdout } = run(".ci/full api soak-2", "test");
+    const { status, ran, stdout } = run(".ci/full short soak-2", "test");
     expect([status, ran]).toEqual([1, ["run build", "test", "run test:soak -- --shard 2/2"]]);
-    expect(stdout).toContain("repeat it with .ci/full api");
+    expect(stdout).toContain("repeat it with .ci/full short");
   });
 
   it("names the parts if it gets an unknown one", () => {

@@ -53,7 +53,7 @@ describeInBrowser("the board of a breakout", () => {
 
   it("leads the chair from an item without a text to the report, without asking the server again", async () => {
     const { page, queries } = await table.visit(CHAIR, LAPTOP);
-    await button(page.getByRole("main"), "Ask for ideas …").click();
+    await button(page.locator(".track"), "Ask for ideas …").click();
     await page.getByLabel("Question (optional)").fill("What holds us back?");
     await press(page, "Enter");
     await page.getByRole("heading", { name: "What holds us back?" }).waitFor();

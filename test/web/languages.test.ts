@@ -87,7 +87,7 @@ describeInBrowser("a room that shares no language", () => {
     const hall = await room.openHall();
 
     // The question and the ideas
-    await button(chair.getByRole("main"), "Ask for ideas …").click();
+    await takeStep(chair, "Ask for ideas …");
     await dialog.getByRole("textbox").fill(QUESTION.en);
     await expectText(dialog.locator(".unreadable"), /until they are translated: Arabic \(1 delegation\) and French/);
     await button(dialog, "Ask for ideas").click();

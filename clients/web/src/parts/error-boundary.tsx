@@ -39,3 +39,14 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly hasF
     );
   }
 }
+
+/** For a part that stands beside a vote or the next step on several pages, and must not take them with it. */
+export function withErrorBoundary<Props extends object>(
+  Part: (props: Props) => ReactNode,
+): (props: Props) => ReactNode {
+  return (props) => (
+    <ErrorBoundary>
+      <Part {...props} />
+    </ErrorBoundary>
+  );
+}

@@ -42,14 +42,17 @@ export function situationOf(
       !!text && allowsConsensus(roundTable) && !isWithGroup(text) && focusedText(roundTable)?.id !== text.id,
     mayForward: roundTable.kind === "REGIONAL" && text?.state === "ADOPTED" && Boolean(text.forwardingTargets?.length),
     hasNextText: nextText(roundTable, text) !== undefined,
-    isItemEmpty: item !== undefined && roundTable.speaker === null && isEmpty(item),
+    isItemEmpty: isItemEmpty(roundTable),
     hasCurrentItem: item !== undefined,
     hasNextItem: nextItem(roundTable.agendaItems) !== undefined,
   };
 }
 
-function isEmpty({ recommendations, breakout, presentation, showsPriorityTable, speakersList }: Item): boolean {
-  const hasDebate = speakersList.isOpen || speakersList.queue.length > 0;
+export function isItemEmpty(roundTable: RoundTable): boolean {
+  const item = currentItem(roundTable);
+  if (!item) return false;
+  const { recommendations, breakout, presentation, showsPriorityTable, speakersList } = item;
+  const hasDebate = roundTable.speaker !== null || speakersList.isOpen || speakersList.queue.length > 0;
   return recommendations.length === 0 && !breakout && !presentation && !showsPriorityTable && !hasDebate;
 }
 

@@ -4,6 +4,7 @@ import { Loading } from "../../parts/loading.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { CorrigendumDesk } from "./corrigendum-desk.js";
 import { TextCorrigenda, changesCorrigenda } from "./text-corrigenda.js";
+import { withErrorBoundary } from "../../parts/error-boundary.js";
 
 interface StaffCorrigendaProps {
   readonly textId: string;
@@ -13,7 +14,7 @@ interface StaffCorrigendaProps {
 }
 
 /** Like `TextCorrigenda`, with what staff can do about them. Its query is personal, so phones must not send it. */
-export function StaffCorrigenda({ textId, ...props }: StaffCorrigendaProps) {
+export const StaffCorrigenda = withErrorBoundary(function StaffCorrigenda({ textId, ...props }: StaffCorrigendaProps) {
   const { data, error, refetch } = useRoundTableQuery(
     CorrigendumDeskDocument,
     { id: textId },
@@ -26,4 +27,4 @@ export function StaffCorrigenda({ textId, ...props }: StaffCorrigendaProps) {
       {text ? <CorrigendumDesk text={text} {...props} /> : error && <Loading error={error} retry={refetch} />}
     </>
   );
-}
+});

@@ -5,9 +5,16 @@ import { t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { Corrigenda, Corrigendum } from "./corrigenda.js";
+import { withErrorBoundary } from "../../parts/error-boundary.js";
 
 /** The corrigenda of a text, after those of the texts from which it comes. */
-export function TextCorrigenda({ textId, isStaff }: { readonly textId: string; readonly isStaff?: boolean }) {
+export const TextCorrigenda = withErrorBoundary(function TextCorrigenda({
+  textId,
+  isStaff,
+}: {
+  readonly textId: string;
+  readonly isStaff?: boolean;
+}) {
   const { data, error, refetch } = useRoundTableQuery(
     TextCorrigendaDocument,
     { id: textId },
@@ -25,7 +32,7 @@ export function TextCorrigenda({ textId, isStaff }: { readonly textId: string; r
       <Corrigenda corrigenda={text.corrigenda} />
     </>
   );
-}
+});
 
 export const changesCorrigenda = (textId: string) =>
   ofText(textId, /^(Corrigendum|RecommendationRevised|TranslationFiled|Ballot(Closed|Annulled)|DecisionDeclared)/);

@@ -12,6 +12,7 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { SHORT_SPREAD } from "../../live/round-table-feed.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { ReturnDialog } from "./return-dialog.js";
+import { withErrorBoundary } from "../../parts/error-boundary.js";
 
 /** It brings the forms of the staff, which phones do not need. */
 const AddMember = lazy(() => import("./add-member.js"));
@@ -23,10 +24,16 @@ interface TextWithGroups {
 }
 
 /** Says which drafting group has or had a text. Most texts have none, and then no query is sent. */
-export function DraftingGroups({ text, mayPreside }: { readonly text: TextWithGroups; readonly mayPreside: boolean }) {
+export const DraftingGroups = withErrorBoundary(function DraftingGroups({
+  text,
+  mayPreside,
+}: {
+  readonly text: TextWithGroups;
+  readonly mayPreside: boolean;
+}) {
   if (text.draftingGroups.length === 0 && !text.copyFor) return null;
   return <Groups textId={text.id} mayPreside={mayPreside} />;
-}
+});
 
 interface GroupsProps {
   readonly textId: string;

@@ -4,6 +4,7 @@ import { locale, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "./downloads.js";
+import { withErrorBoundary } from "../../parts/error-boundary.js";
 
 interface DiscussionDownloadsProps {
   /** That of the breakout or of the text. */
@@ -12,7 +13,10 @@ interface DiscussionDownloadsProps {
 }
 
 /** Asks for the files only when it is opened, so that the first idea or comment does not make every phone send a query. */
-export function DiscussionDownloads({ id, kind }: DiscussionDownloadsProps) {
+export const DiscussionDownloads = withErrorBoundary(function DiscussionDownloads({
+  id,
+  kind,
+}: DiscussionDownloadsProps) {
   const [isOpen, setOpen] = useState(false);
   const [{ data, error }, execute] = useQuery({
     query: DiscussionFilesDocument,
@@ -29,4 +33,4 @@ export function DiscussionDownloads({ id, kind }: DiscussionDownloadsProps) {
       {files ? <Downloads kind={kind} files={files} /> : isOpen && <Loading error={error} retry={execute} />}
     </details>
   );
-}
+});

@@ -6,6 +6,7 @@ import { useFeed } from "../../parts/app-context.js";
 import { Loading } from "../../parts/loading.js";
 import { regionCount, Regions, type Table } from "./regions.js";
 import { useLiveTable } from "./use-live-table.js";
+import { withErrorBoundary } from "../../parts/error-boundary.js";
 
 interface ShownTableProps {
   readonly heading: "h1" | "h2";
@@ -14,7 +15,10 @@ interface ShownTableProps {
 }
 
 /** The table of all regions on the delegate page and the facilitator page of the plenary. */
-export function PriorityTable({ heading: Heading, arrangeIn }: ShownTableProps) {
+export const PriorityTable = withErrorBoundary(function PriorityTable({
+  heading: Heading,
+  arrangeIn,
+}: ShownTableProps) {
   const { plenary, error, reload } = useLiveTable<PriorityTableFieldsFragment>(
     useFeed().roundTableId,
     PlenaryPrioritiesDocument,
@@ -35,7 +39,7 @@ export function PriorityTable({ heading: Heading, arrangeIn }: ShownTableProps) 
       )}
     </section>
   );
-}
+});
 
 /** The whole table with its key, in the width that the page has for it. */
 export function PageTable({ table }: { readonly table: Table }) {

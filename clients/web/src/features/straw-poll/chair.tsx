@@ -15,9 +15,10 @@ import { askedAmong, Question } from "./parts.js";
 import { useStrawPoll } from "./use-straw-poll.js";
 import { AskDialog } from "./ask-dialog.js";
 import { EarlierDialog } from "./earlier-dialog.js";
+import { withErrorBoundary } from "../../parts/error-boundary.js";
 
 /** The straw polls on the facilitator page: the buttons to ask and to look up, and the poll that is open. */
-export function StrawPolls() {
+export const StrawPolls = withErrorBoundary(function StrawPolls() {
   const { roundTable, mayPreside, textId, boardItem } = useRoundTable();
   const openDialog = useDialogs();
   const id = useStrawPollId(roundTable);
@@ -52,13 +53,13 @@ export function StrawPolls() {
       {id && id !== hiddenId && <Panel id={id} key={id} hide={() => hide(id)} />}
     </>
   );
-}
+});
 
 /** The chair's next step while a straw poll is open. It asks first if somebody has not answered. */
-export function CloseStep() {
+export const CloseStep = withErrorBoundary(function CloseStep() {
   const { openStrawPoll } = useRoundTable().roundTable;
   return openStrawPoll && <CloseButton id={openStrawPoll.id} key={openStrawPoll.id} />;
-}
+});
 
 function CloseButton({ id }: { readonly id: string }) {
   const { seats } = useRoundTable().roundTable;

@@ -32,6 +32,7 @@ import { ChairPresentation } from "../../features/presentation/chair.js";
 import { TextPanel } from "./text-panel.js";
 import { Board } from "../../features/breakout/board.js";
 import { ChairDrafting } from "../../features/drafting/chair.js";
+import { isItemEmpty } from "../../features/chair/situation.js";
 
 /** The facilitator page: the agenda, what is decided now, the speakers or the voters, and the one next step. */
 export default function Facilitator({ id, textId }: { readonly id: string; readonly textId?: string }) {
@@ -103,11 +104,7 @@ function Sitting({ roundTable }: { readonly roundTable: RoundTable }) {
         {roundTable.resumesAt && (
           <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
         )}
-        {!liveBallotId && roundTable.state !== "SCHEDULED" && (
-          <ErrorBoundary>
-            <StrawPolls />
-          </ErrorBoundary>
-        )}
+        {!liveBallotId && roundTable.state !== "SCHEDULED" && <StrawPolls />}
         <ErrorBoundary>
           <Matter roundTable={roundTable} />
         </ErrorBoundary>
@@ -199,13 +196,15 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
       {current && !current.breakout?.isOpen && mayPreside && roundTable.state === "OPEN" && (
         <div className="notice after-result">
           <p>{t("text.askForIdeas")}</p>
-          <button
-            type="button"
-            className="button"
-            onClick={() => openDialog((close) => <AskForIdeasDialog item={current} onClose={close} />)}
-          >
-            {t("other.askForIdeas")}
-          </button>
+          {!isItemEmpty(roundTable) && (
+            <button
+              type="button"
+              className="button"
+              onClick={() => openDialog((close) => <AskForIdeasDialog item={current} onClose={close} />)}
+            >
+              {t("other.askForIdeas")}
+            </button>
+          )}
         </div>
       )}
     </section>

@@ -9,9 +9,10 @@ import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { NobodyMayVoteDialog } from "./nobody-may-vote-dialog.js";
+import { withErrorBoundary } from "../../parts/error-boundary.js";
 
 /** Stands in the place of a step that the server would refuse, and says what must happen first. */
-export function Obstacle(props: ObstacleProps) {
+export const Obstacle = withErrorBoundary(function Obstacle(props: ObstacleProps) {
   const { roundTable } = useRoundTable();
   const openDialog = useDialogs();
   const { obstacle } = props;
@@ -36,7 +37,7 @@ export function Obstacle(props: ObstacleProps) {
       )}
     </>
   );
-}
+});
 
 function sentenceOn({ obstacle, text }: ObstacleProps, { quorum, conference }: RoundTable): string {
   if (obstacle === "quorum")

@@ -34,12 +34,19 @@ import { AllPresentDialog } from "./all-present-dialog.js";
 import { HallScreenDialog } from "./hall-screen-dialog.js";
 import { JoiningDialog } from "./joining.js";
 import { OpenBallotDialog } from "./open-ballot-dialog.js";
+import { withErrorBoundary } from "../../parts/error-boundary.js";
 
 type Possible = ReturnType<typeof possibleSteps>;
 type Groups = Partial<Record<"now" | "text" | "agenda" | "sitting", readonly OtherStep[]>>;
 
 /** What the chair can do beside the next step. Steps that concern one amendment or paragraph stand on its row. */
-export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherStepsProps) {
+export const OtherSteps = withErrorBoundary(function OtherSteps({
+  roundTable,
+  ballot,
+  text,
+  first,
+  ofBoard,
+}: OtherStepsProps) {
   const opening = useOpening();
   const simple = useSimpleSteps(roundTable);
   const finish = useNextItem(roundTable);
@@ -70,13 +77,13 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
     sitting: [[may.takeChair, t("steps.takeChair"), simple.takeChair], ...useStepsOnSitting(may, roundTable)],
   };
   return <StepsMenu groups={groups} problem={simple.problem ?? finish.problem} />;
-}
+});
 
 /** What staff who do not preside can do. */
-export function RapporteurSteps({ text }: Pick<OtherStepsProps, "text">) {
+export const RapporteurSteps = withErrorBoundary(function RapporteurSteps({ text }: Pick<OtherStepsProps, "text">) {
   const steps = useWritingSteps(text);
   return steps.some(([isPossible]) => isPossible) ? <StepsMenu groups={{ text: steps }} problem={null} /> : <div />;
-}
+});
 
 function useStepsOnText(may: Possible, text: TextDetails | null): OtherStep[] {
   const { draftedId } = useRoundTable();

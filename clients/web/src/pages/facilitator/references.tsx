@@ -15,6 +15,7 @@ import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { changesText } from "../../features/chair/text-query.js";
 import type { TextDetails } from "../../features/chair/types.js";
+import { withErrorBoundary } from "../../parts/error-boundary.js";
 
 type Reference = ShiftedReferenceFieldsFragment;
 
@@ -25,10 +26,10 @@ interface ReferencesProps {
 }
 
 /** The references that an amendment would shift, or that the chair has yet to correct. */
-export function References({ text, amendmentId }: ReferencesProps) {
+export const References = withErrorBoundary(function References({ text, amendmentId }: ReferencesProps) {
   if (amendmentId) return <ShiftsOfAmendment text={text} id={amendmentId} />;
   return text.currentVersion.shiftedReferences.length > 0 && <OpenReferences text={text} />;
-}
+});
 
 function ShiftsOfAmendment({ text, id }: { readonly text: TextDetails; readonly id: string }) {
   const options = { changedBy: changesText(text.id) };

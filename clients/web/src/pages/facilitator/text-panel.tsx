@@ -150,7 +150,7 @@ function Languages({ text }: { readonly text: TextDetails }) {
           <span aria-hidden="true">{conformity === "ORIGINAL" || conformity === "CONFORMED" ? "✓" : "…"}</span>{" "}
           {conformityOf(
             enumLabel("language", one),
-            enumLabel("conformity", conformity ?? "missing"),
+            t(`conformity.${conformity ?? "missing"}`),
             missingParagraphs.length,
           )}
         </li>

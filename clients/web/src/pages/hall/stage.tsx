@@ -83,7 +83,6 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
   }
 }
 
-/** The code of the result loads while the room votes. */
 /** An agenda item without a text, or with several. */
 function ItemScene({ item }: { readonly item: Extract<Scene, { kind: "item" }>["item"] }) {
   return (

@@ -31,7 +31,7 @@ const KINDS: ReloadOptions["kinds"] = [
 /** No event tells that the own admission has ended: its round table just falls silent. In milliseconds. */
 const INTERVAL = 300_000;
 
-/** Keeps the lobby up to date. It is a component so that it is loaded after the lobby has appeared. */
+/** Keeps the lobby up to date. */
 export function LobbyChanges(options: Omit<ReloadOptions, "kinds" | "interval">): null {
   useReloadAfterChanges({ ...options, kinds: KINDS, interval: INTERVAL });
   return null;

@@ -20,10 +20,7 @@ interface StructureChangesProps {
   readonly onChange: () => void;
 }
 
-/**
- * Loads what the open page shows of the structure into the cache after each change. It is a component so that it is
- * loaded after the page has appeared.
- */
+/** Loads what the open page shows of the structure into the cache after each change. */
 export function StructureChanges({ conference, page, onChange }: StructureChangesProps): null {
   const { urql } = useApp().api;
   const reload = (): void => {
