@@ -42,7 +42,7 @@ const TYPES = {
   stamp: "dist/.web-types",
 };
 const PAGES = [
-  { title: "the playground", folder: "clients/playground", sources: ["clients/playground", "schema/operations"] },
+  { title: "the playground", folder: "clients/playground", sources: ["clients/playground", "schema"] },
   {
     title: "the API reference",
     folder: "clients/reference",

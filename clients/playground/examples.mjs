@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { parse, visit } from "graphql";
+import { buildSchema, parse, visit } from "graphql";
+import { variablesOf } from "./variables.mjs";
 
 /** The groups of the examples menu by file, in the order of the menu. Other files come last, under their own names. */
 const GROUPS = {
@@ -53,7 +54,7 @@ const CURRENT_NAMES = { facilitates: "facilitatedRoundTables", clientMutationId:
  * @returns {{ name: string, group: string, about: string, kind: string, field: string, query: string, variables: string }[]}
  */
 export function readExamples() {
-  const variables = JSON.parse(readFileSync(new URL("variables.json", import.meta.url), "utf8"));
+  const schema = buildSchema(readFileSync(join(OPERATIONS, "../schema.graphql"), "utf8"), { assumeValid: true });
   const files = readdirSync(OPERATIONS).filter((file) => file.endsWith(".graphql"));
   const order = Object.keys(GROUPS);
   const placeOf = (file) => (order.indexOf(nameOf(file)) + order.length + 1) % (order.length + 1);
@@ -66,7 +67,7 @@ export function readExamples() {
     const operations = definitions.filter((definition) => definition.kind === "OperationDefinition" && definition.name);
     return operations.map((operation) => ({
       group: GROUPS[nameOf(file)] ?? nameOf(file),
-      ...toExample(operation, fragments, source, variables),
+      ...toExample(operation, fragments, source, schema),
     }));
   });
 }
@@ -76,7 +77,7 @@ const withCurrentNames = (text) =>
 const nameOf = (file) => file.replace(/\.graphql$/, "");
 const isFragment = (definition) => definition.kind === "FragmentDefinition";
 
-function toExample(operation, fragments, source, variables) {
+function toExample(operation, fragments, source, schema) {
   const name = operation.name.value;
   const needed = [...neededFragments(operation, fragments)].map((fragment) => textOf(fragment, source));
   const about = commentAbove(operation, source);
@@ -86,7 +87,7 @@ function toExample(operation, fragments, source, variables) {
     kind: operation.operation,
     field: operation.selectionSet.selections[0].name?.value,
     query: [about + (about && "\n") + textOf(operation, source), ...needed].join("\n\n") + "\n",
-    variables: JSON.stringify(variables[name] ?? guessVariables(operation), null, 2),
+    variables: JSON.stringify(variablesOf(schema, operation), null, 2),
   };
 }
 
@@ -111,18 +112,4 @@ function commentAbove(node, source) {
   const comments = [];
   while (lines.at(-1)?.startsWith("#")) comments.unshift(lines.pop());
   return comments.join("\n");
-}
-
-/** Returns sample values for the required variables of an operation that variables.json does not contain. Ids are placeholders. */
-function guessVariables(operation) {
-  const required = operation.variableDefinitions.filter(({ type }) => type.kind === "NonNullType");
-  return Object.fromEntries(
-    required.map(({ variable, type }) => [variable.name.value, guess(variable.name.value, type)]),
-  );
-}
-
-function guess(name, { type }) {
-  if (type.kind === "ListType") return [];
-  const samples = { ID: `<${name}>`, String: "", Int: 1, Float: 1, Boolean: true };
-  return samples[type.name.value] ?? {};
 }

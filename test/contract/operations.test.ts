@@ -3,7 +3,9 @@ import { describe, expect, it } from "@jest/globals";
 import { astFromValue, buildSchema, FieldsOnCorrectTypeRule, getVariableValues, type GraphQLInputType } from "graphql";
 import { Kind, NoDeprecatedCustomRule, parse, print, typeFromAST, validate, visit } from "graphql";
 import { readExamples } from "../../clients/playground/examples.mjs";
+import { INPUTS } from "../../clients/playground/inputs.mjs";
 import { SOURCE_OF } from "../../clients/playground/known-ids.js";
+import { VARIABLES } from "../../clients/playground/variables.mjs";
 import { limitRules, LIMITS } from "../../src/platform/graphql/limits.js";
 import { exampleOperations, exampleVariables } from "../support/operations.js";
 import { builtSchema } from "../support/built-schema.js";
@@ -85,8 +87,9 @@ describe("the tabs of the playground", () => {
 });
 
 describe("the example variables of the playground", () => {
-  it("exist for exactly the operations of the playground", () => {
-    expect(Object.keys(variables).sort()).toEqual(examples.map(({ name }) => name).sort());
+  it("are listed only for operations and mutations that exist", () => {
+    expect(Object.keys(VARIABLES).filter((name) => !(name in variables))).toEqual([]);
+    expect(Object.keys(INPUTS).filter((name) => !(name in builtSchema.getMutationType()!.getFields()))).toEqual([]);
   });
 
   it.each(examples)("are valid for $name after ids are filled in", ({ name, definition }) => {

@@ -2,6 +2,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { concatAST, Kind, type OperationDefinitionNode, parse, print, separateOperations } from "graphql";
+import { variablesOf } from "../../clients/playground/variables.mjs";
+import { publishedSchema } from "./published-schema.js";
 
 const DIRECTORY = fileURLToPath(new URL("../../schema/operations", import.meta.url));
 
@@ -32,9 +34,9 @@ export const webOperations: ReadonlyMap<string, string> = new Map(
 );
 
 /** The variables that the playground suggests, by operation. */
-export const exampleVariables = JSON.parse(
-  readFileSync(new URL("../../clients/playground/variables.json", import.meta.url), "utf8"),
-) as Record<string, Record<string, unknown>>;
+export const exampleVariables: Record<string, Record<string, unknown>> = Object.fromEntries(
+  exampleOperations.map(({ name, definition }) => [name, variablesOf(publishedSchema, definition)]),
+);
 
 function readOperations(file: string): ExampleOperation[] {
   const source = readFileSync(join(DIRECTORY, file), "utf8");
