@@ -13,10 +13,11 @@ import { voteAndDeclare } from "../support/motions.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
 import { adopt, propose } from "../support/plenary.js";
 import { ask, expectSuccess, openPoll, openPresentation } from "../support/presentation.js";
-import { minimalOperation, rootFields } from "../support/published-schema.js";
+import { rootFields } from "../support/published-schema.js";
 import { useServer } from "../support/server.js";
 import { proposeText } from "../support/texts.js";
 import { taskFor } from "../support/translation-desk.js";
+import { validInput } from "../support/valid-input.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
 const server = useServer();
@@ -27,86 +28,61 @@ const ENDINGS = names(`
   cancelRoundTable closeConsultation withdrawQuestion withdrawComment withdrawIdea eraseText endAppointment
   handOverHead withdrawDelegate anonymisePerson closeRoundTable`);
 
-/** What each mutation does in `buildScene()` once the audit trail is closed. */
-const AFTER_TRAIL = {
+/** Once the audit trail is closed, every other mutation in `buildScene()` is refused with the reason TRAIL_CLOSED. */
+const EXCEPTIONS = {
   /** Some only because they find nothing to change. */
   accepted: names(`
-    acceptCredentials addDelegate appoint appointCredentialsOfficer arrangeBilateralMeetings changeBreakout
-    changeDelegateFunction checkIn correctName createApiToken createCalendar createPrivateDraft deleteCalendar
-    discardPrivateDraft dismissCredentialsOfficer endFocus hideQuestion issueAccessCode issueAccessCodes
-    markCommentsRead markIdeasRead markQuestionAnswered moveIdea openBreakout openConsultation openHallScreen
-    openPoll openQuestions openSpeakersList reissueAccessCode removeEmblem reopenAgendaItem reopenAnswer
-    reopenComment reopenQuestion requestBilateralMeeting restoreVotingRights revisePrivateDraft revokeAccessCodes
-    saveSummaryNote setContact setExternalId setOrganisationName setQuestionAside sponsorRecommendation takeUpAgendaItem
-    requestTranslation setMachineTranslation setReadingLanguage stopBreakoutTimer takeTranslationTask
-    revokeEarlierAccessCodes unlinkIdentity withdrawBilateralRequest withdrawSponsorship`).concat(ENDINGS),
-  /** With the reason TRAIL_CLOSED. */
-  refused: names(`
-    addAgendaItem addDelegations addStaff changeAgendaItem changeConference changeDelegation changeRegion changeRoundTable
-    changeRules changeSeats changeStaff createRegion createRoundTable removeRegion removeRoundTable removeStaff
-    reopenConference reopenRoundTable withdrawDelegation
-    admitJoinRequests closeJoining openJoining refuseJoinRequests undoJoinAdmissions
-    assignTranslator moveRecommendation restoreIntervention saveTranslation
-    declineProposal proposeInOwnLanguage withdrawProposal
-    confirmCorrigendum proposeCorrigendum withdrawCorrigendum
-    agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
-    closeAgendaItem closeBreakout closePoll closeQuestions closeRanking closeSpeakersList closeStrawPoll
-    correctAmendment correctText undoTextCorrection
-    correctStrawPoll discardStrawPoll setBreakoutTimer showInBreakout
-    confirmAnnulment createIdeaTopic decideCredentials declareDecision deferAgendaItem deleteIdeaTopic
-    draftRecommendation editComment editIdea extendConsultation fileAmendmentTranslation fileTranslation
-    focusParagraph formDraftingGroup forwardRecommendation handOverChair makeAnnouncement markParagraph
-    mergeIdeaTopics namePriorities openBallot openMotion openRoundTable openStrawPoll postComment postIdea
-    proposeAmendment proposeAnnulment proposeDraft proposePrivateDraft proposeRecommendation publishConclusions
-    recordVoteIntention removeRecommendation renameIdeaTopic requestFloor resolveComment reviseRecommendation
-    ruleOnAmendment setAgendaItemSources setPresentation skipSpeaker supportComment supportIdea suspendAgendaItem
-    suspendRoundTable suspendVotingRights takePosition withdrawAmendment withdrawAnnulment withdrawRecommendation
-    withdrawRequest`),
+    acceptCredentials addDelegate answerPoll appoint appointCredentialsOfficer arrangeBilateralMeetings
+    changeBreakout changeDelegateFunction checkIn correctName createApiToken createCalendar createPrivateDraft
+    deleteCalendar discardPrivateDraft dismissCredentialsOfficer endFocus enrolDelegates hideQuestion
+    issueAccessCode issueAccessCodes markCommentsRead markIdeasRead markQuestionAnswered moveIdea openBreakout
+    openConsultation openHallScreen openPoll openQuestions openSpeakersList preparePoll reissueAccessCode
+    removeEmblem reopenAgendaItem reopenAnswer reopenComment reopenQuestion requestBilateralMeeting
+    requestTranslation restoreVotingRights revisePrivateDraft revokeAccessCodes revokeEarlierAccessCodes
+    saveAnswerPart saveSummaryNote setContact setExternalId setMachineTranslation setOrganisationName
+    setQuestionAside setReadingLanguage sponsorRecommendation stopBreakoutTimer submitAnswer takeTranslationTask
+    takeUpAgendaItem unlinkIdentity withdrawBilateralRequest withdrawSponsorship`).concat(ENDINGS),
   /** Another check refuses them first, such as that for an open ballot. If you can, give a new one what it needs instead. */
   notReached: names(`
-    askToJoin extendBreakoutTimer removeAgendaItem
-    acceptAmendment admitToBallot answerBilateralRequest answerPoll callNextDelegation cancelBallot castSecretVote
-    castVote changeAction changeAgenda changeProgramme changeVote closeBallot closeConference confirmReadIn
-    continueAsSecretariat correctReferences createPriorityRow createWebhook deletePoll deletePriorityRow
-    deleteWebhook disownAmendment disownRecommendation endSpeech enrolDelegates extendBallot extendTime fileThemes
-    linkIdentities lockBallot markNoticesRead mergeQuestion mergeRecommendations objectToConsensus openConference
-    openRanking pauseSpeaker placeReportedTopic planAction prepareConsultation preparePoll proposeReadIn
-    publishThemes redeliverWebhook rejectReadIn renamePriorityRow reportPriorities reportProgress requestMailLink
-    resumeRoundTable resumeSpeaker returnFromDraftingGroup revokeApiToken ruleOnAlternatives ruleOnContradiction
-    ruleOnPointOfOrder saveAnswerPart sendInvitations sendReminders showPollResults showPriorityTable showQuestion
-    startSpeaking stopCountdown submitAnswer supportQuestion takeChair takeUpRecommendation undoAgreement
-    undoRoundTableOpening withdrawAnnouncement withdrawQuestionSupport`),
+    acceptAmendment admitToBallot answerBilateralRequest askToJoin callNextDelegation cancelBallot castSecretVote
+    castVote changeAction changeVote closeBallot closeConference confirmReadIn continueAsSecretariat
+    correctReferences createWebhook deletePoll deletePriorityRow deleteWebhook disownAmendment disownRecommendation
+    endSpeech extendBallot extendBreakoutTimer extendTime fileThemes linkIdentities lockBallot markNoticesRead
+    mergeQuestion mergeRecommendations objectToConsensus openConference openRanking pauseSpeaker placeReportedTopic
+    planAction proposeReadIn publishThemes redeliverWebhook rejectReadIn removeAgendaItem renamePriorityRow
+    reportPriorities reportProgress requestMailLink resumeRoundTable resumeSpeaker returnFromDraftingGroup
+    revokeApiToken ruleOnAlternatives ruleOnContradiction ruleOnPointOfOrder sendInvitations sendReminders
+    showPollResults showPriorityTable showQuestion startSpeaking stopCountdown supportQuestion takeChair
+    takeUpRecommendation undoAgreement undoRoundTableOpening withdrawAnnouncement withdrawQuestionSupport`),
   notSent: names(
     "createConference importConference refreshSession signIn signOut startRehearsal startRoundTable stopRehearsal",
   ),
 };
 
 it("no mutation makes a closed audit trail fail, or changes a result", async () => {
-  const { conference, senders, values, special } = await buildScene();
+  const { conference, senders, ids, changes } = await buildScene();
   expect(await closeTrail(conference)).toMatchObject({ code: 0 });
-  const result = await downloadRows(senders[0]!, "ballot-result", values.ballotId);
-  const found: Record<keyof typeof AFTER_TRAIL, string[]> = { accepted: [], refused: [], notReached: [], notSent: [] };
-  const mutations = rootFields().filter(({ kind }) => kind === "mutation");
-  for (const root of mutations.sort((a, b) => ENDINGS.indexOf(a.name) - ENDINGS.indexOf(b.name))) {
-    const { query, variables } = minimalOperation(root, { ...values, ...special[root.name] });
-    let outcome: keyof typeof found = AFTER_TRAIL.notSent.includes(root.name) ? "notSent" : "notReached";
+  const result = await downloadRows(senders[0]!, "ballot-result", ids.ballotId);
+  const outcomeOf = async (name: string): Promise<keyof typeof EXCEPTIONS | "refused"> => {
+    if (EXCEPTIONS.notSent.includes(name)) return "notSent";
     for (const sender of senders) {
-      if (outcome !== "notReached") break;
-      const { data, errors } = await sender.send(
-        query.replace("__typename", "__typename ... on DomainError { reason }"),
-        variables,
-      );
-      expect([root.name, errors]).toEqual([root.name, undefined]);
-      if (data[root.name].__typename.endsWith("Success")) outcome = "accepted";
-      if (data[root.name].reason === "TRAIL_CLOSED") outcome = "refused";
+      const { __typename, reason } = await sender.mutate(name, { ...validInput(name, ids), ...changes[name] });
+      if (__typename.endsWith("Success")) return "accepted";
+      if (reason === "TRAIL_CLOSED") return "refused";
     }
-    found[outcome].push(root.name);
+    return "notReached";
+  };
+  const found: typeof EXCEPTIONS = { accepted: [], notReached: [], notSent: [] };
+  const mutations = rootFields().filter(({ kind }) => kind === "mutation");
+  for (const { name } of mutations.sort((a, b) => ENDINGS.indexOf(a.name) - ENDINGS.indexOf(b.name))) {
+    const outcome = await outcomeOf(name);
+    if (outcome !== "refused") found[outcome].push(name);
   }
   expect(await verifiedTrail(server, conference.id)).toMatchObject({ closed: true, findings: [] });
-  expect(await downloadRows(senders[0]!, "ballot-result", values.ballotId)).toEqual(result);
+  expect(await downloadRows(senders[0]!, "ballot-result", ids.ballotId)).toEqual(result);
   const sorted = (lists: typeof found) => Object.entries(lists).map(([key, list]) => [key, list.toSorted()]);
-  expect(sorted(found)).toEqual(sorted(AFTER_TRAIL));
-}, 120_000);
+  expect(sorted(found)).toEqual(sorted(EXCEPTIONS));
+});
 
 it("the audit trail is not closed during a ballot, and its close stops a mutation that has begun", async () => {
   const conference = await buildConference(server, { africanDelegations: 2 });
@@ -136,29 +112,15 @@ it("a closed conference takes nothing at a round table that never opened, and no
   const [secretariat, head] = [await conference.as("secretariat"), await conference.as("head-zm")];
   const roundTableId = conference.roundTableIds.get("africa")!;
   const [item] = (await head.run("Room", { roundTableId })).data.roundTable.agendaItems;
-  const comment = { recommendationId: item.recommendations[0].id, body: "Early" };
-  const commentId = await create(head, "postComment", comment, "comment");
+  const recommendationId: string = item.recommendations[0].id;
+  const commentId = await create(head, "postComment", { recommendationId, body: "Early" }, "comment");
   const breakoutId = await openBreakout(secretariat, item.id);
   const ideaId = await postIdea(head, breakoutId, "Early");
   const delegationId = (await delegationsOf(secretariat, conference)).get("zm")!.id;
   await expectSuccess(secretariat.mutate("closeConference", { conferenceId: conference.id }));
-  const values = {
-    ...comment,
-    body: "Late",
-    text: "Urges.",
-    agendaItemId: item.id,
-    roundTableId,
-    commentId,
-    breakoutId,
-    ideaId,
-  };
-  for (const name of names("postComment editComment postIdea editIdea draftRecommendation checkIn")) {
-    const { variables } = minimalOperation(
-      rootFields().find((root) => root.name === name)!,
-      values,
-    );
-    expect([name, (await head.mutate(name, variables["input"] as object)).reason]).toEqual([name, "CONFERENCE_STATE"]);
-  }
+  const ids = { recommendationId, agendaItemId: item.id, roundTableId, commentId, breakoutId, ideaId };
+  for (const name of names("postComment editComment postIdea editIdea draftRecommendation checkIn"))
+    expect([name, (await head.mutate(name, validInput(name, ids))).reason]).toEqual([name, "CONFERENCE_STATE"]);
   const suspension = await secretariat.mutate("suspendVotingRights", { delegationId, reason: "Arrears" });
   expect(suspension.reason).toBe("CONFERENCE_STATE");
   await expectSuccess(secretariat.mutate("eraseText", { textId: ideaId }));
@@ -201,7 +163,7 @@ async function buildScene() {
   const breakoutId = await openBreakout(chair, agendaItemId);
   const ideaId = await postIdea(head, breakoutId, "An idea");
   const topicId = await createTopic(chair, breakoutId, "First", { ideaIds: [ideaId] });
-  const intoTopicId = await createTopic(chair, breakoutId, "Second");
+  const otherTopicId = await createTopic(chair, breakoutId, "Second");
   await expectSuccess(chair.mutate("openSpeakersList", { agendaItemId }));
   const request = { agendaItemId, kind: "QUESTION" };
   const skipped = { interventionId: await create(other, "requestFloor", request, "intervention") };
@@ -210,7 +172,7 @@ async function buildScene() {
   const amendment = { recommendationId, expectedVersion: 1, kind: "ADD", text: "Adds." };
   const draft = { agendaItemId, title: "Draft", text: "Urges." };
   const person = delegates.get("alternate")!;
-  const values = {
+  const ids = {
     conferenceId: conference.id,
     roundTableId,
     agendaItemId,
@@ -221,14 +183,12 @@ async function buildScene() {
     breakoutId,
     ideaId,
     topicId,
-    intoTopicId,
+    otherTopicId,
     commentId,
     ...person,
-    toDelegateId: person.delegateId,
-    participationIds: [person.participationId],
-    delegationIds: [delegationId, delegations.get("zm")!.id],
-    topicIds: [topicId],
-    textId: commentId,
+    alternateId: person.delegateId,
+    otherDelegationId: delegations.get("zm")!.id,
+    paragraphId: paragraphIds.at(-1),
     amendmentId: await create(other, "proposeAmendment", amendment, "amendment"),
     draftId: await create(head, "createPrivateDraft", draft, "draft"),
     interventionId: await create(head, "requestFloor", { agendaItemId, kind: "STATEMENT" }, "intervention"),
@@ -243,8 +203,6 @@ async function buildScene() {
     pollId: await openPoll(chair, presentationId),
     rankingId: await openRanking(chair, breakoutId, 1),
     consultationId: await openConsultation(secretariat, conference.id),
-    text: "Urges more.",
-    locale: "EN",
   };
   const unopened = { roundTableId: conference.roundTableIds.get("americas") };
   const plenary = await openRoundTable(conference, "plenary", ["head-zm", "head-ng", "head-ca", "head-us"]);
@@ -269,56 +227,44 @@ async function buildScene() {
   };
   await expectSuccess(chair.mutate("closeBallot", disputed));
   await expectSuccess(chair.mutate("proposeAnnulment", { ...disputed, reason: "Misheard" }));
-  const corrigendum = { corrigendumId: await proposeCorrigendum(plenary.chair, plenary.recommendationId) };
-  const entries = [{ delegationId, isPresent: false }];
+  const corrigendumId = await proposeCorrigendum(plenary.chair, plenary.recommendationId);
   const corrected = { recommendationId: await propose(table, "head-ke", draft) };
   await expectSuccess(chair.mutate("correctText", { ...corrected, expectedVersion: 1, title: "Corrected" }));
-  const { subjectId, wordingHash } = await taskFor(chair, roundTableId, "An idea");
+  const { wordingHash } = await taskFor(chair, roundTableId, "An idea");
   const inFrench = { ...corrected, expectedVersion: 2, locale: "FR", text: "Davantage." };
-  const waiting = { proposalId: await create(head, "proposeInOwnLanguage", inFrench, "proposal") };
-  const special: Record<string, object> = {
-    requestTranslation: { subjectId, part: "", locale: "FR" },
-    saveTranslation: { subjectId, part: "", wordingHash, locale: "FR" },
-    addDelegate: { participationId: null, name: "New", function: "ADVISER" },
+  const proposalId = await create(head, "proposeInOwnLanguage", inFrench, "proposal");
+  /** Where the example input does not fit this scene. */
+  const changes: Record<string, object> = {
     appoint: { role: "RAPPORTEUR" },
-    callAttendance: { entries },
-    callTheRoll: { entries },
+    arrangeConclusions: { ...arrangement, expectedVersion: 1, preamble: [{ locale: "EN", text: "We parted." }] },
+    callTheRoll: validInput("callAttendance", ids),
     cancelRoundTable: unopened,
-    showInBreakout: { topicId: null },
+    changeBreakout: { question: undefined, locale: undefined },
     confirmAnnulment: disputed,
-    correctAmendment: { wordings: [{ changeId: values.amendmentId, text: "Adds more." }] },
-    correctText: { title: "Late", text: null },
-    confirmCorrigendum: corrigendum,
-    proposeCorrigendum: { recommendationId: plenary.recommendationId, locale: "FR", changes: [{ text: "Titre" }] },
-    withdrawCorrigendum: corrigendum,
     createPriorityRow: { roundTableId: plenary.id },
+    createWebhook: { url: server.url },
     declareDecision: disputed,
     discardPrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft") },
-    decideCredentials: { decision: "PROVISIONAL" },
-    editIdea: { delegationId: null },
-    fileAmendmentTranslation: { locale: "FR" },
-    fileTranslation: { locale: "FR", isConformed: true, recommendationId: await propose(table, "head-zm", draft) },
-    forwardRecommendation: { recommendationId: table.recommendationId, agendaItemId: null },
-    markParagraph: { paragraphId: paragraphIds[0] },
+    fileTranslation: { text: "Text.", recommendationId: await propose(table, "head-zm", draft) },
+    forwardRecommendation: { recommendationId: table.recommendationId },
+    markParagraph: { expectedVersion: 1 },
     moveRecommendation: { ...plain, agendaItemId: otherItem.id },
+    openBallot: { amendmentId: ids.amendmentId },
+    openBreakout: { question: undefined },
     openRoundTable: unopened,
-    proposeAmendment: { kind: "ADD" },
+    openSpeakersList: { seconds: undefined },
+    proposeCorrigendum: { recommendationId: plenary.recommendationId, locale: "FR" },
     proposeDraft: { recommendationId: await create(head, "draftRecommendation", draft, "recommendation") },
-    proposePrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft") },
-    proposeInOwnLanguage: inFrench,
-    declineProposal: waiting,
-    withdrawProposal: waiting,
+    proposePrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft"), expectedVersion: 1 },
     restoreIntervention: skipped,
     reviseRecommendation: plain,
-    ruleOnAmendment: { isInOrder: true },
-    saveSummaryNote: { expectedVersion: 0 },
-    setContact: { address: "late@example.org" },
-    requestFloor: { kind: "POINT_OF_ORDER", ballotId: null, recommendationId: null, amendmentId: null },
-    makeAnnouncement: { texts: arrangement.preamble },
-    takePosition: { stance: "OPPOSE" },
-    undoTextCorrection: { ...corrected, version: 2 },
+    saveTranslation: { wordingHash },
+    setAgendaItemSources: { themeIds: [] },
+    setPresentation: { expectedVersion: 1 },
+    undoTextCorrection: corrected,
     withdrawAnnulment: disputed,
     withdrawQuestion: { questionId: await ask(head, presentationId, "When?") },
   };
-  return { conference, senders: [secretariat, head, other, await conference.as("officer")], values, special };
+  const senders = [secretariat, head, other, await conference.as("officer")];
+  return { conference, senders, ids: { ...ids, corrigendumId, proposalId }, changes };
 }

@@ -10,210 +10,143 @@ import {
 import { LIMITS } from "../../../src/platform/graphql/limits.js";
 import { openBreakout } from "../../support/breakout.js";
 import type { Client } from "../../support/client.js";
-import { openConsultation } from "../../support/consultation.js";
+import { openConsultation, QUESTIONS } from "../../support/consultation.js";
 import { participationOf } from "../../support/delegations.js";
-import { openBallot } from "../../support/open-round-table.js";
 import { adopt } from "../../support/plenary.js";
 import { expectSuccess, openPoll } from "../../support/presentation.js";
 import { publishedSchema, someValue } from "../../support/published-schema.js";
-import { PARAGRAPHS, proposeText } from "../../support/texts.js";
+import { proposeText } from "../../support/texts.js";
+import { idsNeededBy, validInput, type Values } from "../../support/valid-input.js";
 import { accents, type Case, mutate, type Scene, times } from "./scene.js";
 
-type Values = Record<string, unknown>;
-
-/** The sender and the values with which a mutation gets as far as its limits. Other ids are those of nothing. */
-type Preparation = (scene: Scene) => Promise<Values & { readonly sender?: Client }>;
+type Prepared = Values & { readonly sender?: Client };
 
 const DAY = 86_400_000;
 const daysAhead = (days: number): string => new Date(Date.now() + days * DAY - 600_000).toISOString();
 
-let proposedTexts = 0;
-
-/** The delegations take turns, so that none of them reaches a quota. */
-const ownText: Preparation = async ({ roundTable: { heads, agendaItemId } }) => {
-  const sender = [...heads.values()][proposedTexts++ % heads.size]!;
-  return { sender, recommendationId: (await proposeText(sender, agendaItemId)).id };
-};
-const atItem: Preparation = async ({ roundTable }) => ({ agendaItemId: roundTable.agendaItemId });
-const inBreakout: Preparation = async ({ roundTable: { chair, agendaItemId } }) => ({
-  breakoutId: await openBreakout(chair, agendaItemId),
-});
-const withTimer: Preparation = async (scene) => {
-  const values = await inBreakout(scene);
-  await scene.roundTable.chair.mutate("setBreakoutTimer", { ...values, seconds: 60 });
-  return values;
-};
-const onOpenBallot: Preparation = async (scene) => {
-  const { recommendationId } = await ownText(scene);
-  return { ballotId: await openBallot(scene.roundTable, { recommendationId }) };
+/** Where the ids of an example input come from. Other ids are those of nothing. */
+const IDS: Readonly<Record<string, (scene: Scene) => string | Promise<string>>> = {
+  agendaItemId: ({ roundTable }) => roundTable.agendaItemId,
+  amendmentId: (scene) => create(scene, "proposeAmendment", "amendment"),
+  breakoutId: ({ roundTable }) => openBreakout(roundTable.chair, roundTable.agendaItemId),
+  conferenceId: ({ conference }) => conference.id,
+  draftId: (scene) => create(scene, "createPrivateDraft", "draft"),
+  participationId: ({ head }) => participationOf(head),
+  presentationId: ({ presentationId }) => presentationId,
+  proposalId: (scene) => create(scene, "proposeInOwnLanguage", "proposal"),
+  recommendationId: async (scene) => (await ownText(scene)).recommendationId,
+  strawPollId: (scene) => create(scene, "openStrawPoll", "strawPoll"),
 };
 
-const PREPARATIONS: Readonly<Record<string, Preparation>> = {
-  addAgendaItem: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("plenary") }),
-  addDelegations: async () => ({ dryRun: true }),
-  addStaff: async () => ({ isCredentialsOfficer: true }),
+const LUNCH = { kind: "BREAK", title: "Lunch", startsAt: "2030-01-01T12:00:00Z", endsAt: "2030-01-01T13:00:00Z" };
+const POLL = { question: "When?", options: ["Now", "Later"] };
+
+/** What a mutation needs to get as far as its limits, if it is not enough that the secretariat sends the example input. */
+const EXCEPTIONS: Readonly<Record<string, (scene: Scene) => Prepared | Promise<Prepared>>> = {
+  addAgendaItem: ({ conference }) => ({ roundTableId: conference.roundTableIds.get("plenary") }),
+  addDelegations: () => ({ delegations: [{ countryCode: "AW" }] }),
+  addStaff: () => ({ isCredentialsOfficer: true, appointments: [] }),
+  admitJoinRequests: () => ({ checkInAt: undefined }),
   answerPoll: async ({ head, secretariat, presentationId }) => ({
     sender: head,
     pollId: await openPoll(secretariat, presentationId, { kind: "WORDS", options: null }),
+    choices: undefined,
   }),
   askToJoin: async ({ secretariat, conference: { id: conferenceId } }) => {
-    const opened = await expectSuccess(
-      secretariat.mutate("openJoining", { conferenceId }, "conference { joining { code } }"),
-    );
-    return { code: opened.conference.joining.code, countryCode: "ZM" };
+    const opening = secretariat.mutate("openJoining", { conferenceId }, "conference { joining { code } }");
+    return { code: (await expectSuccess(opening)).conference.joining.code };
   },
-  callAttendance: async ({ roundTable }) => ({ roundTableId: roundTable.id }),
-  changeAgenda: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("americas") }),
-  changeBreakout: inBreakout,
-  changeConference: async () => ({ dryRun: true }),
-  changeRules: async () => ({ dryRun: true }),
+  callAttendance: ({ roundTable }) => ({ roundTableId: roundTable.id }),
+  changeAgenda: ({ conference }) => ({
+    roundTableId: conference.roundTableIds.get("americas"),
+    items: [{ title: "Ports", kind: "DECISION" }],
+  }),
   changeProgramme: async ({ secretariat, conference: { id } }) => {
     const { data } = await secretariat.send("query ($id: ID!) { conference(id: $id) { programmeVersion } }", { id });
-    return { expectedVersion: data.conference.programmeVersion, dryRun: true, title: "Lunch" };
+    return { expectedVersion: data.conference.programmeVersion, sittings: [LUNCH] };
   },
-  correctAmendment: async (scene) => {
-    const { recommendationId } = await ownText(scene);
-    const input = { recommendationId, expectedVersion: 1, kind: "ADD", text: "More." };
-    const { amendment } = await expectSuccess(scene.head.mutate("proposeAmendment", input, "amendment { id }"));
-    return { amendmentId: amendment.id };
-  },
-  correctText: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"] }),
-  correctReferences: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"] }),
-  createApiToken: async () => ({ scopes: ["COMMENTS"] }),
-  createIdeaTopic: inBreakout,
-  createPriorityRow: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("plenary") }),
-  createPrivateDraft: async (scene) => ({ ...(await atItem(scene)), isChairsText: true }),
-  createWebhook: async () => ({ eventTypes: ["BALLOT_OPENED"] }),
-  draftRecommendation: atItem,
-  enrolDelegates: async () => ({ country: "ZM", function: "ADVISER", dryRun: false }),
+  changeRules: () => ({ bodies: undefined }),
+  correctReferences: () => ({ expectedVersion: 1 }),
+  correctStrawPoll: () => POLL,
+  createPriorityRow: ({ conference }) => ({ roundTableId: conference.roundTableIds.get("plenary") }),
+  createPrivateDraft: () => ({ isChairsText: true }),
+  createRoundTable: () => ({ regionId: undefined }),
+  createWebhook: ({ server }) => ({ url: server.url }),
+  enrolDelegates: () => ({ dryRun: false }),
   extendBallot: onOpenBallot,
-  extendBreakoutTimer: withTimer,
-  extendTime: async ({ head, secretariat, roundTable: { agendaItemId } }) => {
-    await expectSuccess(secretariat.mutate("openSpeakersList", { agendaItemId }));
-    const request = { agendaItemId, kind: "STATEMENT" };
-    const { intervention } = await expectSuccess(head.mutate("requestFloor", request, "intervention { id }"));
-    return { interventionId: intervention.id };
-  },
-  declineProposal: async (scene) => {
-    const { recommendationId } = await ownText(scene);
-    const input = { recommendationId, expectedVersion: 1, locale: "FR", text: "Davantage." };
-    const { proposal } = await expectSuccess(scene.head.mutate("proposeInOwnLanguage", input, "proposal { id }"));
-    return { proposalId: proposal.id };
-  },
-  fileAmendmentTranslation: async (scene) => {
-    const { recommendationId } = await ownText(scene);
-    const input = { recommendationId, expectedVersion: 1, kind: "ADD", text: "More." };
-    const { amendment } = await expectSuccess(scene.head.mutate("proposeAmendment", input, "amendment { id }"));
-    return { amendmentId: amendment.id, locale: "FR" };
-  },
-  correctStrawPoll: async (scene) => {
-    const words = { question: "When?", options: ["Now", "Later"] };
-    const opened = scene.roundTable.chair.mutate(
-      "openStrawPoll",
-      { ...(await atItem(scene)), ...words },
-      "strawPoll { id }",
-    );
-    return { strawPollId: (await expectSuccess(opened)).strawPoll.id, ...words };
+  extendBreakoutTimer: async (scene) => ({ breakoutId: await create(scene, "setBreakoutTimer", "breakout") }),
+  extendTime: async (scene) => {
+    await expectSuccess(scene.secretariat.mutate("openSpeakersList", { agendaItemId: scene.roundTable.agendaItemId }));
+    return { interventionId: await create(scene, "requestFloor", "intervention") };
   },
   fileThemes: async ({ secretariat, conference }) => {
     const consultationId = await openConsultation(secretariat, conference.id);
     await expectSuccess(secretariat.mutate("closeConsultation", { consultationId }));
-    return { consultationId };
+    return { consultationId, themes: [{ title: "Borders", delegationIds: [] }] };
   },
-  fileTranslation: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"], locale: "FR" }),
-  formDraftingGroup: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"] }),
-  issueAccessCodes: async ({ head }) => ({ participationIds: [await participationOf(head)], replace: false }),
-  linkIdentities: async ({ head }) => {
-    const participationId = await participationOf(head);
-    return { participationId, links: [{ participationId, subject: "a" }] };
-  },
-  setContact: async ({ head }) => ({ participationId: await participationOf(head) }),
-  setExternalId: async ({ head }) => ({ participationId: await participationOf(head) }),
   lockBallot: onOpenBallot,
-  mergeRecommendations: async (scene) => ({
-    ...(await atItem(scene)),
-    recommendationIds: [randomUUID(), randomUUID()],
-  }),
-  openBallot: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"] }),
-  openBreakout: atItem,
-  openMotion: async (scene) => ({
-    recommendationId: (await ownText(scene))["recommendationId"],
-    kind: "SEPARATE_VOTE",
-  }),
-  openRanking: inBreakout,
-  setBreakoutTimer: inBreakout,
-  openStrawPoll: async (scene) => ({ ...(await atItem(scene)), question: "When?", options: ["Now", "Later"] }),
-  prepareConsultation: async () => ({ expectedVersion: 0, closesAt: daysAhead(1), questions: [QUESTION] }),
-  preparePoll: async ({ presentationId }) => ({ presentationId, kind: "CHOICE", options: ["Yes", "No"] }),
-  proposeAmendment: async (scene) => ({ ...(await ownText(scene)), kind: "ADD" }),
+  openStrawPoll: () => POLL,
+  prepareConsultation: () => ({ questions: [QUESTIONS.find(({ kind }) => kind === "CHOICE")] }),
+  proposeAmendment: async (scene) => ({ ...(await ownText(scene)), kind: "ADD", paragraphId: undefined }),
   proposeCorrigendum: async (scene) => {
     const { recommendationId } = await ownText(scene);
-    await adopt(scene.roundTable, recommendationId as string);
-    return { recommendationId, locale: "EN", changes: [{ text: "Another title" }] };
+    await adopt(scene.roundTable, recommendationId);
+    return { recommendationId };
   },
-  proposeInOwnLanguage: async (scene) => ({ ...(await ownText(scene)), locale: "FR", paragraphId: randomUUID() }),
-  proposeRecommendation: async (scene) => ({ ...(await atItem(scene)), sender: scene.head }),
-  revisePrivateDraft: async (scene) => {
-    const input = { ...(await atItem(scene)), title: "Draft", isChairsText: true };
-    const { draft } = await expectSuccess(scene.secretariat.mutate("createPrivateDraft", input, "draft { id }"));
-    return { draftId: draft.id, baseVersion: 1 };
-  },
+  proposeInOwnLanguage: ownText,
+  proposeRecommendation: ({ head }) => ({ sender: head }),
+  requestFloor: ({ head }) => ({ sender: head }),
   reviseRecommendation: ownText,
-  setAgendaItemSources: atItem,
-  startRoundTable: async ({ administrator }) => ({ sender: administrator, timeZone: "UTC" }),
   saveAnswerPart: async ({ head, secretariat, conference }) => ({
     sender: head,
     consultationId: await openConsultation(secretariat, conference.id),
-    expectedVersion: 0,
   }),
+  startRoundTable: ({ administrator }) => ({ sender: administrator }),
 };
-
-const QUESTION = { kind: "TEXT", text: "What do you expect?" };
 
 /** What one field needs besides that. */
 const FURTHER_VALUES: Readonly<Record<string, Values>> = {
-  "proposeRecommendation.title": { paragraphs: PARAGRAPHS },
-  "draftRecommendation.title": { paragraphs: PARAGRAPHS },
-  "correctText.text": { paragraphId: randomUUID() },
-  "fileTranslation.title": { text: "A" },
-  "proposeAmendment.changes": { kind: null },
-  "proposeAmendment.title": { text: "More." },
-  "prepareConsultation.questions.text": { kind: "TEXT" },
-  "prepareConsultation.questions.options": { kind: "CHOICE" },
-  "prepareConsultation.questions.options.text": { kind: "CHOICE" },
-  "setPresentation.speakers": { name: "Ada" },
-  "setPresentation.speakers.office": { name: "Ada" },
-  "enrolDelegates.rows.externalId": { name: "Ada" },
-  "linkIdentities.links": { subject: "a" },
+  "addDelegations.delegations": { delegations: [{ organisation: "Institute" }] },
+  "correctText.text": { paragraphId: randomUUID(), title: undefined },
+  "linkIdentities.links": { links: [{ participationId: randomUUID(), subject: "a" }] },
+  "prepareConsultation.questions": { questions: QUESTIONS },
+  "proposeAmendment.changes": { kind: undefined, text: undefined, changes: [{ kind: "DELETE" }] },
+  "proposeInOwnLanguage.startText": { paragraphId: randomUUID() },
+};
+
+/** An input takes only one field of each pair. */
+const ALTERNATIVES: Readonly<Record<string, string>> = {
+  text: "paragraphs",
+  paragraphs: "text",
+  subject: "email",
+  organisation: "countryCode",
 };
 
 /** Returns the case of a field such as `changeAgenda.items.title` in a section of the page. The schema says how to send it. */
 export function inputCase(section: string, field: string): Case {
   const [name, ...path] = field.split(".") as [string, ...string[]];
-  const type = publishedSchema.getMutationType()!.getFields()[name]!.args[0]!.type;
-  let prepared: ReturnType<Preparation> | undefined;
-  const attempt = async (scene: Scene, last: (type: GraphQLInputType, values: Values, bytes: number) => unknown) => {
-    prepared ??= PREPARATIONS[name]?.(scene) ?? Promise.resolve({});
-    const { sender = scene.secretariat, ...own } = await prepared;
-    const values = { conferenceId: scene.conference.id, ...own, ...FURTHER_VALUES[field] };
-    const bytes = LIMITS.signedInPayloadBytes - 2_000;
-    return mutate(sender, name, inputWith(type, path, values, (lastType) => last(lastType, values, bytes)) as object);
+  const type = inputTypeOf(name);
+  let prepared: ReturnType<typeof prepare> | undefined;
+  const attempt = async (scene: Scene, last: (type: GraphQLInputType, example: unknown) => unknown) => {
+    const { sender, input } = await (prepared ??= prepare(scene, name));
+    return mutate(sender, name, inputWith(type, path, { ...input, ...FURTHER_VALUES[field] }, last) as object);
   };
+  const bytes = LIMITS.signedInPayloadBytes - 2_000;
   if (section === "Lists")
     return {
       attempt: async (scene, size) => {
         const count = size - (await existing(scene, field));
-        return attempt(scene, (list, values) => entries(list, values, count));
+        return attempt(scene, (list, example) => entries(list, example, count));
       },
       farPast: (scene) =>
-        attempt(scene, (list, values, bytes) =>
-          entries(list, values, Math.floor(bytes / (JSON.stringify(entries(list, values, 1)).length + 10))),
+        attempt(scene, (list, example) =>
+          entries(list, example, Math.floor(bytes / (JSON.stringify(entries(list, example, 1)).length + 10))),
         ),
     };
   if (section === "Texts")
     return {
       attempt: (scene, size) => attempt(scene, (text) => inList(text, textOf(field, size))),
-      farPast: (scene) => attempt(scene, (text, _, bytes) => inList(text, accents(bytes / 2))),
+      farPast: (scene) => attempt(scene, (text) => inList(text, accents(bytes / 2))),
     };
   const isDate = field.endsWith("At");
   return {
@@ -238,16 +171,55 @@ export function textsAndLists(): [section: string, field: string][] {
   );
 }
 
+async function prepare(scene: Scene, mutation: string): Promise<{ sender: Client; input: Values }> {
+  const { sender = scene.secretariat, ...changes } = (await EXCEPTIONS[mutation]?.(scene)) ?? {};
+  const ids: Values = { ...changes };
+  for (const name of idsNeededBy(mutation)) ids[name] ??= await IDS[name]?.(scene);
+  // A dry run leaves the scene as the other cases need it.
+  const dryRun = "dryRun" in inputTypeOf(mutation).getFields() || undefined;
+  return { sender, input: { ...validInput(mutation, ids), dryRun, ...changes } };
+}
+
+function inputTypeOf(mutation: string): GraphQLInputObjectType {
+  return getNamedType(
+    publishedSchema.getMutationType()!.getFields()[mutation]!.args[0]!.type,
+  ) as GraphQLInputObjectType;
+}
+
+/** Sends a mutation, and returns the id of the object in a field of its result. */
+async function create(scene: Scene, mutation: string, field: string): Promise<string> {
+  const { sender, input } = await prepare(scene, mutation);
+  return (await expectSuccess(sender.mutate(mutation, input, `${field} { id }`)))[field].id;
+}
+
+let proposedTexts = 0;
+
+/** The delegations take turns, so that none of them reaches a quota. */
+async function ownText({ roundTable }: Scene): Promise<{ sender: Client; recommendationId: string }> {
+  const sender = [...roundTable.heads.values()][proposedTexts++ % roundTable.heads.size]!;
+  return { sender, recommendationId: (await proposeText(sender, roundTable.agendaItemId)).id };
+}
+
+async function onOpenBallot(scene: Scene): Promise<Values> {
+  return { ballotId: await create(scene, "openBallot", "ballot") };
+}
+
+/** Returns the example with the result of `last` at the end of a path. */
 function inputWith(
   type: GraphQLInputType,
   [first, ...rest]: readonly string[],
-  values: Values,
-  last: (type: GraphQLInputType) => unknown,
+  example: unknown,
+  last: (type: GraphQLInputType, example: unknown) => unknown,
 ): unknown {
-  if (first === undefined) return last(type);
-  const object = getNamedType(type) as GraphQLInputObjectType;
-  const value = inputWith(object.getFields()[first]!.type, rest, values, last);
-  return inList(type, { ...(someValue(object, values) as Values), [first]: value });
+  if (first === undefined) return last(type, example);
+  const { [ALTERNATIVES[first] ?? ""]: _, ...values } = firstEntry(type, example) as Values;
+  const field = (getNamedType(type) as GraphQLInputObjectType).getFields()[first]!;
+  return inList(type, { ...values, [first]: inputWith(field.type, rest, values[first], last) });
+}
+
+/** Returns the example or the first entry of its list. If there is none, the schema gives one. */
+function firstEntry(type: GraphQLInputType, example: unknown): unknown {
+  return [example].flat()[0] ?? someValue(getNamedType(type));
 }
 
 /** Options come in pairs at least. */
@@ -257,14 +229,16 @@ function inList(type: GraphQLInputType, value: unknown): unknown {
   return typeof value === "string" ? [value, "other"] : [value];
 }
 
-function entries(list: GraphQLInputType, values: Values, count: number): unknown[] {
-  const type = getNamedType(list);
-  const own = type.name === "AmendmentChangeInput" ? { kind: "DELETE" } : type.name.includes("Question") && QUESTION;
-  const entry = JSON.stringify(someValue(type, { ...values, ...own }));
-  return times(count, (index) => {
-    if (type.name === "String") return `a${index}`;
-    return JSON.parse(entry.replaceAll("something", `a${index}`).replace(/[\da-f-]{36}/g, () => randomUUID()));
-  });
+/** Returns entries like the first of the example, each with short words and ids of its own. */
+function entries(list: GraphQLInputType, example: unknown, count: number): unknown[] {
+  const entry = JSON.stringify(firstEntry(list, example));
+  return times(count, (index) =>
+    JSON.parse(entry, (_, value) => {
+      if (typeof value !== "string") return value;
+      if (/^[\da-f-]{36}$/.test(value)) return randomUUID();
+      return /[a-z]/.test(value) ? `a${index}` : value; // enums, dates and codes of countries stay
+    }),
+  );
 }
 
 function textOf(field: string, length: number): string {
