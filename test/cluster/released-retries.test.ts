@@ -8,9 +8,12 @@ import { emptyDatabase } from "../support/database.mjs";
 import { hasCommit, isExtended, readReleaseFile, RELEASES, restoreRelease } from "../support/releases.js";
 import { type Send, sendRetryableRequests } from "../support/retryable-requests.js";
 import { freePort, startServer } from "../support/server-process.js";
+import { validInput, type Values } from "../support/valid-input.js";
 
 /** These store no hash of their input. */
 const WITHOUT_HASH = ["castSecretVote", "signIn"];
+
+const KEYS = ["idempotencyKey", "clientMutationId"];
 
 interface Request {
   readonly by: Client;
@@ -30,25 +33,42 @@ it.each(RELEASES)(
     const commit = readReleaseFile(version, "commit").trim();
     if (!hasCommit(commit)) return;
     const { start, databaseUrl, adminCode } = await install(version);
-    const keyFields = keyFieldsOf(version);
+    const inputFields = inputFieldsOf(version);
+    const keyOf = (mutation: string): string | undefined =>
+      KEYS.find((key) => inputFields.get(mutation)!.includes(key));
+    const ids: Values = {};
     const results = new Map<Request, object>();
-    const send: Send = async (by, mutation, values, fields = "__typename") => {
-      if (!keyFields.has(mutation)) return null;
-      const key = keyFields.get(mutation);
-      const request = { by, mutation, fields, input: { ...values, ...(key && { [key]: `key-${results.size}` }) } };
+    const send: Send = async (by, mutation, changes = {}, fields = "__typename") => {
+      const known = inputFields.get(mutation);
+      if (!known) return null;
+      const example = Object.entries(validInput(mutation, ids)).filter(([name]) => known.includes(name));
+      const [values, key] = [{ ...Object.fromEntries(example), ...changes }, keyOf(mutation)];
+      const request: Request = {
+        by,
+        mutation,
+        fields,
+        input: { ...(key && { [key]: `key-${results.size}` }), ...values },
+      };
       const result = await execute(request);
       if (result.code) throw new Error(`${mutation}: ${result.message}`);
-      // A retry of an import does not show the access codes again.
-      if (key) results.set(request, result.access ? { ...result, access: [] } : result);
+      for (const [name, object] of Object.entries<any>(result)) if (object?.id) ids[`${name}Id`] = object.id;
+      // A retry does not show access codes again.
+      const hidden = { ...(result.access && { access: [] }), ...(result.accessCode && { accessCode: null }) };
+      if (key && request.input[key]) results.set(request, { ...result, ...hidden });
       return result;
     };
     const old = await start(await buildRelease(commit, { withPages: false }));
-    const { head, agendaItemId } = await sendRetryableRequests(send, await new Client(old.url).signIn(adminCode));
+    const { chair, head, agendaItemId } = await sendRetryableRequests(
+      send,
+      ids,
+      await new Client(old.url).signIn(adminCode),
+    );
     // One paragraph for these releases, and too many for later ones.
     const lines = { agendaItemId, title: "Lines", text: "Acts.\n".repeat(1_001) };
     if (!isExtended(version)) await send(head, "proposeRecommendation", lines, "recommendation { id }");
     const tried = [...WITHOUT_HASH, ...[...results.keys()].map(({ mutation }) => mutation)];
-    expect([...keyFields].filter(([mutation, key]) => key && !tried.includes(mutation))).toEqual([]);
+    for (const mutation of inputFields.keys())
+      if (keyOf(mutation) && !tried.includes(mutation)) await send(chair, mutation);
     await old.stop();
 
     await start();
@@ -57,7 +77,7 @@ it.each(RELEASES)(
     for (const [request, result] of results) {
       const { mutation, input } = request;
       expect([mutation, await execute(request)]).toEqual([mutation, result]);
-      const field = ["text", "body", "title", "name", "question"].find((name) => name in input);
+      const field = ["text", "body", "title", "name", "question"].find((name) => input[name]);
       if (!field) continue;
       const { code } = await execute({ ...request, input: { ...input, [field]: "Asks for something else." } });
       expect([mutation, code]).toEqual([mutation, "IDEMPOTENCY_CONFLICT"]);
@@ -97,13 +117,13 @@ async function install(version: string) {
   return { start, databaseUrl: database.url, adminCode: accessCodes["Chair"]! };
 }
 
-/** Returns the mutations of a release, each with the input field for its idempotency key if it has one. */
-function keyFieldsOf(version: string): Map<string, string | undefined> {
+/** Returns the mutations of a release, each with the fields of its input. */
+function inputFieldsOf(version: string): Map<string, string[]> {
   const mutations = buildSchema(readReleaseFile(version, "schema.graphql")).getMutationType()!.getFields();
   return new Map(
     Object.values(mutations).map(({ name, args: [input] }) => {
       const fields = input ? assertInputObjectType(getNamedType(input.type)).getFields() : {};
-      return [name, ["idempotencyKey", "clientMutationId"].find((key) => key in fields)];
+      return [name, Object.keys(fields)];
     }),
   );
 }

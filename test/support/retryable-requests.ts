@@ -1,8 +1,12 @@
 import { FILE } from "../../releases/conference.mjs";
 import { Client } from "./client.js";
+import type { Values } from "./valid-input.js";
 
-/** Sends a mutation and returns `fields` of its success, or null if the server's release lacks the mutation. */
-export type Send = (by: Client, mutation: string, input: object, fields?: string) => Promise<any>;
+/**
+ * Sends the example input of a mutation with `changes`. Returns `fields` of its success, or null if the server's release
+ * lacks the mutation. Later examples use the ids in the result: that of `ballot { id }` becomes their `ballotId`.
+ */
+export type Send = (by: Client, mutation: string, changes?: object, fields?: string) => Promise<any>;
 
 /** Releases clean this differently: a soft hyphen, a ligature, a space without width and a separate accent. */
 const PASTED = " Co\u00adoperation of\ufb01ces\u200b in Lome\u0301 ";
@@ -14,16 +18,53 @@ const TEXTS = [
   { paragraphs: ["PREAMBULAR", "OPERATIVE"].map((kind) => ({ kind, text: PASTED })) },
 ];
 
+const ADDITION = { kind: "ADD", paragraphId: undefined, text: `Opens${PASTED}` };
+
 type Sitting = Awaited<ReturnType<typeof openSitting>>;
 
-/** Holds a conference that uses every mutation with an idempotency key. */
-export async function sendRetryableRequests(send: Send, administrator: Client): Promise<Sitting> {
+/**
+ * Holds a conference with the mutations that need pasted text, a certain sender or earlier steps. It adds the ids of its
+ * sitting to `ids`, with which `send` fills the examples.
+ */
+export async function sendRetryableRequests(send: Send, ids: Values, administrator: Client): Promise<Sitting> {
+  await changeStructure(send, ids, administrator);
   const sitting = await openSitting(send, administrator);
+  const { roundTableId, agendaItemId, delegationIds } = sitting;
+  Object.assign(ids, { roundTableId, agendaItemId, delegationId: delegationIds[0] });
   await prepare(send, sitting);
   await discuss(send, sitting);
   await gatherIdeas(send, sitting);
   await decide(send, sitting, await draft(send, sitting));
+  await correct(send, sitting);
   return sitting;
+}
+
+/** Uses a conference of its own, because it closes it. */
+async function changeStructure(send: Send, ids: Values, administrator: Client): Promise<void> {
+  const title = PASTED;
+  if (!(await send(administrator, "startRoundTable", { title, chairName: PASTED }, "conference { id }"))) return;
+  const { accessCode } = await send(administrator, "createConference", { title }, "conference { id } accessCode");
+  const secretariat = await new Client(administrator.url).signIn(accessCode);
+  await send(secretariat, "changeConference", { title: `More${PASTED}` });
+  await send(secretariat, "changeRules", { title });
+  // Without keys, because no retry can return what has been removed.
+  await send(secretariat, "createRegion", { idempotencyKey: undefined }, "region { id }");
+  await send(secretariat, "createRoundTable", { idempotencyKey: undefined }, "roundTable { id }");
+  for (const mutation of ["removeRoundTable", "removeRegion"]) await send(secretariat, mutation);
+  await send(secretariat, "createRegion", { name: PASTED }, "region { id }");
+  ids["delegationId"] = (await send(secretariat, "addDelegations", {}, "delegations { id }")).delegations[0].id;
+  await send(secretariat, "createRoundTable", { title }, "roundTable { id }");
+  await send(secretariat, "addAgendaItem", { idempotencyKey: undefined }, "agendaItem { id }");
+  await send(secretariat, "removeAgendaItem");
+  await send(secretariat, "addAgendaItem", { title }, "agendaItem { id }");
+  await send(secretariat, "addStaff", { name: PASTED }, "participation { id }");
+  await send(secretariat, "changeDelegation", { bureau: PASTED });
+  for (const mutation of ["openJoining", "closeJoining", "openRoundTable", "closeRoundTable", "closeConference"])
+    await send(secretariat, mutation);
+  await send(secretariat, "reopenConference", { reason: PASTED });
+  await send(secretariat, "reopenRoundTable", { reason: PASTED });
+  await send(secretariat, "changeSeats");
+  await send(secretariat, "withdrawDelegation");
 }
 
 async function openSitting(send: Send, administrator: Client) {
@@ -66,103 +107,74 @@ async function openSitting(send: Send, administrator: Client) {
     await send(chair, "takeUpAgendaItem", { agendaItemId });
   }
   const delegateId: string = people[0].delegate.id;
-  return { ...first!, plenary: last!, conferenceId, chair, heads, head: heads[0]!, delegateId, delegationIds };
+  return { ...first!, plenary: last!, chair, heads, head: heads[0]!, delegateId, delegationIds };
 }
 
-async function prepare(send: Send, { chair, conferenceId, delegationIds }: Sitting): Promise<void> {
-  await send(
-    chair,
-    "addDelegate",
-    { delegationId: delegationIds[0], name: PASTED, function: "ADVISER" },
-    "delegate { id }",
-  );
+async function prepare(send: Send, { chair }: Sitting): Promise<void> {
+  await send(chair, "addDelegate", { name: PASTED }, "delegate { id }");
   const consultation = {
-    conferenceId,
-    expectedVersion: 0,
     title: PASTED,
     titleTranslations: [{ locale: "FR", text: `Les${PASTED}` }],
-    closesAt: new Date(Date.now() + 86_400_000),
     questions: [{ kind: "TEXT", text: PASTED.replace("\u00ad", "") }],
   };
   await send(chair, "prepareConsultation", consultation, "consultation { id }");
-  await send(
-    chair,
-    "createWebhook",
-    { conferenceId, url: chair.url, eventTypes: ["BALLOT_ANNULLED"] },
-    "webhook { id }",
-  );
-  await send(chair, "makeAnnouncement", { conferenceId, texts: [{ locale: "EN", text: PASTED }] });
-  await send(chair, "sendInvitations", { conferenceId, status: "NOT_INVITED" });
-  await send(chair, "sendReminders", { conferenceId });
+  await send(chair, "createWebhook", { url: chair.url, eventTypes: ["BALLOT_ANNULLED"] }, "webhook { id }");
+  await send(chair, "makeAnnouncement", { texts: [{ locale: "EN", text: PASTED }] });
+  await send(chair, "sendInvitations", { participationIds: undefined, status: "NOT_INVITED" });
 }
 
-async function discuss(send: Send, { chair, head, agendaItemId }: Sitting): Promise<void> {
-  await send(chair, "openSpeakersList", { agendaItemId, seconds: 600 });
-  const { intervention } = await send(head, "requestFloor", { agendaItemId, kind: "STATEMENT" }, "intervention { id }");
-  await send(chair, "callSpeaker", { agendaItemId });
-  await send(chair, "extendTime", { interventionId: intervention.id, seconds: 30 });
-  await send(chair, "openStrawPoll", { agendaItemId, question: PASTED, locale: "EN", options: [PASTED, "No"] });
-  const talk = { agendaItemId, expectedVersion: 0, form: "KEYNOTE", abstract: PASTED, speakers: [{ name: PASTED }] };
-  const presentationId = (await send(chair, "setPresentation", talk, "presentation { id }"))?.presentation.id;
-  await send(chair, "preparePoll", { presentationId, kind: "CHOICE", question: PASTED, options: [PASTED, "No"] });
-  await send(chair, "openQuestions", { presentationId });
-  await send(head, "askQuestion", { presentationId, text: PASTED, isNamed: true });
+async function discuss(send: Send, { chair, head }: Sitting): Promise<void> {
+  await send(chair, "openSpeakersList", { seconds: 600 });
+  await send(head, "requestFloor", {}, "intervention { id }");
+  await send(chair, "callSpeaker");
+  await send(chair, "extendTime");
+  await send(chair, "openStrawPoll", { question: PASTED, locale: "EN", options: [PASTED, "No"] });
+  await send(chair, "setPresentation", { abstract: PASTED, speakers: [{ name: PASTED }] }, "presentation { id }");
+  await send(chair, "preparePoll", { question: PASTED, options: [PASTED, "No"] });
+  await send(chair, "openQuestions");
+  await send(head, "askQuestion", { text: PASTED });
 }
 
-async function gatherIdeas(send: Send, { chair, head, agendaItemId, plenary }: Sitting): Promise<void> {
-  const locale = "EN";
-  const breakoutId = (await send(chair, "openBreakout", { agendaItemId, question: "Why?", locale }, "breakout { id }"))
-    ?.breakout.id;
-  if (!breakoutId) return;
+async function gatherIdeas(send: Send, { chair, head, plenary }: Sitting): Promise<void> {
+  if (!(await send(chair, "openBreakout", {}, "breakout { id }"))) return;
   for (const title of [PASTED, "Locks"]) {
-    const { idea } = await send(
-      head,
-      "postIdea",
-      { breakoutId, kind: "CHALLENGE", locale, body: title },
-      "idea { id }",
-    );
-    await send(chair, "createIdeaTopic", { breakoutId, title, locale, ideaIds: [idea.id] }, "topic { id }");
+    const { idea } = await send(head, "postIdea", { body: title }, "idea { id }");
+    await send(chair, "createIdeaTopic", { title, ideaIds: [idea.id] }, "topic { id }");
   }
-  await send(chair, "setBreakoutTimer", { breakoutId, seconds: 300 });
-  await send(chair, "extendBreakoutTimer", { breakoutId, seconds: 60 });
-  await send(chair, "openRanking", { breakoutId, priorityCount: 1 }, "ranking { id }");
-  await send(chair, "createPriorityRow", { roundTableId: plenary.roundTableId, title: PASTED, locale });
+  await send(chair, "setBreakoutTimer");
+  await send(chair, "extendBreakoutTimer");
+  await send(chair, "openRanking", { priorityCount: 1 }, "ranking { id }");
+  await send(chair, "createPriorityRow", { roundTableId: plenary.roundTableId, title: PASTED, locale: "EN" });
 }
 
 /** Returns the ids of three texts without amendments. */
-async function draft(send: Send, { chair, head, heads, agendaItemId, delegationIds }: Sitting): Promise<string[]> {
+async function draft(send: Send, { chair, head, heads, delegationIds }: Sitting): Promise<string[]> {
   const ids: string[] = [];
   for (const text of TEXTS) {
-    const input = { agendaItemId, title: PASTED, ...text };
-    ids.push((await send(head, "proposeRecommendation", input, "recommendation { id }")).recommendation.id);
+    const input = { title: PASTED, text: undefined, paragraphs: undefined, ...text };
     await send(head, "draftRecommendation", input, "recommendation { id }");
     await send(head, "createPrivateDraft", input);
+    ids.push((await send(head, "proposeRecommendation", input, "recommendation { id }")).recommendation.id);
   }
-  const recommendationId = ids.pop();
-  const { comment } = await send(head, "postComment", { recommendationId, body: PASTED }, "comment { id }");
-  await send(head, "editComment", { commentId: comment.id, body: `More${PASTED}` });
-  const addition = { recommendationId, expectedVersion: 1, kind: "ADD", text: `Opens${PASTED}` };
-  const { amendment } = await send(heads[1]!, "proposeAmendment", addition, "amendment { id }");
-  await send(chair, "agreeAmendment", { amendmentId: amendment.id });
-  await send(chair, "formDraftingGroup", { recommendationId, delegationIds });
-  await send(chair, "returnFromDraftingGroup", { recommendationId });
-  return ids;
+  await send(head, "postComment", { body: PASTED }, "comment { id }");
+  await send(head, "editComment", { body: `More${PASTED}` });
+  await send(heads[1]!, "proposeAmendment", ADDITION, "amendment { id }");
+  await send(chair, "agreeAmendment");
+  await send(chair, "formDraftingGroup", { delegationIds });
+  await send(chair, "returnFromDraftingGroup");
+  return ids.slice(0, -1);
 }
 
-async function decide(send: Send, sitting: Sitting, ids: string[]): Promise<void> {
-  const { chair, head, heads, conferenceId, delegateId, plenary } = sitting;
-  const open = async (recommendationId: string, mode: string): Promise<string> =>
-    (await send(chair, "openBallot", { recommendationId, mode, question: PASTED, closesAt }, "ballot { id }")).ballot
-      .id;
-  const closesAt = new Date(Date.now() + 1_800_000);
+async function decide(send: Send, { chair, head, heads, delegateId, plenary }: Sitting, ids: string[]): Promise<void> {
+  const terms = { question: PASTED, closesAt: new Date(Date.now() + 1_800_000) };
   const adopt = async (recommendationId: string): Promise<void> => {
-    const ballotId = await open(recommendationId, "RECORDED");
-    await send(chair, "extendBallot", { ballotId, seconds: 30 });
-    await send(chair, "proposeReadIn", { ballotId, delegateId, choice: "FOR" });
-    for (const voter of heads) await send(voter, "castVote", { ballotId, choice: "FOR" });
-    await send(head, "changeVote", { ballotId, choice: "ABSTAIN" });
-    await send(chair, "closeBallot", { ballotId });
-    await send(chair, "declareDecision", { ballotId });
+    await send(chair, "openBallot", { ...terms, recommendationId }, "ballot { id }");
+    await send(chair, "extendBallot");
+    await send(chair, "proposeReadIn", { delegateId });
+    for (const voter of heads) await send(voter, "castVote");
+    await send(head, "changeVote");
+    await send(chair, "closeBallot");
+    await send(chair, "declareDecision");
   };
   const recommendationIds: string[] = [];
   for (const recommendationId of ids.slice(0, 2)) {
@@ -173,19 +185,23 @@ async function decide(send: Send, sitting: Sitting, ids: string[]): Promise<void
   const merging = { agendaItemId: plenary.agendaItemId, recommendationIds, title: PASTED };
   const conclusionId = (await send(chair, "mergeRecommendations", merging, "recommendation { id }")).recommendation.id;
   await adopt(conclusionId);
-  const ballotId = await open(ids[2]!, "ROLL_CALL");
-  await send(chair, "callNextDelegation", { ballotId });
-  await send(chair, "cancelBallot", { ballotId, reason: "Too early" });
-  await send(chair, "openMotion", { recommendationId: ids[2], kind: "NO_ACTION", mode: "RECORDED" }, "motion { id }");
-  const preamble = [{ locale: "EN", text: "The meeting has agreed." }];
-  await send(chair, "arrangeConclusions", {
-    conferenceId,
-    expectedVersion: 0,
-    preamble,
-    recommendationIds: [conclusionId],
-  });
-  await send(chair, "publishConclusions", { conferenceId });
-  const actionId = (await send(head, "planAction", { conclusionId, text: PASTED, agency: PASTED }, "action { id }"))
-    ?.action.id;
-  await send(head, "reportProgress", { actionId, audience: "ALL", status: "DONE", text: PASTED });
+  await send(chair, "openBallot", { ...terms, recommendationId: ids[2], mode: "ROLL_CALL" }, "ballot { id }");
+  await send(chair, "callNextDelegation");
+  await send(chair, "cancelBallot");
+  const motion = { recommendationId: ids[2], kind: "NO_ACTION", paragraphIds: undefined };
+  await send(chair, "openMotion", motion, "motion { id }");
+  await send(chair, "arrangeConclusions");
+  await send(chair, "publishConclusions");
+  await send(head, "planAction", { conclusionId, text: PASTED, agency: PASTED }, "action { id }");
+  await send(head, "reportProgress", { text: PASTED });
+}
+
+async function correct(send: Send, { chair, head, plenary }: Sitting): Promise<void> {
+  if (!(await send(chair, "proposeCorrigendum", { reason: PASTED }, "corrigendum { id }"))) return;
+  await send(head, "proposeRecommendation", { agendaItemId: plenary.agendaItemId }, "recommendation { id }");
+  await send(chair, "changeConference", { timeZone: undefined, workingLanguages: ["EN", "FR"] });
+  await send(head, "proposeInOwnLanguage", { text: PASTED }, "proposal { id }");
+  await send(chair, "proposeAmendment", { ...ADDITION, isChairsProposal: true }, "amendment { id }");
+  await send(chair, "correctAmendment", {}, "amendment { id }");
+  await send(chair, "correctText", { title: PASTED });
 }
