@@ -1,5 +1,6 @@
 import { signIn } from "./client.mjs";
 import { eraseComment, holdBreakout, publishConclusions } from "./proceedings.mjs";
+import { holdSecondItem } from "./second-item.mjs";
 
 const COUNTRIES = ["AT", "BG", "CH", "CZ", "DE", "HR", "HU", "RO", "SI", "SK"];
 const HEADS = COUNTRIES.map((country) => `Head of ${country}`);
@@ -62,8 +63,9 @@ export const FILE = {
  * @param {string} url
  * @param {string} adminCode
  * @param {boolean} isExtended adds a breakout, an agreed amendment, a rejected motion, an erasure and published conclusions
+ * @param {{ hold(): void } | null} engine the translation engine of the server, if it has one; adds `holdSecondItem`
  */
-export async function holdConference(url, adminCode, isExtended) {
+export async function holdConference(url, adminCode, isExtended, engine) {
   const accessCodes = await importConference(url, adminCode);
   const chair = await signIn(url, accessCodes.Chair);
   const heads = await Promise.all(HEADS.map((name) => signIn(url, accessCodes[name])));
@@ -93,6 +95,8 @@ export async function holdConference(url, adminCode, isExtended) {
   await chair.mutate("agreeAmendment", { amendmentId });
   await eraseComment(secretariat, heads[3], ladders);
   await publishConclusions(secretariat, id, [seat, gauges]);
+  const meeting = { secretariat, chair, heads, conferenceId: id, roundTableId };
+  if (engine) await holdSecondItem(meeting, agendaItemId, gauges, engine);
   return accessCodes;
 }
 

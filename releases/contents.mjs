@@ -41,6 +41,16 @@ const PROCEEDINGS = `query ($id: ID!) {
     comments(first: 10) { nodes { id body withdrawnAt } }
   }
 }`;
+const SECOND_ITEM = `query ($id: ID!, $adoptedId: ID!) {
+  recommendation(id: $id) {
+    title agendaItem { title } editorialCorrections { version formerWords words }
+    amendments { id state settledAt } waitingProposals { id locale text proposedBy { id } }
+    comments(first: 10) { nodes { body translations(locale: FR) { text isByMachine isOutdated } } }
+  }
+  adopted: recommendation(id: $adoptedId) {
+    title correctedTitle corrigenda { symbol state locale reason issuedAt changes { before after } }
+  }
+}`;
 
 /**
  * Returns queries for the conference and for each text with its comments, amendments and votes, and the chair's responses.
@@ -62,6 +72,8 @@ export async function readContents(url, chairCode, isExtended) {
   const { id: agendaItemId, recommendations } = roundTables[0].agendaItems[0];
   const texts = await Promise.all(recommendations.map(({ id }) => read(RECOMMENDATION, { id })));
   if (!isExtended) return [conference, ...texts];
+  const moved = roundTables[0].agendaItems[1]?.recommendations[0];
+  if (moved) texts.push(await read(SECOND_ITEM, { id: moved.id, adoptedId: recommendations[0].id }));
   return [
     conference,
     ...texts,

@@ -13,6 +13,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { closeCodesOf } from "../dist/scripts/releases/close-codes.js";
 import { freeTextKeysOf } from "../dist/scripts/releases/free-text.js";
 import { sdkExportsIn } from "../dist/scripts/releases/sdk-exports.js";
+import { TranslationEngine } from "../dist/test/support/translation-engine.js";
 import { buildRelease } from "./build.mjs";
 import { holdConference } from "./conference.mjs";
 import { readContents } from "./contents.mjs";
@@ -29,6 +30,8 @@ const version = process.argv[3] ?? JSON.parse(readFileSync(join(release, "packag
 if (!/^\d+\.\d+\.\d+$/.test(version)) throw new Error(`${version} is not a version such as 0.2.0.`);
 const isFirstRelease = version === "0.0.1";
 const isAtLeast030 = version.localeCompare("0.3.0", "en", { numeric: true }) >= 0;
+const isAtLeast040 = version.localeCompare("0.4.0", "en", { numeric: true }) >= 0;
+const engine = isAtLeast040 ? await TranslationEngine.start() : null;
 const target = fileURLToPath(new URL(version, import.meta.url));
 const keyDir = mkdtempSync(join(tmpdir(), "rotunda-release-"));
 const env = { PATH, DATABASE_URL, KEY_DIR: keyDir, NODE_ENV: "production", PORT: "0", DRAIN_SECONDS: "0" };
@@ -36,7 +39,10 @@ const env = { PATH, DATABASE_URL, KEY_DIR: keyDir, NODE_ENV: "production", PORT:
 try {
   rotunda("admin", "make-keys");
   const adminCode = rotunda("admin", "create-admin", "--name", "Administrator").trim();
-  const accessCodes = await withServer((url) => holdConference(url, adminCode, isAtLeast030));
+  const accessCodes = await withServer(
+    (url) => holdConference(url, adminCode, isAtLeast030, engine),
+    engine?.environment,
+  );
   if (isFirstRelease) node(fileURLToPath(new URL("shared-secretariat.mjs", import.meta.url)), release);
   // Otherwise the tests would change after 90 days.
   for (const number of isFirstRelease ? ["1", "2"] : ["1"])
@@ -67,6 +73,7 @@ try {
   if (hasBackup) rotunda("backup", join(target, "backup.dump"));
   console.log(`Recorded release ${version} in ${target}.`);
 } finally {
+  await engine?.close();
   rmSync(keyDir, { recursive: true });
 }
 
@@ -106,8 +113,9 @@ function node(...args) {
 }
 
 /** Runs `work` with the address of the release's API. The server then stops, which completes the audit trail. */
-async function withServer(work) {
-  const server = spawn(process.execPath, [join(release, "dist/src/main.js")], { env, stdio: ["ignore", "pipe", 2] });
+async function withServer(work, variables = {}) {
+  const options = { env: { ...env, ...variables }, stdio: ["ignore", "pipe", 2] };
+  const server = spawn(process.execPath, [join(release, "dist/src/main.js")], options);
   const exited = once(server, "exit");
   try {
     const url = await new Promise((resolve, reject) => {

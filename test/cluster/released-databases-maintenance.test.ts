@@ -56,7 +56,7 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     expect(await runCommand(release, "audit", ["verify"])).toMatchObject({ code: 0 });
   });
 
-  it("proves the words of paragraphs, which that release did not compare", async () => {
+  it("proves the words of paragraphs, also if that release did not compare them", async () => {
     const database = await emptyDatabase();
     cleanups.push(() => database.drop());
     const release = await restoreRelease(version, database.url);

@@ -11,6 +11,7 @@ import { eventsInLog, firstDifference, type ReceivedEvent } from "../support/rec
 import {
   ballotCountOf,
   copyKeysOfRelease,
+  isAtLeast,
   isExtended,
   readReleaseFile,
   releasePath,
@@ -68,6 +69,17 @@ describe.each(RELEASES.filter(isExtended))("the recorded responses of release %s
   });
 });
 
+describe.each(RELEASES.filter((version) => isAtLeast(version, "0.4.0")))("the dump of release %s", (version) => {
+  it("has rows in each table that the release has added", () => {
+    const tables = (release: string, statement: string): string[] =>
+      readReleaseFile(release, "database.sql").match(new RegExp(`(?<=^${statement} public\\.)\\S+`, "gm"))!;
+    const earlier = tables(RELEASES[RELEASES.indexOf(version) - 1]!, "CREATE TABLE");
+    const filled = tables(version, "INSERT INTO");
+    const added = tables(version, "CREATE TABLE").filter((table) => !earlier.includes(table));
+    expect(added.filter((table) => !filled.includes(table))).toEqual([]);
+  });
+});
+
 describe.each(releasesSince("backup.dump"))("the backup of release %s", (version) => {
   it("is restored by the current code and opens whole", async () => {
     const database = await databaseOnServer();
@@ -117,10 +129,10 @@ async function expectWhole(version: string, release: RestoredRelease): Promise<v
     code: 0,
     out: expect.stringContaining(`${ballotCountOf(version)} ballots`),
   });
-  expect(await runCommand(release, "audit", ["verify"])).toMatchObject({
-    code: 0,
-    out: expect.stringMatching(/RIVERS\/1.*kinds and levels are not proved/s),
-  });
+  const audit = await runCommand(release, "audit", ["verify"]);
+  expect(audit).toMatchObject({ code: 0, out: expect.stringContaining("RIVERS/1") });
+  if (isAtLeast(version, "0.4.0")) expect(audit.out).not.toContain("not proved");
+  else expect(audit.out).toMatch(/RIVERS\/1.*kinds and levels are not proved/s);
 }
 
 /** Release 0.0.1 lists delegations and their votes by country code, and later ones by name. */

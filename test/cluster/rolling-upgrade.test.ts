@@ -28,6 +28,7 @@ import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
 import { databaseOnServer } from "../support/services.js";
 import { step } from "../support/step.js";
+import { change } from "../support/structure.js";
 
 const VERSION = RELEASES.at(-1)!;
 const WRITES_PER_SECOND = volume({ full: 50, quick: 15 });
@@ -74,11 +75,16 @@ afterAll(async () => {
 it(`two nodes of release ${VERSION} are replaced under load without an error or a lost event`, async () => {
   if (!database) return;
   const { url } = nodes[0]!;
-  const { Chair: chairCode, Secretariat: _, ...headCodes } = release.accessCodes;
+  const { Chair: chairCode, Secretariat: secretariatCode, ...headCodes } = release.accessCodes;
   const chair = new Client(url, await new Client(url).accessToken(chairCode!));
   const tokens = await Promise.all(Object.values(headCodes).map((code) => new Client(url).accessToken(code)));
   const [{ id, liveCursor, agendaItems }] = (await chair.send(ROUND_TABLE)).data.viewer.facilitatedRoundTables;
   const textId = (title: string): string => agendaItems[0].recommendations.find((one: any) => one.title === title).id;
+  // The texts of the dump are in only one of its working languages.
+  const secretariat = await new Client(url).signIn(secretariatCode!);
+  const conferenceId: string = (await secretariat.send("{ conferences { nodes { id } } }")).data.conferences.nodes[0]
+    .id;
+  await change(secretariat, "changeRules", { conferenceId, bodies: [{ hasLanguageGate: false }] });
   const ballotId = (
     await chair.mutate("openBallot", { recommendationId: textId("Fish ladders"), mode: "SECRET" }, "ballot { id }")
   ).ballot.id;

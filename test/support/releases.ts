@@ -27,9 +27,13 @@ export function releasesSince(name: string): string[] {
   return RELEASES.slice(first);
 }
 
+export function isAtLeast(version: string, first: string): boolean {
+  return RELEASES.indexOf(version) >= RELEASES.indexOf(first);
+}
+
 /** Returns whether the dump also has a breakout, an agreed amendment, a motion, an erasure and published conclusions. */
 export function isExtended(version: string): boolean {
-  return RELEASES.indexOf(version) >= RELEASES.indexOf("0.3.0");
+  return isAtLeast(version, "0.3.0");
 }
 
 /** Returns the number of decided ballots in the dump. The agreement and the motion have one each. */
