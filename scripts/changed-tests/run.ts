@@ -2,8 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { Command } from "commander";
 import { changedPaths, defaultBase } from "./changed-paths.js";
-import { readTestFiles, selectTests, suiteOf } from "./select-tests.js";
-import { IMAGE } from "./table.js";
+import { IMAGE, readTestFiles, selectTests, suiteOf } from "./select-tests.js";
 
 const program: Command = new Command("npm run test:changed --")
   .description("Runs the long test files that belong to the changed paths, committed or not.")

@@ -1,12 +1,24 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { IMAGE, TESTS_OF_PATHS } from "./table.js";
+
+/** The only long file that is no test of Jest. */
+export const IMAGE = ".ci/image";
+
+/** The paths in the line "Covers:" of a long file begin at one of these folders. */
+export const ROOTS: readonly string[] = ["", "src/", "clients/web/src/"];
 
 /** A helper with more users than this would select most of a full run. */
 const MAX_USERS = 20;
 
-/** The code in test/, each file with the paths that it imports. The imported paths have no extension. */
-export type TestFiles = ReadonlyMap<string, readonly string[]>;
+/** The code of the tests, by path. */
+export type TestFiles = ReadonlyMap<string, TestFile>;
+
+interface TestFile {
+  /** Paths without their extension. */
+  readonly imports: readonly string[];
+  /** The file tests every path that begins with one of these. */
+  readonly covers: readonly string[];
+}
 
 export interface Selection {
   readonly files: readonly string[];
@@ -14,10 +26,11 @@ export interface Selection {
   readonly sharedPaths: readonly string[];
 }
 
-/** Selects the long files that have changed, that import a changed helper, or that the table names for a changed path. */
+/** Selects the long files that have changed, that import a changed helper, or that cover a changed path. */
 export function selectTests(changed: readonly string[], testFiles: TestFiles): Selection {
-  const rows = Object.entries(TESTS_OF_PATHS).filter(([start]) => changed.some((path) => path.startsWith(start)));
-  const files = rows.flatMap(([, names]) => names.split(" ")).flatMap((name) => filesNamed(name, testFiles));
+  const isChanged = (start: string): boolean =>
+    ROOTS.some((root) => changed.some((path) => path.startsWith(root + start)));
+  const files = [...testFiles].flatMap(([file, { covers }]) => (covers.some(isChanged) ? file : []));
   const sharedPaths: string[] = [];
   for (const path of changed.filter((one) => one.startsWith("test/"))) {
     const users = usersOf(path, testFiles).filter((file) => testFiles.has(file) && suiteOf(file));
@@ -33,19 +46,18 @@ export function suiteOf(path: string): string | null {
   return folder === "verification" ? "cluster" : folder;
 }
 
-/** Returns the files that a name in the table stands for. */
-export function filesNamed(name: string, testFiles: TestFiles): string[] {
-  if (name === IMAGE) return [IMAGE];
-  return [...testFiles.keys()].filter((file) => suiteOf(file) && file.includes(`/${name}`));
-}
-
 export function readTestFiles(root: string): TestFiles {
   const paths = readdirSync(join(root, "test"), { recursive: true, encoding: "utf8" }).map((path) => `test/${path}`);
-  const importsOf = (path: string): string[] =>
-    [...readFileSync(join(root, path), "utf8").matchAll(/"(\.\.?\/[^"]+|test\/[^"]+)\.[cm]?js"/g)].map(([, target]) =>
-      target!.startsWith(".") ? join(dirname(path), target!) : target!,
-    );
-  return new Map(paths.filter((path) => /\.(ts|[cm]js)$/.test(path)).map((path) => [path, importsOf(path)]));
+  const code = [IMAGE, ...paths.filter((path) => /\.(ts|[cm]js)$/.test(path))];
+  return new Map(code.map((path) => [path, parse(path, readFileSync(join(root, path), "utf8"))]));
+}
+
+function parse(path: string, text: string): TestFile {
+  const targets = [...text.matchAll(/"(\.\.?\/[^"]+|test\/[^"]+)\.[cm]?js"/g)].map(([, target]) => target!);
+  return {
+    imports: targets.map((target) => (target.startsWith(".") ? join(dirname(path), target) : target)),
+    covers: [...text.matchAll(/^(?:\/\/|#) Covers: (.*)/gm)].flatMap(([, paths]) => paths!.match(/\S+/g) ?? []),
+  };
 }
 
 /** Returns a file, and all files that import it directly or through others. */
@@ -53,7 +65,7 @@ function usersOf(path: string, testFiles: TestFiles): string[] {
   const users = new Set([path]);
   for (const used of users) {
     const name = used.replace(/\.\w+$/, "");
-    for (const [file, imports] of testFiles) if (imports.includes(name)) users.add(file);
+    for (const [file, { imports }] of testFiles) if (imports.includes(name)) users.add(file);
   }
   return [...users];
 }

@@ -1,3 +1,4 @@
+// Covers: event-log/ platform/database/ domain/feed/ domain/round-table/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { loseNotifications, readChaosCounts, rollBackTransactions } from "../support/chaos-database.js";
 import { type ChaosRedis, startChaosRedis } from "../support/chaos-redis.js";

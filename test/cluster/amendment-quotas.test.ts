@@ -1,3 +1,4 @@
+// Covers: domain/quotas.rules.ts domain/recommendation/
 import { beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";

@@ -1,3 +1,4 @@
+// Covers: audit-trail/ domain/audit-trail/
 import { expect, it } from "@jest/globals";
 import { createHash } from "node:crypto";
 import pg from "pg";

@@ -1,3 +1,4 @@
+// Covers: docs/operating/operations.md cli/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { execSync, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";

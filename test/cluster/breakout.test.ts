@@ -1,3 +1,4 @@
+// Covers: domain/breakout/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { agendaItemIds, openBreakout, postIdea, readNode } from "../support/breakout.js";
 import { Client } from "../support/client.js";

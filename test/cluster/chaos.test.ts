@@ -1,3 +1,4 @@
+// Covers: event-log/ platform/database/
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { loseNotifications, query, readChaosCounts, rollBackTransactions } from "../support/chaos-database.js";

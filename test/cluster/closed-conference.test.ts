@@ -1,3 +1,5 @@
+// Covers: schema/schema.graphql domain/audit-trail/ domain/joining/ domain/structure/ domain/translation-desk/
+// Covers: clients/playground/inputs.mjs
 import { expect, it } from "@jest/globals";
 import pg from "pg";
 import { createTopic, openBreakout, openRanking, postIdea } from "../support/breakout.js";

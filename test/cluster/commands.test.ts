@@ -1,3 +1,4 @@
+// Covers: cli/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { spawn } from "node:child_process";
 import {

@@ -1,3 +1,4 @@
+// Covers: cli/
 import { beforeAll, expect, it } from "@jest/globals";
 import { runCommand } from "../support/command.js";
 import { buildConference, type TestConference } from "../support/conference.js";

@@ -1,3 +1,4 @@
+// Covers: platform/http/
 import { describe, expect, it } from "@jest/globals";
 import { decodeJwt } from "jose";
 import { connect } from "node:net";

@@ -1,3 +1,4 @@
+// Covers: domain/corrigenda/ features/corrigenda/
 import { execFileSync } from "node:child_process";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { parse, print, separateOperations } from "graphql";

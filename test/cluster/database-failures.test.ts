@@ -1,3 +1,4 @@
+// Covers: platform/database/
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client, Watch } from "../support/client.js";

@@ -1,3 +1,4 @@
+// Covers: migrations/ cli/ domain/personal-data/
 import { describe, expect, it } from "@jest/globals";
 import { conferenceRows } from "../../src/domain/personal-data/conference-rows.js";
 import { createTopic, openBreakout, postIdea, rankAndReport } from "../support/breakout.js";

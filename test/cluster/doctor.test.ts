@@ -1,3 +1,4 @@
+// Covers: cli/ config.ts secret-variables.ts domain/translation-desk/engine/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";

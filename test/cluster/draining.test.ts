@@ -1,3 +1,4 @@
+// Covers: main.ts server/ platform/http/
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Covers: domain/personal-data/
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { SECTIONS } from "../../src/domain/personal-data/own-data.js";
 import { openBreakout, postIdea } from "../support/breakout.js";

@@ -1,3 +1,4 @@
+// Covers: platform/http/ domain/feed/
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { beforeAll, describe, expect, it } from "@jest/globals";

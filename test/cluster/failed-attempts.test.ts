@@ -1,3 +1,4 @@
+// Covers: platform/auth/ domain/identity/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { Client } from "../support/client.js";
 import { type Cluster, startCluster } from "../support/cluster.js";

@@ -1,3 +1,4 @@
+// Covers: audit-trail/ event-log/ platform/database/
 import { afterEach, beforeEach, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { runCommand } from "../support/command.js";

@@ -1,3 +1,4 @@
+// Covers: domain/documents/
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";

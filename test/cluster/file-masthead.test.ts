@@ -1,3 +1,4 @@
+// Covers: domain/documents/
 import { execFileSync } from "node:child_process";
 import { beforeAll, expect, it } from "@jest/globals";
 import JSZip from "jszip";

@@ -1,3 +1,4 @@
+// Covers: domain/documents/
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { openConsultation, submitAnswer, writeAnswer } from "../support/consultation.js";

@@ -1,3 +1,4 @@
+// Covers: docs/api/first-steps.md
 import { execFile, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+// Covers: domain/documents/
 import { expect, it } from "@jest/globals";
 import { existsSync } from "node:fs";
 import { join } from "node:path";

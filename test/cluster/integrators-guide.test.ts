@@ -1,3 +1,4 @@
+// Covers: docs/reference/errors.md docs/api/procedures.md docs/api/integrators.md clients/examples/
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";

@@ -1,3 +1,4 @@
+// Covers: platform/http/
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";

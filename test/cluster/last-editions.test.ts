@@ -1,3 +1,4 @@
+// Covers: domain/conference/
 import { readFileSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";

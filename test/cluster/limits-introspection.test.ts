@@ -1,3 +1,4 @@
+// Covers: platform/graphql/ platform/http/
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { getIntrospectionQuery } from "graphql";

@@ -1,3 +1,4 @@
+// Covers: platform/graphql/ platform/http/
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { once } from "node:events";
 import { get } from "node:http";

@@ -1,3 +1,6 @@
+// Covers: docs/reference/limits.md platform/graphql/ platform/http/ domain/text-files/ domain/joining/
+// Covers: clients/playground/inputs.mjs
+// Covers: domain/quotas.rules.ts
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { readConfig } from "../../src/config.js";
 import { MAX_CURSORS } from "../../src/domain/feed/conference-feed.service.js";

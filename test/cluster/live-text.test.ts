@@ -1,3 +1,4 @@
+// Covers: event-log/ domain/feed/
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { RawSocket } from "../support/raw-requests.js";
 import type { Client } from "../support/client.js";

@@ -1,3 +1,4 @@
+// Covers: platform/kernel/
 import { spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { expect, it } from "@jest/globals";

@@ -1,3 +1,4 @@
+// Covers: domain/mail/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import { openConsultation, submitAnswer } from "../support/consultation.js";
 import { faultsLogged } from "../support/faults.js";

@@ -1,3 +1,4 @@
+// Covers: ormconfig.ts migrations/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { decodeJwt } from "jose";
 import { DataSource } from "typeorm";

@@ -1,3 +1,4 @@
+// Covers: platform/monitoring/
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";

@@ -1,3 +1,4 @@
+// Covers: domain/documents/ domain/drafting/
 import { beforeAll, expect, it } from "@jest/globals";
 import JSZip from "jszip";
 import type { Client } from "../support/client.js";

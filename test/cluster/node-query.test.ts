@@ -1,3 +1,4 @@
+// Covers: domain/nodes/
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { type GraphQLInterfaceType, type GraphQLObjectType } from "graphql";
 import { createTopic, openBreakout, postIdea, rankAndReport } from "../support/breakout.js";

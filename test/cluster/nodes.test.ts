@@ -1,3 +1,4 @@
+// Covers: event-log/ server/
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { CONNECTION_INTERVALS } from "../../src/platform/http/limits.js";

@@ -1,3 +1,4 @@
+// Covers: domain/notices/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { saveSittings } from "../support/bilaterals.js";
 import { query } from "../support/chaos-database.js";

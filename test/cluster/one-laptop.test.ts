@@ -1,3 +1,4 @@
+// Covers: cli/meeting.ts cli/doctor/ config.ts main.ts meeting-variables.ts server/meeting/ server/http-server.ts
 import { once } from "node:events";
 import { readFileSync, rmSync } from "node:fs";
 import type { IncomingMessage } from "node:http";

@@ -1,3 +1,4 @@
+// Covers: migrations/ platform/database/
 import { expect, it } from "@jest/globals";
 import pg from "pg";
 import { buildConference } from "../support/conference.js";

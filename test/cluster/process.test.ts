@@ -1,3 +1,4 @@
+// Covers: config.ts main.ts secret-variables.ts embedded-postgres/ server/ platform/
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { createServer } from "node:http";

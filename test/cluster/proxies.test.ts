@@ -1,3 +1,4 @@
+// Covers: deploy/ platform/http/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { once } from "node:events";
 import { get } from "node:https";

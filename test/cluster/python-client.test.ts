@@ -1,3 +1,4 @@
+// Covers: platform/graphql/ clients/examples/
 import { spawn, spawnSync } from "node:child_process";
 import { expect, it } from "@jest/globals";
 import { packageRoot } from "../../src/platform/package-root.js";

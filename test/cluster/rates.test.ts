@@ -1,3 +1,4 @@
+// Covers: platform/kernel/ domain/quotas.rules.ts
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { createTopic, openBreakout, postIdea, rankAndReport } from "../support/breakout.js";
 import type { Client } from "../support/client.js";

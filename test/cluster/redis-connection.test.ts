@@ -1,3 +1,4 @@
+// Covers: event-log/
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { type AddressInfo, createServer, type Server } from "node:net";

@@ -1,3 +1,4 @@
+// Covers: platform/auth/ domain/identity/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { decodeJwt } from "jose";
 import { query } from "../support/chaos-database.js";

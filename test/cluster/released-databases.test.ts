@@ -1,3 +1,4 @@
+// Covers: migrations/ releases/ former-names/ verification/ domain/structure/
 import { rmSync } from "node:fs";
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { encodeCursor, parseCursor } from "../../src/event-log/cursor.js";

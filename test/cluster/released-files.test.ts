@@ -1,3 +1,4 @@
+// Covers: releases/ verification/ domain/conference-import/
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+// Covers: scripts/releases/ releases/ schema/schema.graphql former-names/
 import { execFile, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+// Covers: releases/ platform/kernel/text.ts domain/identity/ domain/recommendation/ clients/playground/inputs.mjs
 import { rmSync } from "node:fs";
 import { afterEach, expect, it } from "@jest/globals";
 import { assertInputObjectType, buildSchema, getNamedType } from "graphql";

@@ -1,3 +1,4 @@
+// Covers: releases/
 import { describe, expect, it } from "@jest/globals";
 import { readReleaseFile, RELEASES } from "../support/releases.js";
 import { useServer } from "../support/server.js";

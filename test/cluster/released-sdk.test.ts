@@ -1,3 +1,4 @@
+// Covers: releases/ schema/schema.graphql clients/sdk/
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+// Covers: server/ platform/auth/ domain/identity/
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { Hub } from "../../src/event-log/hub.js";

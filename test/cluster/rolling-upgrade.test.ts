@@ -1,3 +1,4 @@
+// Covers: migrations/ releases/
 import { rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";

@@ -1,3 +1,4 @@
+// Covers: scripts/screens
 import { expect, it } from "@jest/globals";
 import { signIn } from "../../scripts/screens/demo-client.mjs";
 import { planSittings } from "../../scripts/screens/programme.mjs";

@@ -1,3 +1,4 @@
+// Covers: clients/sdk/
 import { mkdtempSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, expect, it } from "@jest/globals";

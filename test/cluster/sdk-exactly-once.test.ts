@@ -1,3 +1,4 @@
+// Covers: clients/sdk/
 import { describe, expect, it } from "@jest/globals";
 import { type Live, type LiveState, resume } from "../../clients/sdk/live.js";
 import { cursorOf, FakeFeed, soon, until } from "../client/fake-feed.js";

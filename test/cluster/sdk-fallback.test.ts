@@ -1,3 +1,4 @@
+// Covers: clients/sdk/
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { WebSocket } from "ws";
 import { follow } from "../../clients/examples/plain.js";

@@ -1,3 +1,4 @@
+// Covers: platform/http/sdk-archive.ts clients/sdk/
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

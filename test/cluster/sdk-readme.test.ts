@@ -1,3 +1,4 @@
+// Covers: clients/sdk/
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";

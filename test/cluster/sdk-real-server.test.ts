@@ -1,3 +1,4 @@
+// Covers: clients/sdk/
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { createClient } from "graphql-ws";

@@ -1,3 +1,4 @@
+// Covers: domain/search/
 import { expect, it } from "@jest/globals";
 import pg from "pg";
 import { findMatches } from "../../src/domain/search/find-matches.js";

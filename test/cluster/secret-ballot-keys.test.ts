@@ -1,3 +1,4 @@
+// Covers: platform/sealing/ domain/ballot/secret/
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+// Covers: platform/sealing/ domain/ballot/secret/
 import { mkdtempSync, readdirSync, renameSync, rmSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

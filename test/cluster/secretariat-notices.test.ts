@@ -1,3 +1,4 @@
+// Covers: domain/notices/
 import { exec } from "node:child_process";
 import { chmodSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

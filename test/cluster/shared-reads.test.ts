@@ -1,3 +1,4 @@
+// Covers: platform/graphql/ platform/http/
 import { request } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";

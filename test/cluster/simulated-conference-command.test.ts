@@ -1,3 +1,4 @@
+// Covers: clients/rehearsal/
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+// Covers: domain/drafting/ clients/rehearsal/
 import { expect, it } from "@jest/globals";
 import { play, type Progress } from "../../clients/rehearsal/play.js";
 import { eventually } from "../support/eventually.js";

@@ -1,3 +1,4 @@
+// Covers: server/meeting/
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Covers: server/http-server.ts platform/http/
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";

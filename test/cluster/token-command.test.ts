@@ -1,3 +1,4 @@
+// Covers: cli/ domain/identity/
 import { expect, it } from "@jest/globals";
 import { runCommand } from "../support/command.js";
 import { buildConference } from "../support/conference.js";

@@ -1,3 +1,4 @@
+// Covers: event-log/ platform/database/
 import { afterAll, afterEach, describe, expect, it } from "@jest/globals";
 import { execFile } from "node:child_process";
 import { createHmac, randomBytes, randomUUID } from "node:crypto";

@@ -1,3 +1,4 @@
+// Covers: data/ cli/ domain/rehearsal/demo/
 import { describe, expect, it } from "@jest/globals";
 import { spawn } from "node:child_process";
 import { createServer } from "node:http";

@@ -1,3 +1,4 @@
+// Covers: domain/webhooks/
 import { afterEach, beforeEach, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";

@@ -1,3 +1,4 @@
+// Covers: docs/api/webhooks.md domain/webhooks/
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

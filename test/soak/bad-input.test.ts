@@ -1,3 +1,4 @@
+// Covers: schema/schema.graphql
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { coerceInputValue, getNullableType, type GraphQLInputType, isEnumType, isInputObjectType } from "graphql";
 import { useServer } from "../support/server.js";

@@ -1,3 +1,4 @@
+// Covers: domain/ballot/
 import { beforeAll, expect, it } from "@jest/globals";
 import { DataSource } from "typeorm";
 import { countBallot } from "../../src/domain/ballot/ballot-counts.js";

@@ -1,3 +1,4 @@
+// Covers: domain/bilaterals/
 import { expect, it } from "@jest/globals";
 import type { AcceptedRequest, ArrangementProblem } from "../../src/domain/bilaterals/arrangement.rules.js";
 import { solveArrangement } from "../../src/domain/bilaterals/solve-arrangement.js";

@@ -1,3 +1,4 @@
+// Covers: domain/ballot/
 import { expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";

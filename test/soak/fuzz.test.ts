@@ -1,3 +1,4 @@
+// Covers: schema/schema.graphql platform/graphql/
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import {
   getNamedType,

@@ -1,3 +1,5 @@
+// Covers: schema/schema.graphql domain/feed/ domain/round-table/ domain/structure/ domain/translation/
+// Covers: domain/translation-desk/
 import { randomUUID } from "node:crypto";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { type GraphQLInterfaceType, getNamedType, isInputObjectType } from "graphql";

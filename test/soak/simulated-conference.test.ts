@@ -1,3 +1,4 @@
+// Covers: clients/rehearsal/
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { type Outcome, play, type Progress, type RehearsalOptions } from "../../clients/rehearsal/play.js";
 import { useServer } from "../support/server.js";

@@ -1,3 +1,5 @@
+// Covers: domain/ballot/ features/breakout/board-situation.ts features/chair/ features/delegation/asked
+// Covers: features/drafting/
 import { expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { rulesWith } from "../support/rules.js";

@@ -1,3 +1,4 @@
+// Covers: event-log/
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { WebSocket } from "ws";
 import { CONNECTION_LIMITS } from "../../src/platform/http/limits.js";

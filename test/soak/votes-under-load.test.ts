@@ -1,3 +1,4 @@
+// Covers: domain/ballot/
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

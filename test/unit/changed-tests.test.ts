@@ -4,8 +4,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { changedPaths } from "../../scripts/changed-tests/changed-paths.js";
-import { filesNamed, readTestFiles, selectTests, suiteOf } from "../../scripts/changed-tests/select-tests.js";
-import { TESTS_OF_PATHS } from "../../scripts/changed-tests/table.js";
+import { readTestFiles, ROOTS, selectTests, suiteOf } from "../../scripts/changed-tests/select-tests.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 
 const root = packageRoot();
@@ -13,7 +12,7 @@ const testFiles = readTestFiles(root);
 const select = (...paths: string[]) => selectTests(paths, testFiles);
 
 describe("the tests of changed paths", () => {
-  it("are those of every row that applies", () => {
+  it("are those that cover the folder or one above it", () => {
     expect(select("src/domain/search/new.ts").files).toEqual([
       "test/cluster/search.test.ts",
       "test/web/search.test.ts",
@@ -34,20 +33,19 @@ describe("the tests of changed paths", () => {
   });
 });
 
-describe("scripts/changed-tests/table.ts", () => {
-  const starts = Object.keys(TESTS_OF_PATHS);
+describe("the lines `// Covers: …` at the top of long files", () => {
+  const starts = [...testFiles.values()].flatMap(({ covers }) => covers);
+  const pathsOf = (start: string) => ROOTS.map((folder) => folder + start);
 
-  it("names only paths and tests that exist", () => {
+  it("name only paths that exist", () => {
     const exists = (path: string) =>
       path.endsWith("/")
         ? existsSync(path)
-        : readdirSync(dirname(path)).some((name) => name.startsWith(basename(path)));
-    expect(starts.filter((start) => !exists(join(root, start)))).toEqual([]);
-    const names = Object.values(TESTS_OF_PATHS).flatMap((row) => row.split(" "));
-    expect(names.filter((name) => filesNamed(name, testFiles).length === 0)).toEqual([]);
+        : existsSync(dirname(path)) && readdirSync(dirname(path)).some((name) => name.startsWith(basename(path)));
+    expect(starts.filter((start) => !pathsOf(start).some((path) => exists(join(root, path))))).toEqual([]);
   });
 
-  it("has a row for each module, client, page and feature", () => {
+  it("name each module, client, page and feature", () => {
     const folders = [
       "src",
       "src/domain",
@@ -60,12 +58,12 @@ describe("scripts/changed-tests/table.ts", () => {
         .filter((entry) => entry.isDirectory())
         .map(({ name }) => `${parent}/${name}/`),
     );
-    expect(folders.filter((folder) => !starts.some((start) => start.startsWith(folder)))).toEqual([]);
+    expect(folders.filter((folder) => !starts.flatMap(pathsOf).some((path) => path.startsWith(folder)))).toEqual([]);
   });
 
-  it("has each long file in some row", () => {
-    const { files } = select(...starts);
-    expect([...testFiles.keys()].filter((file) => suiteOf(file) && !files.includes(file))).toEqual([]);
+  it("stand in every long file, and in no other test", () => {
+    const isWrong = (file: string) => testFiles.get(file)!.covers.length > 0 !== Boolean(suiteOf(file));
+    expect([...testFiles.keys()].filter((file) => file.startsWith("test/") && isWrong(file))).toEqual([]);
   });
 });
 

@@ -1,3 +1,4 @@
+// Covers: verification/ domain/ballot/
 import { TIMEOUTS } from "../../src/platform/database/pool-options.js";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { WRITTEN_LATE } from "../../src/verification/recount/checks.js";

@@ -1,3 +1,4 @@
+// Covers: verification/ domain/ballot/
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { recountAfter } from "../support/recount.js";

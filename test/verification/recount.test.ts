@@ -1,3 +1,4 @@
+// Covers: verification/ domain/ballot/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { createHash } from "node:crypto";
 import pg from "pg";

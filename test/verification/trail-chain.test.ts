@@ -1,3 +1,4 @@
+// Covers: audit-trail/ verification/
 import { describe, expect, it } from "@jest/globals";
 import { generateKeyPairSync, type KeyObject } from "node:crypto";
 import { canonical, type JsonObject, sha256, type Value } from "../../src/verification/trail/canonical.js";

@@ -1,3 +1,4 @@
+// Covers: docs/trust/audit.md audit-trail/ verification/ domain/audit-trail/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { execSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// Covers: audit-trail/ verification/
 import { expect, it } from "@jest/globals";
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../../src/platform/kernel/json.js";

@@ -1,3 +1,4 @@
+// Covers: audit-trail/ verification/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { createPublicKey, generateKeyPairSync, type KeyObject } from "node:crypto";
 import pg from "pg";

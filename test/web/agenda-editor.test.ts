@@ -1,3 +1,4 @@
+// Covers: domain/programme/ features/planning/ pages/agenda/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import {

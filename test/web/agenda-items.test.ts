@@ -1,3 +1,4 @@
+// Covers: domain/round-table/ features/chair/ pages/facilitator/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { AFRICAN_COUNTRIES, DemoRoundTable } from "./demo-round-table.js";

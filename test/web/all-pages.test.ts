@@ -1,3 +1,4 @@
+// Covers: live/ parts/ style/ features/frame/ pages/result-sheet/
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Covers: domain/recommendation/ features/amendments/ features/delegation/ features/corrections/ pages/delegate/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { paragraphTextsOf } from "../support/texts.js";

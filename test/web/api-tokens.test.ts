@@ -1,3 +1,4 @@
+// Covers: domain/identity/ pages/secretariat/api-tokens/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import {
   describeInBrowser,

@@ -1,3 +1,4 @@
+// Covers: style/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Browser } from "playwright-core";
 import { findViolations } from "./axe.js";

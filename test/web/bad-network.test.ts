@@ -1,3 +1,4 @@
+// Covers: clients/sdk/ live/ features/drafting/ pages/hall/
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { volume } from "../support/quick.mjs";

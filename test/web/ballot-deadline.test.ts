@@ -1,3 +1,4 @@
+// Covers: domain/ballot/ pages/hall/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { openDelegateRoundTable } from "./delegate-round-table.js";
 import { describeInBrowser, expectText, openEnvironment, type TestEnvironment } from "./environment.js";

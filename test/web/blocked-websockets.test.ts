@@ -1,3 +1,4 @@
+// Covers: clients/sdk/ api/ live/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { choose, openDelegateRoundTable, send, voteOf, waitForRecordedVote } from "./delegate-round-table.js";

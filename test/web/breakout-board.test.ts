@@ -1,3 +1,4 @@
+// Covers: domain/breakout/ features/breakout/ pages/hall/breakout-
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { openRanking } from "../support/breakout.js";

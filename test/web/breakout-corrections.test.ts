@@ -1,3 +1,4 @@
+// Covers: domain/breakout/ domain/straw-polls/ features/breakout/ features/straw-poll/
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { openRanking, postIdea, readNode } from "../support/breakout.js";

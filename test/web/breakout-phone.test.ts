@@ -1,3 +1,4 @@
+// Covers: domain/breakout/ features/breakout/ features/delegation/ pages/delegate/
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { openRanking, readNode } from "../support/breakout.js";

@@ -1,3 +1,4 @@
+// Covers: domain/breakout/ features/breakout/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { openRanking } from "../support/breakout.js";
 import { BreakoutRoundTable } from "./breakout-round-table.js";

@@ -1,3 +1,4 @@
+// Covers: domain/breakout/ features/breakout/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page, Request } from "playwright-core";
 import { step } from "../support/step.js";

@@ -1,3 +1,4 @@
+// Covers: domain/comments/ domain/recommendation/ parts/ features/comments/ features/unread/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import type { Client } from "../support/client.js";

@@ -1,3 +1,4 @@
+// Covers: domain/corrigenda/ features/corrigenda/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { readNode } from "../support/breakout.js";

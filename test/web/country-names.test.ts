@@ -1,3 +1,4 @@
+// Covers: domain/conference/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import type { TestConference } from "../support/conference.js";

@@ -1,3 +1,4 @@
+// Covers: domain/accreditation/ pages/secretariat/
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";

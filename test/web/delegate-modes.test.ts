@@ -1,3 +1,4 @@
+// Covers: features/delegation/ pages/delegate/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import { optionsOf } from "../support/secret-ballots.js";
 import {

@@ -1,3 +1,4 @@
+// Covers: domain/drafting/ features/amendments/ features/drafting/ features/drafting-group/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { buildConference } from "../support/conference.js";

@@ -1,3 +1,4 @@
+// Covers: domain/drafting/ features/amendments/ features/delegation/ features/drafting/ pages/delegate/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { openPoll, openPresentation } from "../support/presentation.js";

@@ -1,3 +1,4 @@
+// Covers: domain/drafting/ features/amendments/ features/drafting/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { openRanking, readNode } from "../support/breakout.js";

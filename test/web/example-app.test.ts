@@ -1,3 +1,4 @@
+// Covers: clients/examples/ clients/sdk/
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

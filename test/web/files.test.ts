@@ -1,3 +1,4 @@
+// Covers: domain/documents/ features/files/ pages/files/
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { openBreakout } from "../support/breakout.js";

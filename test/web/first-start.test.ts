@@ -1,3 +1,4 @@
+// Covers: package scripts/prepare scripts/postgresql/ scripts/rotunda.mjs features/delegation/ pages/delegate/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { Client } from "../support/client.js";
 import { FreshClone } from "../support/fresh-clone.js";

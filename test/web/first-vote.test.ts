@@ -1,3 +1,4 @@
+// Covers: domain/accreditation/ pages/secretariat/new-conference/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import type { Client } from "../support/client.js";

@@ -1,3 +1,4 @@
+// Covers: parts/file-drop parts/use-upload.ts features/pasting/ features/text-file/
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";

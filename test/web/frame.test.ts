@@ -1,3 +1,4 @@
+// Covers: clients/web/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { openBreakout, postIdea, readNode } from "../support/breakout.js";

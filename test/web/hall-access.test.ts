@@ -1,3 +1,4 @@
+// Covers: features/hall/ pages/hall/
 import { afterAll, beforeAll, it, expect } from "@jest/globals";
 import { type Plenary, openSitting, loadPlenary } from "./hall-plenary.js";
 import {

@@ -1,3 +1,4 @@
+// Covers: live/ features/hall/ pages/hall/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { type Plenary, openSitting, expectText, loadPlenary, screenText } from "./hall-plenary.js";
 import { describeInBrowser, openEnvironment, type BrowserSession, type TestEnvironment } from "./environment.js";

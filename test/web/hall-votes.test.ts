@@ -1,3 +1,4 @@
+// Covers: features/hall/ pages/hall/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { type DelegateRoundTable, openDelegateRoundTable } from "./delegate-round-table.js";

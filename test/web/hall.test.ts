@@ -1,3 +1,4 @@
+// Covers: features/hall/ pages/hall/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { BrowserContext } from "playwright-core";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";

@@ -1,3 +1,5 @@
+// Covers: domain/joining/ features/joining/ pages/facilitator/joining.tsx pages/hall/taking-part pages/join/
+// Covers: pages/secretariat/joining/ pages/start/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { startRoundTable } from "../support/joining.js";

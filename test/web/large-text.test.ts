@@ -1,3 +1,4 @@
+// Covers: parts/ features/comments/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { step } from "../support/step.js";

@@ -1,3 +1,4 @@
+// Covers: api/ live/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { BrowserContext, Page } from "playwright-core";
 import {

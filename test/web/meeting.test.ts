@@ -1,3 +1,5 @@
+// Covers: server/meeting/ domain/joining/ features/joining/ pages/facilitator/joining.tsx pages/hall/taking-part
+// Covers: pages/join/ pages/start/
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, BrowserContext, Locator, Page } from "playwright-core";

@@ -1,3 +1,4 @@
+// Covers: domain/ballot/ features/chair/ pages/facilitator/ pages/result-sheet/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { buildConference } from "../support/conference.js";

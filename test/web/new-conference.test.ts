@@ -1,3 +1,4 @@
+// Covers: domain/conference-import/ pages/secretariat/new-conference/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { openServer, type OpenServer } from "../support/server.js";

@@ -1,3 +1,4 @@
+// Covers: domain/notices/ features/notices/ features/unread/ pages/lobby/ pages/secretariat/announcements/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { announce } from "../support/notices.js";

@@ -1,3 +1,4 @@
+// Covers: clients/sdk/ features/pasting/
 import { spawnSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { expectSuccess } from "../support/presentation.js";

@@ -1,3 +1,4 @@
+// Covers: live/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { recommendationOf } from "../support/texts.js";

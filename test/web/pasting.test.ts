@@ -1,3 +1,4 @@
+// Covers: domain/recommendation/ features/delegation/place.ts features/pasting/ features/reading/ features/writing/
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";

@@ -1,3 +1,4 @@
+// Covers: domain/personal-data/ pages/own-data/ pages/secretariat/personal-data/
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { expectSuccess } from "../support/presentation.js";

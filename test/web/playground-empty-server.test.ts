@@ -1,3 +1,4 @@
+// Covers: clients/playground/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { runCommand } from "../support/command.js";

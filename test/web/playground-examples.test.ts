@@ -1,3 +1,4 @@
+// Covers: schema/operations/ clients/playground/
 import { describe, expect, it } from "@jest/globals";
 import { fillIn, forgetIds, rememberIds } from "../../clients/playground/known-ids.js";
 import { readRoles } from "../../clients/playground/roles.mjs";

@@ -1,3 +1,4 @@
+// Covers: clients/playground/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { useServer } from "../support/server.js";

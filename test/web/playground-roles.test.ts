@@ -1,3 +1,4 @@
+// Covers: clients/playground/
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { readRoles } from "../../clients/playground/roles.mjs";

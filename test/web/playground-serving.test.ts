@@ -1,3 +1,4 @@
+// Covers: clients/playground/
 import { cpSync, existsSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { request, type IncomingHttpHeaders, type OutgoingHttpHeaders } from "node:http";
 import { connect, createServer } from "node:net";

@@ -1,3 +1,4 @@
+// Covers: clients/playground/
 import { readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import { parse } from "graphql";

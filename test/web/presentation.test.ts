@@ -1,3 +1,4 @@
+// Covers: domain/presentations/ features/presentation/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { participationOf } from "../support/delegations.js";

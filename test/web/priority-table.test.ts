@@ -1,3 +1,4 @@
+// Covers: domain/breakout/ features/priority-table/ pages/hall/breakout- pages/secretariat/priorities/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { openRanking, rankAndReport, readNode } from "../support/breakout.js";

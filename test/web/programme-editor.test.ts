@@ -1,3 +1,4 @@
+// Covers: domain/programme/ features/planning/ features/programme/ pages/programme/ pages/secretariat/programme/
 import { afterAll, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { DemoProgramme, nextMorning } from "./demo-programme.js";

@@ -1,3 +1,4 @@
+// Covers: domain/programme/ features/programme/ pages/programme/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { DemoProgramme } from "./demo-programme.js";
 import {

@@ -1,3 +1,4 @@
+// Covers: domain/quotas.rules.ts
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page, Request } from "playwright-core";
 import { openBallot } from "../support/open-round-table.js";

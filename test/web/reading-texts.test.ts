@@ -1,3 +1,4 @@
+// Covers: features/amendments/ features/drafting/ features/hall/ features/translation/ pages/hall/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { correctWords } from "../support/drafting.js";

@@ -1,3 +1,4 @@
+// Covers: api/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { useServer } from "../support/server.js";

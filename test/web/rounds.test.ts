@@ -1,3 +1,4 @@
+// Covers: domain/ballot/ features/chair/ pages/facilitator/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";

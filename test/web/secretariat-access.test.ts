@@ -1,3 +1,4 @@
+// Covers: style/ features/frame/ pages/secretariat/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import {
   describeInBrowser,

@@ -1,3 +1,4 @@
+// Covers: domain/accreditation/ pages/secretariat/
 import { describe, expect, it } from "@jest/globals";
 import {
   encodingOf,

@@ -1,3 +1,4 @@
+// Covers: domain/accreditation/ pages/secretariat/
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";

@@ -1,3 +1,5 @@
+// Covers: domain/conclusions/ domain/forwarding/ domain/recommendation/ features/text-file/ pages/conclusions/
+// Covers: pages/secretariat/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { expectSuccess } from "../support/presentation.js";

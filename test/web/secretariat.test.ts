@@ -1,3 +1,4 @@
+// Covers: pages/secretariat/
 import { afterAll, beforeAll, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import {

@@ -1,3 +1,4 @@
+// Covers: domain/conference/ domain/conference-import/ pages/secretariat/new-conference/ pages/secretariat/set-up/
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";

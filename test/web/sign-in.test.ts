@@ -1,3 +1,4 @@
+// Covers: domain/identity/ api/ pages/lobby/ pages/sign-in/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import {

@@ -1,3 +1,4 @@
+// Covers: clients/web/
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";

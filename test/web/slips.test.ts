@@ -1,3 +1,5 @@
+// Covers: domain/breakout/ domain/corrigenda/ domain/drafting/ features/corrigenda/ features/corrections/
+// Covers: features/drafting/
 import { afterAll, beforeAll, it } from "@jest/globals";
 import { DraftingRoundTable } from "./drafting-round-table.js";
 import { describeInBrowser, openEnvironment, type TestEnvironment } from "./environment.js";

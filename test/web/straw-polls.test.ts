@@ -1,3 +1,4 @@
+// Covers: domain/straw-polls/ features/straw-poll/
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { expectSuccess } from "../support/presentation.js";

@@ -1,3 +1,5 @@
+// Covers: parts/use-round-table-feed.ts features/programme/ pages/delegate/use-delegate-feed.ts pages/lobby/
+// Covers: pages/secretariat/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import type { Client } from "../support/client.js";

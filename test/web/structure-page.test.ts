@@ -1,3 +1,4 @@
+// Covers: features/drafting-group/ features/structure/ pages/secretariat/enrolment/ pages/secretariat/set-up/
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";

@@ -1,3 +1,4 @@
+// Covers: features/structure/ pages/secretariat/set-up/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";

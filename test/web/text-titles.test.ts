@@ -1,3 +1,4 @@
+// Covers: domain/recommendation/ pages/secretariat/texts/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { DemoRoundTable } from "./demo-round-table.js";
 import { describeInBrowser, openEnvironment, type TestEnvironment } from "./environment.js";

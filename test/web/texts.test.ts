@@ -1,3 +1,4 @@
+// Covers: domain/recommendation/ features/reading/ pages/secretariat/texts/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { step } from "../support/step.js";

@@ -1,3 +1,4 @@
+// Covers: domain/programme/ features/programme/ pages/programme/ pages/secretariat/set-up/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { type DelegateRoundTable, openDelegateRoundTable } from "./delegate-round-table.js";

@@ -1,3 +1,4 @@
+// Covers: domain/ballot/ features/chair/ pages/facilitator/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";

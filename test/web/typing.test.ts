@@ -1,3 +1,4 @@
+// Covers: parts/ features/amendments/ features/comments/ features/delegation/ features/pasting/ pages/delegate/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { step } from "../support/step.js";

@@ -1,3 +1,4 @@
+// Covers: schema/operations/ domain/feed/ live/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";

@@ -1,3 +1,4 @@
+// Covers: server/ clients/web/
 import { describe, expect, it } from "@jest/globals";
 import { waitForLine } from "../support/request-log.js";
 import { openServer, useServer } from "../support/server.js";

@@ -1,3 +1,4 @@
+// Covers: domain/webhooks/ pages/secretariat/webhooks/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";

@@ -1,3 +1,4 @@
+// Covers: features/chair/ pages/facilitator/ pages/secretariat/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

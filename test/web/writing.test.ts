@@ -1,3 +1,4 @@
+// Covers: domain/recommendation/ features/delegation/place.ts features/text-file/ features/writing/
 import { afterAll, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { openRanking, readNode } from "../support/breakout.js";

@@ -1,3 +1,4 @@
+// Covers: platform/auth/
 import { readdirSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";

@@ -1,3 +1,4 @@
+// Covers: platform/database/
 import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Covers: event-log/
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { buildConference } from "../../support/conference.js";
 import { eventually } from "../../support/eventually.js";

@@ -1,3 +1,4 @@
+// Covers: domain/ballot/ domain/comments/ domain/conclusions/ domain/forwarding/ domain/recommendation/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { recountConference } from "../../../src/verification/recount/recount.js";
 import { startApp, type TestApp } from "../../support/app.js";

@@ -1,3 +1,4 @@
+// Covers: domain/structure/
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
 import type { Client } from "../../support/client.js";

@@ -1,3 +1,4 @@
+// Covers: platform/sealing/ domain/ballot/secret/
 import { randomUUID } from "node:crypto";
 import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+// Covers: platform/sealing/ domain/ballot/secret/
 import { describe, expect, it } from "@jest/globals";
 import type { TestBallot } from "./test-ballot.js";
 import { EvidenceReader } from "./evidence-reader.js";

@@ -1,3 +1,4 @@
+// Covers: platform/sealing/ domain/ballot/secret/
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { useServer } from "../../support/server.js";
 import { type Person, signInViewers, type Viewers } from "../../support/viewers.js";

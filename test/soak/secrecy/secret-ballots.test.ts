@@ -1,3 +1,4 @@
+// Covers: platform/sealing/ domain/ballot/secret/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { linesWith } from "../../support/request-log.js";
 import { readSeed } from "../../support/seed.js";

@@ -1,3 +1,4 @@
+// Covers: platform/sealing/ domain/ballot/secret/
 import { randomUUID } from "node:crypto";
 import { request } from "node:http";
 import { beforeAll, describe, expect, it } from "@jest/globals";

@@ -1,3 +1,4 @@
+// Covers: migrations/ verification/ domain/conclusions/ domain/corrigenda/ domain/documents/ features/corrigenda/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { proposeCorrigendum } from "../../support/corrigenda.js";
 import { useServer } from "../../support/server.js";

@@ -1,3 +1,4 @@
+// Covers: migrations/ docs/trust/audit.md verification/ domain/conclusions/ domain/corrigenda/ domain/documents/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { eventually } from "../../support/eventually.js";
 import { docxParagraphs } from "../../support/file-contents.js";

@@ -1,3 +1,4 @@
+// Covers: migrations/ verification/ domain/conclusions/ domain/corrigenda/ domain/documents/
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { canonical } from "../../../src/verification/trail/canonical.js";
