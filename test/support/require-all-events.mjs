@@ -11,7 +11,7 @@ import { isWholeRun } from "./short-suite.mjs";
 export default async function requireAllEvents(config) {
   try {
     const missing = isWholeRun(config) && !config.shard ? await missingEvents() : [];
-    if (missing.length > 0) throw new Error(`No test of npm run test:api caused these events: ${missing.join(", ")}`);
+    if (missing.length > 0) throw new Error(`No test caused these events: ${missing.join(", ")}`);
   } finally {
     await globalTeardown();
   }

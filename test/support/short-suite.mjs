@@ -7,16 +7,18 @@ const MAIN_JOB = ["story/story", "api/regional-decision", "api/comments", "api/b
 /** These are slow, and test what `npm run check` does. */
 const CHECKS = ["contract/import-rules", "contract/released-interfaces"];
 
-const isShort = ({ path, context }) => {
-  const name = relative(join(context.config.rootDir, "test"), path).replaceAll("\\", "/").replace(".test.ts", "");
-  return /^(unit|contract)\//.test(name) ? !CHECKS.includes(name) : MAIN_JOB.includes(name);
-};
+/** `npm run test:api` repeats the main job, because it requires that every type of event has occurred in its own run. */
+function belongsToRun({ path, context: { config } }) {
+  const name = relative(join(config.rootDir, "test"), path).replaceAll("\\", "/").replace(".test.ts", "");
+  const isShort = /^(unit|contract)\//.test(name) && !CHECKS.includes(name);
+  return MAIN_JOB.includes(name) || (config.id === "api" ? !isShort : isShort);
+}
 
 /** Whether the command line chooses no tests of its own. */
 export const isWholeRun = ({ testPathPatterns, testNamePattern, onlyChanged, onlyFailures }) =>
   !testPathPatterns.isSet() && !testNamePattern && !onlyChanged && !onlyFailures;
 
-/** Divides the files between `npm test` and `npm run test:api`, so that each runs in exactly one of them. */
+/** Divides the files between `npm test` and `npm run test:api`. */
 export default class ShortSuite extends Sequencer {
   constructor(options) {
     super(options);
@@ -24,7 +26,6 @@ export default class ShortSuite extends Sequencer {
   }
 
   sort(tests) {
-    const belongs = (test) => isShort(test) !== (test.context.config.id === "api");
-    return super.sort(this.isWholeRun ? tests.filter(belongs) : tests);
+    return super.sort(this.isWholeRun ? tests.filter(belongsToRun) : tests);
   }
 }
