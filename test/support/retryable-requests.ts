@@ -47,14 +47,15 @@ async function changeStructure(send: Send, ids: Values, administrator: Client): 
   const secretariat = await new Client(administrator.url).signIn(accessCode);
   await send(secretariat, "changeConference", { title: `More${PASTED}` });
   await send(secretariat, "changeRules", { title });
-  // Without keys, because no retry can return what has been removed.
-  await send(secretariat, "createRegion", { idempotencyKey: undefined }, "region { id }");
-  await send(secretariat, "createRoundTable", { idempotencyKey: undefined }, "roundTable { id }");
+  // For what is removed later, because no retry could return it.
+  const noKey = { idempotencyKey: undefined };
+  await send(secretariat, "createRegion", noKey, "region { id }");
+  await send(secretariat, "createRoundTable", noKey, "roundTable { id }");
   for (const mutation of ["removeRoundTable", "removeRegion"]) await send(secretariat, mutation);
   await send(secretariat, "createRegion", { name: PASTED }, "region { id }");
   ids["delegationId"] = (await send(secretariat, "addDelegations", {}, "delegations { id }")).delegations[0].id;
   await send(secretariat, "createRoundTable", { title }, "roundTable { id }");
-  await send(secretariat, "addAgendaItem", { idempotencyKey: undefined }, "agendaItem { id }");
+  await send(secretariat, "addAgendaItem", noKey, "agendaItem { id }");
   await send(secretariat, "removeAgendaItem");
   await send(secretariat, "addAgendaItem", { title }, "agendaItem { id }");
   await send(secretariat, "addStaff", { name: PASTED }, "participation { id }");
@@ -64,7 +65,9 @@ async function changeStructure(send: Send, ids: Values, administrator: Client): 
   await send(secretariat, "reopenConference", { reason: PASTED });
   await send(secretariat, "reopenRoundTable", { reason: PASTED });
   await send(secretariat, "changeSeats");
-  await send(secretariat, "withdrawDelegation");
+  const guest = { ...noKey, delegations: [{ organisation: "Guests" }] };
+  const { delegations } = await send(secretariat, "addDelegations", guest, "delegations { id }");
+  await send(secretariat, "withdrawDelegation", { delegationId: delegations[0].id });
 }
 
 async function openSitting(send: Send, administrator: Client) {
