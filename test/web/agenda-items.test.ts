@@ -81,7 +81,7 @@ describeInBrowser("going through the agenda", () => {
     await expectText(page.getByRole("main"), "The round table discusses item 1.");
     await expectText(next, "Go to item 3");
     await next.click();
-    await expectText(next, "Finish item 3");
+    await expectText(next, "Ask for ideas");
     await page.getByRole("button", { name: "Undo" }).click();
     await expectText(next, "Vote on the text");
 
@@ -121,8 +121,7 @@ describeInBrowser("going through the agenda", () => {
 
     await act("closeAgendaItem", 2);
     await act("takeUpAgendaItem", 3);
-    await expectText(next, "Finish item 3");
-    await next.getByRole("button").click();
+    await next.getByRole("button", { name: "Finish item 3" }).click();
     await expectText(next, "Close the sitting");
     expect((await items()).filter(({ state }) => state !== "CLOSED")).toEqual([]);
   });

@@ -59,7 +59,7 @@ describeInBrowser("the hall screen with a bad connection", () => {
     const { page } = hall;
     await page.route("**/assets/hall-*.fr.json", (route) => route.abort(), { times: 1 });
     await Promise.all([
-      page.waitForEvent("requestfailed", (request) => request.url().includes("hall.fr")),
+      page.waitForEvent("requestfailed", (request) => request.url().includes(".fr.json")),
       page.reload(),
     ]);
     await expectText(page, /Adopted[^]*Yes/);

@@ -14,11 +14,11 @@ import { operationOf } from "./requests.js";
 
 /** Requests and gzipped KB, a fifth above the figures in docs/reference/performance.md. */
 const LIMITS = {
-  "sign-in": { "scripts and messages": [0, 0], "styles, fonts and pictures": [0, 0] },
-  delegate: { "scripts and messages": [0, 0], "styles, fonts and pictures": [0, 0] },
-  facilitator: { "scripts and messages": [0, 0], "styles, fonts and pictures": [0, 0] },
-  hall: { "scripts and messages": [0, 0], "styles, fonts and pictures": [0, 0] },
-  secretariat: { "scripts and messages": [0, 0], "styles, fonts and pictures": [0, 0] },
+  "sign-in": { "scripts and messages": [8, 98], "styles, fonts and pictures": [5, 7] },
+  delegate: { "scripts and messages": [16, 214], "styles, fonts and pictures": [8, 20] },
+  facilitator: { "scripts and messages": [22, 298], "styles, fonts and pictures": [16, 179] },
+  hall: { "scripts and messages": [30, 194], "styles, fonts and pictures": [12, 169] },
+  secretariat: { "scripts and messages": [40, 379], "styles, fonts and pictures": [22, 182] },
 };
 
 describeInBrowser("what pages download", () => {
