@@ -4,13 +4,10 @@ import Sequencer from "@jest/test-sequencer";
 /** The main job through the real server: a region meets, comments and votes live, and the plenary endorses the result. */
 const MAIN_JOB = ["story/story", "api/regional-decision", "api/comments", "api/ballots", "api/resuming"];
 
-/** These are slow, and test what `npm run check` does. */
-const CHECKS = ["contract/import-rules", "contract/released-interfaces"];
-
 /** `npm run test:api` repeats the main job, because it requires that every type of event has occurred in its own run. */
 function belongsToRun({ path, context: { config } }) {
   const name = relative(join(config.rootDir, "test"), path).replaceAll("\\", "/").replace(".test.ts", "");
-  const isShort = /^(unit|contract)\//.test(name) && !CHECKS.includes(name);
+  const isShort = /^(unit|contract)\//.test(name);
   return MAIN_JOB.includes(name) || (config.id === "api" ? !isShort : isShort);
 }
 

@@ -210,7 +210,7 @@ describe("messages for values of the API", () => {
     const known = new Set(
       readFileSync(join(packageRoot(), "docs/reference/errors.md"), "utf8").match(/\b[A-Z_]{5,}\b/g),
     );
-    const ours = ["TOO_LARGE", "UNANSWERED", "UNKNOWN"];
+    const ours = ["TOO_LARGE", "UNANSWERED", "UNKNOWN", "VALUE_INVALID"]; // the last is a reason that forms name
     const codes = Object.keys(english).flatMap((key) => /^refusal\.([A-Z_]+)$/.exec(key)?.[1] ?? []);
     expect(codes.filter((code) => !known.has(code) && !ours.includes(code))).toEqual([]);
     for (const [kind, type] of Object.entries(KINDS)) {
