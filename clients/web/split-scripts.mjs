@@ -5,7 +5,7 @@
 export const codeSplitting = {
   includeDependenciesRecursively: false,
   groups: [
-    // The entry awaits its messages, and some browsers cannot import from a script that has done so.
+    // What the sign-in needs is on every page. The entry stays apart, because it awaits its messages.
     { name: "shell", tags: ["$initial"], test: (id) => !/(main\.tsx|\.html|\.css)$/.test(id) },
     { name: sharedScriptOf, debugName: "shared" },
   ],

@@ -74,6 +74,12 @@ describeInBrowser("the delegate page: voting", () => {
     await choose(page, "FOR");
     await send(page);
     await waitForRecordedVote(page, "FOR");
+
+    await roundTable.cancelBallot(ballotId!);
+    await openBallot({ mode: "CONSENSUS" });
+    await page.locator(".consensus-answer > .button").waitFor();
+    await page.evaluate("scrollTo(0, 0)");
+    expect(await bottomOf(".consensus-answer")).toBeLessThan((await page.locator(".seat-tabs").boundingBox())!.y);
     await context.close();
   });
 

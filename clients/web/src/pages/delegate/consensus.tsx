@@ -33,7 +33,7 @@ export function Consensus({ ballot, viewer }: { readonly ballot: Ballot; readonl
   if (isOver && !isConfirming)
     return hasObjected && <p className="notice is-good">{t("delegate.consensus.recorded")}</p>;
   return (
-    <div className="stack">
+    <div className="stack consensus-answer">
       <p>{t(ballot.motion ? "delegate.consensus.motion" : "delegate.consensus.words")}</p>
       {why && <p className="notice is-warning">{t(why)}</p>}
       {!why && !isConfirming && (
