@@ -46,7 +46,9 @@ it.each([
     };
     const seen = new Set<string>();
     let chosen: string | null = null;
-    for (let turn = 0; turn < TURNS; turn += 1) {
+    const missing = () => expected.filter((step) => !seen.has(step));
+    // Each change of the steps leads the walk elsewhere, so it goes on until it has met what it is for.
+    for (let turn = 0; turn < (missing().length > 0 ? 3 * TURNS : TURNS); turn += 1) {
       const page = await readChairsPage(walk, chosen);
       if (page.roundTable.state === "CLOSED") break;
       const answered = walk.random.maybe(0.5) && (await answerWhatIsAsked(walk, page));
@@ -60,7 +62,7 @@ it.each([
         [chosen, walk.draftId] = [walk.random.pick<any>(page.roundTable.agendaItems).id, null];
     }
     // Another seed need not reach them.
-    if (!process.env.TEST_SEED) expect([...seen]).toEqual(expect.arrayContaining(expected));
+    if (!process.env.TEST_SEED) expect(missing()).toEqual([]);
   },
   600_000,
 );
@@ -76,7 +78,7 @@ function chooseStep(walk: Walk, page: ChairsPage): Offered {
   const others = [...beside, ...otherSteps(page)].filter(
     ({ name }) => !name.startsWith("end") || walk.random.maybe(0.2),
   );
-  const isIdle = next.obstacle || next.name === "finishItem";
+  const isIdle = next.obstacle || next.name === "finishItem" || next.name === "askForIdeas";
   return others.length > 0 && walk.random.maybe(isIdle ? 0.6 : 0.15) ? walk.random.pick(others) : next;
 }
 
