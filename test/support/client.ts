@@ -46,9 +46,17 @@ export class Client {
     return this;
   }
 
+  get isRenewalDue(): boolean {
+    return this.renewal !== null && performance.now() > this.renewal.dueAt;
+  }
+
+  renew(): Promise<this> {
+    return this.signIn(this.renewal!.accessCode);
+  }
+
   /** Sends any document over HTTP. */
   async send(query: string, variables: object = {}, operationName?: string): Promise<GraphQLResponse> {
-    if (this.renewal && performance.now() > this.renewal.dueAt) await this.signIn(this.renewal.accessCode);
+    if (this.isRenewalDue) await this.renew();
     const response = await fetch(this.url, {
       method: "POST",
       headers: {

@@ -43,6 +43,7 @@ export async function openScene(server: TestServer): Promise<Scene> {
 
 /** Sends an operation and returns its refusal. */
 export async function send(client: Client, query: string, variables: object = {}): Promise<string> {
+  if (client.isRenewalDue) await client.renew();
   const headers = { ...bearer(client.token), "x-forwarded-for": client.address! };
   return refusalIn(await post(client, JSON.stringify({ query, variables }), headers));
 }
