@@ -35,10 +35,10 @@ const EXCEPTIONS = {
   /** Some only because they find nothing to change. */
   accepted: names(`
     acceptCredentials addDelegate answerPoll appoint appointCredentialsOfficer arrangeBilateralMeetings
-    changeBreakout changeDelegateFunction checkIn correctName createApiToken createCalendar createPrivateDraft
+    changeDelegateFunction checkIn correctName createApiToken createCalendar createPrivateDraft
     deleteCalendar discardPrivateDraft dismissCredentialsOfficer endFocus enrolDelegates hideQuestion
-    issueAccessCode issueAccessCodes markCommentsRead markIdeasRead markQuestionAnswered moveIdea openBreakout
-    openConsultation openHallScreen openPoll openQuestions openSpeakersList preparePoll reissueAccessCode
+    issueAccessCode issueAccessCodes markCommentsRead markIdeasRead markQuestionAnswered moveIdea
+    openConsultation openHallScreen openPoll openQuestions preparePoll reissueAccessCode
     removeEmblem reopenAgendaItem reopenAnswer reopenComment reopenQuestion requestBilateralMeeting
     requestTranslation restoreVotingRights revisePrivateDraft revokeAccessCodes revokeEarlierAccessCodes
     saveAnswerPart saveSummaryNote setContact setExternalId setMachineTranslation setOrganisationName
@@ -241,7 +241,6 @@ async function buildScene() {
     arrangeConclusions: { ...arrangement, expectedVersion: 1, preamble: [{ locale: "EN", text: "We parted." }] },
     callTheRoll: validInput("callAttendance", ids),
     cancelRoundTable: unopened,
-    changeBreakout: { question: undefined, locale: undefined },
     confirmAnnulment: disputed,
     createPriorityRow: { roundTableId: plenary.id },
     createWebhook: { url: server.url },
@@ -252,9 +251,9 @@ async function buildScene() {
     markParagraph: { expectedVersion: 1 },
     moveRecommendation: { ...plain, agendaItemId: otherItem.id },
     openBallot: { amendmentId: ids.amendmentId },
-    openBreakout: { question: undefined },
+    openBreakout: { agendaItemId: plenary.agendaItemId },
     openRoundTable: unopened,
-    openSpeakersList: { seconds: undefined },
+    openSpeakersList: { agendaItemId: plenary.agendaItemId },
     proposeCorrigendum: { recommendationId: plenary.recommendationId, locale: "FR" },
     proposeDraft: { recommendationId: await create(head, "draftRecommendation", draft, "recommendation") },
     proposePrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft"), expectedVersion: 1 },

@@ -75,8 +75,10 @@ let scene: Scene;
 beforeAll(async () => {
   scene = await openScene(server);
 });
+// This also renews their tokens, which some cases send without the client.
 afterEach(async () => {
-  expect((await scene.head.send("{ viewer { __typename } }")).data).toEqual({ viewer: { __typename: "Viewer" } });
+  for (const client of [scene.head, scene.secretariat, scene.administrator])
+    expect((await client.send("{ viewer { __typename } }")).data).toEqual({ viewer: { __typename: "Viewer" } });
 });
 
 function caseOf({ section, what }: Limit): Case | undefined {

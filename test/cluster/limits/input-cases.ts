@@ -101,6 +101,7 @@ const EXCEPTIONS: Readonly<Record<string, (scene: Scene) => Prepared | Promise<P
     sender: head,
     consultationId: await openConsultation(secretariat, conference.id),
   }),
+  setAgendaItemSources: () => ({ themeIds: [] }),
   startRoundTable: ({ administrator }) => ({ sender: administrator }),
 };
 
