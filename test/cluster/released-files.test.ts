@@ -14,6 +14,9 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const git = (...args: string[]): string => execFileSync("git", args, { cwd: packageRoot(), encoding: "utf8" });
 
+/** Most files are the same in several releases. */
+const imported = new Set<string>();
+
 describe.each(RELEASES)("the files of release %s", (version) => {
   it("include an exported audit trail that verifies without a database, but not after a change", async () => {
     const verify = (file: string) =>
@@ -36,10 +39,12 @@ describe.each(RELEASES)("the files of release %s", (version) => {
       // Without a match, git grep fails.
       for (const name of names.trim().split("\n")) {
         const [file, text] = [join(folder, "conference.json"), git("show", name)];
+        if (imported.has(text)) continue;
         writeFileSync(file, text);
         const result = await runCommand({ databaseUrl: database.url, keyDir: join(folder, "keys") }, "import", [file]);
         const loaded = `${JSON.parse(text).conference.title}, was loaded`;
         expect(result).toMatchObject({ code: 0, err: expect.stringContaining(loaded) });
+        imported.add(text);
       }
     } finally {
       await database.drop();

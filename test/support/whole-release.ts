@@ -1,0 +1,79 @@
+import { expect } from "@jest/globals";
+import { encodeCursor, parseCursor } from "../../src/event-log/cursor.js";
+import { Client } from "./client.js";
+import { runCommand } from "./command.js";
+import { eventually } from "./eventually.js";
+import { Follower } from "./follower.js";
+import { eventsInLog, firstDifference, type ReceivedEvent } from "./received-events.js";
+import { ballotCountOf, isAtLeast, readReleaseFile, type RestoredRelease } from "./releases.js";
+import { freePort, startServer } from "./server-process.js";
+
+const CURSOR = "query C($id: ID!) { roundTable(id: $id) { liveCursor } }";
+
+/** The current code gives the responses that the release gave, delivers its events, and confirms its results and its audit trail. */
+export async function expectWhole(version: string, release: RestoredRelease): Promise<void> {
+  const contents: { query: string; variables: Record<string, unknown>; data: any }[] = JSON.parse(
+    readReleaseFile(version, "contents.json"),
+  );
+  const roundTableId: string = contents[0]!.data.conferences.edges[0].node.roundTables[0].id;
+  // The table has a placeholder for an erased comment. Subscribers get no text.
+  const storedEvents = (await eventsInLog(release.databaseUrl, roundTableId)).map((event) =>
+    event.about === "[erased]" ? { ...event, about: null } : event,
+  );
+  const server = await startServer({
+    NODE_ENV: "production",
+    DATABASE_URL: release.databaseUrl,
+    KEY_DIR: release.keyDir,
+    PORT: String(await freePort()),
+  });
+  try {
+    const token = await new Client(server.url).accessToken(release.accessCodes["Chair"]!);
+    for (const { query, variables, data } of contents) {
+      const response = await new Client(server.url, token).send(query, variables);
+      expect(response.errors).toBeUndefined();
+      expect(withSortedDelegations(response.data)).toEqual(withSortedDelegations(data));
+    }
+    expect(storedEvents.map(({ kind }) => kind)).toContain("COMMENT_POSTED");
+    expect(
+      firstDifference(await replay(server.url, token, roundTableId, storedEvents.length), storedEvents),
+    ).toBeNull();
+    server.signal("SIGTERM");
+    expect(await server.exited).toBe(0);
+  } finally {
+    server.signal("SIGKILL");
+    await server.exited;
+  }
+
+  expect(await runCommand(release, "recount", [])).toMatchObject({
+    code: 0,
+    out: expect.stringContaining(`${ballotCountOf(version)} ballots`),
+  });
+  const audit = await runCommand(release, "audit", ["verify"]);
+  expect(audit).toMatchObject({ code: 0, out: expect.stringContaining("RIVERS/1") });
+  if (isAtLeast(version, "0.4.0")) expect(audit.out).not.toContain("not proved");
+  else expect(audit.out).toMatch(/RIVERS\/1.*kinds and levels are not proved/s);
+}
+
+/** Release 0.0.1 lists delegations and their votes by country code, and later ones by name. */
+function withSortedDelegations(data: unknown): unknown {
+  const idOf = (item: any): string => (item.delegation ?? item).id;
+  return JSON.parse(JSON.stringify(data), (key, value) =>
+    value && ["delegations", "votes"].includes(key)
+      ? value.toSorted((one: any, other: any) => idOf(one).localeCompare(idOf(other)))
+      : value,
+  );
+}
+
+/** Returns the first events of a round table, as a subscriber receives them. */
+async function replay(url: string, token: string, topicId: string, count: number): Promise<ReceivedEvent[]> {
+  const { liveCursor } = (await new Client(url, token).send(CURSOR, { id: topicId })).data.roundTable;
+  const start = encodeCursor({ topicId, epoch: parseCursor(liveCursor)!.epoch, seq: 0, mark: 0 });
+  const follower = new Follower(() => url, token, topicId, start);
+  try {
+    await eventually(() => follower.events.length >= count || follower.errorCode !== null, 60_000, "the stored events");
+  } finally {
+    follower.stop();
+  }
+  expect(follower.errorCode).toBeNull();
+  return follower.events.slice(0, count);
+}
