@@ -5,6 +5,7 @@ export default {
   ...shortSuite,
   id: "api",
   reporters: ["default"],
+  maxWorkers: shortSuite.maxWorkers + 1, // these tests often wait
   globalSetup: "<rootDir>/test/support/long-suite-setup.mjs",
   globalTeardown: "<rootDir>/test/support/require-all-events.mjs",
 };
