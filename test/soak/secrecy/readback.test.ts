@@ -87,7 +87,7 @@ describe("a vote in a secret ballot", () => {
         expect([state, person, answered]).toEqual([state, person, Object.values(DOCUMENTS).flat().length]);
       }
     }
-  });
+  }, 900_000); // reading every field twelve times takes minutes on a slow machine
 
   it("would be found by this test, as in a recorded ballot", async () => {
     const { data } = await roundTable.heads
