@@ -1,0 +1,77 @@
+import type { GraphQLResolveInfo } from "graphql";
+import { Arg, Ctx, ID, Resolver, Subscription } from "type-graphql";
+import { LiveQuerySource, type LiveQueryTerms } from "../../event-log/live-queries/source.js";
+import type { Context } from "../../platform/graphql/context.js";
+import { guard } from "../../platform/graphql/policy.js";
+import { shareable } from "../../platform/graphql/sharing.js";
+import { isUuid } from "../../platform/kernel/ids.js";
+import { viewerOf } from "../identity/viewer.policy.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
+import { attributesAt, signedInOrCohort, viewerRoleIn } from "../round-table/admission.policy.js";
+import { RoundTable } from "../round-table/round-table.entity.js";
+import { roundTableById } from "../round-table/round-table.loaders.js";
+import { FeedService, nothingToSubscribeTo } from "./feed.service.js";
+import { changeRuleFor } from "./text-changes.js";
+
+interface Start {
+  readonly args: { readonly id: string };
+  readonly context: Context;
+  readonly info: GraphQLResolveInfo;
+}
+
+@Resolver()
+export class LiveQueriesResolver {
+  @guard(signedInOrCohort)
+  @shareable
+  @Subscription(() => RoundTable, {
+    description:
+      "The selected fields of a round table, at once and again whenever they change: agenda, presence, speakers, ideas, priorities, polls, texts, comments, ballots, motions and tallies. At most five results a second are sent, and a slow client receives only the newest. Fails with BAD_USER_INPUT if a field cannot be live, such as `myVote`; the message says what to use instead. Fails with NOT_FOUND if the viewer is not admitted, and ends with REVOKED when the admission ends.",
+    subscribe: ({ args, context, info }: Start) => {
+      const objectId = args.id.toLowerCase();
+      return follow(context, objectId, { objectId, info, changeRule: () => () => true });
+    },
+  })
+  async liveRoundTable(
+    @Arg("id", () => ID, { description: "The round table." }) id: string,
+    @Ctx() context: Context,
+  ): Promise<RoundTable> {
+    if (!(await viewerRoleIn(context, id.toLowerCase()))) throw nothingToSubscribeTo();
+    return (await context.load(roundTableById, id.toLowerCase()))!;
+  }
+
+  @guard(signedInOrCohort)
+  @shareable
+  @Subscription(() => Recommendation, {
+    description:
+      "The selected fields of a recommendation, at once and again whenever they change. A slow client receives only the newest result. Fields that `liveRoundTable` refuses can take 30 seconds to change. Fails with BAD_USER_INPUT if a field depends on the viewer, such as `unreadCommentCount`, and with NOT_FOUND if the query `recommendation` would return null, also when the text is removed later. Ends with REVOKED when the admission ends.",
+    subscribe: async ({ args, context, info }: Start) => {
+      const { id, roundTableId } = await requireText(args.id, context);
+      return follow(context, roundTableId, { objectId: id, info, changeRule: changeRuleFor(id) });
+    },
+  })
+  async liveRecommendation(
+    @Arg("id", () => ID, { description: "The recommendation." }) id: string,
+    @Ctx() context: Context,
+  ): Promise<Recommendation> {
+    const text = await requireText(id, context);
+    if (!(await viewerRoleIn(context, text.roundTableId))) throw nothingToSubscribeTo();
+    return text;
+  }
+}
+
+async function follow(
+  context: Context,
+  roundTableId: string,
+  terms: Omit<LiveQueryTerms, "grant" | "attributesOf">,
+): Promise<LiveQuerySource> {
+  const grant = await context.services.get(FeedService).grantAfter(viewerOf(context), roundTableId, null);
+  if (!grant) throw nothingToSubscribeTo();
+  return new LiveQuerySource({ ...terms, grant, attributesOf: (viewer) => attributesAt(viewer, roundTableId) });
+}
+
+async function requireText(id: string, context: Context): Promise<Recommendation> {
+  const text = isUuid(id) ? await context.load(shownRecommendationById, id.toLowerCase()) : null;
+  if (!text) throw nothingToSubscribeTo();
+  return text;
+}
