@@ -17,16 +17,7 @@ import { admissionOf, attributesAt, viewerRoleIn } from "../round-table/admissio
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { Ballot } from "./ballot.entity.js";
-import {
-  allBallotsOf,
-  ballotById,
-  ballotsOf,
-  countsIn,
-  decisionOf,
-  ownVote,
-  voteJustCast,
-  votesOf,
-} from "./ballot.loaders.js";
+import { ballotById, ballotsOf, countsIn, decisionOf, ownVote, voteJustCast, votesOf } from "./ballot.loaders.js";
 import * as policy from "./ballot.policy.js";
 import { provenRoll } from "./eligible-delegation.loaders.js";
 import { DecisionProofObject } from "./proof.types.js";
@@ -275,32 +266,5 @@ export class VoteResolver {
   @FieldResolver(() => Delegation, { description: "The delegation that voted." })
   async delegation(@Root() vote: Vote, @Ctx() context: Context): Promise<Delegation> {
     return (await context.load(delegationById, vote.delegationId))!;
-  }
-}
-
-@Resolver(() => Recommendation)
-export class RecommendationBallotsResolver {
-  @shareable
-  @FieldResolver(() => [Ballot], { description: "Ballots on the recommendation and on its amendments, oldest first." })
-  ballots(
-    @Root() recommendation: Recommendation,
-    @Arg("withMotions", () => Boolean, {
-      defaultValue: false,
-      description: "Whether to add the ballots on motions. `Ballot.motion` tells them from the others.",
-    })
-    withMotions: boolean,
-    @Ctx() context: Context,
-  ): Promise<Ballot[]> {
-    return context.load(withMotions ? allBallotsOf : ballotsOf, recommendation.id);
-  }
-}
-
-@Resolver(() => Amendment)
-export class AmendmentBallotsResolver {
-  @shareable
-  @FieldResolver(() => [Ballot], { description: "Ballots on the amendment, oldest first." })
-  async ballots(@Root() amendment: Amendment, @Ctx() context: Context): Promise<Ballot[]> {
-    const all = await context.load(ballotsOf, amendment.recommendationId);
-    return all.filter(({ amendmentId }) => amendmentId === amendment.id);
   }
 }

@@ -2,13 +2,8 @@ import type { DomainModule } from "../domain-module.js";
 import { BallotClosingService } from "./ballot-closing.service.js";
 import { BallotOpeningService } from "./ballot-opening.service.js";
 import { Ballot } from "./ballot.entity.js";
-import {
-  AmendmentBallotsResolver,
-  BallotResolver,
-  DecisionResolver,
-  RecommendationBallotsResolver,
-  VoteResolver,
-} from "./ballot.fields.js";
+import { BallotResolver, DecisionResolver, VoteResolver } from "./ballot.fields.js";
+import { AmendmentBallotsResolver, RecommendationBallotsResolver } from "./text-ballots.fields.js";
 import { ConferenceBallotsResolver, RoundTableBallotsResolver } from "./ballot-list.fields.js";
 import { BallotScheduleMutations } from "./ballot-schedule.mutations.js";
 import { BallotMutations } from "./ballot.mutations.js";

@@ -40,6 +40,7 @@ import {
   AgendaItemRecommendationsResolver,
   RecommendationResolver,
   RecommendationVersionResolver,
+  RoundTableRecommendationsResolver,
 } from "./recommendation.fields.js";
 import { RecommendationMutations } from "./recommendation.mutations.js";
 import { RecommendationService } from "./recommendation.service.js";
@@ -122,6 +123,7 @@ export const recommendationModule: DomainModule = {
       new RecommendationSponsorsResolver(),
       new SponsorshipResolver(),
       new AgendaItemRecommendationsResolver(),
+      new RoundTableRecommendationsResolver(),
       new ReferenceResolver(new ReferenceService(transactions)),
       new ProposeAmendmentMutations(new AmendmentProposalService(transactions)),
       new AmendmentChangesResolver(),

@@ -12,10 +12,16 @@ import { QUOTAS } from "../quotas.rules.js";
 import { attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { agendaItemById, roundTableById } from "../round-table/round-table.loaders.js";
-import { RoundTableKind } from "../round-table/round-table.entity.js";
+import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { RecommendationFilter } from "./recommendation-list.fields.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
-import { shownRecommendationById, recommendationsOfItem, textsOf, versionsOf } from "./recommendation.loaders.js";
+import {
+  shownRecommendationById,
+  recommendationsAt,
+  recommendationsOfItem,
+  textsOf,
+  versionsOf,
+} from "./recommendation.loaders.js";
 import { Conformity, type RecommendationText, RecommendationVersion } from "./recommendation-version.entity.js";
 
 @ObjectType({ description: "A text in one language." })
@@ -66,6 +72,28 @@ export class RecommendationResolver {
     locale: Locale | null,
   ): string {
     return textIn(locale, recommendation.title, recommendation.titleTranslations);
+  }
+
+  @shareable
+  @FieldResolver(() => String, {
+    description:
+      "The text of the current version in the given language, or in its original language if there is no complete translation. Like `title`, it is without corrigenda; `currentVersion.correctedParagraphs` has them.",
+  })
+  async text(
+    @Root() recommendation: Recommendation,
+    @Arg("locale", () => Locale, { nullable: true, description: "The language; the original language if omitted." })
+    locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<string> {
+    const { id, originalLocale } = await this.currentVersion(recommendation, context);
+    const texts = await context.load(textsOf, id);
+    return (texts.find((text) => text.locale === locale) ?? texts.find((text) => text.locale === originalLocale)!).text;
+  }
+
+  @shareable
+  @FieldResolver(() => RoundTable, { description: "The round table that considers it." })
+  async roundTable(@Root() recommendation: Recommendation, @Ctx() context: Context): Promise<RoundTable> {
+    return (await context.load(roundTableById, recommendation.roundTableId))!;
   }
 
   @shareable
@@ -152,13 +180,43 @@ export class AgendaItemRecommendationsResolver {
     @Ctx() context: Context,
     @Info() info: GraphQLResolveInfo,
   ): Promise<Recommendation[]> {
-    if (!filterBy?.state) return context.load(recommendationsOfItem, item.id);
-    context.rows.charge(filterBy.state.length, info); // a long filter costs time even if it matches nothing
-    const states = new Set(filterBy.state);
-    const roundTable = await context.load(roundTableById, item.roundTableId);
-    const all = await context.load(recommendationsOfItem, item.id);
-    return all.filter(({ state }) => states.has(shownState(state, roundTable!.kind)));
+    return applyFilter(await context.load(recommendationsOfItem, item.id), filterBy, context, info);
   }
+}
+
+@Resolver(() => RoundTable)
+export class RoundTableRecommendationsResolver {
+  @shareable
+  @FieldResolver(() => [Recommendation], {
+    description: `The recommendations under all its agenda items, in the order of their symbols; at most ${QUOTAS.textsWithForwarded}.`,
+  })
+  async recommendations(
+    @Root() roundTable: RoundTable,
+    @Arg("filterBy", () => RecommendationFilter, {
+      nullable: true,
+      description: "Which recommendations to return; all if omitted.",
+    })
+    filterBy: RecommendationFilter | null,
+    @Ctx() context: Context,
+    @Info() info: GraphQLResolveInfo,
+  ): Promise<Recommendation[]> {
+    return applyFilter(await context.load(recommendationsAt, roundTable.id), filterBy, context, info);
+  }
+}
+
+/** Filters recommendations of one round table. */
+async function applyFilter(
+  all: Recommendation[],
+  filter: RecommendationFilter | null,
+  context: Context,
+  info: GraphQLResolveInfo,
+): Promise<Recommendation[]> {
+  if (!filter?.state) return all;
+  context.rows.charge(filter.state.length, info); // a long filter costs time even if it matches nothing
+  if (!all[0]) return all;
+  const states = new Set(filter.state);
+  const roundTable = (await context.load(roundTableById, all[0].roundTableId))!;
+  return all.filter(({ state }) => states.has(shownState(state, roundTable.kind)));
 }
 
 function shownState(stored: RecommendationState, kind: RoundTableKind): RecommendationState {

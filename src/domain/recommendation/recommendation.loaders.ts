@@ -20,6 +20,11 @@ export const recommendationsOfItem = rowsBy(Recommendation, "agendaItemId", {
   orderBy: "number",
 });
 
+export const recommendationsAt = rowsBy(Recommendation, "roundTableId", {
+  where: "removed_at IS NULL",
+  orderBy: "number",
+});
+
 export const versionById = rowBy(RecommendationVersion, "id");
 
 /** Returns all versions of each recommendation, oldest first. */

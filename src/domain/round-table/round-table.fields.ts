@@ -14,7 +14,7 @@ import { Region } from "../conference/region.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { admissionOf, attributesAt, viewerRoleIn } from "./admission.policy.js";
 import { AdmissionObject } from "./admission.types.js";
-import { AgendaItem } from "./agenda-item.entity.js";
+import { AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { RoundTable } from "./round-table.entity.js";
 import * as load from "./round-table.loaders.js";
@@ -121,6 +121,16 @@ export class RoundTableResolver {
   @FieldResolver(() => [AgendaItem], { description: "The agenda items in order." })
   agendaItems(@Root() roundTable: RoundTable, @Ctx() context: Context): Promise<AgendaItem[]> {
     return context.load(load.agendaOf, roundTable.id);
+  }
+
+  @shareable
+  @FieldResolver(() => AgendaItem, {
+    nullable: true,
+    description: "The agenda item that is UNDER_DISCUSSION; null if there is none.",
+  })
+  async currentAgendaItem(@Root() roundTable: RoundTable, @Ctx() context: Context): Promise<AgendaItem | null> {
+    const agenda = await context.load(load.agendaOf, roundTable.id);
+    return agenda.find(({ state }) => state === AgendaItemState.UNDER_DISCUSSION) ?? null;
   }
 
   @FieldResolver(() => AdmissionObject, { description: "The viewer's own admission to this round table." })

@@ -1,5 +1,6 @@
-import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
+import { Arg, Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
+import { languageTag, Locale } from "../../../platform/graphql/locale.js";
 import { guard } from "../../../platform/graphql/policy.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Conference } from "../conference.entity.js";
@@ -16,6 +17,17 @@ import { VotingRightRecord } from "./voting-right-record.entity.js";
 
 @Resolver(() => Delegation)
 export class DelegationResolver {
+  @shareable
+  @FieldResolver(() => String, {
+    description: "The name of its country in the given language, or that of its organisation, which has only one.",
+  })
+  name(
+    @Root() { countryNames, organisation }: Delegation,
+    @Arg("locale", () => Locale, { defaultValue: Locale.EN, description: "The language of the name." }) locale: Locale,
+  ): string {
+    return organisation ?? countryNames![languageTag(locale)]!;
+  }
+
   @shareable
   @FieldResolver(() => Country, {
     nullable: true,
