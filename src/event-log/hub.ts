@@ -84,6 +84,28 @@ export class Hub implements SubscriberHost {
     return new Subscriber(grant, selector, sink, control, this);
   }
 
+  /**
+   * Reports each event after `head` to the server's own code, whoever may see it, until the returned function is called.
+   * Null means that events were missed or the database was restored: read the head again, and observe from there.
+   */
+  observe(head: TopicHead, onEvent: (event: LiveEvent | null) => void): () => void {
+    const known = this.topics.get(head.topicId);
+    if (known && head.epoch < known.epoch) {
+      onEvent(null);
+      return () => undefined;
+    }
+    const topic = this.watch(head);
+    const observer = (event: LiveEvent | null): void => {
+      if (!event || event.seq > head.head) onEvent(event);
+    };
+    topic.observers.add(observer);
+    if (topic.head > head.head) for (const event of topic.eventsAfter(head.head, Infinity) ?? [null]) onEvent(event);
+    return () => {
+      topic.observers.delete(observer);
+      this.forgetIfUnused(topic);
+    };
+  }
+
   /** Returns the accounts that have a subscription to one of the topics. */
   subscribersOf(topicIds: readonly string[]): Set<string> {
     const found = [...this.subscribers].filter(({ topicId }) => topicIds.includes(topicId));
@@ -138,11 +160,7 @@ export class Hub implements SubscriberHost {
     this.subscribers.delete(subscriber);
     this.counters.subscribers = this.subscribers.size;
     this.leaveCohort(subscriber);
-    const topic = this.topics.get(subscriber.topicId);
-    if (!topic || topic !== subscriber.cohort.options.topic || topic.cohorts.size > 0) return;
-    this.topics.delete(topic.topicId);
-    this.counters.topics = this.topics.size;
-    this.transport.unfollow(topic.topicId);
+    this.forgetIfUnused(subscriber.cohort.options.topic);
   }
 
   /** Reads a page of events that are no longer in memory. Retries after database errors. */
@@ -192,6 +210,13 @@ export class Hub implements SubscriberHost {
     return topic;
   }
 
+  private forgetIfUnused(topic: WatchedTopic): void {
+    if (this.topics.get(topic.topicId) !== topic || topic.cohorts.size > 0 || topic.observers.size > 0) return;
+    this.topics.delete(topic.topicId);
+    this.counters.topics = this.topics.size;
+    this.transport.unfollow(topic.topicId);
+  }
+
   private leaveCohort(subscriber: Subscriber): void {
     const { cohort } = subscriber;
     cohort.subscribers.delete(subscriber);
@@ -204,6 +229,9 @@ export class Hub implements SubscriberHost {
   private endAfterRestore(topic: WatchedTopic): void {
     for (const subscriber of [...this.subscribers].filter((one) => one.cohort.options.topic === topic))
       subscriber.fail(epochChanged());
+    for (const observer of topic.observers) observer(null);
+    topic.observers.clear();
+    this.forgetIfUnused(topic);
   }
 
   private recheckAll(): void {

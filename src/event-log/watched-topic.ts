@@ -35,6 +35,8 @@ export interface CohortLike {
 /** A topic with subscribers on this node: its head, its recent events and its cohorts. */
 export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
   readonly cohorts = new Map<string, Cohort>();
+  /** See `Hub.observe`. */
+  readonly observers = new Set<(event: LiveEvent | null) => void>();
   readonly epoch: number;
   readonly topicId: string;
   /** The `seq` of the newest event that this node has received. */
@@ -82,6 +84,7 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
     if (event.revokes.length > 0 || event.rechecks.length > 0)
       for (const cohort of this.cohorts.values())
         for (const subscriber of cohort.subscribers) subscriber.applyAccessChange(event);
+    for (const observer of this.observers) observer(event);
     return true;
   }
 

@@ -13,7 +13,7 @@ import { proposeText } from "../support/texts.js";
 import { endCodesOf } from "../support/viewers.js";
 
 // The periodic read would hide a missing event.
-const server = useServer({}, { liveQueryPause: 0, liveQueryRefresh: 3_600_000 });
+const server = useServer({}, { liveQueryPause: 0, liveQueryBurst: 3_600_000, liveQueryRefresh: 3_600_000 });
 const COMMENTS = "comments(first: 10) { nodes { body } }";
 let conference: TestConference;
 let table: OpenRoundTable;

@@ -21,7 +21,7 @@ const LARGE = `currentVersion { ${Array.from({ length: 10 }, (_none, index) => `
 const ofAllTexts = (fields: string): string => `agendaItem { recommendations { ${fields} } }`;
 
 describe("a live text", () => {
-  const server = useServer({}, { liveQueryRefresh: NEVER });
+  const server = useServer({}, { liveQueryRefresh: NEVER, liveQueryBurst: NEVER });
   /** A second node, which executes everything again several times a second. */
   let other: OpenServer;
   let conference: TestConference;

@@ -12,6 +12,9 @@ import { attributesAt, signedInOrCohort, viewerRoleIn } from "../round-table/adm
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { FeedService, nothingToSubscribeTo } from "./feed.service.js";
+import { changeRule } from "./frequent-events.js";
+import { readTopics } from "./read-topics.js";
+import { adviceFor } from "./refused-fields.rules.js";
 import { changeRuleFor } from "./text-changes.js";
 
 interface Start {
@@ -26,10 +29,10 @@ export class LiveQueriesResolver {
   @shareable
   @Subscription(() => RoundTable, {
     description:
-      "The selected fields of a round table, at once and again whenever they change: agenda, presence, speakers, ideas, priorities, polls, texts, comments, ballots, motions and tallies. At most five results a second are sent, and a slow client receives only the newest. Fails with BAD_USER_INPUT if a field cannot be live, such as `myVote`; the message says what to use instead. Fails with NOT_FOUND if the viewer is not admitted, and ends with REVOKED when the admission ends.",
+      "The selected fields of a round table, at once and again whenever they change: agenda, presence, speakers, ideas, priorities, polls, texts, comments, ballots, motions and tallies. At most five results a second are sent, large ones less often unless the client takes patches, and a slow client receives only the newest. Fails with BAD_USER_INPUT if a field cannot be live, such as `myVote`; the message says what to use instead. Fails with NOT_FOUND if the viewer is not admitted, and ends with REVOKED when the admission ends.",
     subscribe: ({ args, context, info }: Start) => {
       const objectId = args.id.toLowerCase();
-      return follow(context, objectId, { objectId, info, changeRule: () => () => true });
+      return follow(context, objectId, { objectId, info, changeRule, adviceFor, pacesWholeResults: true });
     },
   })
   async liveRoundTable(
@@ -63,11 +66,16 @@ export class LiveQueriesResolver {
 async function follow(
   context: Context,
   roundTableId: string,
-  terms: Omit<LiveQueryTerms, "grant" | "attributesOf">,
+  terms: Omit<LiveQueryTerms, "grant" | "attributesOf" | "readTopics">,
 ): Promise<LiveQuerySource> {
   const grant = await context.services.get(FeedService).grantAfter(viewerOf(context), roundTableId, null);
   if (!grant) throw nothingToSubscribeTo();
-  return new LiveQuerySource({ ...terms, grant, attributesOf: (viewer) => attributesAt(viewer, roundTableId) });
+  return new LiveQuerySource({
+    ...terms,
+    grant,
+    attributesOf: (viewer) => attributesAt(viewer, roundTableId),
+    readTopics: (tx) => readTopics(tx, roundTableId),
+  });
 }
 
 async function requireText(id: string, context: Context): Promise<Recommendation> {

@@ -14,10 +14,24 @@ export const LIVE_QUERY_LIMITS = {
   reserveBytes: 64 * 1024 * 1024,
 } as const;
 
+/** The shares of a node's time that reads of live queries can take. More reads wait. */
+export const LIVE_QUERY_SHARES = {
+  /** A document with so many people for each set of variables counts for its topic, and any other for an account. */
+  peopleOfSharedQuery: 3,
+  ofTopic: 1 / 2,
+  ofAccount: 1 / 4,
+  ofAllAccounts: 1 / 2,
+} as const;
+
+/** The pace for a client that takes no patches. */
+export const WHOLE_RESULTS = { bytesPerSecond: 64 * 1024, longestPauseMs: 5_000 } as const;
+
 /** In milliseconds. */
 export const LIVE_QUERY_INTERVALS = {
   /** The shortest pause between two reads of a document. Changes during the pause share the next read. */
   liveQueryPause: 200,
-  /** Executes everything again, for the changes that have no event. */
+  /** The share of this time can be used at once, so only lasting load makes reads wait. */
+  liveQueryBurst: 4_000,
+  /** Executes everything again, for changes without an event: by the clock, by hand, or by a node of an earlier release. */
   liveQueryRefresh: 30_000,
 };

@@ -1,27 +1,27 @@
+import { EventEmitter } from "node:events";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Database, SnapshotReader } from "../../platform/database/database.js";
 import { isTemporary } from "../../platform/database/errors.js";
 import type { Loaders } from "../../platform/graphql/context.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
-import type { LiveCounters } from "../counters.js";
-import { readEventsAfter, readHeads } from "../journal.js";
-import { follows, type LiveEvent, type TopicHead } from "../live-event.js";
+import type { Hub } from "../hub.js";
+import type { LiveEvent, TopicHead } from "../live-event.js";
 import { admissionEnded } from "../subscriber.js";
 import type { Follower } from "./follower.js";
-import type { LIVE_QUERY_INTERVALS } from "./limits.js";
+import { type LIVE_QUERY_INTERVALS, LIVE_QUERY_SHARES } from "./limits.js";
+import type { Payer, ReadQueue } from "./read-queue.js";
 import { SharedResult } from "./shared-result.js";
 import type { LiveQueryTerms } from "./source.js";
+import { TopicPositions } from "./topic-positions.js";
 
-/** After more events than these, a read executes everything. */
-const MAX_EVENTS = 500;
 /** After so many failed reads in a row the subscriptions end, so that no client takes an old result for the newest. */
 const ATTEMPTS = 3;
 
-export interface LiveDocumentOptions {
+export interface LiveDocumentOptions extends Pick<LiveQueryTerms, "attributesOf" | "readTopics"> {
   readonly topicId: string;
-  readonly attributesOf: LiveQueryTerms["attributesOf"];
   readonly database: Database;
-  readonly counters: LiveCounters;
+  readonly hub: Hub;
+  readonly queue: ReadQueue;
   readonly intervals: typeof LIVE_QUERY_INTERVALS;
   /** The size of all live results of this node. */
   readonly bytesOfNode: () => number;
@@ -44,14 +44,16 @@ export class LiveDocument {
   readonly followers = new Set<Follower>();
   private readonly results = new Map<string, SharedResult>();
   private readonly refreshTimer: NodeJS.Timeout;
-  /** Where the last read stood; null if it failed. */
-  private head: TopicHead | null = null;
+  private readonly positions: TopicPositions;
+  /** Emits "close", so that the queue forgets a read that waits. */
+  private readonly lifetime = new EventEmitter();
   private isRefreshDue = false;
   private isDue = false;
   private isBusy = false;
   private failures = 0;
 
   constructor(private readonly options: LiveDocumentOptions) {
+    this.positions = new TopicPositions(options.hub, (event) => this.notice(event));
     this.refreshTimer = setInterval(() => {
       this.isRefreshDue = true;
       this.wake();
@@ -70,14 +72,6 @@ export class LiveDocument {
     for (const [key, result] of this.results) if (result.query === query) this.results.delete(key);
   }
 
-  /** Plans a read if one of the events matters. */
-  notice(events: readonly LiveEvent[]): void {
-    if (this.isDue) return;
-    const queries = new Set([...this.followers].map(({ options }) => options.query));
-    const parts = [...queries].flatMap(({ selection }) => selection.parts);
-    if (events.some((event) => changesAccess(event) || parts.some((part) => part.isChangedBy(event)))) this.wake();
-  }
-
   readonly wake = (): void => {
     this.isDue = true;
     if (!this.isBusy) void this.run();
@@ -85,24 +79,39 @@ export class LiveDocument {
 
   close(): void {
     clearInterval(this.refreshTimer);
+    this.positions.moveTo([]);
+    this.lifetime.emit("close");
   }
 
-  /** Never rejects. The pause is at least as long as the read, so an expensive document leaves time for other work. */
+  /** Plans a read if the event matters. */
+  private notice(event: LiveEvent | null): void {
+    if (this.isDue) return;
+    const parts = [...this.results.values()].flatMap(({ query }) => query.selection.parts);
+    if (!event || changesAccess(event) || parts.some((part) => part.isChangedBy(event))) this.wake();
+  }
+
+  /** Never rejects. */
   private async run(): Promise<void> {
     this.isBusy = true;
     await nextTurn();
     while (this.isDue && this.followers.size > 0) {
-      this.isDue = false;
-      const start = performance.now();
-      await this.read().catch((error: Error) => this.recover(error));
-      const pause = Math.max(this.options.intervals.liveQueryPause, performance.now() - start);
-      await new Promise((resolve) => setTimeout(resolve, pause).unref());
+      const { queue, intervals } = this.options;
+      await queue.run(this.payer(), this.lifetime, () => this.read().catch((error: Error) => this.recover(error)));
+      await new Promise((resolve) => setTimeout(resolve, intervals.liveQueryPause).unref());
     }
     this.isBusy = false;
   }
 
+  private payer(): Payer {
+    const all = [...this.followers].map(({ options }) => options);
+    const people = new Set(all.map(({ accountId }) => accountId)).size;
+    const queries = new Set(all.map(({ query }) => query)).size;
+    const isShared = people >= queries * LIVE_QUERY_SHARES.peopleOfSharedQuery;
+    return isShared ? { topicId: this.options.topicId } : { accountId: all[0]!.accountId };
+  }
+
   private recover(error: Error): void {
-    this.head = null;
+    this.positions.moveTo([]);
     this.failures += 1;
     if (isTemporary(error) && this.failures < ATTEMPTS) this.isDue = true;
     else for (const follower of this.followers) follower.fail(error);
@@ -111,11 +120,17 @@ export class LiveDocument {
   private async read(): Promise<void> {
     // Those who come later wait for the next read, because this snapshot may be older than their request.
     const followers = [...this.followers];
+    this.isDue = false;
+    if (followers.length === 0) return;
     const snapshot = this.options.database.snapshot();
     try {
-      const [head] = await snapshot.read((tx) => readHeads(tx, [this.options.topicId]));
+      const heads = await snapshot.read(this.options.readTopics);
+      const head = heads.find(({ topicId }) => topicId === this.options.topicId);
       if (!head) throw admissionEnded();
-      const read: Read = { snapshot, loaders: new Map(), head, events: await this.eventsUntil(head, snapshot) };
+      const isRefresh = this.isRefreshDue;
+      this.isRefreshDue = false;
+      const events = isRefresh ? null : await this.positions.eventsUntil(heads, snapshot);
+      const read: Read = { snapshot, loaders: new Map(), head, events };
       await this.checkAdmissions(followers, read);
       const cohorts = groupBy(
         followers.filter(({ hasLeft }) => !hasLeft),
@@ -126,20 +141,13 @@ export class LiveDocument {
         await this.update(key, cohort, read);
         await nextTurn();
       }
-      this.head = head;
+      this.positions.moveTo(heads);
       this.failures = 0;
     } finally {
+      // The document may have been closed during the read.
+      if (this.followers.size === 0) this.positions.moveTo([]);
       await snapshot.release();
     }
-  }
-
-  private async eventsUntil(head: TopicHead, snapshot: SnapshotReader): Promise<Read["events"]> {
-    const last = this.isRefreshDue ? null : this.head;
-    this.isRefreshDue = false;
-    if (last?.epoch !== head.epoch || head.head - last.head > MAX_EVENTS) return null;
-    if (head.head === last.head && head.mark === last.mark) return [];
-    const events = await snapshot.read((tx) => readEventsAfter(tx, new Map([[head.topicId, last.head]]), MAX_EVENTS));
-    return events[0] && follows(events[0], last.head, last.mark) ? events : null;
   }
 
   private async checkAdmissions(followers: readonly Follower[], { events, loaders, snapshot }: Read): Promise<void> {
@@ -166,7 +174,7 @@ export class LiveDocument {
     const isWhole = !events || result.revision === 0 || cohort.some((follower) => follower.isNewTo(result));
     const parts = result.query.selection.parts.filter((part) => isWhole || events.some(part.isChangedBy));
     if (isWhole || parts.length > 0) {
-      this.options.counters.liveQueryExecutions += 1;
+      this.options.hub.counters.liveQueryExecutions += 1;
       const context = options.context.forCohort(attributes!, loaders, snapshot);
       try {
         await result.update(parts, context);

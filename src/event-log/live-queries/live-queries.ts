@@ -9,6 +9,7 @@ import type { CohortSelector, EventFilter, Sink, SubscriptionGrant } from "../su
 import { type Encodings, Follower } from "./follower.js";
 import { type LIVE_QUERY_INTERVALS, LIVE_QUERY_LIMITS } from "./limits.js";
 import { LiveDocument } from "./live-document.js";
+import { ReadQueue } from "./read-queue.js";
 import { Selection } from "./selection.js";
 import type { LiveQuery } from "./shared-result.js";
 import type { LiveQueryTerms } from "./source.js";
@@ -23,6 +24,7 @@ export interface LiveQueryRequest {
 
 // The hub sends nothing to a follower, so it has nothing to render and never waits for the client.
 const NO_RENDERING: CohortSelector = { cohortFor: () => ({ key: "live query", render: async () => "" }) };
+const NO_EVENTS: EventFilter = { key: "none", condition: { sql: "false", values: [] }, select: () => [] };
 const NO_SINK: Sink = {
   isReady: () => true,
   write: () => true,
@@ -35,12 +37,15 @@ export class LiveQueries {
   private readonly documents = new Map<string, LiveDocument>();
   private readonly ofAccounts = new QueryQuota(LIVE_QUERY_LIMITS.differentPerAccount, "One account");
   private readonly ofTopics = new QueryQuota(LIVE_QUERY_LIMITS.differentPerTopic, "One round table");
+  private readonly queue: ReadQueue;
 
   constructor(
     private readonly hub: Hub,
     private readonly database: Database,
     private readonly intervals: typeof LIVE_QUERY_INTERVALS,
-  ) {}
+  ) {
+    this.queue = new ReadQueue(intervals.liveQueryBurst);
+  }
 
   /** Throws a `RequestError` if the subscription is refused. */
   follow(terms: LiveQueryTerms, { args, documentKey, sink, accepts }: LiveQueryRequest): SubscriptionEnd {
@@ -48,7 +53,9 @@ export class LiveQueries {
     const key = `${terms.objectId} ${documentKey}`;
     const query = this.queryFor(key, terms, args);
     const context = args.contextValue as Context;
-    const follower = new Follower({ query, context, sink, accepts, counters: this.hub.counters });
+    const isPaced = terms.pacesWholeResults === true && !accepts.patches;
+    const { counters } = this.hub;
+    const follower = new Follower({ query, accountId: principalId, context, sink, accepts, isPaced, counters });
     const releases: (() => unknown)[] = [];
     const leave = (): void => {
       follower.hasLeft = true;
@@ -74,26 +81,28 @@ export class LiveQueries {
 
   private queryFor(
     documentKey: string,
-    { grant, info, changeRule }: LiveQueryTerms,
+    { grant, info, changeRule, adviceFor }: LiveQueryTerms,
     { schema, variableValues }: ExecutionArgs,
   ): LiveQuery {
     // Coerced variables have the order of their definitions, and lack those that the operation does not declare.
     const key = `${documentKey} ${JSON.stringify(info.variableValues)}`;
     const running = this.ofTopics.find(grant.topic.topicId, key);
-    return running ?? { key, schema, variableValues, selection: new Selection(info, changeRule) };
+    return running ?? { key, schema, variableValues, selection: new Selection(info, changeRule, adviceFor) };
   }
 
   /** Returns a function that removes the follower. */
-  private add(follower: Follower, key: string, { grant, attributesOf }: LiveQueryTerms): () => void {
-    const { database, intervals, hub } = this;
+  private add(follower: Follower, key: string, { grant, attributesOf, readTopics }: LiveQueryTerms): () => void {
+    const { database, intervals, hub, queue } = this;
     const bytesOfNode = (): number => [...this.documents.values()].reduce((sum, { bytes }) => sum + bytes, 0);
     const options = {
       topicId: grant.topic.topicId,
       attributesOf,
+      readTopics,
       database,
       intervals,
       bytesOfNode,
-      counters: hub.counters,
+      hub,
+      queue,
     };
     const document = this.documents.get(key) ?? new LiveDocument(options);
     this.documents.set(key, document);
@@ -107,17 +116,9 @@ export class LiveQueries {
     };
   }
 
-  /** The hub reports new events, the end of the admission and of the topic, and a restored database. */
+  /** The hub reports the end of the admission and of the topic, and a restored database. */
   private joinHub(follower: Follower, key: string, grant: SubscriptionGrant): Subscriber {
-    const filter: EventFilter = {
-      key,
-      condition: { sql: "true", values: [] },
-      select: (events) => {
-        this.documents.get(key)?.notice(events);
-        return [];
-      },
-    };
-    return this.hub.join({ ...grant, filter }, NO_RENDERING, NO_SINK, {
+    return this.hub.join({ ...grant, filter: NO_EVENTS }, NO_RENDERING, NO_SINK, {
       // The read sends the last result, and then completes the subscription.
       complete: () => this.documents.get(key)?.wake(),
       fail: (error) => follower.fail(withoutCursor(error)),

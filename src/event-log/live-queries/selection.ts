@@ -20,6 +20,9 @@ import type { LiveEvent } from "../live-event.js";
 /** Takes fields such as `Amendment.state`, and returns a test for the events that can change one of them. */
 export type ChangeRule = (fields: ReadonlySet<string>) => (event: LiveEvent) => boolean;
 
+/** Returns the rest of a sentence that refuses a field. A field that is not shareable is refused without one too. */
+export type AdviceFor = (field: string, isShareable: boolean) => string | undefined;
+
 /** One field of the live object, with all that is selected below it. It can be executed without the others. */
 export interface Part {
   readonly nodes: readonly FieldNode[];
@@ -30,19 +33,20 @@ export interface Part {
 export class Selection {
   readonly parts: readonly Part[];
 
-  /** Throws `BAD_USER_INPUT` if a field depends on the viewer. */
+  /** Throws `BAD_USER_INPUT` if a field cannot be live. */
   constructor(
     private readonly info: GraphQLResolveInfo,
     rule: ChangeRule,
+    private readonly adviceFor?: AdviceFor,
   ) {
     const { schema, fragments, variableValues, returnType, fieldNodes } = info;
     const type = getNamedType(returnType) as GraphQLObjectType;
-    const personal = new Set<string>();
+    const refused: Refused = new Map();
     this.parts = [...collectSubfields(schema, fragments, variableValues, type, fieldNodes).values()].map((nodes) => ({
       nodes,
-      isChangedBy: rule(this.fieldsIn(nodes, personal)),
+      isChangedBy: rule(this.fieldsIn(nodes, refused)),
     }));
-    if (personal.size > 0) throw notShareable([...personal]);
+    if (refused.size > 0) throw notLive(refused);
   }
 
   /** The key of the live object in a result. */
@@ -59,8 +63,8 @@ export class Selection {
     };
   }
 
-  /** Returns the shareable fields at any depth, and adds the others to `personal`. */
-  private fieldsIn(nodes: readonly FieldNode[], personal: Set<string>): Set<string> {
+  /** Returns the live fields at any depth, and adds the others to `refused`. */
+  private fieldsIn(nodes: readonly FieldNode[], refused: Refused): Set<string> {
     const { schema, fragments, returnType } = this.info;
     const fields = new Set<string>();
     // The loop also reaches the fragments that it adds, each of them once.
@@ -71,16 +75,32 @@ export class Selection {
         FragmentSpread: ({ name }) => void roots.add(fragments[name.value]!),
         Field: ({ name }) => {
           const parent = types.getParentType()!;
-          if (!isShareableField(schema, parent, name.value)) personal.add(`${parent.name}.${name.value}`);
-          else
-            for (const type of isAbstractType(parent) ? schema.getPossibleTypes(parent) : [parent])
-              fields.add(`${type.name}.${name.value}`);
+          const field = `${parent.name}.${name.value}`;
+          const isShareable = isShareableField(schema, parent, name.value);
+          const advice = this.adviceFor?.(field, isShareable);
+          if (advice || !isShareable) {
+            refused.set(field, advice);
+            return false; // what is below it does not matter
+          }
+          for (const type of isAbstractType(parent) ? schema.getPossibleTypes(parent) : [parent])
+            fields.add(`${type.name}.${name.value}`);
+          return undefined;
         },
       });
       visit(root, visitor);
     }
     return fields;
   }
+}
+
+/** Fields with their advice. */
+type Refused = Map<string, string | undefined>;
+
+function notLive(refused: Refused): RequestError {
+  const fields = [...refused.keys()];
+  if ([...refused.values()].includes(undefined)) return notShareable(fields);
+  const sentences = [...refused].map(([field, advice]) => `${field} ${advice}`);
+  return new RequestError("BAD_USER_INPUT", `Not every selected field can be live. ${sentences.join(" ")}`);
 }
 
 export function notShareable(fields: readonly string[]): RequestError {
