@@ -70,6 +70,13 @@ describe("the slides of a presentation", () => {
     expect((await send(null, "PUT", pdf(1_000))).status).toBe(401);
   });
 
+  it("are refused with the code and the reason of the domain error", async () => {
+    const response = await send(viewers.as.delegate, "PUT", pdf(1_000));
+    expect(await response.json()).toMatchObject({
+      errors: [{ extensions: { code: "NOT_ENTITLED", reason: "PRESENTERS_ONLY" } }],
+    });
+  });
+
   it("can be uploaded by several people at once", async () => {
     const files = Array.from({ length: 8 }, (_, index) => pdf(1_000_000 + index));
     const responses = await Promise.all(files.map((file) => send(viewers.as.secretariat, "PUT", file, "ar")));

@@ -126,7 +126,10 @@ async function signedInAccount(
 function errorFor(error: unknown): { readonly code: string; readonly message: string; readonly reason?: unknown } {
   if (error instanceof RequestError)
     return { code: error.extensions["code"] as string, message: error.message, reason: error.extensions["reason"] };
-  if (error instanceof Refusal && error.reason instanceof DomainError) return error.reason;
+  if (error instanceof Refusal && error.reason instanceof DomainError) {
+    const { code, message, errorReason } = error.reason;
+    return { code, message, reason: errorReason };
+  }
   if (!isTemporary(error)) throw error;
   return { code: "UNAVAILABLE", message: UNAVAILABLE_MESSAGE };
 }
