@@ -4,7 +4,7 @@
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { readConfig } from "../../src/config.js";
 import { MAX_CURSORS } from "../../src/domain/feed/conference-feed.service.js";
-import { MAX_FILTER_IDS } from "../../src/domain/feed/event-filter.types.js";
+import { MAX_FILTER_IDS } from "../../src/platform/graphql/filter-ids.js";
 import { EMBLEM_UPLOAD_MS } from "../../src/domain/documents/masthead/masthead.service.js";
 import { JOINING_LIMITS } from "../../src/domain/joining/joining.rules.js";
 import { UPLOAD_MS } from "../../src/domain/presentations/slides.service.js";

@@ -418,6 +418,7 @@ describe("a round table that does not admit the viewer", () => {
     expect(queries.filter(takesId).map(({ name }) => name)).toEqual(Object.keys(QUERY_IDS));
     expect(subscriptions.flatMap((root) => Object.keys(minimalOperation(root).variables))).toEqual([
       "ballotId",
+      "roundTableId",
       "conferenceId",
       "id",
       "roundTableId",
@@ -425,6 +426,7 @@ describe("a round table that does not admit the viewer", () => {
       "roundTableId",
       "presentationId",
       "presentationId",
+      "roundTableId",
       "roundTableId",
     ]);
     const known: readonly string[] = [

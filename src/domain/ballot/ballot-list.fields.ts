@@ -1,8 +1,20 @@
-import { Args, ArgsType, Ctx, Field, FieldResolver, InputType, registerEnumType, Resolver, Root } from "type-graphql";
+import {
+  Args,
+  ArgsType,
+  Ctx,
+  Field,
+  FieldResolver,
+  ID,
+  InputType,
+  registerEnumType,
+  Resolver,
+  Root,
+} from "type-graphql";
 import { connectionOf, DATE_CAN_CHANGE, loadPage, type Page, PageArgs } from "../../platform/graphql/connection.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Conference } from "../conference/conference.entity.js";
+import { inRegions, REGION_IDS } from "../round-table/in-regions.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { admittedRoundTables } from "../round-table/round-table.loaders.js";
 import { Ballot } from "./ballot.entity.js";
@@ -30,6 +42,9 @@ registerEnumType(BallotOrder, {
 class BallotFilter {
   @Field(() => [BallotState], { nullable: true, description: "Only ballots in one of these states." })
   state?: BallotState[] | null;
+
+  @Field(() => [ID], REGION_IDS)
+  regionIds?: string[] | null;
 }
 
 @ArgsType()
@@ -93,7 +108,7 @@ function ballotsAt(
   return loadPage(context, args, {
     name: `${listName} ${orderBy}`,
     from: "ballot item WHERE round_table_id = ANY($1) AND ($3 OR motion_id IS NULL) AND ($2::text[] IS NULL OR state = ANY($2))",
-    parameters: [roundTables.map(({ id }) => id), filterBy?.state ?? null, withMotions],
+    parameters: [inRegions(roundTables, filterBy?.regionIds).map(({ id }) => id), filterBy?.state ?? null, withMotions],
     orderBy: orderBy.startsWith("CLOSED_AT")
       ? "coalesce(extract(epoch FROM closed_at), 1e12)"
       : "extract(epoch FROM opened_at)",

@@ -36,7 +36,7 @@ export abstract class TurnoutEvent<More extends Payload = NoPayload> extends Bal
 }
 
 @eventInterface("A vote was cast or changed in a ballot that is not secret.")
-abstract class VoteEvent extends TurnoutEvent<{
+export abstract class VoteEvent extends TurnoutEvent<{
   delegationId: string;
   choice: VoteChoice;
   source: VoteSource;

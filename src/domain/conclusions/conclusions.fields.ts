@@ -30,7 +30,10 @@ const LANGUAGE = { nullable: true, description: "The language; the original lang
 @ObjectType({ description: "A recommendation that the plenary endorsed, as part of the published conclusions." })
 @guard(inherited)
 export class Conclusion {
-  @Field(() => ID, { description: "The identifier of the recommendation." })
+  @Field(() => ID, {
+    description:
+      "The same id as that of its `Recommendation`, which is what `node` returns for it. A cache must tell the two apart by their type: in Relay, set `getDataID`.",
+  })
   id!: string;
   @Field(() => String, { description: "The document symbol." })
   symbol!: string;

@@ -1,9 +1,7 @@
 import { Field, getMetadataStorage, ID, InputType, registerEnumType } from "type-graphql";
 import type { EventDeclaration } from "../../event-log/declared-event.js";
+import { MAX_FILTER_IDS } from "../../platform/graphql/filter-ids.js";
 import { RoundTableEvent } from "../round-table/round-table-event.js";
-
-/** The most ids in each list of a filter. */
-export const MAX_FILTER_IDS = 100;
 
 // `declareEventKinds` fills these, because only the list of modules knows all events.
 const RoundTableEventKind: Record<string, string> = {};

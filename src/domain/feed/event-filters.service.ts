@@ -2,13 +2,11 @@ import DataLoader from "dataloader";
 import type { LiveEvent } from "../../event-log/live-event.js";
 import type { Attributes, EventFilter } from "../../event-log/subscription.types.js";
 import type { Database } from "../../platform/database/database.js";
-import { RequestError } from "../../platform/graphql/errors.js";
-import { rejectArgument } from "../../platform/graphql/input.js";
-import { isUuid } from "../../platform/kernel/ids.js";
+import { readFilterIds } from "../../platform/graphql/filter-ids.js";
 import type { CommentAudience } from "../comments/comment.entity.js";
 import { mayReadComment } from "../comments/comment.policy.js";
 import type { ViewerRole } from "../round-table/admission.policy.js";
-import { MAX_FILTER_IDS, type RoundTableEventFilter, storedKindsOf } from "./event-filter.types.js";
+import { type RoundTableEventFilter, storedKindsOf } from "./event-filter.types.js";
 
 /** The keys of payloads that say what an event is about. */
 interface Subjects {
@@ -74,8 +72,8 @@ export class EventFilters {
   filterFor(filterBy: RoundTableEventFilter | null | undefined): EventFilter | undefined {
     const kinds = filterBy?.kinds ? storedKindsOf(filterBy.kinds) : null;
     const exceptKinds = filterBy?.exceptKinds ? storedKindsOf(filterBy.exceptKinds) : null;
-    const recommendationIds = readIds("recommendationIds", filterBy?.recommendationIds);
-    const agendaItemIds = readIds("agendaItemIds", filterBy?.agendaItemIds);
+    const recommendationIds = readFilterIds("recommendationIds", filterBy?.recommendationIds);
+    const agendaItemIds = readFilterIds("agendaItemIds", filterBy?.agendaItemIds);
     if (!kinds && !exceptKinds && !recommendationIds && !agendaItemIds) return undefined;
     const values = [kinds, recommendationIds, agendaItemIds, exceptKinds].map((set) => set && [...set].sort());
     const hasSubject = async (event: LiveEvent, attributes: Attributes): Promise<boolean> => {
@@ -116,16 +114,6 @@ export class EventFilters {
   private async parentOf(id: string | undefined): Promise<string | undefined> {
     return id && this.parents.load(id);
   }
-}
-
-function readIds(name: string, ids: readonly string[] | null | undefined): ReadonlySet<string> | null {
-  if (!ids) return null;
-  if (ids.length > MAX_FILTER_IDS)
-    throw new RequestError("LIMIT_EXCEEDED", `filterBy.${name}: send at most ${MAX_FILTER_IDS} ids.`, {
-      limit: MAX_FILTER_IDS,
-    });
-  if (!ids.every(isUuid)) rejectArgument(`filterBy.${name}`, "each value must be the id of an object.");
-  return new Set(ids.map((id) => id.toLowerCase()));
 }
 
 function hasAny(wanted: ReadonlySet<string> | null, ids: readonly (string | undefined)[]): boolean {

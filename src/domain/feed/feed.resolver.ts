@@ -2,11 +2,14 @@ import { Arg, Args, ArgsType, Ctx, Field, ID, Int, ObjectType, Resolver, Root, S
 import { encodeCursor } from "../../event-log/cursor.js";
 import type { EventDeclaration } from "../../event-log/declared-event.js";
 import type { LiveEvent } from "../../event-log/live-event.js";
+import type { LiveSource } from "../../event-log/subscription.types.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Ballot } from "../ballot/ballot.entity.js";
+import { VoteEvent } from "../ballot/ballot.events.js";
 import { ballotById } from "../ballot/ballot.loaders.js";
+import { CommentPostedEvent } from "../comments/comment.events.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { signedInOrCohort, viewerRoleIn } from "../round-table/admission.policy.js";
 import { viewerOf } from "../identity/viewer.policy.js";
@@ -65,7 +68,7 @@ const MOTIONS_AS_BALLOTS =
   "Whether to send `MotionEvent.ballotEvent` in place of each `MotionEvent`, for clients that show all ballots alike and read `Ballot.motion`. `filterBy` still selects them as events of motions.";
 
 @ArgsType()
-class RoundTableEventsArgs {
+class RoundTableArgs {
   @Field(() => ID, { description: "The round table." })
   roundTableId!: string;
 
@@ -74,7 +77,10 @@ class RoundTableEventsArgs {
     description: "A `liveCursor` or the `cursor` of an event. If omitted, the subscription starts with the next event.",
   })
   after?: string | null;
+}
 
+@ArgsType()
+class RoundTableEventsArgs extends RoundTableArgs {
   @Field(() => RoundTableEventFilter, { nullable: true, description: FILTER_BY })
   filterBy?: RoundTableEventFilter | null;
 
@@ -107,6 +113,18 @@ class ConferenceEventsArgs {
   motionsAsBallots!: boolean;
 }
 
+/** Returns a function that subscribes to these values of `RoundTableEventKind`. */
+function subscribeTo(kinds: string[]): (request: { args: RoundTableArgs; context: Context }) => Promise<LiveSource> {
+  return ({ args, context }) => {
+    const filter = context.services.get(EventFilters).filterFor({ kinds });
+    return context.services
+      .get(FeedService)
+      .roundTable(viewerOf(context), args.roundTableId, args.after ?? null, filter);
+  };
+}
+
+const AS_FILTERED_EVENTS = "It starts, resumes and fails like `roundTableEvents` with a filter.";
+
 @Resolver()
 export class FeedResolver {
   constructor(private readonly events: ReadonlyMap<string, EventDeclaration>) {}
@@ -134,6 +152,34 @@ export class FeedResolver {
     @Ctx() context: Context,
   ): Promise<RoundTableEvent> {
     return this.resolveEvent(event, context, args.motionsAsBallots);
+  }
+
+  @guard(signedInOrCohort)
+  @shareable
+  @Subscription(() => VoteEvent, {
+    description: `Each vote at a round table, also on amendments and motions. A changed vote comes as \`VoteChangedEvent\`, so read \`tally\` instead of counting messages. A secret ballot sends nothing here; \`ballotTally\` has its turnout. ${AS_FILTERED_EVENTS}`,
+    subscribe: subscribeTo(["ANY_VOTE", "MOTION_VOTE_RECORDED"]),
+  })
+  voteCast(
+    @Root() event: LiveEvent,
+    @Args(() => RoundTableArgs) _args: RoundTableArgs,
+    @Ctx() context: Context,
+  ): Promise<RoundTableEvent> {
+    return this.resolveEvent(event, context, true);
+  }
+
+  @guard(signedInOrCohort)
+  @shareable
+  @Subscription(() => CommentPostedEvent, {
+    description: `Each new comment or reply at a round table, but no edit or withdrawal. For observers, \`comment\` is null unless it is public. ${AS_FILTERED_EVENTS}`,
+    subscribe: subscribeTo(["COMMENT_POSTED"]),
+  })
+  commentAdded(
+    @Root() event: LiveEvent,
+    @Args(() => RoundTableArgs) _args: RoundTableArgs,
+    @Ctx() context: Context,
+  ): Promise<RoundTableEvent> {
+    return this.resolveEvent(event, context, false);
   }
 
   @guard(signedInOrCohort)

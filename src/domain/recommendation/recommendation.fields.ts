@@ -11,6 +11,7 @@ import { delegationById } from "../conference/delegations/delegation.loaders.js"
 import { QUOTAS } from "../quotas.rules.js";
 import { attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { inRegions } from "../round-table/in-regions.js";
 import { agendaItemById, roundTableById } from "../round-table/round-table.loaders.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { RecommendationFilter } from "./recommendation-list.fields.js";
@@ -180,7 +181,7 @@ export class AgendaItemRecommendationsResolver {
     @Ctx() context: Context,
     @Info() info: GraphQLResolveInfo,
   ): Promise<Recommendation[]> {
-    return applyFilter(await context.load(recommendationsOfItem, item.id), filterBy, context, info);
+    return applyFilter(await context.load(recommendationsOfItem, item.id), item.roundTableId, filterBy, context, info);
   }
 }
 
@@ -200,23 +201,25 @@ export class RoundTableRecommendationsResolver {
     @Ctx() context: Context,
     @Info() info: GraphQLResolveInfo,
   ): Promise<Recommendation[]> {
-    return applyFilter(await context.load(recommendationsAt, roundTable.id), filterBy, context, info);
+    return applyFilter(await context.load(recommendationsAt, roundTable.id), roundTable.id, filterBy, context, info);
   }
 }
 
 /** Filters recommendations of one round table. */
 async function applyFilter(
   all: Recommendation[],
+  roundTableId: string,
   filter: RecommendationFilter | null,
   context: Context,
   info: GraphQLResolveInfo,
 ): Promise<Recommendation[]> {
-  if (!filter?.state) return all;
-  context.rows.charge(filter.state.length, info); // a long filter costs time even if it matches nothing
-  if (!all[0]) return all;
-  const states = new Set(filter.state);
-  const roundTable = (await context.load(roundTableById, all[0].roundTableId))!;
-  return all.filter(({ state }) => states.has(shownState(state, roundTable.kind)));
+  if (!filter) return all;
+  // A long filter costs time even if it matches nothing.
+  context.rows.charge((filter.state?.length ?? 0) + (filter.regionIds?.length ?? 0), info);
+  const [roundTable] = inRegions([(await context.load(roundTableById, roundTableId))!], filter.regionIds);
+  if (!roundTable) return [];
+  const states = filter.state && new Set(filter.state);
+  return states ? all.filter(({ state }) => states.has(shownState(state, roundTable.kind))) : all;
 }
 
 function shownState(stored: RecommendationState, kind: RoundTableKind): RecommendationState {

@@ -9,6 +9,7 @@ import { shareableFor } from "../../platform/graphql/read-plan.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Conference } from "../conference/conference.entity.js";
 import { conferenceById, participationById, regionById } from "../conference/conference.loaders.js";
+import { OPTIONAL_CONFERENCE } from "../conference/own-conference-ids.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Region } from "../conference/region.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
@@ -35,6 +36,15 @@ export class RoundTableResolver {
     if (!isUuid(id)) return null;
     const isAdmitted = (await viewerRoleIn(context, id.toLowerCase())) !== null;
     return isAdmitted ? context.load(load.roundTableById, id.toLowerCase()) : null;
+  }
+
+  @guard(signedIn)
+  @Query(() => [RoundTable], { description: "The round tables to which the viewer is admitted, in order." })
+  roundTables(
+    @Arg("conferenceId", () => ID, OPTIONAL_CONFERENCE) conferenceId: string | null,
+    @Ctx() context: Context,
+  ): Promise<RoundTable[]> {
+    return load.ownRoundTables(context, conferenceId);
   }
 
   @shareable

@@ -4,6 +4,7 @@ import { type Context, joinKey, orderByKey, splitKeys } from "../../platform/gra
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { byDelegation } from "../conference/delegations/delegation.loaders.js";
+import { ownConferenceIds } from "../conference/own-conference-ids.js";
 import { admissionsOf } from "./admission.policy.js";
 import { AgendaItem } from "./agenda-item.entity.js";
 import { Appointment } from "./appointment.entity.js";
@@ -43,6 +44,12 @@ async function roundTablesByAccount(reader: Reader, keys: readonly string[]): Pr
 /** The round tables of a conference to which the viewer is admitted. */
 export async function admittedRoundTables(context: Context, conferenceId: string): Promise<RoundTable[]> {
   return context.load(roundTablesByAccount, joinKey(viewerOf(context).accountId, conferenceId));
+}
+
+/** The same for the optional argument of a list at the root. */
+export async function ownRoundTables(context: Context, conferenceId: string | null | undefined): Promise<RoundTable[]> {
+  const ids = await ownConferenceIds(context, conferenceId);
+  return (await Promise.all(ids.map((id) => admittedRoundTables(context, id)))).flat();
 }
 
 /** The seats of each round table, in the order of the delegations. */

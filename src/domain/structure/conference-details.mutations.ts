@@ -1,6 +1,9 @@
-import { Resolver } from "type-graphql";
+import type { GraphQLResolveInfo } from "graphql";
+import { Ctx, Info, Resolver } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
 import { IdempotencyConflict, InvalidInput, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { selectedFields } from "../../platform/graphql/selected-fields.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -14,6 +17,16 @@ import { ChangeRulesInput } from "./rules.inputs.js";
 import { FOR_SECRETARIAT, REFUSALS } from "./structure-results.js";
 import type { StructureService } from "./structure.service.js";
 
+const TOKENS = {
+  accessToken: [
+    String,
+    "Send this token from now on, to act as the secretariat. It is valid for ten minutes. Selecting it signs in under the rules of `continueAsSecretariat`, and the audit trail records that. A retry gives new tokens, or null once the first access code was replaced or has expired.",
+    "nullable",
+  ],
+  accessTokenExpiresAt: [Date, "When the access token expires; null if `accessToken` is null.", "nullable"],
+  refreshToken: [String, "The token for `refreshSession`; null if `accessToken` is null.", "nullable"],
+} as const;
+
 const CreateConference = mutationResult(
   "createConference",
   "The conference was created.",
@@ -24,9 +37,10 @@ const CreateConference = mutationResult(
     ],
     accessCode: [
       String,
-      "The access code of its secretariat, for `signIn`. It can be read only in this response. A retry with the same `idempotencyKey` gives null: use `continueAsSecretariat` then.",
+      "The access code of its secretariat, for `signIn`. It can be read only in this response. A retry with the same `idempotencyKey` gives null: use `accessToken` then.",
       "nullable",
     ],
+    ...TOKENS,
   },
   { only: [NotFound, NotEntitled, InvalidInput, IdempotencyConflict] },
 );
@@ -62,10 +76,21 @@ export class ConferenceDetailsMutations {
 
   @mutation(
     CreateConference,
-    "Creates a conference with one member of the secretariat, who signs in with the returned code and adds everything else. The code expires 14 days after the last day, but not earlier than 14 days from now. Only administrators of the server may do this.",
+    "Creates a conference with one member of the secretariat, who adds everything else with the returned tokens, or after signing in with the returned code. The code expires 14 days after the last day, but not earlier than 14 days from now. Only administrators of the server may do this.",
   )
-  async createConference(@input(CreateConferenceInput) input: CreateConferenceInput, @currentViewer viewer: Viewer) {
-    return CreateConference.success(await this.conferences.create(viewer, input));
+  async createConference(
+    @input(CreateConferenceInput) input: CreateConferenceInput,
+    @currentViewer viewer: Viewer,
+    @Ctx() context: Context,
+    @Info() info: GraphQLResolveInfo,
+  ) {
+    const created = await this.conferences.create(viewer, input);
+    // An administrator who only hands the code over must not appear in the audit trail as the secretariat.
+    const signedIn = selectedFields(info, "CreateConferenceSuccess").some((name) => name in TOKENS)
+      ? await this.conferences.signInAsSecretariat(viewer, created.conference.id, context.clientAddress)
+      : null;
+    const { accessToken = null, accessTokenExpiresAt = null, refreshToken = null } = signedIn ?? {};
+    return CreateConference.success({ ...created, accessToken, accessTokenExpiresAt, refreshToken });
   }
 
   @mutation(

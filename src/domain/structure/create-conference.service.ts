@@ -4,7 +4,8 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { languageTag, Locale } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import { refuse } from "../../platform/kernel/refusal.js";
+import { Refusal, refuse } from "../../platform/kernel/refusal.js";
+import type { AdministrationService } from "../conference-import/administration.service.js";
 import type { ConferenceLoader } from "../conference-import/conference-loader.service.js";
 import { type ConferenceFile, FORMAT } from "../conference-import/file/format.rules.js";
 import { accessCodeExpiry } from "../conference-import/file/import-warnings.rules.js";
@@ -16,6 +17,7 @@ import { lockSeriesCodes } from "../conference/lock-series-codes.js";
 import { Series } from "../conference/series.entity.js";
 import { LENGTHS, SERIES_CODE } from "../conference/structure.rules.js";
 import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
+import type { SignedIn, SignInService } from "../identity/sign-in.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseViewer } from "../refusals.js";
 import type { CreateConferenceInput } from "./conference-details.inputs.js";
@@ -34,6 +36,8 @@ export class CreateConferenceService {
   constructor(
     private readonly transactions: Transactions,
     private readonly loader: ConferenceLoader,
+    private readonly administration: AdministrationService,
+    private readonly signIns: SignInService,
   ) {}
 
   create(viewer: Viewer, input: CreateConferenceInput): Promise<CreatedConference> {
@@ -56,6 +60,16 @@ export class CreateConferenceService {
       });
       return { conference: await tx.findOneByOrFail(Conference, { id }), accessCode: access[0]!.code };
     });
+  }
+
+  /** Returns null if the first access code was replaced or has expired: a late retry must still report its success. */
+  async signInAsSecretariat(viewer: Viewer, conferenceId: string, address: string): Promise<SignedIn | null> {
+    try {
+      return await this.signIns.signIn(await this.administration.continueAsSecretariat(viewer, conferenceId), address);
+    } catch (error) {
+      if (error instanceof Refusal) return null;
+      throw error;
+    }
   }
 }
 

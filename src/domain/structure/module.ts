@@ -1,3 +1,4 @@
+import { AdministrationService } from "../conference-import/administration.service.js";
 import { ConferenceLoader } from "../conference-import/conference-loader.service.js";
 import type { DomainModule } from "../domain-module.js";
 import { ConferenceDetailsMutations } from "./conference-details.mutations.js";
@@ -15,9 +16,14 @@ import { StructureService } from "./structure.service.js";
 export const structureModule: DomainModule = {
   events: [structureEvents],
   hooks: { onAppointment: notifySecondPeople },
-  create({ transactions, codes, hooks }) {
+  create({ transactions, keys, codes, signIns, hooks }) {
     const structure = new StructureService(transactions, codes, hooks.onProgrammeChange);
-    const conferences = new CreateConferenceService(transactions, new ConferenceLoader(transactions, codes));
+    const conferences = new CreateConferenceService(
+      transactions,
+      new ConferenceLoader(transactions, codes),
+      new AdministrationService(transactions, keys),
+      signIns,
+    );
     return {
       resolvers: [
         new ConferenceDetailsMutations(structure, conferences),

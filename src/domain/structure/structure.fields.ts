@@ -9,6 +9,7 @@ import { participationIn, regionById } from "../conference/conference.loaders.js
 import { mayManage } from "../conference/conference.policy.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
+import { OPTIONAL_CONFERENCE, ownConferenceIds } from "../conference/own-conference-ids.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Region } from "../conference/region.entity.js";
 import { admissionOf, viewerRoleIn } from "../round-table/admission.policy.js";
@@ -81,6 +82,16 @@ export class ConferenceStructureResolver {
 
 @Resolver(() => Region)
 export class RegionStructureResolver {
+  @guard(signedIn)
+  @Query(() => [Region], { description: "The regions of a conference in the order of their creation, at most 50." })
+  async regions(
+    @Arg("conferenceId", () => ID, OPTIONAL_CONFERENCE) conferenceId: string | null,
+    @Ctx() context: Context,
+  ): Promise<Region[]> {
+    const ids = await ownConferenceIds(context, conferenceId);
+    return (await Promise.all(ids.map((id) => context.load(regionsOf, id)))).flat();
+  }
+
   @shareable
   @FieldResolver(() => [Delegation], { description: "Its delegations, in the order of `Conference.delegations`." })
   delegations(@Root() { id }: Region, @Ctx() context: Context): Promise<Delegation[]> {

@@ -103,7 +103,7 @@ export class SecretBallotResolver {
   @FieldResolver(() => Boolean, {
     nullable: true,
     description:
-      "Whether the viewer's own delegation has voted in this secret ballot; null if the ballot is not secret or the viewer does not belong to an eligible delegation.",
+      "Only for secret ballots: whether the viewer's own delegation has voted. In all other ballots it is null, also after a vote; read `myVote` there. Also null if the viewer does not belong to an eligible delegation.",
   })
   async hasVoted(@Root() ballot: Ballot, @Ctx() context: Context): Promise<boolean | null> {
     if (ballot.mode !== BallotMode.SECRET) return null;
