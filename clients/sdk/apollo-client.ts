@@ -1,6 +1,7 @@
 import { ApolloClient, ApolloLink, CombinedGraphQLErrors, HttpLink, InMemoryCache } from "@apollo/client";
 import { GraphQLWsLink } from "@apollo/client/link/subscriptions";
 import type { Client } from "graphql-ws";
+import { withPatches } from "./graphql-ws.js";
 import { possibleTypes, typePolicies } from "./schema-types.js";
 import type { Session } from "./session.js";
 
@@ -15,7 +16,7 @@ export function createApolloClient(session: Session): ApolloClient {
 export function apolloLink(session: Session): ApolloLink {
   return ApolloLink.split(
     ({ operationType }) => String(operationType) === "subscription",
-    new GraphQLWsLink(withApolloErrors(session.sockets)),
+    new GraphQLWsLink(withApolloErrors(withPatches(session.sockets))),
     new HttpLink({ uri: session.url, fetch: session.fetch }),
   );
 }

@@ -1,6 +1,6 @@
 import type { Message, Sink } from "./types.js";
 
-type MessageSink = Pick<Sink, "error" | "complete"> & { next(message: Message): void };
+export type MessageSink = Pick<Sink, "error" | "complete"> & { next(message: Message): void };
 
 interface Extensions {
   readonly live?: { readonly revision?: number; readonly gzip?: string };

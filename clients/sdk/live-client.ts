@@ -77,6 +77,8 @@ function requireSendable(payload: SubscribePayload): void {
 /** Returns only the settings of `createLiveClient`, so that you can change some of them. */
 export function liveClientOptions(settings: LiveClientSettings): ClientOptions {
   const { url, token, webSocketImpl, transport, backoff, ping } = settings;
+  if (transport && !["websocket", "sse"].includes(transport))
+    console.warn(`rotunda-sdk: The transport "${transport}" is ignored. Use "websocket" or "sse", or leave it out.`);
   let rejected = false;
   let isConnected = false;
   let id = 0;

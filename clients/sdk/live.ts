@@ -23,7 +23,7 @@ export function resumeConference<Data, Query = string>(
 }
 
 /**
- * Follows a subscription without `after` that starts with the current state, such as `ballotTally`. If `onEvent` is slow, it
+ * Follows a subscription without `after` that starts with the current state, such as `liveRoundTable`. If `onEvent` is slow, it
  * skips older states but always gets the newest one. After a reconnection the same state may come again.
  */
 export function followState<Data, Query = string>(options: FollowStateOptions<Data, Query>): Live {

@@ -1,5 +1,6 @@
+import type { MessageSink } from "./compressed-results.js";
 import { isObject } from "./error-handling.js";
-import type { Message, Sink } from "./types.js";
+import type { Sink } from "./types.js";
 
 /** The part of JSON Patch (RFC 6902) that the server uses. It adds and removes only items of lists. */
 export interface PatchOperation {
@@ -13,7 +14,7 @@ interface Extensions {
 }
 
 /** Passes whole results to the sink. A patch that does not fit is a `GAP`, after which the SDK subscribes again. */
-export function withWholeResults(sink: Sink): Pick<Sink, "error" | "complete"> & { next(message: Message): void } {
+export function withWholeResults(sink: Sink | MessageSink): MessageSink {
   let data: unknown;
   let last = NaN;
   return {

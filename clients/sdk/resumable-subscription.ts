@@ -1,5 +1,6 @@
 import { endsLoading, type Problem, problemOf, recoveryFor } from "./error-handling.js";
 import { EventQueue } from "./event-queue.js";
+import { lacksAfter, MISSING_AFTER } from "./missing-after.js";
 import { CancellableDelay, IdleDetector, jitter } from "./timers.js";
 import type {
   After,
@@ -36,6 +37,7 @@ export class ResumableSubscription<Data, Query, Cursor extends After = string> i
   private result: Pick<Ended, "reason" | "problem"> | null = null;
   private queue: EventQueue | null = null;
   private isHandling = false;
+  private canResume = true;
   private failures = 0;
   private tokenRenewals = 0;
   private readonly delay = new CancellableDelay();
@@ -57,6 +59,8 @@ export class ResumableSubscription<Data, Query, Cursor extends After = string> i
   private async run(): Promise<Ended<Cursor>> {
     await Promise.resolve();
     try {
+      this.canResume = !this.options.load || !lacksAfter(this.options.query);
+      if (!this.canResume) console.warn(`rotunda-sdk: ${MISSING_AFTER.message}`);
       if (this.cursor === null && !this.hasEnded()) await this.load("START", null);
       while (!this.hasEnded()) {
         const problem = await this.subscribeOnce();
@@ -130,7 +134,12 @@ export class ResumableSubscription<Data, Query, Cursor extends After = string> i
     this.failures += 1;
     if (recovery === "retry much later") await this.delay.wait(jitter(LONG_BACKOFF, 1));
     else if (recovery === "retry later" || this.failures > 1) await this.backOff(problem);
-    if (recovery !== "reload") return;
+    if (recovery === "reload") await this.reload(problem);
+    // `load` may depend on the token that only the next connection renews.
+    else if (!this.canResume && recovery !== "renew token") await this.reload(MISSING_AFTER);
+  }
+
+  private async reload(problem: Problem): Promise<void> {
     // All clients get this error at the same moment. A random delay spreads their requests.
     await this.delay.wait(Math.random() * (this.options.backoff ?? BACKOFF).from);
     await this.load(problem.code as LoadReason, problem);

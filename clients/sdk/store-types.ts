@@ -1,5 +1,5 @@
 import type { Problem } from "./error-handling.js";
-import type { After, EndReason, FollowStateOptions, LiveState } from "./types.js";
+import type { After, EndReason, FollowStateOptions, LiveState, TypedDocument } from "./types.js";
 
 export interface StoreState<Data> {
   /** Undefined until it has loaded. It stays when a later attempt fails. */
@@ -31,11 +31,17 @@ export interface ParentStore<Event> {
   onEvent(listener: (event: Event) => void): () => void;
 }
 
+/** The options of a store whose messages are its data. */
+export interface TypedLiveQuery<Data> {
+  readonly load?: undefined;
+  readonly subscription: { readonly query: TypedDocument<Data, never> };
+}
+
 export interface StoreOptions<Data, Event = Data, Query = string> {
   /**
    * Queries the data; null if it does not exist for this person. `signal` aborts at the time limit, which `extend` starts
    * again, for example before the next page. Without `load`, each message of the subscription is the whole data, as with
-   * `liveRecommendation`.
+   * `liveRoundTable`.
    */
   readonly load?: (signal: AbortSignal, extend: () => void) => Promise<Loaded<Data> | null>;
   /** Data to begin with. `load` then runs only when something asks for it. Not for stores with a `subscription`. */

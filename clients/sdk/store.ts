@@ -2,7 +2,7 @@ import { endsLoading, type Problem, problemOf } from "./error-handling.js";
 import { reasonOf, ResumableSubscription } from "./resumable-subscription.js";
 import { Loader } from "./store-loader.js";
 import { AFTER_REFUSAL } from "./store-timing.js";
-import type { Loaded, StoreOptions, StoreState } from "./store-types.js";
+import type { Loaded, StoreOptions, StoreState, TypedLiveQuery } from "./store-types.js";
 import { jitter } from "./timers.js";
 import type { After, Ended, Live, LiveEvent, LiveState } from "./types.js";
 
@@ -39,6 +39,9 @@ export class LiveStore<Data, Event = Data, Query = string> {
   /** How often the subscription has failed since its last good message. */
   private refusals = 0;
 
+  /** Without `load`, a generated document gives the type of the data. */
+  constructor(options: StoreOptions<Data, Event, Query> & TypedLiveQuery<Data>);
+  constructor(options: StoreOptions<Data, Event, Query>);
   constructor(private readonly options: StoreOptions<Data, Event, Query>) {
     const { load, initial, subscription, parent } = options;
     if (!load && !subscription) throw new TypeError("A store needs load or subscription: { subscribe, query }.");

@@ -44,7 +44,7 @@ export interface Live<Cursor extends After = string> {
 
 export interface LiveEvent<Data> {
   /**
-   * The selected fields. Fields that failed are null, and `errors` says why. Do not change a result of `liveRecommendation`:
+   * The selected fields. Fields that failed are null, and `errors` says why. Do not change a result of a live query:
    * the next one shares its unchanged parts.
    */
   readonly data: Data | null;

@@ -1,7 +1,7 @@
 import type { Client as UrqlClient, ExecutionResult, SubscriptionForwarder } from "@urql/core";
 import type { DocumentNode } from "graphql";
 import type { Client } from "graphql-ws";
-import { withConnection } from "./live-client.js";
+import { withConnection, withPatches } from "./graphql-ws.js";
 import type { Sink, Subscribe } from "./live.js";
 
 /**
@@ -19,14 +19,14 @@ export function overUrql(urql: UrqlClient, sockets: Client): Subscribe<DocumentN
 /**
  * For `subscriptionExchange({ forwardSubscription: forwardOver(sockets) })`. It passes the original messages to the
  * subscriptions of `overUrql`. This is necessary because urql merges each result of a subscription with the previous one, so
- * an error would look like the last event.
+ * an error would look like the last event. Live queries travel as patches, and urql gets whole results.
  */
 export function forwardOver(sockets: Client): SubscriptionForwarder {
   return ({ query, operationName, variables, extensions }, { context }) => ({
     subscribe(results) {
       const live = context[SINK] as Sink | undefined;
       const payload = { query: query ?? "", operationName: operationName ?? null, variables, extensions };
-      const unsubscribe = sockets.subscribe(payload, {
+      const unsubscribe = withPatches(sockets).subscribe(payload, {
         next: (message) => {
           if (!live || live.next(message)) results.next(message as ExecutionResult);
         },

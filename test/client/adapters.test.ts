@@ -5,6 +5,7 @@ import { createClient as createUrqlClient, mapExchange, subscriptionExchange } f
 import type { DocumentNode } from "graphql";
 import type { Client, Sink as SocketSink, SubscribePayload } from "graphql-ws";
 import { overApollo } from "../../clients/sdk/apollo.js";
+import { withPatches } from "../../clients/sdk/graphql-ws.js";
 import type { Message, Sink, Subscribe } from "../../clients/sdk/live.js";
 import { forwardOver, overUrql } from "../../clients/sdk/urql.js";
 import { soon } from "./fake-feed.js";
@@ -68,7 +69,7 @@ const CLIENTS: [string, (sockets: Client, cached: unknown[]) => Subscribe<Docume
         cached.push((options as { result: any }).result.events.seq);
         return write(options);
       };
-      return overApollo(new ApolloClient({ cache, link: new GraphQLWsLink(sockets) }), sockets);
+      return overApollo(new ApolloClient({ cache, link: new GraphQLWsLink(withPatches(sockets)) }), sockets);
     },
   ],
   [
@@ -136,6 +137,18 @@ describe.each(CLIENTS)("the transport over %s", (name, over) => {
       [message(1).data, errors],
       [message(2).data, []],
     ]);
+  });
+
+  it("goes on with whole results after a patch that does not fit", async () => {
+    const { sockets, sinks, stops } = await start();
+    sockets.sent[0]!.sink.next({ extensions: { live: { revision: 7, patch: [{ op: "remove", path: "/none" }] } } });
+    sockets.sent[0]!.sink.complete(); // as graphql-ws does after unsubscribing
+    expect(sockets.sent.map(({ payload }) => payload.extensions?.["patches"])).toEqual([true, undefined]);
+    sockets.sent[1]!.sink.next(message(1));
+    expect(sinks[0]).toMatchObject({ messages: [message(1)], errors: [], completed: 0 });
+    stops[0]!();
+    await soon();
+    expect(sockets.sent.map(({ isOver }) => isOver)).toEqual([true, true]);
   });
 
   it("reports the completion", async () => {

@@ -82,7 +82,11 @@ describe.each(["websocket", "sse"] as const)("the subscriptions of a session ove
     const big = session.resume({ ...options, query: EVENTS, variables: { id: 1n } });
     expect(await big.ended).toMatchObject(notSent("BigInt"));
     expect(await session.resume({ ...options, query: {} as never }).ended).toMatchObject({ reason: "FAILED" });
-    const parsed = followState({ ...options, subscribe: overGraphqlWs(session.sockets), query: parse(TALLY) as never });
+    const parsed = followState({
+      ...options,
+      subscribe: overGraphqlWs(session.sockets),
+      query: parse(EVENTS) as never,
+    });
     expect(await parsed.ended).toMatchObject(notSent("print"));
   });
 });

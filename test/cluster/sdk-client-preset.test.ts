@@ -32,6 +32,7 @@ import { type DocumentNode, parse, print } from "graphql";
 import { iterate } from "../../clients/sdk/iterate";
 import { followState, type LiveEvent, resume, type ResumeOptions, type Subscribe } from "../../clients/sdk/live";
 import type { Operation, Session } from "../../clients/sdk/session";
+import { LiveStore, type StoreOptions } from "../../clients/sdk/store";
 import type { EventsSubscription } from "./gql/graphql";
 declare const session: Session;
 /** Accepts neither \`unknown\` nor \`any\`. */
@@ -50,6 +51,21 @@ typed(result);
 session.resume({ query, variables: { di: "1" }, load, onEvent: () => undefined });
 session.resume<EventsSubscription>({ query, variables, load, onEvent: ({ data }) => typed(data) });
 session.resume<EventsSubscription>({ query: parse(""), variables, load, onEvent: ({ data }) => typed(data) });
+const subscription = { subscribe, query, variables };
+const store = new LiveStore({ subscription: { subscribe, query, variables } });
+typed(store.getState().data!);
+store.onEvent((event) => typed(event));
+
+// What compiles with the SDK of 0.4.0.
+typed(new LiveStore<EventsSubscription>({ subscription: { subscribe, query: "" } }).getState().data!);
+new LiveStore<{ other: 1 }, EventsSubscription, typeof query>({ subscription });
+export const storeOf = <Data, Event>(options: StoreOptions<Data, Event>): LiveStore<Data, Event> => new LiveStore(options);
+const counter = new LiveStore({
+  subscription,
+  load: async (signal) => ({ data: Number(signal.aborted), cursor: "" }),
+  apply: (count, events) => (typed(events[0]), count + events.length),
+});
+export const count: number | undefined = counter.getState().data;
 
 // What compiles with the SDK of 0.3.0.
 session.resume<EventsSubscription>({ query: "", variables: { id: 1, after: null }, load, onEvent: ({ data }) => typed(data) });
