@@ -6,9 +6,9 @@ import { variablesOf } from "./variables.mjs";
 
 /** The groups of the examples menu by file, in the order of the menu. Other files come last, under their own names. */
 const GROUPS = {
-  contract: "Start here",
+  live: "Start here",
+  contract: "The main job",
   joining: "Starting and joining",
-  live: "Live votes and comments",
   more: "More of the main job",
   sitting: "Chairing a sitting",
   ballots: "Ballots in every mode",

@@ -27,6 +27,7 @@ const SOURCES = {
   strawPoll: "strawPollId",
   amendment: "amendmentId",
   draft: "draftId",
+  openBallots: "ballotId",
   ballots: "ballotId",
   ballot: "ballotId",
   options: "optionId",
@@ -67,6 +68,7 @@ const SOURCES = {
 };
 /** Fields of a response that contain a code: the field of the code, and its placeholder. */
 const CODES = {
+  createConference: ["accessCode", "chairCode"],
   startRoundTable: ["accessCode", "chairCode"],
   joining: ["code", "joiningCode"],
   askToJoin: ["secret", "joinSecret"],
@@ -76,13 +78,13 @@ const isInProgress = (entry) => IN_PROGRESS.has(entry?.state);
 /** The examples that return each id. */
 export const SOURCE_OF = {
   refreshToken: "SignIn",
-  chairCode: "StartRoundTable",
+  chairCode: "CreateConference or StartRoundTable",
   joiningCode: "StartRoundTable or OpenJoining",
   joinSecret: "AskToJoin",
   joinRequestId: "JoinRequests",
   conferenceId: "Conferences",
   regionId: "CreateRegion or Structure",
-  roundTableId: "Me or Conferences",
+  roundTableId: "Regions or Me or Conferences",
   liveCursor: "Room",
   agendaItemId: "Room",
   recommendationId: "Room",

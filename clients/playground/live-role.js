@@ -5,7 +5,7 @@ export const LIVE_ROLE = {
   id: "live",
   title: "Live meeting",
   about: "Follows the simulated meeting of the demo: ideas, amendments, comments and votes",
-  tabs: ["RoomEvents", "LiveIdeas", "LiveDrafting", "Room", "LiveVotes", "LiveComments"],
+  tabs: ["LiveRoundTable", "RoomEvents", "LiveIdeas", "LiveDrafting", "Room", "LiveVotes", "LiveComments"],
 };
 
 /** Joins the meeting or begins one, and stores the id of its round table. Returns an access code; null if that failed. */

@@ -25,14 +25,14 @@ const ROLES = [
     title: "Delegate",
     about: "Heads a delegation: checks in, asks for the floor, comments, votes",
     code: "demo-delegate-zm",
-    tabs: ["Me", "Conferences", "CheckIn", "Room", "RequestFloor", "PostComment", "CastVote"],
+    tabs: ["Me", "Conferences", "CheckIn", "Room", "RequestFloor", "PostComment", "CastVote", "LiveRoundTable"],
   },
   {
     id: "observer",
     title: "Observer or hall screen",
     about: "Follows the plenary live: events, speakers and ballots",
     code: "demo-observer",
-    tabs: ["Conferences", "Room", "RoomEvents", "SpeakersLists", "BallotTally"],
+    tabs: ["Conferences", "LiveRoundTable", "Room", "RoomEvents", "SpeakersLists", "BallotTally"],
   },
   {
     id: "secretariat",
@@ -51,10 +51,18 @@ const ROLES = [
   {
     id: "administrator",
     title: "Administrator",
-    about: "Starts a new round table, and plays its chair and a delegate up to a live comment and a live vote",
+    about:
+      "Creates a region with its round table, and plays its chair and a delegate up to a live comment and a live vote",
     code: "demo-admin",
     tabs: [
-      "StartRoundTable",
+      "CreateConference",
+      "CreateRegion",
+      "AddDelegations",
+      "CreateRoundTable",
+      "AddAgendaItem",
+      "Regions",
+      "LiveRoundTable",
+      "OpenJoining",
       "AskToJoin",
       "JoinRequests",
       "AdmitJoinRequests",

@@ -11,7 +11,7 @@ import { readLink, token } from "./token.js";
 import { createTransport } from "./transport.js";
 
 /** The tabs of the first visit to a server with demo data. Later visits restore the person's own tabs. */
-const FIRST_TABS = ["SignIn", "Me", "Conferences", "Room", "RoomEvents"];
+const FIRST_TABS = ["SignIn", "Regions", "LiveRoundTable", "Room", "RoomEvents"];
 const HOW_TO_GET_A_TOKEN =
   "Not signed in, or the token has expired: enter your access code and press “Sign in”, or run SignIn and the token is filled in.";
 
@@ -40,6 +40,7 @@ function onResult(result, operationName) {
   const tokens = result.data?.signIn ?? result.data?.refreshSession;
   if (tokens?.accessToken) signedIn(tokens);
   else if (result.data?.startRoundTable?.accessToken) signedIn(result.data.startRoundTable, "the chair");
+  else if (result.data?.createConference?.accessToken) signedIn(result.data.createConference, "the secretariat");
   else if (!isUnauthenticated) bar.clearWarning();
 }
 
@@ -108,7 +109,7 @@ addEventListener("hashchange", () => {
 
 const firstVisit = storage.getItem("graphiql:tabState") === null;
 const isDemo = hasDemoData().then(showDemoData);
-/** Without demo data there may be no conference yet, so the first visit begins by starting a round table. */
+/** Without demo data there may be no conference yet, so the first visit begins by creating one. */
 const firstRole = role ?? (firstVisit && !(await isDemo) ? roleOf("administrator") : undefined);
 const firstTabs = (firstRole?.tabs ?? FIRST_TABS).flatMap((wanted) => examples.filter(({ name }) => name === wanted));
 

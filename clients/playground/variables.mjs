@@ -18,6 +18,13 @@ export function variablesOf(schema, { operation, name, variableDefinitions = [],
 
 /** By operation: what queries and subscriptions need besides their required ids, and further examples of a mutation. */
 export const VARIABLES = {
+  // AskToJoin asks for this country.
+  AddDelegations: {
+    input: {
+      conferenceId: "<conferenceId>",
+      delegations: [{ countryCode: "KE", regionId: "<regionId>" }, { organisation: "River Institute" }],
+    },
+  },
   AskForConsensus: { input: { recommendationId: "<recommendationId>", mode: "CONSENSUS" } },
   ClosedBallots: { first: 10 },
   CommentOnParagraph: {

@@ -1,11 +1,11 @@
 /** The operations with which the reference opens, by the paths of their pages, in the order in which a client meets them. */
 export const MAIN_OPERATIONS = {
-  "Sign in and read": {
+  "Sign in and watch": {
     "mutation/signIn": "Exchanges an access code for tokens.",
-    "mutation/refreshSession": "Renews the tokens.",
+    "query/regions": "The regions, each with its round table.",
+    "subscription/liveRoundTable": "Agenda, texts, comments and ballots, kept current.",
     "query/viewer": "Who is signed in, and for which delegation.",
-    "query/conferences": "The viewer's conferences and round tables.",
-    "query/roundTable": "Seats, agenda, texts and ballots.",
+    "mutation/refreshSession": "Renews the tokens.",
   },
   "Start and join": {
     "mutation/startRoundTable": "Creates a round table with a joining code.",
@@ -19,12 +19,12 @@ export const MAIN_OPERATIONS = {
     "mutation/proposeRecommendation": "Proposes a text.",
     "mutation/proposeAmendment": "Proposes a change to a text.",
     "mutation/postComment": "Comments on a text.",
-    "subscription/roundTableEvents": "Everything that happens, live and in order.",
+    "subscription/commentAdded": "Each new comment.",
   },
   Decide: {
     "mutation/openBallot": "Puts a text to the vote.",
     "mutation/castVote": "Votes for a delegation.",
-    "subscription/ballotTally": "The turnout and the tally, live.",
+    "subscription/voteCast": "Each vote, with the tally after it.",
     "mutation/closeBallot": "Ends the vote and counts.",
     "mutation/declareDecision": "Makes the result final.",
   },

@@ -38,7 +38,8 @@ describe("the API reference", () => {
     const [, first] = pages[""]!.split("<h2>");
     const paths = first!.match(/(?<=href="#\/)(query|mutation|subscription)\/\w+/g)!;
     expect(new Set(paths).size).toBe(20);
-    expect(paths).toEqual(expect.arrayContaining(["mutation/signIn", "mutation/castVote"]));
+    expect(paths.slice(0, 3)).toEqual(["mutation/signIn", "query/regions", "subscription/liveRoundTable"]);
+    expect(paths).toContain("mutation/castVote");
     expect(names.filter(({ path, isDeprecated }) => isDeprecated && paths.includes(path))).toEqual([]);
   });
 

@@ -29,6 +29,12 @@ describeInBrowser("the built playground with the real server", () => {
     await page.goto(`${server.url}#token=${facilitator.token}`);
     await page.locator(".graphiql-query-editor .view-line").first().waitFor();
     const ide = new PlaygroundPage(page, new URL(server.url).origin);
+    for (const [tab, part] of Object.entries({ Regions: '"Africa"', LiveRoundTable: '"presentCount": 0' })) {
+      await page.getByRole("tab", { name: new RegExp(`^${tab}\\b`) }).click();
+      await page.waitForTimeout(400); // GraphiQL reads the operation of a tab a moment after it is shown
+      await ide.run();
+      await ide.answered(part);
+    }
     await ide.write(contractOperation("Conferences"), '{ "first": 2 }');
     await ide.run();
     await ide.answered('"number": 15');

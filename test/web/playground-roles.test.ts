@@ -11,11 +11,11 @@ const PATIENCE = 60_000;
 const ROLES = readRoles(exampleOperations);
 const tabsOf = (wanted: string): readonly string[] => ROLES.find(({ id }) => id === wanted)!.tabs;
 
-it("every role has four to nine different tabs, the administrator sixteen, and the build fails without their examples", () => {
+it("every role has four to nine different tabs, the administrator 23, and the build fails without their examples", () => {
   expect(ROLES.length).toBe(6);
   for (const { id, tabs } of ROLES) {
     expect(new Set(tabs).size).toBe(tabs.length);
-    expect(id === "administrator" ? [16] : [4, 5, 6, 7, 8, 9]).toContain(tabs.length);
+    expect(id === "administrator" ? [23] : [4, 5, 6, 7, 8, 9]).toContain(tabs.length);
   }
   const lacking = exampleOperations.filter(({ name }) => name !== ROLES[0]!.tabs[0]);
   expect(() => readRoles(lacking)).toThrow(/no example/);
@@ -62,7 +62,7 @@ describeInBrowser("choosing a role in a browser", () => {
       expect(await focused()).toMatch(/^Delegate/);
       await page.keyboard.press("Enter");
       await hasTabs(tabsOf("delegate"));
-      await eventually(async () => (await notice()).startsWith("You are Ms Example. 7 tabs are ready"));
+      await eventually(async () => (await notice()).startsWith("You are Ms Example. 8 tabs are ready"));
       expect(await ide.token().inputValue()).toBe("token-of-demo-delegate-zm");
       expect(await page.locator("#roles summary").innerText()).toBe("Role: Delegate");
       expect(await page.getByRole("tab", { selected: true }).innerText()).toBe("Me");
@@ -153,7 +153,7 @@ describeInBrowser("choosing a role in a browser", () => {
     async () => {
       await ide.visit("#role=king");
       expect(await notice()).toBe("There is no role “king”: choose one from the menu.");
-      expect(await ide.tabs()).toEqual(["SignIn", "Me", "Conferences", "Room", "RoomEvents"]);
+      expect(await ide.tabs()).toEqual(["SignIn", "Regions", "LiveRoundTable", "Room", "RoomEvents"]);
     },
     PATIENCE,
   );

@@ -47,7 +47,7 @@ describeInBrowser("the playground in a browser", () => {
 
   it("starts with useful operations and their variables in tabs, and offers all operations of the contract", async () => {
     await ide.visit();
-    expect(await ide.tabs()).toEqual(["SignIn", "Me", "Conferences", "Room", "RoomEvents"]);
+    expect(await ide.tabs()).toEqual(["SignIn", "Regions", "LiveRoundTable", "Room", "RoomEvents"]);
     expect(await ide.textOf("variables.json")).toContain("demo-facilitator-africa");
     await page.getByText("Examples").click();
     const contract = parse(readFileSync("schema/operations/contract.graphql", "utf8"));
@@ -79,7 +79,7 @@ describeInBrowser("the playground in a browser", () => {
     await page.waitForTimeout(900);
     await page.reload();
     await page.getByRole("tab", { name: "Mine" }).waitFor();
-    expect(await ide.tabs()).toEqual(["SignIn", "Me", "Conferences", "Room", "RoomEvents", "Mine"]);
+    expect(await ide.tabs()).toEqual(["SignIn", "Regions", "LiveRoundTable", "Room", "RoomEvents", "Mine"]);
     expect(page.url()).toBe(`${server.origin}/graphql`);
   });
 
