@@ -8,6 +8,7 @@ import type { Context, Principal } from "../platform/graphql/context.js";
 import type { HttpRoute } from "../platform/http/routes.js";
 import type { KeyStore } from "../platform/sealing/key-store.js";
 import type { AppointmentHook } from "./round-table/appointment.service.js";
+import type { ConferenceChangeHook } from "./conference/conference.service.js";
 import type { TextMoveHook } from "./forwarding/move.service.js";
 import type { AccessCodeService } from "./identity/access-code.service.js";
 import type { ApiTokenService } from "./identity/api-token.service.js";
@@ -32,6 +33,7 @@ export interface DomainModule {
 
 /** What later modules do in the transaction of an earlier one, which may not import them. The last module runs first. */
 export interface Hooks {
+  readonly onConferenceChange: ConferenceChangeHook;
   readonly onSittingEnd: SittingEndHook;
   readonly onItemEnd: AgendaItemHook;
   readonly onItemReopen: AgendaItemHook;

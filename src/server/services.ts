@@ -31,6 +31,7 @@ export function createServices(
 }
 
 const HOOKS: Hooks = {
+  onConferenceChange: runAll((hooks) => hooks.onConferenceChange),
   onSittingEnd: runAll((hooks) => hooks.onSittingEnd),
   onItemEnd: runAll((hooks) => hooks.onItemEnd),
   onItemReopen: runAll((hooks) => hooks.onItemReopen),

@@ -110,6 +110,11 @@ it(`two nodes of release ${VERSION} are replaced under load without an error or 
   await step("two old nodes", serveSideBySide);
   await step("a new node beside an old one", async () => {
     await replaceNode(0, packageRoot());
+    // The old node sends no event for these, but must pass on those of the new one.
+    await change(secretariat, "setOrganisationName", { conferenceId, names: [{ locale: "EN", text: "Rivers" }] });
+    const staff = { conferenceId, name: "Ada Banda", isSecretariat: true };
+    const { participation } = await secretariat.mutate("addStaff", staff, "participation { id }");
+    await change(secretariat, "anonymisePerson", { participationId: participation.id });
     await serveSideBySide();
   });
   await step("future migrations during a backup", async () => {

@@ -122,7 +122,7 @@ export class CredentialsOfficerDismissedEvent extends ParticipationEvent {}
 @roundTableEvent(
   "PERSON_RENAMED",
   actorForNobody,
-  "The name of a person who can be seen at this round table was corrected. Query it again.",
+  "The name of a person who can be seen at this round table was corrected or erased. Query it again.",
 )
 export class PersonRenamedEvent extends RoundTableEvent<{ participationId: string }> {
   @Field(() => ID, { description: "The id of the person's participation." })

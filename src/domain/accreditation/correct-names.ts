@@ -35,11 +35,17 @@ export async function correctNames(
     records.map((row) => ({ path: [], row })),
   );
   await tx.audit(PERSONAL_DATA_ROWS, { id: records.map(({ id }) => id) });
-  const showing = groupBy(await roundTablesShowing(tx, [...names.keys()]), (row) => row.participationId);
-  for (const { id: recordId, subjectId } of records) {
+  for (const { id: recordId, subjectId } of records)
     tx.publish(NameCorrectedEvent, conferenceId, { recordId, subjectId }, { carriesAuditRows: true });
-    const topicIds = (showing.get(subjectId) ?? []).map(({ id }) => id);
-    tx.publish(PersonRenamedEvent, topicIds, { participationId: subjectId });
+  await publishNewNames(tx, [...names.keys()]);
+}
+
+/** Tells the round tables that can show these people. Call it before they lose a role in the conference. */
+export async function publishNewNames(tx: Transaction, participationIds: readonly string[]): Promise<void> {
+  const showing = groupBy(await roundTablesShowing(tx, participationIds), (row) => row.participationId);
+  for (const participationId of participationIds) {
+    const topicIds = (showing.get(participationId) ?? []).map(({ id }) => id);
+    tx.publish(PersonRenamedEvent, topicIds, { participationId });
   }
 }
 

@@ -10,7 +10,9 @@ export function requireAllowedAfterTrail(events: readonly NewEvent[]): void {
   const has = (kinds: readonly string[]): boolean => events.some(({ kind }) => kinds.includes(kind));
   if (has(PERSONAL_DATA)) return;
   const writesAuditedRows = events.some(({ record = {} }) => Object.values(record).some((rows) => rows.length > 0));
-  if (!writesAuditedRows && (has(ACCESS) || has(ENDINGS) || has(OF_SERVER))) return;
+  // The name and the emblem of the organisation are no part of the record.
+  const isMasthead = events.every(({ kind }) => kind === "CONFERENCE_CHANGED");
+  if (!writesAuditedRows && (isMasthead || has(ACCESS) || has(ENDINGS) || has(OF_SERVER))) return;
   refuseViewer("TRAIL_CLOSED");
 }
 

@@ -7,6 +7,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
+import type { ConferenceChangeHook } from "../conference/conference.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { RecommendationState } from "../recommendation/recommendation.entity.js";
@@ -38,7 +39,10 @@ interface LockedPlenary {
 
 /** Lets the secretariat prepare and publish the conclusions, the final document of a conference. */
 export class ConclusionsService {
-  constructor(private readonly transactions: Transactions) {}
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly onConferenceChange: ConferenceChangeHook,
+  ) {}
 
   /** Saves the draft: the endorsed recommendations in order, with a preamble. Replaces the earlier draft. */
   async arrange(viewer: Viewer, input: ArrangeConclusionsInput): Promise<ArrangedConclusions> {
@@ -97,6 +101,7 @@ export class ConclusionsService {
         // The topic of a cancelled plenary has ended, but the audit trail needs the event.
         const topicId = plenary.state === RoundTableState.CANCELLED ? conference.id : plenary.id;
         tx.publish(ConclusionsPublishedEvent, topicId, payload);
+        await this.onConferenceChange(tx, conference.id);
       },
     );
   }

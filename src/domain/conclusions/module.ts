@@ -19,9 +19,9 @@ import { ProvisionalConclusionsResolver } from "./provisional.fields.js";
 export const conclusionsModule: DomainModule = {
   entities: [Conclusions, ConclusionPreamble, ConclusionItem],
   events: [conclusionsEvents],
-  create: ({ transactions }) => ({
+  create: ({ transactions, hooks }) => ({
     resolvers: [
-      new ConclusionsMutations(new ConclusionsService(transactions)),
+      new ConclusionsMutations(new ConclusionsService(transactions, hooks.onConferenceChange)),
       new ConclusionResolver(),
       new ConclusionsResolver(),
       new ConclusionsHashesResolver(),

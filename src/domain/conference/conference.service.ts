@@ -1,5 +1,5 @@
 import { type EntityManager, In } from "typeorm";
-import type { Transactions } from "../../event-log/transactions.js";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { refuseState } from "../refusals.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -7,8 +7,14 @@ import { Conference, ConferenceState } from "./conference.entity.js";
 import { ConferenceClosedEvent, ConferenceOpenedEvent } from "./conference.events.js";
 import { lockConference } from "./lock-conference.js";
 
+/** Runs when something has changed that every round table shows of its conference. */
+export type ConferenceChangeHook = (tx: Transaction, conferenceId: string) => Promise<void>;
+
 export class ConferenceService {
-  constructor(private readonly transactions: Transactions) {}
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly onChange: ConferenceChangeHook,
+  ) {}
 
   /** Opens a conference, so that its round tables can be opened. */
   open(viewer: Viewer, conferenceId: string): Promise<Conference> {
@@ -51,6 +57,7 @@ export class ConferenceService {
       const { id } = conference;
       await tx.update(Conference, { id }, { state: to });
       const kind = to === ConferenceState.CLOSED ? ConferenceClosedEvent : ConferenceOpenedEvent;
+      await this.onChange(tx, id);
       tx.publish(kind, id, {});
       return { ...conference, state: to };
     });

@@ -46,11 +46,11 @@ export const conferenceModule: DomainModule = {
     VotingRightRecord,
   ],
   events: [conferenceEvents],
-  create: ({ transactions, codes, apiTokens }) => ({
+  create: ({ transactions, codes, apiTokens, hooks }) => ({
     resolvers: [
       new ConferenceResolver(),
       new ConferenceMutations(
-        new ConferenceService(transactions),
+        new ConferenceService(transactions, hooks.onConferenceChange),
         new ConferenceAccessCodeService(transactions, codes),
       ),
       new ApiTokenMutations(new ConferenceApiTokenService(transactions, apiTokens)),

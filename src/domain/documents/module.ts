@@ -30,9 +30,9 @@ import {
  */
 export const documentsModule: DomainModule = {
   entities: [SummaryNote, Emblem],
-  create: ({ transactions }) => {
+  create: ({ transactions, hooks }) => {
     const renderer = new Renderer();
-    const mastheads = new MastheadService(transactions, renderer);
+    const mastheads = new MastheadService(transactions, renderer, hooks.onConferenceChange);
     return {
       resolvers: [
         new ConferenceFilesResolver(),

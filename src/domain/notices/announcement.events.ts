@@ -1,6 +1,6 @@
 import { DeclaredEvent, eventKind } from "../../event-log/declared-event.js";
 
-// These events are published in the topic of the conference. Only the audit trail reads it.
+// These events are published in the topic of the conference. No client receives them.
 
 type Text = string | null;
 

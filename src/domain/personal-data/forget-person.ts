@@ -1,4 +1,5 @@
 import type { Transaction } from "../../event-log/transactions.js";
+import { publishNewNames } from "../accreditation/correct-names.js";
 import type { Participation } from "../conference/participation.entity.js";
 import { changeParticipation, storeNames } from "../conference/write-participations.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
@@ -23,6 +24,7 @@ export async function forgetPerson(
   await codes.revokeAll(tx, accountId);
   await anonymiseCodes(tx, accountId);
   await tx.query("DELETE FROM calendar_feed WHERE account_id = $1", [accountId]);
+  await publishNewNames(tx, [id]);
   await changeParticipation(tx, id, { isSecretariat: false, isCredentialsOfficer: false, externalId: null });
   for (const sql of OF_PARTICIPATION) await tx.query(sql, [id]);
   await storeNames(tx, new Map([[id, ANONYMISED]]));

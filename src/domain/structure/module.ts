@@ -8,6 +8,7 @@ import { notifySecondPeople } from "./notify-second-people.js";
 import { RegionMutations } from "./regions.mutations.js";
 import { RoundTableStructureMutations } from "./round-tables.mutations.js";
 import { StaffMutations } from "./staff.mutations.js";
+import { publishConferenceChange } from "./publish-conference-change.js";
 import * as structureEvents from "./structure.events.js";
 import { ConferenceStructureResolver, RegionStructureResolver } from "./structure.fields.js";
 import { StructureService } from "./structure.service.js";
@@ -15,7 +16,7 @@ import { StructureService } from "./structure.service.js";
 /** What was decided before a change keeps its voters, numbers and rules. What was never used is removed; the rest ends. */
 export const structureModule: DomainModule = {
   events: [structureEvents],
-  hooks: { onAppointment: notifySecondPeople },
+  hooks: { onConferenceChange: publishConferenceChange, onAppointment: notifySecondPeople },
   create({ transactions, keys, codes, signIns, hooks }) {
     const structure = new StructureService(transactions, codes, hooks.onProgrammeChange);
     const conferences = new CreateConferenceService(

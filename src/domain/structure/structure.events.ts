@@ -58,7 +58,7 @@ abstract class MembershipEvent<More extends Payload = NoPayload> extends Structu
 @roundTableEvent(
   "CONFERENCE_CHANGED",
   actorForStaff,
-  "The title, theme, city, dates, time zone, languages or series of the conference were changed.",
+  "The title, theme, city, dates, time zone, languages, series, organisation or emblem of the conference were changed, it was opened or closed, or its conclusions were published.",
 )
 export class ConferenceChangedEvent extends StructureEvent {}
 

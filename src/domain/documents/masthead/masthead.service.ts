@@ -1,9 +1,11 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { isDeepStrictEqual } from "node:util";
 import type { Transactions } from "../../../event-log/transactions.js";
 import { requireTranslations } from "../../../platform/graphql/translations.js";
 import { readBody } from "../../../platform/http/read-body.js";
 import type { HttpRoute, RouteRequest } from "../../../platform/http/routes.js";
 import { Conference } from "../../conference/conference.entity.js";
+import type { ConferenceChangeHook } from "../../conference/conference.service.js";
 import { lockConference } from "../../conference/lock-conference.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import type { Renderer } from "../formats/renderer.js";
@@ -15,11 +17,12 @@ import type { SetOrganisationNameInput } from "./masthead.inputs.js";
 export const EMBLEM_UPLOAD_MS = 60_000;
 const ACTION = "Changing the masthead";
 
-/** Changes the name and the emblem of the organisation. They decide nothing, so no event is published. */
+/** Changes the name and the emblem of the organisation. They decide nothing, so the audit trail does not record their values. */
 export class MastheadService {
   constructor(
     private readonly transactions: Transactions,
     private readonly renderer: Renderer,
+    private readonly onChange: ConferenceChangeHook,
   ) {}
 
   readonly route: HttpRoute = {
@@ -38,6 +41,7 @@ export class MastheadService {
       const lines = names.map(({ locale, text }) => ({ locale, text: text.replace(/[\t\r\n]+/g, " ") }));
       const organisationNames = requireTranslations("names", lines, 200);
       await tx.update(Conference, { id: conference.id }, { organisationNames });
+      if (!isDeepStrictEqual(organisationNames, conference.organisationNames)) await this.onChange(tx, conference.id);
       return { ...conference, organisationNames };
     });
   }
@@ -45,7 +49,8 @@ export class MastheadService {
   removeEmblem(viewer: Viewer, conferenceId: string): Promise<Conference> {
     return this.transactions.run(viewer, async (tx) => {
       const conference = await lockConference(tx, viewer, conferenceId, ACTION);
-      await tx.delete(Emblem, { conferenceId: conference.id });
+      const { affected } = await tx.delete(Emblem, { conferenceId: conference.id });
+      if (affected) await this.onChange(tx, conference.id);
       return conference;
     });
   }
@@ -61,6 +66,7 @@ export class MastheadService {
     await this.transactions.run(viewer, async (tx) => {
       await lockConference(tx, viewer, conferenceId, ACTION);
       await tx.upsert(Emblem, { conferenceId, png, ...sizeOfPng(png) }, ["conferenceId"]);
+      await this.onChange(tx, conferenceId);
     });
     response.writeHead(204).end();
   }
