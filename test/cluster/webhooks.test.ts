@@ -3,7 +3,6 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
-import type { GraphQLEnumType } from "graphql";
 import { packageRoot } from "../../src/platform/package-root.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
@@ -11,12 +10,12 @@ import { eventually } from "../support/eventually.js";
 import { faultsLogged } from "../support/faults.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
-import { publishedSchema } from "../support/published-schema.js";
 import { castSecretVotes, openSecretBallot } from "../support/secret-ballots.js";
 import { freePort } from "../support/server-process.js";
 import { useServer } from "../support/server.js";
 import { columnsContaining } from "../support/sql.js";
 import { verifiedTrail } from "../support/verified-trail.js";
+import { PROCEEDING_TYPES } from "../support/webhook-types.js";
 import { createWebhook, Receiver, WEBHOOKS_ON } from "../support/webhooks.js";
 import { openMotion, voteAndDeclare } from "../support/motions.js";
 
@@ -25,7 +24,6 @@ const server = useServer(
   { ...WEBHOOKS_ON, DATABASE_POOL: "2" },
   { pollWebhooks: 30, pruneDeliveries: 200, webhookTimeout: 600_000 },
 );
-const ALL_TYPES = (publishedSchema.getType("WebhookEventType") as GraphQLEnumType).getValues().map(({ name }) => name);
 const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
 
 let conference: TestConference;
@@ -42,7 +40,7 @@ afterEach(async () => {
   expect(faultsLogged(server).filter((line) => !line.includes("too far behind"))).toEqual([]);
 });
 
-const create = (eventTypes = ALL_TYPES, url = receiver.url) =>
+const create = (eventTypes = PROCEEDING_TYPES, url = receiver.url) =>
   createWebhook(secretariat, { conferenceId: conference.id, url, eventTypes });
 const act = (mutation: string, input: object) => expectSuccess(secretariat.mutate(mutation, input));
 const open = (name = "africa") => act("openRoundTable", { roundTableId: conference.roundTableIds.get(name) });
@@ -78,7 +76,7 @@ describe("the management of webhooks", () => {
       [await other.as("secretariat"), "NOT_FOUND"],
       [await server.administrator(), "NOT_FOUND"],
     ] as const) {
-      const input = { conferenceId: conference.id, url: receiver.url, eventTypes: ALL_TYPES };
+      const input = { conferenceId: conference.id, url: receiver.url, eventTypes: PROCEEDING_TYPES };
       expect((await client.mutate("createWebhook", input)).code).toBe(code);
       expect((await client.mutate("deleteWebhook", { webhookId: webhook.id })).code).toBe("NOT_FOUND");
       expect((await client.mutate("redeliverWebhook", { deliveryId: delivery.id })).code).toBe("NOT_FOUND");
@@ -101,7 +99,7 @@ describe("the management of webhooks", () => {
   });
 
   it("rejects bad input and an eleventh webhook, and creates nothing for a retry", async () => {
-    const input = { conferenceId: conference.id, url: receiver.url, eventTypes: ALL_TYPES };
+    const input = { conferenceId: conference.id, url: receiver.url, eventTypes: PROCEEDING_TYPES };
     const send = (change: object) => secretariat.mutate("createWebhook", { ...input, ...change }, "secret");
     for (const url of ["nonsense", "ftp://example.org", "https://a:b@example.org"])
       expect((await send({ url })).reason).toBe("WEBHOOK_URL_INVALID");
@@ -170,7 +168,7 @@ describe("the payloads of webhooks", () => {
     expect(receiver.ids).toEqual(log.map(({ id }) => id));
     expect(payloads.map(({ data }) => data.roundTable.id)).toEqual(Array(22).fill(roundTableId));
     expect(payloads).toEqual([...payloads].sort((a, b) => a.data.seq - b.data.seq));
-    expect(new Set(log.map(({ eventType }) => eventType))).toEqual(new Set(ALL_TYPES));
+    expect(new Set(log.map(({ eventType }) => eventType))).toEqual(new Set(PROCEEDING_TYPES));
     const guide = read("docs/api/webhooks.md");
     for (const [index, { type, data }] of payloads.entries()) {
       const further = Object.keys(data).slice(3).join(", ");
@@ -248,7 +246,7 @@ describe("the delivery of webhooks", () => {
   it("does not wait for slow receivers of other webhooks, and holds no database connection for them", async () => {
     const slow = await new Receiver().open();
     slow.status = null;
-    for (let count = 0; count < 9; count += 1) await create(ALL_TYPES, slow.url);
+    for (let count = 0; count < 9; count += 1) await create(PROCEEDING_TYPES, slow.url);
     const webhook = await create();
     await open();
     await slow.until(9);
@@ -291,7 +289,7 @@ it("the program in docs/api/webhooks.md has at most 30 lines and posts each deci
   const roundTable = await openRoundTable(conference);
   const PORT = String(await freePort());
   const url = `http://127.0.0.1:${PORT}/`;
-  const webhook = await create(ALL_TYPES, url);
+  const webhook = await create(PROCEEDING_TYPES, url);
   const env = { PORT, WEBHOOK_SECRET: webhook.secret, CHAT_URL: chat.url };
   const child = spawn(process.execPath, ["--input-type=module", "-e", program!], { cwd: packageRoot(), env });
   try {

@@ -1,7 +1,9 @@
 // Covers: domain/webhooks/ pages/secretariat/webhooks/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { assertEnumType } from "graphql";
 import { buildConference } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";
+import { publishedSchema } from "../support/published-schema.js";
 import { step } from "../support/step.js";
 import { Receiver, WEBHOOKS_ON } from "../support/webhooks.js";
 import { openDeskPage } from "./desk-navigation.js";
@@ -38,6 +40,9 @@ describeInBrowser("the webhooks page", () => {
       await press("Add a webhook");
       await page.getByLabel("Address of the receiver").fill("https://10.0.0.1/");
       await page.getByLabel("Sitting opened").check();
+      await page.getByRole("group", { name: "Texts and comments" }).getByLabel("Comment posted").check();
+      const types = assertEnumType(publishedSchema.getType("WebhookEventType")).getValues();
+      await expectCount(page.getByRole("dialog").getByRole("checkbox"), types.length);
       await press("Create the webhook");
       await page.getByRole("dialog").getByRole("alert").waitFor();
       await expectAccessible(page, "the form");
@@ -46,6 +51,7 @@ describeInBrowser("the webhooks page", () => {
       secret = await page.getByText(/^whsec_/).innerText();
       await press("Close");
       await expectCount(page.getByText(secret), 0);
+      await page.getByText("Sitting opened · Comment posted").waitFor();
     });
 
     await step("the log shows a failure, also in Arabic on a phone", async () => {

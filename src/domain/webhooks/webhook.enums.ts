@@ -1,45 +1,35 @@
 import { registerEnumType } from "type-graphql";
+import { CHANGES } from "./changes.js";
+
+const EVENT_TYPES: Record<string, { description: string }> = {
+  DECISION_DECLARED: { description: "The chair announced a decision on a text or an amendment, with its result." },
+  BALLOT_OPENED: { description: "A ballot was opened." },
+  BALLOT_CLOSED: { description: "A ballot was closed." },
+  BALLOT_CANCELLED: { description: "A ballot was cancelled." },
+  BALLOT_ANNULLED: { description: "A ballot was annulled, so its decision no longer applies." },
+  MOTION_DECLARED: { description: "The chair announced the result of a motion. It is not a decision on the text." },
+  MOTION_OPENED: { description: "A motion was put to the vote." },
+  MOTION_CLOSED: { description: "The ballot on a motion was closed." },
+  MOTION_CANCELLED: { description: "The ballot on a motion was cancelled." },
+  MOTION_ANNULLED: { description: "The ballot on a motion was annulled, so its result no longer applies." },
+  ROUND_TABLE_OPENED: { description: "A round table was opened." },
+  ROUND_TABLE_OPENING_UNDONE: { description: "The opening of a round table was undone." },
+  ROUND_TABLE_SUSPENDED: { description: "A round table was suspended." },
+  ROUND_TABLE_RESUMED: { description: "A round table was resumed." },
+  ROUND_TABLE_CLOSED: { description: "A round table was closed." },
+  CONCLUSIONS_PUBLISHED: { description: "The conclusions of the conference were published." },
+  ...Object.fromEntries([...CHANGES].map(([kind, { description }]) => [kind, { description }])),
+};
 
 /** Each value is also a kind of event in the event log. Events of other kinds are never sent. */
-export enum WebhookEventType {
-  DECISION_DECLARED = "DECISION_DECLARED",
-  BALLOT_OPENED = "BALLOT_OPENED",
-  BALLOT_CLOSED = "BALLOT_CLOSED",
-  BALLOT_CANCELLED = "BALLOT_CANCELLED",
-  BALLOT_ANNULLED = "BALLOT_ANNULLED",
-  MOTION_DECLARED = "MOTION_DECLARED",
-  MOTION_OPENED = "MOTION_OPENED",
-  MOTION_CLOSED = "MOTION_CLOSED",
-  MOTION_CANCELLED = "MOTION_CANCELLED",
-  MOTION_ANNULLED = "MOTION_ANNULLED",
-  ROUND_TABLE_OPENED = "ROUND_TABLE_OPENED",
-  ROUND_TABLE_OPENING_UNDONE = "ROUND_TABLE_OPENING_UNDONE",
-  ROUND_TABLE_SUSPENDED = "ROUND_TABLE_SUSPENDED",
-  ROUND_TABLE_RESUMED = "ROUND_TABLE_RESUMED",
-  ROUND_TABLE_CLOSED = "ROUND_TABLE_CLOSED",
-  CONCLUSIONS_PUBLISHED = "CONCLUSIONS_PUBLISHED",
-}
+export type WebhookEventType = Uppercase<string>;
+export const WebhookEventType: Record<string, string> = Object.fromEntries(
+  Object.keys(EVENT_TYPES).map((kind) => [kind, kind]),
+);
 registerEnumType(WebhookEventType, {
   name: "WebhookEventType",
   description: "The events that a webhook can receive. docs/api/webhooks.md describes their payloads.",
-  valuesConfig: {
-    DECISION_DECLARED: { description: "The chair announced a decision on a text or an amendment, with its result." },
-    BALLOT_OPENED: { description: "A ballot was opened." },
-    BALLOT_CLOSED: { description: "A ballot was closed." },
-    BALLOT_CANCELLED: { description: "A ballot was cancelled." },
-    BALLOT_ANNULLED: { description: "A ballot was annulled, so its decision no longer applies." },
-    MOTION_DECLARED: { description: "The chair announced the result of a motion. It is not a decision on the text." },
-    MOTION_OPENED: { description: "A motion was put to the vote." },
-    MOTION_CLOSED: { description: "The ballot on a motion was closed." },
-    MOTION_CANCELLED: { description: "The ballot on a motion was cancelled." },
-    MOTION_ANNULLED: { description: "The ballot on a motion was annulled, so its result no longer applies." },
-    ROUND_TABLE_OPENED: { description: "A round table was opened." },
-    ROUND_TABLE_OPENING_UNDONE: { description: "The opening of a round table was undone." },
-    ROUND_TABLE_SUSPENDED: { description: "A round table was suspended." },
-    ROUND_TABLE_RESUMED: { description: "A round table was resumed." },
-    ROUND_TABLE_CLOSED: { description: "A round table was closed." },
-    CONCLUSIONS_PUBLISHED: { description: "The conclusions of the conference were published." },
-  },
+  valuesConfig: EVENT_TYPES,
 });
 
 export enum WebhookDeliveryState {

@@ -13,6 +13,7 @@ import { Participation } from "../conference/participation.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../refusals.js";
+import { CHANGES } from "./changes.js";
 import type { Destinations } from "./destinations.js";
 import { newestPositions } from "./queue-deliveries.js";
 import { secretOf } from "./signature.js";
@@ -45,11 +46,16 @@ export class WebhookService {
       const earlierId = await claimIdempotencyKey(tx, viewer, "createWebhook", key, values, id);
       if (!earlierId) {
         await requireBelowMaximum(tx, conferenceId);
+        const positions = await newestPositions(tx, conferenceId);
         await tx.insert(Webhook, {
           id,
-          ...values,
+          conferenceId,
+          url,
+          proceedingTypes: values.eventTypes.filter((type) => !CHANGES.has(type)),
+          changeTypes: values.eventTypes.filter((type) => CHANGES.has(type)),
           creatorId: viewer.accountId,
-          positions: await newestPositions(tx, conferenceId),
+          positions,
+          changePositions: positions,
         });
         await record(tx, WebhookCreatedEvent, { id, ...values });
       }

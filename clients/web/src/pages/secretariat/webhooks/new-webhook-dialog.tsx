@@ -6,25 +6,9 @@ import { enumLabel, useAction } from "../../../parts/action.js";
 import { CopyButton } from "../../../parts/copy-button.js";
 import { Dialog } from "../../../parts/dialog.js";
 import { Problem } from "../../../parts/problem.js";
+import { EVENT_GROUPS } from "./event-groups.js";
 
-const EVENT_TYPES: readonly WebhookEventType[] = [
-  "DECISION_DECLARED",
-  "BALLOT_ANNULLED",
-  "CONCLUSIONS_PUBLISHED",
-  "BALLOT_OPENED",
-  "BALLOT_CLOSED",
-  "BALLOT_CANCELLED",
-  "MOTION_DECLARED",
-  "MOTION_ANNULLED",
-  "MOTION_OPENED",
-  "MOTION_CLOSED",
-  "MOTION_CANCELLED",
-  "ROUND_TABLE_OPENED",
-  "ROUND_TABLE_OPENING_UNDONE",
-  "ROUND_TABLE_SUSPENDED",
-  "ROUND_TABLE_RESUMED",
-  "ROUND_TABLE_CLOSED",
-];
+const EVENT_TYPES: readonly WebhookEventType[] = EVENT_GROUPS.flatMap(({ types }) => types);
 
 interface NewWebhookProps {
   readonly conferenceId: string;
@@ -69,16 +53,21 @@ export function NewWebhookDialog({ conferenceId, reload, onClose }: NewWebhookPr
         <p className="notice is-warning">{t("webhooks.audience")}</p>
         <fieldset>
           <legend>{t("webhooks.events")}</legend>
-          {EVENT_TYPES.map((type) => (
-            <label key={type} className="tick">
-              <input
-                type="checkbox"
-                required={eventTypes.length === 0}
-                checked={eventTypes.includes(type)}
-                onChange={({ target }) => choose(type, target.checked)}
-              />
-              {enumLabel("webhookEvent", type)}
-            </label>
+          {EVENT_GROUPS.map(({ title, types }) => (
+            <fieldset key={title}>
+              <legend>{t(title)}</legend>
+              {types.map((type) => (
+                <label key={type} className="tick">
+                  <input
+                    type="checkbox"
+                    required={eventTypes.length === 0}
+                    checked={eventTypes.includes(type)}
+                    onChange={({ target }) => choose(type, target.checked)}
+                  />
+                  {enumLabel("webhookEvent", type)}
+                </label>
+              ))}
+            </fieldset>
           ))}
         </fieldset>
       </form>

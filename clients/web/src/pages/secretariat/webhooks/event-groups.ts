@@ -1,0 +1,72 @@
+import type { WebhookEventType } from "../../../api/generated/types.js";
+
+/** The types of events, as the form groups them. */
+export const EVENT_GROUPS = [
+  {
+    title: "webhooks.group.votes",
+    types: [
+      "DECISION_DECLARED",
+      "BALLOT_ANNULLED",
+      "CONCLUSIONS_PUBLISHED",
+      "BALLOT_OPENED",
+      "BALLOT_CLOSED",
+      "BALLOT_CANCELLED",
+      "MOTION_DECLARED",
+      "MOTION_ANNULLED",
+      "MOTION_OPENED",
+      "MOTION_CLOSED",
+      "MOTION_CANCELLED",
+    ],
+  },
+  {
+    title: "webhooks.group.sittings",
+    types: [
+      "ROUND_TABLE_OPENED",
+      "ROUND_TABLE_OPENING_UNDONE",
+      "ROUND_TABLE_SUSPENDED",
+      "ROUND_TABLE_RESUMED",
+      "ROUND_TABLE_CLOSED",
+      "ROUND_TABLE_REOPENED",
+    ],
+  },
+  {
+    title: "webhooks.group.texts",
+    types: [
+      "RECOMMENDATION_PROPOSED",
+      "RECOMMENDATION_REVISED",
+      "RECOMMENDATION_WITHDRAWN",
+      "RECOMMENDATION_TAKEN_UP",
+      "RECOMMENDATION_REMOVED",
+      "RECOMMENDATION_RECEIVED",
+      "RECOMMENDATIONS_MERGED",
+      "CORRIGENDUM_ISSUED",
+      "COMMENT_POSTED",
+      "COMMENT_EDITED",
+      "COMMENT_WITHDRAWN",
+    ],
+  },
+  {
+    title: "webhooks.group.structure",
+    types: [
+      "CONFERENCE_CHANGED",
+      "CONFERENCE_CLOSED",
+      "CONFERENCE_REOPENED",
+      "RULES_CHANGED",
+      "REGION_CREATED",
+      "REGION_CHANGED",
+      "REGION_REMOVED",
+      "DELEGATIONS_ADDED",
+      "DELEGATION_CHANGED",
+      "DELEGATION_WITHDRAWN",
+      "STAFF_ADDED",
+      "STAFF_CHANGED",
+      "STAFF_REMOVED",
+      "ROUND_TABLES_CHANGED",
+      "ROUND_TABLE_CREATED",
+      "ROUND_TABLE_CHANGED",
+      "ROUND_TABLE_CANCELLED",
+      "SEATS_CHANGED",
+      "AGENDA_CHANGED",
+    ],
+  },
+] as const satisfies readonly { title: string; types: readonly WebhookEventType[] }[];
