@@ -176,6 +176,7 @@ export class LiveDocument {
     if (isWhole || parts.length > 0) {
       this.options.hub.counters.liveQueryExecutions += 1;
       const context = options.context.forCohort(attributes!, loaders, snapshot);
+      context.rows.giveWay();
       try {
         await result.update(parts, context);
       } catch (error) {

@@ -2,7 +2,7 @@ import { EventEmitter } from "node:events";
 import { FairQueue } from "../../platform/kernel/fair-queue.js";
 import { LIVE_QUERY_SHARES } from "./limits.js";
 
-/** A longer read has mostly waited for the database, which takes no time from votes. */
+/** A longer read has mostly waited or paused, which takes no time from votes. */
 const MAX_COUNTED_MS = 1_000;
 
 /** Whose time a read takes: that of the room if many people share it, or else that of one of the few. */

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import {
   defaultFieldResolver,
   getNamedType,
@@ -24,6 +25,8 @@ import { LIMITS } from "./limits.js";
 const PARALLEL_LISTS = 100;
 /** How long a list waits for its turn, in milliseconds. */
 const QUEUE_TIMEOUT_MS = 30_000;
+/** An operation that gives way resolves its first rows at once, and the others in slices with a pause before each. */
+const SLICES = { firstRows: 400, rows: 40, pauseMs: 4 };
 
 /**
  * Marks a type whose objects are small parts of their parent, such as the pieces of an amendment. Several count as one row,
@@ -46,6 +49,14 @@ export class RowBudget {
   total = 0;
   private error: GraphQLError | null = null;
   private readonly lists = new Semaphore(PARALLEL_LISTS, QUEUE_TIMEOUT_MS);
+  /** The total at which the current slice is full. */
+  private sliceEnd = Infinity;
+  private slice: Promise<unknown> | null = null;
+
+  /** Lets other work run between the lists of a large result. In one piece, it would hold up every vote of the node. */
+  giveWay(): void {
+    this.sliceEnd = SLICES.firstRows;
+  }
 
   /** Adds rows to the count. Throws `LIMIT_EXCEEDED` if it is above the limit. */
   charge(rows: number, info: GraphQLResolveInfo): void {
@@ -62,8 +73,15 @@ export class RowBudget {
       this.charge(0, info);
       const loaded = await work();
       this.charge(Math.floor(rowsIn(loaded) / objectsPerRow), info);
+      if (this.total > this.sliceEnd) this.beginSlice();
+      if (this.slice) await this.slice;
       return loaded;
     });
+  }
+
+  private beginSlice(): void {
+    this.sliceEnd = this.total + SLICES.rows;
+    this.slice = Promise.resolve(this.slice).then(() => sleep(SLICES.pauseMs));
   }
 }
 
