@@ -79,9 +79,14 @@ export class Device {
   /** Returns a function that ends the subscription. */
   subscribe(name: string, variables: object, onMessage?: (message: string) => void): () => void {
     const { query, operationName } = webRequest(name, variables);
+    return this.start({ query, operationName, variables }, onMessage);
+  }
+
+  /** The same with any request. */
+  start(payload: object, onMessage?: (message: string) => void): () => void {
     const id = String((this.lastId += 1));
     if (onMessage) this.listeners.set(id, onMessage);
-    this.socket!.send(JSON.stringify({ id, type: "subscribe", payload: { query, operationName, variables } }));
+    this.socket!.send(JSON.stringify({ id, type: "subscribe", payload }));
     return () => this.socket!.send(JSON.stringify({ id, type: "complete" }));
   }
 

@@ -16,6 +16,7 @@ import { requests } from "./scenarios/requests.js";
 import { secret } from "./scenarios/secret.js";
 import { drafting } from "./scenarios/sitting-drafting.js";
 import { languages } from "./scenarios/sitting-languages.js";
+import { liveRoundTable } from "./scenarios/sitting-live.js";
 import { breakouts, comments, plenaryVote } from "./scenarios/sitting.js";
 import { stalled } from "./scenarios/stalled.js";
 import { textFiles } from "./scenarios/text-files.js";
@@ -41,6 +42,7 @@ const SCENARIOS: readonly Scenario[] = [
   drafting,
   plenaryVote,
   comments,
+  liveRoundTable,
   languages,
   plenaryLoad,
   wifi,

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { DemoClient, headCodesOf } from "../demo-client.js";
 import { Device } from "../device.js";
-import { MAIN_FILTER } from "../operations.js";
+import { MAIN_FILTER, webRequest } from "../operations.js";
 
 export const LOCALES = ["EN", "FR", "ES", "AR"];
 const COMMENT =
@@ -10,6 +10,14 @@ const COMMENT =
 
 /** The web app waits this long before it repeats a query after an event, in milliseconds. */
 const REFETCH_DELAY = 300;
+/** A subscription to events does not say when it has started. */
+const SUBSCRIBING_MS = 1_500;
+
+/** Returns the value of a field in an event, a whole result or a patch, without parsing it. */
+export function numberIn(message: string, field: string): number | null {
+  const found = new RegExp(`["/]${field}(?:","value)?":(\\d+)`).exec(message);
+  return found && Number(found[1]);
+}
 
 /** Devices that write to a server and count the events that they receive. */
 export class Crowd {
@@ -83,6 +91,8 @@ export class Crowd {
 export class Room extends Crowd {
   /** When the facilitator received each vote of the last ballot, in milliseconds since 1970. */
   voteArrivals: number[] = [];
+  /** Each ends the subscription with which a device follows the round table. */
+  private readonly feeds = new Map<Device, () => void>();
 
   private constructor(
     phones: readonly Device[],
@@ -90,7 +100,7 @@ export class Room extends Crowd {
     readonly hall: Device,
     readonly secretariat: Device,
     readonly id: string,
-    private readonly agendaItemId: string,
+    readonly agendaItemId: string,
   ) {
     super(phones, [chair, hall]);
   }
@@ -125,6 +135,24 @@ export class Room extends Crowd {
       await phone.send("DelegateSetLanguage", { input: { roundTableId: id, locale: phone.locale } });
     }
     return room;
+  }
+
+  /** From now on the phones follow this live query with patches; or, without one, the events again. */
+  async switchPhonesTo(query: string | null, onMessage?: (phone: Device, message: string) => void): Promise<void> {
+    const ofEvents = { roundTableId: this.id, filterBy: MAIN_FILTER, withOutlook: false, withVoters: false };
+    for (const phone of this.phones) {
+      const request = query
+        ? { query, variables: { id: this.id, locale: phone.locale }, extensions: { patches: true } }
+        : webRequest("RoundTableEvents", ofEvents);
+      const receive = (message: string): void => {
+        const voted = numberIn(message, "voted");
+        if (voted !== null) this.counts.set(phone, voted);
+        onMessage?.(phone, message);
+      };
+      this.feeds.get(phone)!();
+      this.feeds.set(phone, phone.start(request, receive));
+    }
+    await sleep(SUBSCRIBING_MS);
   }
 
   /** Returns the id of a new text. */
@@ -198,21 +226,22 @@ export class Room extends Crowd {
     super.received(device, message);
     if (device === this.chair) this.voteArrivals.push(Date.now());
     // The screens must receive each vote, and the phones only the totals.
-    const voted = this.screens.includes(device) ? null : /"voted":(\d+)/.exec(message);
-    if (voted) this.counts.set(device, Number(voted[1]));
+    const voted = this.screens.includes(device) ? null : numberIn(message, "voted");
+    if (voted !== null) this.counts.set(device, voted);
   }
 
   /** Loads a page and subscribes from its cursor, which it returns. */
   private async follow(device: Device, query: string, selection: object): Promise<string> {
     const { liveCursor } = await device.send<{ liveCursor: string }>(query, { id: this.id, locale: device.locale });
     await device.connect();
-    device.subscribe("RoundTableEvents", {
+    const stop = device.subscribe("RoundTableEvents", {
       roundTableId: this.id,
       after: liveCursor,
       filterBy: MAIN_FILTER,
       withOutlook: false,
       ...selection,
     });
+    this.feeds.set(device, stop);
     return liveCursor;
   }
 }
