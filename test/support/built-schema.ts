@@ -1,4 +1,5 @@
 import type { GraphQLSchema } from "graphql";
+import type * as frequentEvents from "../../src/domain/feed/frequent-events.js";
 import type * as readPlan from "../../src/platform/graphql/read-plan.js";
 import type * as sharing from "../../src/platform/graphql/sharing.js";
 
@@ -10,6 +11,7 @@ declare const requireOnce: NodeJS.Require; // see test-environment.mjs
 export const { builtSchema } = requireOnce("./build-schema.mjs") as { readonly builtSchema: GraphQLSchema };
 
 // These read what the decorators have stored, which only the copy of the code knows that built the schema.
+export const { changeRule } = requireOnce("../../dist/src/domain/feed/frequent-events.js") as typeof frequentEvents;
 export const { planRead } = requireOnce("../../dist/src/platform/graphql/read-plan.js") as typeof readPlan;
 export const { isShareableField, sharingOf } = requireOnce(
   "../../dist/src/platform/graphql/sharing.js",

@@ -1,4 +1,4 @@
-import { createClient, type Client as SocketClient } from "graphql-ws";
+import { createClient, type Client as SocketClient, type SubscribePayload } from "graphql-ws";
 import { createClient as createStreamClient } from "graphql-sse";
 import { WebSocket } from "ws";
 import { ACCESS_TOKEN_SECONDS } from "../../src/platform/auth/tokens.js";
@@ -97,14 +97,19 @@ export class Client {
   }
 
   /** Subscribes over this client's WebSocket. */
-  subscribe(query: string, variables: Record<string, unknown> = {}, operationName?: string): Watch {
+  subscribe(
+    query: string,
+    variables: Record<string, unknown> = {},
+    operationName?: string,
+    extensions?: Record<string, unknown>,
+  ): Watch {
     this.socket ??= createClient({
       url: this.url.replace(/^http/, "ws"),
       webSocketImpl: webSocketFrom(this.address),
       retryAttempts: 0,
       ...(this.token ? { connectionParams: { authorization: `Bearer ${this.token}` } } : {}),
     });
-    return watchOn(this.socket, { query, variables, ...(operationName ? { operationName } : {}) });
+    return watchOn(this.socket, { query, variables, extensions, ...(operationName ? { operationName } : {}) });
   }
 
   /** Subscribes over server-sent events. */
@@ -135,10 +140,7 @@ function webSocketFrom(address?: string): unknown {
 }
 
 /** Subscribes with any client of graphql-ws or graphql-sse. */
-export function watchOn(
-  socket: Pick<SocketClient, "subscribe">,
-  payload: { query: string; variables: Record<string, unknown>; operationName?: string },
-): Watch {
+export function watchOn(socket: Pick<SocketClient, "subscribe">, payload: SubscribePayload): Watch {
   const messages: unknown[] = [];
   const waiting: { count: number; resolve: () => void }[] = [];
   let stop = (): void => undefined;

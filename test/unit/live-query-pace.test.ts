@@ -1,0 +1,63 @@
+import { EventEmitter } from "node:events";
+import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
+import { LiveCounters } from "../../src/event-log/counters.js";
+import { Follower } from "../../src/event-log/live-queries/follower.js";
+import { type Payer, ReadQueue } from "../../src/event-log/live-queries/read-queue.js";
+
+beforeEach(() => void jest.useFakeTimers());
+afterEach(() => void jest.useRealTimers());
+
+const pass = (milliseconds: number) => new Promise<void>((resolve) => setTimeout(resolve, milliseconds));
+
+describe("reads of live queries", () => {
+  /** Each payer has a document that is always due. Returns the per cent of 100 seconds that each has read. */
+  async function sharesOf(payers: readonly Payer[], burst = 0): Promise<number[]> {
+    const queue = new ReadQueue(burst);
+    const reads = payers.map(() => 0);
+    const repeat = async (payer: Payer, index: number) => {
+      for (;;) await queue.run(payer, new EventEmitter(), () => pass(500).then(() => void (reads[index]! += 1)));
+    };
+    payers.forEach((payer, index) => void repeat(payer, index));
+    await jest.advanceTimersByTimeAsync(100_000);
+    return reads.map((count) => count / 2);
+  }
+
+  it("take a quarter of the time for one account, however many documents it has, and leave another its quarter", async () => {
+    expect(await sharesOf([...Array(5).fill({ accountId: "a" }), { accountId: "b" }])).toEqual([5, 5, 5, 5, 5, 25]);
+  });
+
+  it("take half of it for all accounts, and do not hold up what a room shares", async () => {
+    const accounts = [..."abcde"].map((accountId) => ({ accountId }));
+    expect(await sharesOf([...accounts, { topicId: "a" }, { topicId: "a" }])).toEqual([10, 10, 10, 10, 10, 25, 25]);
+  });
+
+  it("can use their share in advance", async () => {
+    expect(await sharesOf([{ accountId: "a" }], 4_000)).toEqual([26]);
+  });
+
+  it("go on for an account whose waiting document has ended", async () => {
+    const [queue, ended, read] = [new ReadQueue(0), new EventEmitter(), jest.fn(() => pass(100))];
+    void queue.run({ accountId: "a" }, new EventEmitter(), () => pass(100));
+    for (const document of [ended, ended]) void queue.run({ accountId: "b" }, document, () => pass(100));
+    ended.emit("close");
+    void queue.run({ accountId: "b" }, new EventEmitter(), read);
+    await jest.advanceTimersByTimeAsync(700);
+    expect(read).toHaveBeenCalledTimes(1);
+  });
+});
+
+it.each([
+  [64, 1_000],
+  [8_000, 5_000],
+])("after a whole result of %i KiB, a paced client gets the newest one %i ms later", (kibibytes, pause) => {
+  const result: any = { revision: 1, bytes: kibibytes * 1024 };
+  const sent: number[] = [];
+  const sink = { isReady: () => true, write: () => sent.push(result.revision) > 0 };
+  const follower = new Follower({ sink, accepts: {}, isPaced: true, counters: new LiveCounters() } as any);
+  const send = () => follower.send(result, send);
+  for (result.revision of [1, 2, 3]) send();
+  jest.advanceTimersByTime(pause - 10);
+  expect(sent).toEqual([1]);
+  jest.advanceTimersByTime(20);
+  expect(sent).toEqual([1, 3]);
+});
