@@ -421,6 +421,7 @@ describe("a round table that does not admit the viewer", () => {
       "roundTableId",
       "conferenceId",
       "id",
+      "id",
       "roundTableId",
       "roundTableId",
       "roundTableId",

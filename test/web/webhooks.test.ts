@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { assertEnumType } from "graphql";
 import { buildConference } from "../support/conference.js";
+import { eventually } from "../support/eventually.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { publishedSchema } from "../support/published-schema.js";
 import { step } from "../support/step.js";
@@ -43,8 +44,10 @@ describeInBrowser("the webhooks page", () => {
       await page.getByRole("group", { name: "Texts and comments" }).getByLabel("Comment posted").check();
       const types = assertEnumType(publishedSchema.getType("WebhookEventType")).getValues();
       await expectCount(page.getByRole("dialog").getByRole("checkbox"), types.length);
+      await page.getByRole("dialog").getByRole("checkbox").last().scrollIntoViewIfNeeded();
       await press("Create the webhook");
-      await page.getByRole("dialog").getByRole("alert").waitFor();
+      const problem = page.getByRole("dialog").getByRole("alert");
+      await eventually(async () => (await problem.boundingBox())!.y > 0);
       await expectAccessible(page, "the form");
       await page.getByLabel("Address of the receiver").fill(receiver.url);
       await press("Create the webhook");

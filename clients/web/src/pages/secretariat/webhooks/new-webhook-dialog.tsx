@@ -1,4 +1,4 @@
-import { type FormEvent, useId, useState } from "react";
+import { type FormEvent, useId, useRef, useState } from "react";
 import type { WebhookEventType } from "../../../api/generated/types.js";
 import { SecretariatCreateWebhookDocument } from "../../../api/generated/webhooks.js";
 import { t } from "../../../messages/messages.js";
@@ -19,6 +19,7 @@ interface NewWebhookProps {
 /** Creates a webhook, then shows its secret. The secret cannot be shown again later. */
 export function NewWebhookDialog({ conferenceId, reload, onClose }: NewWebhookProps) {
   const form = useId();
+  const urlLabel = useRef<HTMLLabelElement>(null);
   const create = useAction(SecretariatCreateWebhookDocument);
   const [url, setUrl] = useState("");
   const [eventTypes, setEventTypes] = useState<WebhookEventType[]>(["DECISION_DECLARED", "BALLOT_ANNULLED"]);
@@ -27,6 +28,7 @@ export function NewWebhookDialog({ conferenceId, reload, onClose }: NewWebhookPr
     event.preventDefault();
     const outcome = await create.run({ input: { conferenceId, url, eventTypes, idempotencyKey: create.key() } });
     if (outcome?.kind === "done") setSecret(outcome.success.secret);
+    else urlLabel.current?.scrollIntoView(); // the problem stands below it, and the list of events is long
     reload();
   };
   const choose = (type: WebhookEventType, isChosen: boolean): void =>
@@ -45,7 +47,7 @@ export function NewWebhookDialog({ conferenceId, reload, onClose }: NewWebhookPr
   return (
     <Dialog title={t("webhooks.add")} onClose={onClose} actions={actions} wide>
       <form id={form} className="webhook-form" onSubmit={(event) => void submit(event)}>
-        <label>
+        <label ref={urlLabel}>
           <span>{t("webhooks.url")}</span>
           <input type="url" dir="ltr" required value={url} onChange={({ target }) => setUrl(target.value)} />
         </label>
