@@ -146,11 +146,11 @@ describeInBrowser("the demo", () => {
           const sent: unknown[] = [];
           playground.on("websocket", (socket) => socket.on("framesent", ({ payload }) => void sent.push(payload)));
           await playground.getByRole("link", { name: /playground/ }).click();
-          await playground.getByText(/6 tabs are ready/).waitFor();
+          await playground.getByText(/7 tabs are ready/).waitFor();
           const ide = new PlaygroundPage(playground, origin);
           await playground.waitForTimeout(400); // GraphiQL reads the operation of a tab a moment after it is shown
           await ide.run();
-          await eventually("an event", async () => (await ide.answer()).includes('"cursor"'), PATIENCE);
+          await eventually("a result", async () => (await ide.answer()).includes('"agendaItems"'), PATIENCE);
           expect(sent.join()).toContain(roundTableId);
         });
         expect(server.output()).not.toContain("live meeting of the demo had errors");

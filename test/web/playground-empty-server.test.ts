@@ -56,8 +56,8 @@ describeInBrowser("the playground of an empty server", () => {
       await page.getByText("You are Ada").waitFor();
     });
 
-    await step("the chair stays signed in while the person reads, also if the first renewal fails", async () => {
-      await runUpTo("StartRoundTable");
+    await step("the secretariat stays signed in while the person reads, also if the first renewal fails", async () => {
+      await runUpTo("CreateConference");
       const first = await ide.token().inputValue();
       await page.route("**/graphql", (route) => route.fulfill({ json: { errors: [{ message: "Busy" }] } }), {
         times: 1,
@@ -67,14 +67,16 @@ describeInBrowser("the playground of an empty server", () => {
         await page.clock.fastForward("00:10");
         return (await ide.token().inputValue()) !== first;
       });
-      await page.getByText("You are the chair").waitFor();
+      await page.getByText("You are the secretariat").waitFor();
     });
 
     await step("the delegate sees the own comment, and another one as it is posted", async () => {
       await runUpTo("LiveComments");
       await page.getByText("You are Amina Otieno").waitFor();
       expect(responses.get("LiveComments")).toContain("who keeps the data");
-      const chair = await server.signIn(JSON.parse(responses.get("StartRoundTable")!).data.startRoundTable.accessCode);
+      const chair = await server.signIn(
+        JSON.parse(responses.get("CreateConference")!).data.createConference.accessCode,
+      );
       const { id } = JSON.parse(responses.get("ProposeChairsText")!).data.proposeRecommendation.recommendation;
       await chair.execute("PostComment", { recommendationId: id, body: "The secretariat does." });
       await ide.answered("The secretariat does.");
@@ -86,6 +88,14 @@ describeInBrowser("the playground of an empty server", () => {
       expect(responses.get("LiveVotes")).toMatch(/"Kenya".*"FOR".*"for": 1/s);
       expect(responses.get("CloseBallot")).toContain('"ADOPTED"');
       expect(responses.get("DeclareDecision")).toContain("DeclareDecisionSuccess");
+    });
+
+    await step("the region's live round table shows the beginning, and later the result", async () => {
+      expect(responses.get("Regions")).toContain("Upper river");
+      expect(responses.get("LiveRoundTable")).toMatch(/"SCHEDULED".*Flood warnings/s);
+      await run("LiveRoundTable");
+      await ide.answered('"ADOPTED"');
+      expect(await ide.answer()).toContain("The secretariat does.");
     });
 
     await step("the editor underlines a missing field, but none that has a default value", async () => {
