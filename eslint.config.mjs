@@ -153,6 +153,10 @@ export default tseslint.config(
   { files: ["**/*.cjs"], languageOptions: { globals: { __dirname: "readonly" } } },
   { files: ["clients/{playground,reference,web,examples/app}/*.js"], languageOptions: { globals: browser } },
   {
+    files: ["clients/examples/app/*.jsx"],
+    languageOptions: { globals: browser, parserOptions: { ecmaFeatures: { jsx: true } } },
+  },
+  {
     files: ["**/*.ts"],
     ignores: ["clients/web/**"],
     extends: [...tseslint.configs.recommendedTypeChecked],

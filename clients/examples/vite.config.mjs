@@ -4,5 +4,6 @@ import { join } from "node:path";
 export default {
   root: join(import.meta.dirname, "app"),
   resolve: { alias: { "rotunda-sdk": join(import.meta.dirname, "../../dist/sdk") } },
+  oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   server: { host: "127.0.0.1", port: 4050 },
 };

@@ -25,17 +25,17 @@ describe("docs/api/first-steps.md, run in order on a new server with demo data",
   const cwd = mkdtempSync(join(tmpdir(), "rotunda-first-steps-"));
   const code = (language: string): string => codeOf(TUTORIAL, language, server.url);
   let responses: string[];
-  let events = "";
+  let results = "";
 
   beforeAll(async () => {
     const watcher = spawn(process.execPath, ["--input-type=module", "-e", code("js")], { cwd: packageRoot() });
     try {
-      for (const stream of [watcher.stdout, watcher.stderr]) stream.on("data", (chunk) => (events += String(chunk)));
-      await eventually(() => events.includes("Events of"));
+      for (const stream of [watcher.stdout, watcher.stderr]) stream.on("data", (chunk) => (results += String(chunk)));
+      await eventually(() => results.includes("SCHEDULED"));
       const { stdout, stderr } = await promisify(execFile)("bash", ["-ec", code("sh")], { cwd });
       expect(stderr).toBe("");
       responses = stdout.trim().split("\n");
-      await eventually(() => events.includes("DecisionDeclaredEvent"));
+      await eventually(() => /ADOPTED.*DECLARED/.test(results));
     } finally {
       watcher.kill();
     }
@@ -47,18 +47,18 @@ describe("docs/api/first-steps.md, run in order on a new server with demo data",
     expect(responses.join("\n")).not.toMatch(/"errors"|"code"/);
   });
 
-  it("prints the live events, and each vote with the tally", () => {
-    expect(events).toMatch(/DelegateCheckedInEvent.*RecommendationProposedEvent.*CommentPostedEvent/s);
-    expect(events).toMatch(/"Zambia".*"choice":"FOR".*"for":1,.*\n.*"Kenya".*"for":2,/);
+  it("prints the live round table from its beginning to the adopted text", () => {
+    expect(results).toMatch(/^\{"state":"SCHEDULED","presentCount":0/);
+    expect(results).toMatch(/"presentCount":2.*"Joint training","state":"ADOPTED".*Zambia can host/);
   });
 
   it("records each vote once although it is sent twice", () => {
     expect(responses.filter((line) => line.includes("CastVoteSuccess"))).toHaveLength(4);
-    expect(events.match(/VoteCastEvent/g)).toHaveLength(2);
+    expect(results).toContain('"DECLARED","tally":{"for":2,"against":0}');
   });
 
   it("shows and saves the result", () => {
-    expect(responses.join("\n")).toMatch(/Joint training.*"outcome":"ADOPTED".*"Zambia"\}\},"choice":"FOR"/);
+    expect(responses.join("\n")).toMatch(/Joint training.*"outcome":"ADOPTED".*"Zambia"\},"choice":"FOR"/);
     expect(readFileSync(join(cwd, "votes.csv"), "utf8").match(/^VOTE,.*,FOR,/gm)).toHaveLength(2);
     expect(readFileSync(join(cwd, "record.pdf"), "latin1")).toMatch(/^%PDF/);
   });

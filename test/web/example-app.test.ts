@@ -3,20 +3,29 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
-import type { Browser } from "playwright-core";
+import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
+import type { Browser, Locator, Page } from "playwright-core";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { Client } from "../support/client.js";
 import { createTestDatabase, type TestDatabase } from "../support/database.mjs";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
-import { type DelegateRoundTable, openDelegateRoundTable } from "./delegate-round-table.js";
-import { describeInBrowser, eventually, expectText, expectTexts, launchBrowser } from "./environment.js";
+import { type DelegateRoundTable, openDelegateRoundTable, voteOf } from "./delegate-round-table.js";
+import {
+  describeInBrowser,
+  eventually,
+  expectAccessible,
+  expectNoSidewaysScroll,
+  expectText,
+  expectTexts,
+  launchBrowser,
+} from "./environment.js";
 import { type Network, openNetwork } from "./network.js";
 
-it("the example app has at most 60 lines", () => {
+it("the example app has at most 20 lines for its data, and names no event", () => {
   const folder = join(packageRoot(), "clients/examples/app");
-  const text = readdirSync(folder).map((file) => readFileSync(join(folder, file), "utf8"));
-  expect(text.join("").trimEnd().split("\n").length).toBeLessThanOrEqual(60);
+  const read = (file: string): string => readFileSync(join(folder, file), "utf8");
+  expect(read("data.js").trimEnd().split("\n").length).toBeLessThanOrEqual(20);
+  expect(readdirSync(folder).filter((file) => /\wEvents?\b|liveCursor/.test(read(file)))).toEqual([]);
 });
 
 describeInBrowser("the example app, on another origin and with the built package of the SDK", () => {
@@ -28,11 +37,13 @@ describeInBrowser("the example app, on another origin and with the built package
   let vite: ChildProcess;
   let appUrl: string;
   let browser: Browser;
+  let page: Page;
+  const errors: Error[] = [];
   let roundTable: DelegateRoundTable;
 
   const start = async (): Promise<void> => {
     const settings = { DATABASE_URL: database.url, DATA_DIR: dataDir, PORT: String(port), LOG_LEVEL: "error" };
-    server = await startServer({ ...settings, DEMO: "on", NODE_ENV: "development" });
+    server = await startServer({ ...settings, DEMO: "on", NODE_ENV: "test" });
   };
   const stop = async (): Promise<void> => {
     server.signal("SIGTERM");
@@ -76,50 +87,131 @@ describeInBrowser("the example app, on another origin and with the built package
     rmSync(dataDir, { recursive: true, force: true });
   });
 
-  it.each([
-    ["a WebSocket", false],
-    ["WebSockets blocked", true],
-  ])("with %s, it votes, and shows tally and comments without a gap after a restart", async (name, isBlocked) => {
-    const restoreNetwork = (): void => {
-      network.restore();
-      if (isBlocked) network.blockWebSockets("refuse");
-    };
-    const comment = (body: string) =>
-      roundTable.chair.mutate("postComment", { recommendationId: roundTable.textId, body: `${name}: ${body}` });
-    restoreNetwork();
-    const page = await browser.newPage();
-    const [errors, requests]: [Error[], string[]] = [[], []];
-    page.on("pageerror", (error) => errors.push(error));
-    page.on("request", (request) => requests.push(request.postData() ?? ""));
-    await page.goto(appUrl);
-    await page.locator("#state", { hasText: "live" }).waitFor({ timeout: 60_000 });
-    const earlier = requests.length;
-
-    const ballotId = await roundTable.openBallot({ tallyVisibility: "LIVE" });
-    await expectText(page.locator("#tally"), "OPEN: 0 voted");
-    await page.getByRole("button", { name: "FOR" }).click();
-    await expectText(page.locator("#result"), "Voted.");
-    await expectText(page.locator("#tally"), "1 voted, 1 for, 0 against");
-    await comment("<b>before</b>");
-
-    await stop();
-    await expectText(page.locator("#state"), "connecting");
-    await page.getByRole("button", { name: "AGAINST" }).click();
-    await expectText(page.locator("#result"), "Error");
-    network.disconnect(); // so that the next events happen before the page is back
-    await start();
-    await comment("meanwhile");
-    await roundTable.castVote("ke", ballotId, "AGAINST");
-    restoreNetwork();
-    await page.locator("#state", { hasText: "live" }).waitFor();
-    await comment("after");
-    const bodies = ["<b>before</b>", "meanwhile", "after"].map((body) => `${name}: ${body}`);
-    await expectTexts(page.locator("#comments li", { hasText: name }), bodies);
-    await expectText(page.locator("#tally"), "2 voted, 1 for, 1 against");
-    expect(requests.slice(earlier).filter((body) => body.includes("liveCursor"))).toEqual([]);
-    if (isBlocked) expect(requests.some((body) => body.includes("subscription"))).toBe(true);
-    expect(errors).toEqual([]);
+  afterEach(async () => {
     await page.close();
-    await roundTable.cancelBallot(ballotId);
+    network.restore();
+    const { data } = await roundTable.chair.send(`{ roundTable(id: "${roundTable.id}") { openBallots { id } } }`);
+    for (const { id } of data.roundTable.openBallots) await roundTable.cancelBallot(id);
+    expect(errors.splice(0)).toEqual([]);
+  });
+
+  async function enter(width: number, code = "demo-delegate-zm"): Promise<void> {
+    page = await browser.newPage({ viewport: { width, height: 900 } });
+    page.on("pageerror", (error) => errors.push(error));
+    await page.goto(appUrl);
+    await page.getByLabel("Access code").fill(code);
+    await page.getByRole("button", { name: "Enter" }).click();
+  }
+  const button = (within: Locator, name: string): Locator => within.getByRole("button", { name, exact: true });
+  async function vote(ballot: Locator, choice: string): Promise<void> {
+    await button(ballot, choice).click();
+    await button(ballot, "Send").click();
+  }
+  /** Finds the form of a ballot by its question. */
+  async function formOf(id: string): Promise<Locator> {
+    const { data } = await roundTable.chair.send(`{ ballot(id: "${id}") { question } }`);
+    return page.getByRole("form", { name: data.ballot.question, exact: true });
+  }
+  async function propose(title: string): Promise<string> {
+    const input = { agendaItemId: roundTable.itemId, isChairsText: true, title, text: "Recommends joint training." };
+    return (await roundTable.chair.mutate("proposeRecommendation", input, "recommendation { id }")).recommendation.id;
+  }
+
+  it("says why it cannot sign in", async () => {
+    await enter(360, "wrong");
+    await expectText(page.getByRole("status"), /access code/);
+  });
+
+  it.each([
+    ["a WebSocket", false, 1280],
+    ["WebSockets blocked", true, 360],
+  ])(
+    "with %s, it keeps typed words and the chosen ballot of two through a cut and a restart",
+    async (name, isBlocked, width) => {
+      const restoreNetwork = (): void => {
+        network.restore();
+        if (isBlocked) network.blockWebSockets("refuse");
+      };
+      restoreNetwork();
+      await enter(width);
+      await button(page.locator("header"), "Check in").click();
+      await expectText(page.locator("header"), "You are checked in.");
+      const recommendationId = await propose(name);
+      const comment = (body: string) => roundTable.chair.mutate("postComment", { recommendationId, body });
+      const text = page.locator("article", { hasText: name });
+      await expectText(text, "Recommends joint training.");
+      await text.getByRole("textbox").fill("Zambia ");
+      await comment("<b>before</b>");
+      await expectText(text, "<b>before</b>");
+      await page.keyboard.type("agrees.");
+
+      const olderId = await roundTable.openBallot({ tallyVisibility: "LIVE" });
+      const newerId = await roundTable.openBallot({ tallyVisibility: "LIVE", recommendationId });
+      const [older, newer] = [await formOf(olderId), await formOf(newerId)];
+      await button(newer, "Yes").click();
+      network.disconnect();
+      await expectText(page.locator("#connection"), "Connecting");
+      expect(await button(newer, "Send").isDisabled()).toBe(true);
+      await stop();
+      await start();
+      await comment("meanwhile");
+      await roundTable.castVote("ke", olderId, "AGAINST");
+      restoreNetwork();
+      await page.locator("#connection.live").waitFor();
+      await expectText(older, "0 for, 1 against");
+
+      await button(newer, "Send").click();
+      await expectText(newer, /has voted \(Yes\).*1 for, 0 against/s);
+      expect([await voteOf(roundTable, olderId), await voteOf(roundTable, newerId)]).toEqual([null, "FOR"]);
+      await button(text, "Post").click();
+      await expectTexts(text.locator("li p"), ["<b>before</b>", "meanwhile", "Zambia agrees."]);
+      await expectNoSidewaysScroll(page, name);
+      await expectAccessible(page, name);
+    },
+  );
+
+  it("offers no Send in a ballot that takes the place of the chosen one", async () => {
+    await enter(360);
+    const olderId = await roundTable.openBallot();
+    const newerId = await roundTable.openBallot({ recommendationId: await propose("Second text") });
+    const [older, newer] = [await formOf(olderId), await formOf(newerId)];
+    await button(newer, "No").click();
+    await button(older, "Yes").click();
+    await roundTable.cancelBallot(olderId);
+    await older.waitFor({ state: "detached" });
+    expect(await button(newer, "Send").isDisabled()).toBe(true);
+  });
+
+  it("votes on a motion and in a secret ballot, shows a refusal, and objects to a consensus", async () => {
+    await enter(360);
+    const input = { recommendationId: roundTable.textId, kind: "NO_ACTION", mode: "RECORDED" };
+    const { ballot } = (await roundTable.chair.mutate("openMotion", input, "motion { ballot { id meaningOfYes } }"))
+      .motion;
+    const secretId = await roundTable.openBallot({ mode: "SECRET", recommendationId: await propose("Secret text") });
+    const [motion, secret] = [await formOf(ballot.id), await formOf(secretId)];
+    await expectText(motion, ballot.meaningOfYes);
+    await vote(motion, "No");
+    await expectText(motion, "has voted (No)");
+    expect(await voteOf(roundTable, ballot.id)).toBe("AGAINST");
+
+    const { data } = await roundTable.chair.send(`{ ballot(id: "${secretId}") { options { id choice } } }`);
+    const sent = page.waitForRequest((request) => request.postData()?.includes("castSecretVote") ?? false);
+    await vote(secret, "Abstain");
+    expect(data.ballot.options).toContainEqual({
+      id: (await sent).postDataJSON().variables.input.optionId,
+      choice: "ABSTAIN",
+    });
+    await expectText(secret, "has voted (secret)");
+    for (const id of [ballot.id, secretId]) await roundTable.cancelBallot(id);
+
+    const rollCallId = await roundTable.openBallot({ mode: "ROLL_CALL" });
+    const rollCall = await formOf(rollCallId);
+    await vote(rollCall, "Yes");
+    await expectText(rollCall.getByRole("status"), /call/);
+    await roundTable.cancelBallot(rollCallId);
+
+    const consensusId = await roundTable.openBallot({ mode: "CONSENSUS" });
+    await vote(await formOf(consensusId), "Object");
+    await expectText(page.locator("#ballots"), "No ballot is open.");
   });
 });

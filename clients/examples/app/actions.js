@@ -1,0 +1,23 @@
+import { useState } from "preact/compat";
+
+/** Sends a mutation, and throws the server's message if it is refused. */
+export async function mutate(session, name, input) {
+  const type = `${name[0].toUpperCase()}${name.slice(1)}Input`;
+  const mutation = `mutation ($input: ${type}!) { result: ${name}(input: $input) { ... on DomainError { message } } }`;
+  const { result } = await session.request(mutation, { input });
+  if (result.message) throw new Error(result.message);
+}
+
+/** An `idempotencyKey`. Pages without HTTPS have no `crypto.randomUUID`. */
+export const newKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
+
+/** For a form: runs `send`, and keeps its error, or the words that it returns, as `message`. */
+export function useSubmit(send) {
+  const [state, setState] = useState({ isBusy: false, message: "" });
+  async function onSubmit(event) {
+    event.preventDefault();
+    setState({ isBusy: true, message: "" });
+    setState({ isBusy: false, message: await send().catch((error) => error.message) });
+  }
+  return { ...state, onSubmit };
+}
