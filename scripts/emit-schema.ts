@@ -1,10 +1,11 @@
 /**
- * `npm run schema`: writes schema/schema.graphql and the JSON Schema of conference files. With `--check`, only compares
- * them and exits with 1 if one is outdated.
+ * `npm run schema`: writes schema/schema.graphql, the JSON Schema of conference files, and the SDK's list of mutations that
+ * are safe to repeat. With `--check`, only compares them and exits with 1 if one is outdated.
  */
 import "reflect-metadata";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { SAFE_TO_REPEAT } from "../src/platform/graphql/mutation.js";
 import { schemaText } from "../src/platform/http/schema-file.js";
 import { packageRoot } from "../src/platform/package-root.js";
 import { JSON_SCHEMA_FILE, jsonSchemaText } from "../src/domain/conference-import/file/json-schema.rules.js";
@@ -17,15 +18,21 @@ import { createServices } from "../src/server/services.js";
 const schema = buildRotundaSchema(
   createServices({} as Infrastructure, () => undefined, {} as RehearsalRunner).resolvers,
 );
+const safeMutations = Object.values(schema.getMutationType()!.getFields())
+  .filter(({ description }) => description?.endsWith(SAFE_TO_REPEAT))
+  .map(({ name }) => `  "${name}",\n`)
+  .sort();
 const files = {
-  "schema.graphql": `# Made by \`npm run schema\`. A test fails when the code differs.\n\n${schemaText(schema)}`,
-  [JSON_SCHEMA_FILE]: jsonSchemaText(),
+  "schema/schema.graphql": `# Made by \`npm run schema\`. A test fails when the code differs.\n\n${schemaText(schema)}`,
+  [`schema/${JSON_SCHEMA_FILE}`]: jsonSchemaText(),
+  "clients/sdk/safe-mutations.ts": `/** The mutations that the schema marks as safe to repeat. Made by \`npm run schema\`. */
+export const SAFE_MUTATIONS: readonly string[] = [\n${safeMutations.join("")}];\n`,
 };
 for (const [name, text] of Object.entries(files)) {
-  const path = join(packageRoot(), "schema", name);
+  const path = join(packageRoot(), name);
   if (!process.argv.includes("--check")) await writeFile(path, text);
   else if ((await readFile(path, "utf8").catch(() => "")) !== text) {
-    console.error(`schema/${name} is outdated. Run: npm run schema`);
+    console.error(`${name} is outdated. Run: npm run schema`);
     process.exitCode = 1;
   }
 }

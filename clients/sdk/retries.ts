@@ -1,6 +1,7 @@
 import { getOperationAST, Kind, OperationTypeNode, parse, valueFromASTUntyped } from "graphql";
 import { isEventStream } from "./channel.js";
 import { isObject, problemOf } from "./error-handling.js";
+import { SAFE_MUTATIONS } from "./safe-mutations.js";
 import { CancellableDelay, jitter } from "./timers.js";
 
 export interface RetrySettings {
@@ -10,6 +11,8 @@ export interface RetrySettings {
   readonly timeout?: number;
   /** The random delay between two attempts, in milliseconds (see `jitter`). Default: 500 to 10,000. */
   readonly backoff?: { readonly from: number; readonly to: number };
+  /** Also repeats the mutations that take no key because the schema marks them as "Safe to repeat". Default: false. */
+  readonly repeatSafeMutations?: boolean;
 }
 
 /**
@@ -19,10 +22,13 @@ export interface RetrySettings {
 const TEMPORARY_STATUSES = [408, 502, 503, 504];
 
 /**
- * Whether a GraphQL request does no harm if it arrives twice: it is a query, or each of its mutations has an `idempotencyKey`.
- * Anything that cannot be read counts as harmful.
+ * Whether a GraphQL request does no harm if it arrives twice: it is a query, or each of its mutations has an `idempotencyKey`
+ * or, with `repeatSafeMutations`, needs none. Anything that cannot be read counts as harmful.
  */
-export function isRepeatable({ method = "GET", body }: RequestInit): boolean {
+export function isRepeatable(
+  { method = "GET", body }: RequestInit,
+  { repeatSafeMutations }: RetrySettings = {},
+): boolean {
   if (method.toUpperCase() === "GET") return true;
   try {
     const request = JSON.parse(body as string) as {
@@ -34,6 +40,7 @@ export function isRepeatable({ method = "GET", body }: RequestInit): boolean {
     if (operation?.operation !== OperationTypeNode.MUTATION) return operation?.operation === OperationTypeNode.QUERY;
     return operation.selectionSet.selections.every((field) => {
       if (field.kind !== Kind.FIELD) return false;
+      if (repeatSafeMutations && SAFE_MUTATIONS.includes(field.name.value)) return true;
       const argument = field.arguments?.find(({ name }) => name.value === "input");
       const input = argument && valueFromASTUntyped(argument.value, request.variables);
       return field.name.value === "__typename" || (isObject(input) && Boolean(input["idempotencyKey"]));

@@ -115,7 +115,7 @@ export class Session {
 
   /**
    * Like `fetch`, with the access token: for Apollo Client, urql, and files such as `Slides.path`. If there is no response or
-   * the server is unavailable, it repeats queries, and mutations that have an `idempotencyKey`.
+   * the server is unavailable, it repeats queries, and mutations that have an `idempotencyKey` (see also `repeatSafeMutations`).
    */
   readonly fetch = async (input: string | URL | Request, init: RequestInit = {}): Promise<Response> => {
     if (this.isClosed) throw new RequestError("SIGNED_OUT", "The session is closed.");
@@ -128,7 +128,7 @@ export class Session {
     this.requests.add(request);
     return sendWithRetries(
       (signal) => this.kept.fetch(target, { ...init, signal }),
-      () => isRepeatable(init),
+      () => isRepeatable(init, this.options),
       this.options,
       init.signal ? [request.signal, init.signal] : [request.signal],
     ).finally(() => this.requests.delete(request));

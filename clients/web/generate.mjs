@@ -19,6 +19,7 @@ import {
   print,
   separateOperations,
   stripIgnoredCharacters,
+  typeFromAST,
   TypeInfo,
   visit,
   visitWithTypeInfo,
@@ -94,10 +95,18 @@ export const POSSIBLE_TYPES: Readonly<Record<string, string[]>> = ${JSON.stringi
 }
 
 /** Code for one operation with the fragments that it needs. It is parsed when the module is loaded. */
-function constant({ name: { value }, operation }) {
+function constant({ name: { value }, operation, variableDefinitions }) {
   const kind = operation[0].toUpperCase() + operation.slice(1);
   const text = JSON.stringify(stripIgnoredCharacters(print(separate[value])));
-  return `export const ${value}Document = /* @__PURE__ */ gql<Types.${value}${kind}, Types.${value}${kind}Variables>(${text});`;
+  let code = `/* @__PURE__ */ gql<Types.${value}${kind}, Types.${value}${kind}Variables>(${text})`;
+  // `sendWithKey()` reads this mark.
+  if (operation === "mutation" && !variableDefinitions.some(takesKey))
+    code = `/* @__PURE__ */ Object.assign(${code}, { takesNoKey: true })`;
+  return `export const ${value}Document = ${code};`;
+}
+
+function takesKey({ variable, type }) {
+  return variable.name.value === "input" && "idempotencyKey" in getNamedType(typeFromAST(schema, type)).getFields();
 }
 
 /** The pages for signing in and joining work before a GraphQL client is loaded, so their operations stay plain text. */

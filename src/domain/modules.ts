@@ -26,6 +26,7 @@ import { presentationsModule } from "./presentations/module.js";
 import { programmeModule } from "./programme/module.js";
 import { recommendationModule } from "./recommendation/module.js";
 import { rehearsalModule } from "./rehearsal/module.js";
+import { repeatingModule } from "./repeating/module.js";
 import { roundTableModule } from "./round-table/module.js";
 import { searchModule } from "./search/module.js";
 import { singleSignOnModule } from "./single-sign-on/module.js";
@@ -89,6 +90,7 @@ export const MODULES: readonly DomainModule[] = [
   rehearsalModule,
   feedModule,
   nodesModule,
+  repeatingModule,
 ];
 
 /** The tables of the event log and of the audit trail are plain SQL and have no entities. */

@@ -103,6 +103,13 @@ export class Transaction extends EntityManager {
   }
 }
 
+/** The account for which a transaction runs. */
+interface Actor {
+  readonly accountId: string;
+  /** Stores the idempotency key of the request in the transaction, and throws instead of working if it is used. */
+  readonly keyClaim?: { runOnce<T>(tx: Transaction, work: () => Promise<T>): Promise<T> } | undefined;
+}
+
 /** Runs transactions that publish events, and reads for which they are not needed. */
 export class Transactions implements Reader {
   constructor(
@@ -120,11 +127,11 @@ export class Transactions implements Reader {
    * Runs `work` in a transaction for an account, or for the server itself (null). See `Database.transaction`. The last
    * statement before the commit stores the events. It locks their topics, so a statement after it could cause a deadlock.
    */
-  async run<T>(actor: { readonly accountId: string } | null, work: (tx: Transaction) => Promise<T>): Promise<T> {
+  async run<T>(actor: Actor | null, work: (tx: Transaction) => Promise<T>): Promise<T> {
     const { value, callbacks } = await this.database.transaction(async (manager) => {
       const collected = nothingCollected();
       const tx = new Transaction(manager, actor?.accountId ?? null, collected);
-      const result = await work(tx);
+      const result = await (actor?.keyClaim ? actor.keyClaim.runOnce(tx, () => work(tx)) : work(tx));
       const changes = await collected.content.read(tx);
       if (changes.length > 0) collected.auditRows["content"] = changes;
       const events = withAuditRows(collected);
@@ -143,7 +150,7 @@ export class Transactions implements Reader {
    * Runs `work` like `run`, then rolls back and returns the result of `work`. Nothing remains: no rows, no events, no
    * callbacks of `afterCommit`. Until then it holds the same locks as the real work, so `work` must be as short.
    */
-  async dryRun<T>(actor: { readonly accountId: string } | null, work: (tx: Transaction) => Promise<T>): Promise<T> {
+  async dryRun<T>(actor: Actor | null, work: (tx: Transaction) => Promise<T>): Promise<T> {
     try {
       return await this.run(actor, async (tx) => {
         const value = await work(tx);

@@ -2,6 +2,7 @@ import type { GraphQLSchema } from "graphql";
 import { buildSchemaSync, type NonEmptyArray } from "type-graphql";
 import { explainNotFound } from "../domain/conference-import/explain-not-found.js";
 import { EVENTS } from "../domain/modules.js";
+import { addIdempotencyKeys } from "../domain/repeating/add-idempotency-keys.js";
 import { RoundTableEvent } from "../domain/round-table/round-table-event.js";
 import { acceptFormerInputFields } from "../former-names/inputs.js";
 import { withFormerNames } from "../former-names/schema.js";
@@ -39,6 +40,7 @@ export function buildRotundaSchema(resolvers: readonly object[]): GraphQLSchema 
     skipCheck: true, // Apollo validates the finished schema
   });
   hideNewDirectiveLocation(schema);
+  addIdempotencyKeys(schema);
   acceptFormerInputFields(schema);
   enforcePolicies(schema);
   enforceScopes(schema, MUTATIONS_BY_SCOPE);

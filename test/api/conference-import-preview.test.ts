@@ -107,8 +107,8 @@ describe("the preview of a conference file", () => {
     const tables = await server.sql<{ name: string }>(
       "SELECT table_name AS name FROM information_schema.tables WHERE table_schema = 'public' AND table_type = 'BASE TABLE'",
     );
-    // The server may still write entries of the audit trail for earlier tests, and it deletes old failed attempts.
-    const counted = tables.filter(({ name }) => !/^(trail_|live_taken$|failed_attempt$)/.test(name));
+    // The server may still write entries of the audit trail for earlier tests, and it deletes old attempts and keys.
+    const counted = tables.filter(({ name }) => !/^(trail_|live_taken$|failed_attempt$|used_key$)/.test(name));
     const rows = counted.map(({ name }) => `(SELECT count(*) FROM "${name}") AS "${name}"`);
     const state = () =>
       server.sql(`SELECT ${rows.join(", ")}, (SELECT sum(last_value) FROM pg_sequences) AS sequences`);

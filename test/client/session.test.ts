@@ -144,6 +144,18 @@ describe("a session of the SDK", () => {
     expect(data).toHaveProperty("recommendation.comments.totalCount", 2);
   });
 
+  it("repeats a mutation that is safe to repeat only if an option asks for it", async () => {
+    const comment = { recommendationId: roundTable.recommendationId, body: "Read me" };
+    const { id } = (await roundTable.chair.mutate("postComment", comment, "comment { id }")).comment;
+    const mark = `mutation { markCommentsRead(input: { commentId: "${id}" }) { __typename } }`;
+    const [usual, asking] = [await open(), await open({ accessCode: code(), repeatSafeMutations: true })];
+    faults.push(lost, lost, lost);
+    await expect(usual.request(mark)).rejects.toMatchObject({ code: "NO_RESPONSE" });
+    await expect(asking.request(POST, { input: comment })).rejects.toMatchObject({ code: "NO_RESPONSE" });
+    expect(await asking.request(mark)).toHaveProperty("markCommentsRead.__typename", "MarkCommentsReadSuccess");
+    expect(sent.length).toBe(4);
+  });
+
   it("sends its token to no other origin", async () => {
     const session = await open();
     await expect(session.fetch(server.url.replace("127.0.0.1", "localhost"))).rejects.toThrow("only to");

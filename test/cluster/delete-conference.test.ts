@@ -35,7 +35,15 @@ describe("admin delete-conference", () => {
       Object.keys(await rowCounts(server))
         .filter((table) => !covered.includes(table))
         .sort(),
-    ).toEqual(["deleted_conference", "failed_attempt", "key_directory", "live_incarnation", "mail_queue", "migration"]);
+    ).toEqual([
+      "deleted_conference",
+      "failed_attempt",
+      "key_directory",
+      "live_incarnation",
+      "mail_queue",
+      "migration",
+      "used_key",
+    ]);
   });
 
   it("deletes only with the code of a current dry run, and leaves one row", async () => {

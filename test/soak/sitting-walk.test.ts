@@ -1,7 +1,8 @@
 // Covers: domain/ballot/ features/breakout/board-situation.ts features/chair/ features/delegation/asked
-// Covers: features/drafting/
+// Covers: features/drafting/ domain/repeating/
 import { expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
+import { Repeater } from "../support/repeater.js";
 import { rulesWith } from "../support/rules.js";
 import { readSeed } from "../support/seed.js";
 import { SeededRandom } from "../support/seeded-random.js";
@@ -41,6 +42,7 @@ it.each([
       chair: await conference.as(`facilitator-${name}`),
       heads: await Promise.all(refs.map((ref) => conference.as(ref))),
       random: new SeededRandom(readSeed() + offset),
+      repeater: new Repeater(),
       draftId: null,
       log: [],
     };
@@ -61,6 +63,7 @@ it.each([
       if (walk.random.maybe(0.02))
         [chosen, walk.draftId] = [walk.random.pick<any>(page.roundTable.agendaItems).id, null];
     }
+    expect(await walk.repeater!.repeatAll()).toEqual([]);
     // Another seed need not reach them.
     if (!process.env.TEST_SEED) expect(missing()).toEqual([]);
   },

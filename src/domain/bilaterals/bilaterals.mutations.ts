@@ -1,6 +1,6 @@
 import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, notRepeatable } from "../../platform/graphql/mutation.js";
 import { confidential } from "../../platform/monitoring/operation.js";
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -78,7 +78,7 @@ export class BilateralMutations {
 
   @mutation(
     WithdrawBilateralRequest,
-    `Withdraws a request of the viewer's delegation, which also cancels a meeting that was arranged. A request that was declined cannot be withdrawn. Repeating it changes nothing. It publishes no event. ${REPRESENTATIVES_ONLY}`,
+    `Withdraws a request of the viewer's delegation, which also cancels a meeting that was arranged. A request that was declined cannot be withdrawn. It publishes no event. ${REPRESENTATIVES_ONLY}`,
   )
   @confidential
   async withdrawBilateralRequest(
@@ -88,6 +88,7 @@ export class BilateralMutations {
     return WithdrawBilateralRequest.success({ conference: await this.requests.withdraw(viewer, delegationId) });
   }
 
+  @notRepeatable("each call runs the solver again, outside of a transaction")
   @mutation(
     ArrangeBilateralMeetings,
     "Gives the accepted requests times and tables: first as many as possible with the priority MUST, then as many as possible of all. Meetings that already have a time keep it if this costs no other meeting. It takes up to 30 seconds and publishes no event. Only the secretariat may do this, and learns only totals.",

@@ -34,7 +34,7 @@ export class BreakoutMutations {
 
   @mutation(
     OpenBreakout,
-    "Asks the delegations for ideas on an agenda item. An item has one breakout, which this opens again if it was closed. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Asks the delegations for ideas on an agenda item. An item has one breakout, which this opens again if it was closed. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async openBreakout(@input(OpenBreakoutInput) input: OpenBreakoutInput, @currentViewer viewer: Viewer) {
     return OpenBreakout.success({ breakout: await this.breakouts.open(viewer, input) });
@@ -42,7 +42,7 @@ export class BreakoutMutations {
 
   @mutation(
     ChangeBreakout,
-    "Writes the question in one language, or hides or shows names. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Writes the question in one language, or hides or shows names. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async changeBreakout(@input(ChangeBreakoutInput) input: ChangeBreakoutInput, @currentViewer viewer: Viewer) {
     return ChangeBreakout.success({ breakout: await this.breakouts.change(viewer, input) });
@@ -50,7 +50,7 @@ export class BreakoutMutations {
 
   @mutation(
     CloseBreakout,
-    "Closes a breakout and its open ranking. Ideas and topics stay readable. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Closes a breakout and its open ranking. Ideas and topics stay readable. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async closeBreakout(@input(CloseBreakoutInput) input: CloseBreakoutInput, @currentViewer viewer: Viewer) {
     return CloseBreakout.success({ breakout: await this.breakouts.close(viewer, input.breakoutId) });

@@ -46,7 +46,7 @@ export class DiscussionMutations {
 
   @mutation(
     ShowInBreakout,
-    "Shows one idea or one topic on all screens, or stops showing it. It is shown until it is withdrawn or deleted, a ranking opens or closes, or the breakout closes. After a merge, the remaining topic is shown. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Shows one idea or one topic on all screens, or stops showing it. It is shown until it is withdrawn or deleted, a ranking opens or closes, or the breakout closes. After a merge, the remaining topic is shown. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async showInBreakout(@input(ShowInBreakoutInput) input: ShowInBreakoutInput, @currentViewer viewer: Viewer) {
     return ShowInBreakout.success({ breakout: await this.discussion.show(viewer, input) });
@@ -73,7 +73,7 @@ export class DiscussionMutations {
 
   @mutation(
     StopBreakoutTimer,
-    "Takes the timer of a breakout off the screens. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Takes the timer of a breakout off the screens. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async stopBreakoutTimer(@input(StopBreakoutTimerInput) input: StopBreakoutTimerInput, @currentViewer viewer: Viewer) {
     return StopBreakoutTimer.success({ breakout: await this.discussion.stopTimer(viewer, input.breakoutId) });

@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, safeToRepeat } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Breakout } from "./breakout.entity.js";
 import { MarkIdeasReadInput } from "./idea-reading.inputs.js";
@@ -13,9 +13,10 @@ const MarkIdeasRead = mutationResult("markIdeasRead", "The ideas are marked as r
 export class IdeaReadingMutations {
   constructor(private readonly reading: IdeaReadingService) {}
 
+  @safeToRepeat
   @mutation(
     MarkIdeasRead,
-    "Marks an idea and all earlier ones of its breakout as read by the viewer. The mark only moves forward. It is private and causes no event. Safe to repeat.",
+    "Marks an idea and all earlier ones of its breakout as read by the viewer. The mark only moves forward. It is private and causes no event.",
   )
   async markIdeasRead(@input(MarkIdeasReadInput) { ideaId }: MarkIdeasReadInput, @currentViewer viewer: Viewer) {
     return MarkIdeasRead.success({ breakout: await this.reading.markRead(viewer, ideaId) });

@@ -6,6 +6,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
 import { refuse, Refusal } from "../../platform/kernel/refusal.js";
+import { type Claiming, runEachOnce } from "../identity/key-claim.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseState, refuseViewer } from "../refusals.js";
@@ -26,7 +27,7 @@ import type { Idea } from "./idea.entity.js";
 import type { SupportIdeaInput } from "./idea.inputs.js";
 import { keysOf, lockBreakoutRow, requireOpenBreakout } from "./lock-breakout.js";
 
-interface Request {
+interface Request extends Claiming {
   readonly accountId: string;
   readonly roundTableId: string;
   readonly ideaId: string;
@@ -44,14 +45,18 @@ export class IdeaSupportService {
   private readonly queue: BatchQueue<Request, Idea>;
 
   constructor(private readonly transactions: Transactions) {
-    this.queue = new BatchQueue((id, requests) => transactions.run(null, (tx) => recordSupport(tx, id, requests)), {
-      maximumBatchSize: 200,
-      delayMilliseconds: 100,
-    });
+    this.queue = new BatchQueue(
+      (id, requests) =>
+        transactions.run(null, (tx) => runEachOnce(tx, requests, (fresh) => recordSupport(tx, id, fresh))),
+      {
+        maximumBatchSize: 200,
+        delayMilliseconds: 100,
+      },
+    );
   }
 
   /** Safe to repeat. */
-  async support({ accountId }: Viewer, input: SupportIdeaInput): Promise<Idea> {
+  async support({ accountId, keyClaim }: Viewer, input: SupportIdeaInput): Promise<Idea> {
     const { isSupported, expectedVersion = null } = input;
     const ideaId = requireId(input.ideaId);
     // People who are not admitted must not make the round table wait.
@@ -60,7 +65,7 @@ export class IdeaSupportService {
     );
     if (!found) return refuse(new NotFound());
     const { breakoutId, roundTableId } = found;
-    return this.queue.run(breakoutId, { accountId, roundTableId, ideaId, isSupported, expectedVersion });
+    return this.queue.run(breakoutId, { accountId, keyClaim, roundTableId, ideaId, isSupported, expectedVersion });
   }
 }
 

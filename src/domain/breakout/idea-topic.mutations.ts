@@ -61,7 +61,7 @@ export class IdeaTopicMutations {
 
   @mutation(
     RenameIdeaTopic,
-    "Writes the title of a topic in one language. The other languages stay as they are. Repeating it changes nothing. Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
+    "Writes the title of a topic in one language. The other languages stay as they are. Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
   )
   async renameIdeaTopic(@input(RenameIdeaTopicInput) input: RenameIdeaTopicInput, @currentViewer viewer: Viewer) {
     return RenameIdeaTopic.success({ topic: await this.topics.rename(viewer, input) });
@@ -69,7 +69,7 @@ export class IdeaTopicMutations {
 
   @mutation(
     MoveIdea,
-    "Puts an idea into a topic, or takes it out. Repeating it changes nothing. Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
+    "Puts an idea into a topic, or takes it out. Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
   )
   async moveIdea(@input(MoveIdeaInput) input: MoveIdeaInput, @currentViewer viewer: Viewer) {
     return MoveIdea.success({ idea: await this.topics.move(viewer, input) });
@@ -77,7 +77,7 @@ export class IdeaTopicMutations {
 
   @mutation(
     MergeIdeaTopics,
-    "Moves all ideas of a topic into another and removes it. In an open ranking, its priorities count for the other, once for each delegation. Repeating it changes nothing. Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
+    "Moves all ideas of a topic into another and removes it. In an open ranking, its priorities count for the other, once for each delegation. Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
   )
   async mergeIdeaTopics(@input(MergeIdeaTopicsInput) input: MergeIdeaTopicsInput, @currentViewer viewer: Viewer) {
     return MergeIdeaTopics.success({ topic: await this.topics.merge(viewer, input.topicId, input.intoTopicId) });
@@ -85,7 +85,7 @@ export class IdeaTopicMutations {
 
   @mutation(
     DeleteIdeaTopic,
-    "Deletes a topic. Its ideas are then in no topic, and an open ranking leaves it out. Repeating it changes nothing. Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
+    "Deletes a topic. Its ideas are then in no topic, and an open ranking leaves it out. Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
   )
   async deleteIdeaTopic(@input(DeleteIdeaTopicInput) input: DeleteIdeaTopicInput, @currentViewer viewer: Viewer) {
     return DeleteIdeaTopic.success({ breakout: await this.topics.delete(viewer, input.topicId) });

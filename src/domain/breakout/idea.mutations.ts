@@ -47,7 +47,7 @@ export class IdeaMutations {
 
   @mutation(
     EditIdea,
-    "Changes an idea, which keeps its topic and its support. Its supporters get a notice. Repeating it changes nothing. Its delegation may do this, and staff if they entered it and the delegation has not changed it.",
+    "Changes an idea, which keeps its topic and its support. Its supporters get a notice. Its delegation may do this, and staff if they entered it and the delegation has not changed it.",
   )
   async editIdea(@input(EditIdeaInput) input: EditIdeaInput, @currentViewer viewer: Viewer) {
     return EditIdea.success({ idea: await this.ideas.edit(viewer, input) });
@@ -55,7 +55,7 @@ export class IdeaMutations {
 
   @mutation(
     WithdrawIdea,
-    "Withdraws an idea, so that nobody can read it any more. Repeating it changes nothing. Those who may change it may do this, and also the facilitator, a vice-chair and the secretariat.",
+    "Withdraws an idea, so that nobody can read it any more. Those who may change it may do this, and also the facilitator, a vice-chair and the secretariat.",
   )
   async withdrawIdea(@input(WithdrawIdeaInput) input: WithdrawIdeaInput, @currentViewer viewer: Viewer) {
     return WithdrawIdea.success({ ideaId: await this.ideas.withdraw(viewer, input.ideaId) });
@@ -63,7 +63,7 @@ export class IdeaMutations {
 
   @mutation(
     SupportIdea,
-    "Says for the viewer's delegation: we have this too. Each delegation counts once. Repeating it changes nothing. Every person of a member delegation with a seat may do this.",
+    "Says for the viewer's delegation: we have this too. Each delegation counts once. Every person of a member delegation with a seat may do this.",
   )
   async supportIdea(@input(SupportIdeaInput) input: SupportIdeaInput, @currentViewer viewer: Viewer) {
     return SupportIdea.success({ idea: await this.supports.support(viewer, input) });

@@ -69,10 +69,7 @@ export class PriorityTableMutations {
     });
   }
 
-  @mutation(
-    RenamePriorityRow,
-    "Writes the title of a row in one language. Repeating it changes nothing. Only the secretariat may do this.",
-  )
+  @mutation(RenamePriorityRow, "Writes the title of a row in one language. Only the secretariat may do this.")
   async renamePriorityRow(
     @input(RenamePriorityRowInput) input: RenamePriorityRowInput,
     @currentViewer viewer: Viewer,
@@ -99,7 +96,7 @@ export class PriorityTableMutations {
 
   @mutation(
     PlaceReportedTopic,
-    "Puts a reported topic into a row, which can take one topic of each report. Repeating it changes nothing. Only the secretariat may do this.",
+    "Puts a reported topic into a row, which can take one topic of each report. Only the secretariat may do this.",
   )
   async placeReportedTopic(
     @input(PlaceReportedTopicInput) input: PlaceReportedTopicInput,
@@ -116,7 +113,7 @@ export class PriorityTableMutations {
 
   @mutation(
     ShowPriorityTable,
-    "Puts the table of all regions on the screens while an agenda item is under discussion. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Puts the table of all regions on the screens while an agenda item is under discussion. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async showPriorityTable(@input(ShowPriorityTableInput) input: ShowPriorityTableInput, @currentViewer viewer: Viewer) {
     return ShowPriorityTable.success({ agendaItem: await this.table.show(viewer, input.agendaItemId, input.isShown) });

@@ -54,7 +54,7 @@ export class RankingMutations {
 
   @mutation(
     NamePriorities,
-    "Names the priorities of the viewer's delegation, and replaces its earlier ones. Repeating it changes nothing. Only the head or an alternate of a member delegation with a seat may do this.",
+    "Names the priorities of the viewer's delegation, and replaces its earlier ones. Only the head or an alternate of a member delegation with a seat may do this.",
   )
   async namePriorities(@input(NamePrioritiesInput) input: NamePrioritiesInput, @currentViewer viewer: Viewer) {
     return NamePriorities.success({ ranking: await this.rankings.answer(viewer, input) });
@@ -62,7 +62,7 @@ export class RankingMutations {
 
   @mutation(
     CloseRanking,
-    "Closes a ranking and shows its result. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Closes a ranking and shows its result. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async closeRanking(@input(CloseRankingInput) input: CloseRankingInput, @currentViewer viewer: Viewer) {
     return CloseRanking.success({ ranking: await this.rankings.close(viewer, input.rankingId) });
@@ -70,7 +70,7 @@ export class RankingMutations {
 
   @mutation(
     ReportPriorities,
-    "Gives the plenary a copy of the question and of the ranked topics with their counts, without ideas or names. It replaces an earlier report of the breakout. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Gives the plenary a copy of the question and of the ranked topics with their counts, without ideas or names. It replaces an earlier report of the breakout. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async reportPriorities(@input(ReportPrioritiesInput) input: ReportPrioritiesInput, @currentViewer viewer: Viewer) {
     return ReportPriorities.success({ report: await this.reports.report(viewer, input) });

@@ -1,6 +1,6 @@
 import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, safeToRepeat } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import {
@@ -43,7 +43,7 @@ export class CommentReactionMutations {
 
   @mutation(
     SupportComment,
-    "Supports a comment of another delegation or of staff, or takes the support back. Any person of a member delegation may do this, and the delegation counts once. Safe to repeat.",
+    "Supports a comment of another delegation or of staff, or takes the support back. Any person of a member delegation may do this, and the delegation counts once.",
   )
   async supportComment(@input(SupportCommentInput) input: SupportCommentInput, @currentViewer viewer: Viewer) {
     return SupportComment.success({ comment: await this.reactions.support(viewer, input) });
@@ -51,23 +51,21 @@ export class CommentReactionMutations {
 
   @mutation(
     ResolveComment,
-    "Marks a thread as resolved. Replies stay possible. Only staff and the person who began the thread may do this. Safe to repeat.",
+    "Marks a thread as resolved. Replies stay possible. Only staff and the person who began the thread may do this.",
   )
   async resolveComment(@input(ResolveCommentInput) { commentId }: ResolveCommentInput, @currentViewer viewer: Viewer) {
     return ResolveComment.success({ comment: await this.reactions.setResolved(viewer, commentId, true) });
   }
 
-  @mutation(
-    ReopenComment,
-    "Reopens a resolved thread. Only staff and the person who began the thread may do this. Safe to repeat.",
-  )
+  @mutation(ReopenComment, "Reopens a resolved thread. Only staff and the person who began the thread may do this.")
   async reopenComment(@input(ReopenCommentInput) { commentId }: ReopenCommentInput, @currentViewer viewer: Viewer) {
     return ReopenComment.success({ comment: await this.reactions.setResolved(viewer, commentId, false) });
   }
 
+  @safeToRepeat
   @mutation(
     MarkCommentsRead,
-    "Marks a comment and all earlier ones on its recommendation as read by the viewer. The mark only moves forward. It is private and causes no event. Safe to repeat.",
+    "Marks a comment and all earlier ones on its recommendation as read by the viewer. The mark only moves forward. It is private and causes no event.",
   )
   async markCommentsRead(
     @input(MarkCommentsReadInput) { commentId }: MarkCommentsReadInput,

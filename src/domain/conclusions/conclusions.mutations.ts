@@ -1,7 +1,7 @@
 import { Ctx, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, safeToRepeat } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { ArrangeConclusionsInput, PublishConclusionsInput } from "./conclusions.inputs.js";
@@ -44,9 +44,10 @@ export class ConclusionsMutations {
     });
   }
 
+  @safeToRepeat
   @mutation(
     PublishConclusions,
-    "Publishes the conclusions to all participants. They cannot be changed afterwards, but a text can get a corrigendum. The draft must contain all endorsed recommendations. Undecided ones do not prevent it: read `Conference.undecidedRecommendations` first. Only the secretariat may do this. Safe to repeat.",
+    "Publishes the conclusions to all participants. They cannot be changed afterwards, but a text can get a corrigendum. The draft must contain all endorsed recommendations. Undecided ones do not prevent it: read `Conference.undecidedRecommendations` first. Only the secretariat may do this.",
   )
   async publishConclusions(
     @input(PublishConclusionsInput) input: PublishConclusionsInput,

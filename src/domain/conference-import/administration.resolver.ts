@@ -1,7 +1,7 @@
 import { Args, Ctx, Query, Resolver } from "type-graphql";
 import { connectionOf, loadPage, type Page, PageArgs } from "../../platform/graphql/connection.js";
 import type { Context } from "../../platform/graphql/context.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, NEW_SECRET, notRepeatable } from "../../platform/graphql/mutation.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { currentViewer, type Viewer, viewerOf } from "../identity/viewer.policy.js";
 import { ContinueAsSecretariatInput } from "./administration.inputs.js";
@@ -41,6 +41,7 @@ export class AdministrationResolver {
     });
   }
 
+  @notRepeatable(NEW_SECRET)
   @mutation(
     ContinueAsSecretariat,
     "Lets the administrator who imported a conference sign in as its secretariat. This uses the access code that the import issued, and is possible until that code expires or the secretariat replaces it. The audit trail records it.",

@@ -1,6 +1,13 @@
 import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import {
+  input,
+  mutation,
+  mutationResult,
+  NEW_SECRET,
+  notRepeatable,
+  safeToRepeat,
+} from "../../platform/graphql/mutation.js";
 import { ApiToken } from "../identity/api-token.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { CreateApiTokenInput, RevokeApiTokenInput } from "./api-tokens.inputs.js";
@@ -24,6 +31,7 @@ const RevokeApiToken = mutationResult("revokeApiToken", "The API token no longer
 export class ApiTokenMutations {
   constructor(private readonly apiTokens: ConferenceApiTokenService) {}
 
+  @notRepeatable(NEW_SECRET)
   @mutation(
     CreateApiToken,
     "Creates a token for a program. It is revoked when the access codes of the person who created it are replaced or revoked. Only the secretariat may do this.",
@@ -32,10 +40,8 @@ export class ApiTokenMutations {
     return CreateApiToken.success(await this.apiTokens.create(viewer, request));
   }
 
-  @mutation(
-    RevokeApiToken,
-    "Revokes an API token and ends its subscriptions. Safe to repeat. Only the secretariat may do this.",
-  )
+  @safeToRepeat
+  @mutation(RevokeApiToken, "Revokes an API token and ends its subscriptions. Only the secretariat may do this.")
   async revokeApiToken(@input(RevokeApiTokenInput) { apiTokenId }: RevokeApiTokenInput, @currentViewer viewer: Viewer) {
     return RevokeApiToken.success({ apiToken: await this.apiTokens.revoke(viewer, apiTokenId) });
   }

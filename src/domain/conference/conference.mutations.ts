@@ -1,6 +1,6 @@
 import { Field, ID, Int, ObjectType, Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, NEW_SECRET, notRepeatable } from "../../platform/graphql/mutation.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import type { IssuedCode } from "../identity/access-code.service.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -110,6 +110,7 @@ export class ConferenceMutations {
     return CloseConference.success({ conference: await this.conferences.close(viewer, conferenceId) });
   }
 
+  @notRepeatable(NEW_SECRET)
   @mutation(IssueAccessCode, "Issues an additional access code to a participant. Only the secretariat may do this.")
   async issueAccessCode(
     @input(IssueAccessCodeInput) { participationId, expiresAt }: IssueAccessCodeInput,
@@ -118,6 +119,7 @@ export class ConferenceMutations {
     return IssueAccessCode.success(issuedCode(await this.access.issue(viewer, participationId, expiresAt)));
   }
 
+  @notRepeatable(NEW_SECRET)
   @mutation(
     IssueAccessCodes,
     "Issues access codes to several participants, for example for their badges. If one of them cannot get a code, none does. Only the secretariat may do this.",
@@ -127,6 +129,7 @@ export class ConferenceMutations {
     return IssueAccessCodes.success({ codes: codes.map((code) => new IssuedAccessCode(code)) });
   }
 
+  @notRepeatable(NEW_SECRET)
   @mutation(
     ReissueAccessCode,
     "Replaces all access codes and the identity link of a participant with a new code and ends the person's sign-ins, except the one that sends this request. API tokens and webhooks that the person has created end too. Only the secretariat may do this.",

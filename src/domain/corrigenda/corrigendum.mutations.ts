@@ -45,7 +45,7 @@ export class CorrigendumMutations {
 
   @mutation(
     ConfirmCorrigendum,
-    "Issues a proposed corrigendum. Another person must do this: the secretariat if the chair has proposed it, and otherwise the chair. If the text was forwarded, the plenary's copy gets the same words where it has not changed them; otherwise its staff get a notice. Safe to repeat.",
+    "Issues a proposed corrigendum. Another person must do this: the secretariat if the chair has proposed it, and otherwise the chair. If the text was forwarded, the plenary's copy gets the same words where it has not changed them; otherwise its staff get a notice.",
   )
   async confirmCorrigendum(
     @input(ConfirmCorrigendumInput) { corrigendumId }: ConfirmCorrigendumInput,
@@ -56,7 +56,7 @@ export class CorrigendumMutations {
 
   @mutation(
     WithdrawCorrigendum,
-    "Withdraws the viewer's own proposed corrigendum, or declines that of another person. The facilitator, a vice-chair or the secretariat may do this. Safe to repeat.",
+    "Withdraws the viewer's own proposed corrigendum, or declines that of another person. The facilitator, a vice-chair or the secretariat may do this.",
   )
   async withdrawCorrigendum(
     @input(WithdrawCorrigendumInput) { corrigendumId }: WithdrawCorrigendumInput,

@@ -29,7 +29,7 @@ const MarkParagraph = mutationResult(
   [InvalidInput, InvalidState, RoundTableNotOpen, StaleVersion],
 );
 
-const FOR_CHAIR = "Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.";
+const FOR_CHAIR = "Only the facilitator, a vice-chair or the secretariat may do this.";
 
 @Resolver()
 export class ParagraphsMutations {

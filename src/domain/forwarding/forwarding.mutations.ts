@@ -58,7 +58,7 @@ export class ForwardingMutations {
 
   @mutation(
     MoveRecommendation,
-    "Moves an undecided recommendation to another agenda item of its round table, with its symbol, amendments, comments and earlier ballots. If it is the round table's `focus`, that ends. The summary record notes the move under both items. Only the facilitator, a vice-chair or the secretariat may do this, and not from the opening of a ballot on it until its decision is declared. Safe to repeat.",
+    "Moves an undecided recommendation to another agenda item of its round table, with its symbol, amendments, comments and earlier ballots. If it is the round table's `focus`, that ends. The summary record notes the move under both items. Only the facilitator, a vice-chair or the secretariat may do this, and not from the opening of a ballot on it until its decision is declared.",
   )
   async moveRecommendation(
     @input(MoveRecommendationInput) input: MoveRecommendationInput,

@@ -1,7 +1,7 @@
 import { Arg, createUnionType, Ctx, Extensions, Field, Mutation, ObjectType, Query, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { successType } from "../../platform/graphql/domain-errors.js";
-import { returnDomainErrors } from "../../platform/graphql/mutation.js";
+import { notRepeatable, returnDomainErrors } from "../../platform/graphql/mutation.js";
 import { anyone, guard, inherited, signedIn } from "../../platform/graphql/policy.js";
 import { readTogether } from "../../platform/graphql/read-plan.js";
 import type { SignInMethod } from "../../platform/monitoring/request-record.js";
@@ -131,6 +131,7 @@ export class IdentityResolver {
 
   @guard(anyone)
   @Extensions({ oncePerOperation: true })
+  @notRepeatable("the old token is accepted again only until the new ones are used")
   @Mutation(() => RefreshSessionResult, {
     description:
       "Returns new tokens for a refresh token. Does not require an access token. Allowed once per operation.",
@@ -147,6 +148,7 @@ export class IdentityResolver {
   }
 
   @guard(signedIn)
+  @notRepeatable("it ends the session that a repeat would need")
   @Mutation(() => SignOutSuccess, {
     description: "Ends the current sign-in. Its tokens stop working and its WebSockets are closed.",
   })

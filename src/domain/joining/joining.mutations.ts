@@ -1,7 +1,7 @@
 import { type ClassType, Ctx, Extensions, Int, Mutation, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, returnDomainErrors } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, notRepeatable, returnDomainErrors } from "../../platform/graphql/mutation.js";
 import { anyone, guard } from "../../platform/graphql/policy.js";
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -128,6 +128,7 @@ export class JoiningMutations {
 
   @guard(anyone)
   @Extensions({ oncePerOperation: true })
+  @notRepeatable("the sender has no account for a key, so only the same `secret` identifies a retry")
   @Mutation(() => AskToJoin.union as ClassType, {
     description: `Asks the secretariat to admit a new person for a country. Follow the request with \`joinRequest\`. It expires after ${JOINING_LIMITS.requestHours} hours. Does not require an access token. Allowed once per operation.`,
   })
@@ -137,7 +138,7 @@ export class JoiningMutations {
 
   @mutation(
     AdmitJoinRequests,
-    `Makes a new delegate of each person, and gives access to the device that has asked. A new country gets a delegation, whose credentials this does not accept. Requests with an \`obstacle\` keep waiting; if that leaves none, it is refused. Repeating it changes nothing. ${FOR_SECRETARIAT}`,
+    `Makes a new delegate of each person, and gives access to the device that has asked. A new country gets a delegation, whose credentials this does not accept. Requests with an \`obstacle\` keep waiting; if that leaves none, it is refused. ${FOR_SECRETARIAT}`,
   )
   async admitJoinRequests(@input(AdmitJoinRequestsInput) input: AdmitJoinRequestsInput, @currentViewer viewer: Viewer) {
     return this.structure.change(viewer, [Conference, input.conferenceId], async (change) =>

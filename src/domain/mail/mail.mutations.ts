@@ -1,6 +1,6 @@
 import { type ClassType, Extensions, Int, Mutation, Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, returnDomainErrors } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, notRepeatable, returnDomainErrors } from "../../platform/graphql/mutation.js";
 import { anyone, guard } from "../../platform/graphql/policy.js";
 import { AccessCodeRejected } from "../identity/identity.errors.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -63,6 +63,7 @@ export class MailMutations {
 
   @guard(anyone)
   @Extensions({ oncePerOperation: true })
+  @notRepeatable("the sender has no account for a key, and a call after a minute sends another mail")
   @Mutation(() => RequestMailLink.union as ClassType, {
     description: `Sends a new link to the address that got an earlier one, up to ${MAXIMUM_LINKS_PER_DAY} links in 24 hours. Within a minute it sends no second one, unless the first was used. Does not require an access token. Allowed once per operation.`,
   })

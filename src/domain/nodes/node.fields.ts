@@ -5,12 +5,8 @@ import { rejectArgument } from "../../platform/graphql/input.js";
 import { LIMITS } from "../../platform/graphql/limits.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
-import { isUuid } from "../../platform/kernel/ids.js";
 import { ErrorReason } from "../error-reason.enums.js";
-import { viewerOf } from "../identity/viewer.policy.js";
-import { ViewerObject } from "../identity/viewer.types.js";
-import { tableOf } from "./node.loaders.js";
-import { findIn } from "./node.policy.js";
+import { findNode } from "./node.policy.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { Motion } from "../ballot/motion.types.js";
 
@@ -60,13 +56,4 @@ export class DomainErrorResolver {
       .filter((object) => object !== null)
       .map((object) => (object instanceof Ballot && object.motionId !== null ? new Motion(object) : object));
   }
-}
-
-async function findNode(context: Context, id: string): Promise<object | null> {
-  if (!isUuid(id)) return null;
-  const key = id.toLowerCase();
-  const viewer = viewerOf(context);
-  if (key === viewer.accountId) return new ViewerObject(viewer);
-  const table = await context.load(tableOf, key);
-  return table && findIn[table](context, key);
 }

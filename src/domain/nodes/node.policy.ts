@@ -1,6 +1,7 @@
 import type { Reader } from "../../platform/database/database.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
+import { isUuid } from "../../platform/kernel/ids.js";
 import { ballotById, ballotByMotion } from "../ballot/ballot.loaders.js";
 import { maySeeProposals } from "../ballot/ballot.policy.js";
 import { readInById } from "../ballot/procedure/procedure.loaders.js";
@@ -23,6 +24,7 @@ import { isShownElsewhere } from "../conclusions/corrigendum-readers.js";
 import { actionById } from "../follow-up/follow-up.loaders.js";
 import { mayReadAction } from "../follow-up/follow-up.policy.js";
 import { viewerOf } from "../identity/viewer.policy.js";
+import { ViewerObject } from "../identity/viewer.types.js";
 import { joinRequestById } from "../joining/joining.loaders.js";
 import * as notices from "../notices/notice.loaders.js";
 import * as presentations from "../presentations/presentation.loaders.js";
@@ -39,9 +41,19 @@ import { attendanceCallById } from "../round-table/attendance-call.loaders.js";
 import { agendaItemById, roundTableById, seatById } from "../round-table/round-table.loaders.js";
 import { interventionById } from "../speakers-list/speakers-list.loaders.js";
 import { strawPollById } from "../straw-polls/straw-poll.loaders.js";
-import { type Mention, mentionsOf, type NodeTable, roundTablesUnder } from "./node.loaders.js";
+import { type Mention, mentionsOf, type NodeTable, roundTablesUnder, tableOf } from "./node.loaders.js";
 import { Motion } from "../ballot/motion.types.js";
 import { shownProposalById } from "../recommendation/proposal.loaders.js";
+
+/** Returns an object of any type; null if there is none that the viewer may read. */
+export async function findNode(context: Context, id: string): Promise<object | null> {
+  if (!isUuid(id)) return null;
+  const key = id.toLowerCase();
+  const viewer = viewerOf(context);
+  if (key === viewer.accountId) return new ViewerObject(viewer);
+  const table = await context.load(tableOf, key);
+  return table && findIn[table](context, key);
+}
 
 type Find = (context: Context, id: string) => Promise<object | null>;
 
@@ -57,7 +69,7 @@ function reachable<Row extends object>(
 }
 
 /** For each table, the function that finds a row for `node`. */
-export const findIn: Readonly<Record<NodeTable, Find>> = {
+const findIn: Readonly<Record<NodeTable, Find>> = {
   action: reachable(actionById, mayReadAction),
   agenda_item: reachable(agendaItemById, isAdmitted),
   amendment: reachable(shownAmendmentById, isAdmitted),

@@ -31,7 +31,7 @@ export class AnnouncementMutations {
 
   @mutation(
     WithdrawAnnouncement,
-    "Removes an announcement from the notices of all people. Only the secretariat may do this. Safe to repeat.",
+    "Removes an announcement from the notices of all people. Only the secretariat may do this.",
   )
   async withdrawAnnouncement(
     @input(WithdrawAnnouncementInput) { announcementId }: WithdrawAnnouncementInput,

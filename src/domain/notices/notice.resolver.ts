@@ -1,7 +1,7 @@
 import { Resolver, Root, Subscription } from "type-graphql";
 import type { PolledSource } from "../../event-log/subscription.types.js";
 import type { Context } from "../../platform/graphql/context.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, safeToRepeat } from "../../platform/graphql/mutation.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { confidential } from "../../platform/monitoring/operation.js";
@@ -25,10 +25,8 @@ export class MyNoticesResolver {
 
   // The log must not show that two people read a notice just after a bilateral request.
   @confidential
-  @mutation(
-    MarkNoticesRead,
-    "Marks a notice as read, on all devices of the viewer. Nobody else learns it. Safe to repeat.",
-  )
+  @safeToRepeat
+  @mutation(MarkNoticesRead, "Marks a notice as read, on all devices of the viewer. Nobody else learns it.")
   async markNoticesRead(
     @input(MarkNoticesReadInput) { noticeId, includeOlder }: MarkNoticesReadInput,
     @currentViewer viewer: Viewer,

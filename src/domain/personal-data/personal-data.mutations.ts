@@ -1,6 +1,6 @@
 import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, safeToRepeat } from "../../platform/graphql/mutation.js";
 import { Participation } from "../conference/participation.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { ErasureService } from "./erasure.service.js";
@@ -42,7 +42,7 @@ export class PersonalDataMutations {
 
   @mutation(
     CorrectName,
-    "Replaces the name of a participant, also in files and earlier contributions. The old name is not kept. Only the secretariat may do this. Safe to repeat.",
+    "Replaces the name of a participant, also in files and earlier contributions. The old name is not kept. Only the secretariat may do this.",
   )
   async correctName(@input(CorrectNameInput) input: CorrectNameInput, @currentViewer viewer: Viewer) {
     const participation = await this.people.correctName(viewer, input.participationId, input.name);
@@ -51,24 +51,26 @@ export class PersonalDataMutations {
 
   @mutation(
     SetExternalId,
-    "Sets, changes or removes the id that a participant has in another system. Only the people of the secretariat may do this; API tokens give ids with `enrolDelegates`. Safe to repeat.",
+    "Sets, changes or removes the id that a participant has in another system. Only the people of the secretariat may do this; API tokens give ids with `enrolDelegates`.",
   )
   async setExternalId(@input(SetExternalIdInput) input: SetExternalIdInput, @currentViewer viewer: Viewer) {
     const participation = await this.people.setExternalId(viewer, input.participationId, input.externalId ?? null);
     return SetExternalId.success({ participation });
   }
 
+  @safeToRepeat
   @mutation(
     AnonymisePerson,
-    "Erases the name, the external id, the e-mail address and the linked identity of a participant, and ends the person's functions and access. Texts, the votes of the delegation and appointments at closed round tables stay. Only another member of the secretariat may do this. Cannot be undone. Safe to repeat.",
+    "Erases the name, the external id, the e-mail address and the linked identity of a participant, and ends the person's functions and access. Texts, the votes of the delegation and appointments at closed round tables stay. Only another member of the secretariat may do this. Cannot be undone.",
   )
   async anonymisePerson(@input(AnonymisePersonInput) input: AnonymisePersonInput, @currentViewer viewer: Viewer) {
     return AnonymisePerson.success({ participation: await this.people.anonymise(viewer, input.participationId) });
   }
 
+  @safeToRepeat
   @mutation(
     EraseText,
-    "Withdraws a comment, question or idea, or removes a recommendation on which no ballot was opened, and erases all its wordings from the database. With a recommendation, its amendments, its comments and the copies of drafting groups are erased. An amendment that had no ballot and changed no text or other amendment can be erased by itself, with its copies and the amendments to it. Only the secretariat may do this, also after the close. Cannot be undone. Safe to repeat.",
+    "Withdraws a comment, question or idea, or removes a recommendation on which no ballot was opened, and erases all its wordings from the database. With a recommendation, its amendments, its comments and the copies of drafting groups are erased. An amendment that had no ballot and changed no text or other amendment can be erased by itself, with its copies and the amendments to it. Only the secretariat may do this, also after the close. Cannot be undone.",
   )
   async eraseText(@input(EraseTextInput) { textId }: EraseTextInput, @currentViewer viewer: Viewer) {
     return EraseText.success({ record: await this.erasures.erase(viewer, textId) });

@@ -1,6 +1,6 @@
 import { type ClassType, Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, safeToRepeat } from "../../platform/graphql/mutation.js";
 import { confidential } from "../../platform/monitoring/operation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AudienceQuestion } from "./audience-question.entity.js";
@@ -50,7 +50,7 @@ export class AudienceQuestionMutations {
 
   @mutation(
     SupportQuestion,
-    "Supports a question, so that it moves up on the list. Each person counts once. `QuestionSupportChangedEvent` follows within a moment and names nobody. Repeating it changes nothing. Everybody admitted to the round table may do this.",
+    "Supports a question, so that it moves up on the list. Each person counts once. `QuestionSupportChangedEvent` follows within a moment and names nobody. Everybody admitted to the round table may do this.",
   )
   @confidential
   async supportQuestion(
@@ -62,7 +62,7 @@ export class AudienceQuestionMutations {
 
   @mutation(
     WithdrawQuestionSupport,
-    "Takes back the support of a question. `QuestionSupportChangedEvent` follows within a moment and names nobody. Repeating it changes nothing. Everybody admitted to the round table may do this.",
+    "Takes back the support of a question. `QuestionSupportChangedEvent` follows within a moment and names nobody. Everybody admitted to the round table may do this.",
   )
   @confidential
   async withdrawQuestionSupport(
@@ -72,6 +72,7 @@ export class AudienceQuestionMutations {
     return WithdrawQuestionSupport.success({ question: await this.questions.support(viewer, questionId, false) });
   }
 
+  @safeToRepeat
   @mutation(
     WithdrawQuestion,
     "Withdraws a question. Other questions that were merged into it are open again. Only the author may do this.",

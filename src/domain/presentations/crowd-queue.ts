@@ -4,6 +4,7 @@ import { columnsOf, KEEP_PLANS, queryPrepared, toEntity } from "../../platform/d
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
 import { refuse, Refusal } from "../../platform/kernel/refusal.js";
+import { type Claiming, runEachOnce } from "../identity/key-claim.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
 import { requireNotOver } from "../round-table/access.js";
@@ -19,7 +20,7 @@ export interface CrowdAction<Row, Item> {
   readonly write: (tx: Transaction, row: Row, items: ReadonlyMap<string, Item>) => Promise<void>;
 }
 
-interface Request<Item> {
+interface Request<Item> extends Claiming {
   readonly accountId: string;
   readonly item: Item;
 }
@@ -40,15 +41,19 @@ export class CrowdQueue<Row extends { readonly id: string; readonly roundTableId
     transactions: Transactions,
     private readonly action: CrowdAction<Row, Item>,
   ) {
-    this.queue = new BatchQueue((rowId, requests) => transactions.run(null, (tx) => this.record(tx, rowId, requests)), {
-      maximumBatchSize: MAX_BATCH,
-      delayMilliseconds: DELAY_MS,
-    });
+    this.queue = new BatchQueue(
+      (rowId, requests) =>
+        transactions.run(null, (tx) => runEachOnce(tx, requests, (fresh) => this.record(tx, rowId, fresh))),
+      {
+        maximumBatchSize: MAX_BATCH,
+        delayMilliseconds: DELAY_MS,
+      },
+    );
   }
 
   /** Returns the row after the item was written. */
-  run({ accountId }: Viewer, rowId: string, item: Item): Promise<Row> {
-    return this.queue.run(rowId, { accountId, item });
+  run({ accountId, keyClaim }: Viewer, rowId: string, item: Item): Promise<Row> {
+    return this.queue.run(rowId, { accountId, keyClaim, item });
   }
 
   private async record(tx: Transaction, rowId: string, requests: readonly Request<Item>[]): Promise<Outcome<Row>[]> {

@@ -31,14 +31,16 @@ export class PollAnswerService {
   }
 
   /** Returns the poll and the recorded answer. */
-  async answer(
-    viewer: Viewer,
-    { pollId, choices, words }: AnswerPollInput,
-  ): Promise<{ readonly poll: Poll; readonly answer: Answer }> {
-    const id = requireId(pollId);
-    const answer = { choices: [...new Set(choices ?? [])], words: distinctWords(words ?? []) };
+  async answer(viewer: Viewer, input: AnswerPollInput): Promise<{ readonly poll: Poll; readonly answer: Answer }> {
+    const id = requireId(input.pollId);
+    const answer = answerOf(input);
     return { poll: await this.queue.run(viewer, id, answer), answer };
   }
+}
+
+/** Returns an answer as it is stored. */
+export function answerOf({ choices, words }: AnswerPollInput): Answer {
+  return { choices: [...new Set(choices ?? [])], words: distinctWords(words ?? []) };
 }
 
 /** Returns the words as they are stored, each of them once. */

@@ -38,7 +38,7 @@ export class PresentationMutations {
 
   @mutation(
     OpenQuestions,
-    "Opens the list of questions from the floor, also before the presentation begins. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Opens the list of questions from the floor, also before the presentation begins. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async openQuestions(
     @input(OpenQuestionsInput) { presentationId }: OpenQuestionsInput,
@@ -51,7 +51,7 @@ export class PresentationMutations {
 
   @mutation(
     CloseQuestions,
-    "Closes the list of questions from the floor. Its questions stay and can still be supported and answered. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Closes the list of questions from the floor. Its questions stay and can still be supported and answered. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async closeQuestions(
     @input(CloseQuestionsInput) { presentationId }: CloseQuestionsInput,

@@ -80,10 +80,7 @@ export class QuestionListMutations {
     return SetQuestionAside.success({ question: await this.list.setAside(viewer, questionId, reason) });
   }
 
-  @mutation(
-    ReopenQuestion,
-    `Puts a question back on the list that was answered, merged or set aside. Repeating it changes nothing. ${CHAIR}`,
-  )
+  @mutation(ReopenQuestion, `Puts a question back on the list that was answered, merged or set aside. ${CHAIR}`)
   async reopenQuestion(@input(ReopenQuestionInput) { questionId }: ReopenQuestionInput, @currentViewer viewer: Viewer) {
     return ReopenQuestion.success({ question: await this.list.reopen(viewer, questionId) });
   }

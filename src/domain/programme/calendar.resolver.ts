@@ -1,7 +1,7 @@
 import { Ctx, FieldResolver, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, NEW_SECRET, notRepeatable } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer, viewerOf } from "../identity/viewer.policy.js";
 import { ViewerObject } from "../identity/viewer.types.js";
 import { CreateCalendarInput, DeleteCalendarInput } from "./calendar.inputs.js";
@@ -36,6 +36,7 @@ export class CalendarResolver {
     return (await context.load(calendarByAccount, viewerOf(context).accountId)) !== null;
   }
 
+  @notRepeatable(NEW_SECRET)
   @mutation(
     CreateCalendar,
     "Creates a calendar with the sittings where the viewer is expected, at a secret address. A moved sitting moves in the calendar too. An earlier address stops working.",
@@ -48,7 +49,7 @@ export class CalendarResolver {
     return CreateCalendar.success({ path: `/calendar/${secret}.ics` });
   }
 
-  @mutation(DeleteCalendar, "Deletes the viewer's calendar. Its address stops working at once. Safe to repeat.")
+  @mutation(DeleteCalendar, "Deletes the viewer's calendar. Its address stops working at once.")
   async deleteCalendar(
     @input(DeleteCalendarInput) { conferenceId }: DeleteCalendarInput,
     @currentViewer viewer: Viewer,

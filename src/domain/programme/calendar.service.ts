@@ -38,8 +38,9 @@ export class CalendarService {
   }
 
   /** Deletes the viewer's calendar. Its address stops working. */
-  async delete({ accountId }: Viewer, conferenceId: string): Promise<void> {
-    await this.transactions.run({ accountId }, async (tx) => {
+  async delete(viewer: Viewer, conferenceId: string): Promise<void> {
+    const { accountId } = viewer;
+    await this.transactions.run(viewer, async (tx) => {
       await requireParticipation(tx, accountId, conferenceId);
       await tx.delete(CalendarFeed, { accountId });
     });

@@ -159,7 +159,7 @@ export class RecommendationMutations {
 
   @mutation(
     SponsorRecommendation,
-    "Adds the viewer's delegation to the sponsors of a recommendation. Only delegations seated at the round table may do this. Safe to repeat.",
+    "Adds the viewer's delegation to the sponsors of a recommendation. Only delegations seated at the round table may do this.",
   )
   async sponsorRecommendation(
     @input(SponsorRecommendationInput) { recommendationId }: SponsorRecommendationInput,
@@ -170,7 +170,7 @@ export class RecommendationMutations {
 
   @mutation(
     WithdrawSponsorship,
-    "Removes the viewer's delegation from the sponsors. At least one other sponsor must remain. If this delegation proposed the recommendation, the earliest other sponsor becomes the proposer. Safe to repeat.",
+    "Removes the viewer's delegation from the sponsors. At least one other sponsor must remain. If this delegation proposed the recommendation, the earliest other sponsor becomes the proposer.",
   )
   async withdrawSponsorship(
     @input(WithdrawSponsorshipInput) { recommendationId }: WithdrawSponsorshipInput,

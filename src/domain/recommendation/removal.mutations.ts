@@ -19,7 +19,7 @@ export class RemovalMutations {
 
   @mutation(
     RemoveRecommendation,
-    "Hides a draft, proposed or withdrawn recommendation with its amendments and comments, and frees its place in the quotas. It stays in the database, unless the secretariat uses `eraseText`. Only the facilitator, a vice-chair or the secretariat may do this, and only if no ballot on it was opened. Cannot be undone. Safe to repeat.",
+    "Hides a draft, proposed or withdrawn recommendation with its amendments and comments, and frees its place in the quotas. It stays in the database, unless the secretariat uses `eraseText`. Only the facilitator, a vice-chair or the secretariat may do this, and only if no ballot on it was opened. Cannot be undone.",
   )
   async removeRecommendation(
     @input(RemoveRecommendationInput) { recommendationId }: RemoveRecommendationInput,

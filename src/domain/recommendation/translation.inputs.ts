@@ -71,7 +71,7 @@ export class FileTranslationInput {
   @Field(() => Boolean, {
     nullable: true,
     description:
-      "If true, a conformed translation is replaced in a new version of the text, which is otherwise the same. The new translation must be checked again, so `isConformed` must be false. Refused while a ballot on the text is open or not declared. Safe to repeat.",
+      "If true, a conformed translation is replaced in a new version of the text, which is otherwise the same. The new translation must be checked again, so `isConformed` must be false. Refused while a ballot on the text is open or not declared.",
   })
   replacesConformed?: boolean | null;
 }

@@ -1,7 +1,7 @@
 import { Ctx, FieldResolver, Query, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { InvalidInput, InvalidState, NotEntitled } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, notRepeatable } from "../../platform/graphql/mutation.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { Conference } from "../conference/conference.entity.js";
 import { conferenceById } from "../conference/conference.loaders.js";
@@ -48,6 +48,7 @@ export class RehearsalResolver {
     return conferenceId === null ? null : context.load(conferenceById, conferenceId);
   }
 
+  @notRepeatable("the simulation is a process of one server, outside of the database")
   @mutation(
     StartRehearsal,
     "Creates a simulated conference and runs it through the public API. Only one can run at a time. Only administrators and the secretariat of a demo conference may do this. The server needs demo data.",
@@ -56,6 +57,7 @@ export class RehearsalResolver {
     return StartRehearsal.success({ rehearsal: await this.rehearsals.start(viewer, input) });
   }
 
+  @notRepeatable("the simulation is a process of one server, outside of the database")
   @mutation(
     StopRehearsal,
     "Stops a simulated conference. Only administrators and the secretariat of a demo conference may do this. The server needs demo data.",

@@ -99,7 +99,7 @@ export class AgendaMutations {
 
   @mutation(
     ReopenAgendaItem,
-    "Undoes closeAgendaItem and deferAgendaItem. The item is under discussion again, and each intervention that ended with it has its earlier state and speaking time. A delegation that was speaking is PAUSED. The item that was under discussion becomes PENDING. This is possible until the round table closes or the conclusions of the conference are published, but not while a ballot is open, or while another delegation has the floor that a delegation had on this item. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Undoes closeAgendaItem and deferAgendaItem. The item is under discussion again, and each intervention that ended with it has its earlier state and speaking time. A delegation that was speaking is PAUSED. The item that was under discussion becomes PENDING. This is possible until the round table closes or the conclusions of the conference are published, but not while a ballot is open, or while another delegation has the floor that a delegation had on this item. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async reopenAgendaItem(
     @input(ReopenAgendaItemInput) { agendaItemId }: ReopenAgendaItemInput,

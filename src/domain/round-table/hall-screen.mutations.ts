@@ -1,6 +1,6 @@
 import { Resolver } from "type-graphql";
 import { InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, NEW_SECRET, notRepeatable } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { OpenHallScreenInput } from "./hall-screen.inputs.js";
 import type { HallScreenService } from "./hall-screen.service.js";
@@ -24,6 +24,7 @@ const OpenHallScreen = mutationResult(
 export class HallScreenMutations {
   constructor(private readonly screens: HallScreenService) {}
 
+  @notRepeatable(NEW_SECRET)
   @mutation(
     OpenHallScreen,
     "Creates an access code for a hall screen. The screen signs in with it as an observer of this round table, so that the chair need not sign in there. Unlike other observers, it sees the vote of each delegation while a tally is LIVE. Only the facilitator, a vice-chair or the secretariat may do this.",

@@ -3,6 +3,7 @@ import type { Transaction, Transactions } from "../../event-log/transactions.js"
 import { requireId } from "../../platform/graphql/input.js";
 import { BatchQueue } from "../../platform/kernel/batch-queue.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { type Claiming, runEachOnce } from "../identity/key-claim.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { quorumStatusOf } from "./quorum-status.js";
 import { insertPresenceRecords, type PresenceRequest, publishPresence, recordPresence } from "./record-presence.js";
@@ -18,11 +19,12 @@ export class PresenceService {
    * Check-ins at one round table must wait for its lock anyway. Those that wait are recorded together. Otherwise 190
    * delegates who check in at once would occupy all database connections for mutations, and block other round tables.
    */
-  private readonly queue: BatchQueue<PresenceRequest, Seat>;
+  private readonly queue: BatchQueue<PresenceRequest & Claiming, Seat>;
 
   constructor(transactions: Transactions) {
     this.queue = new BatchQueue(
-      (roundTableId, requests) => transactions.run(null, (tx) => recordPresence(tx, roundTableId, requests)),
+      (roundTableId, requests) =>
+        transactions.run(null, (tx) => runEachOnce(tx, requests, (fresh) => recordPresence(tx, roundTableId, fresh))),
       { maximumBatchSize: MAX_BATCH },
     );
   }
@@ -37,8 +39,8 @@ export class PresenceService {
     return this.record(viewer, roundTableId, false);
   }
 
-  private async record({ accountId }: Viewer, roundTableId: string, isCheckIn: boolean): Promise<Seat> {
-    return this.queue.run(requireId(roundTableId), { accountId, isCheckIn });
+  private async record({ accountId, keyClaim }: Viewer, roundTableId: string, isCheckIn: boolean): Promise<Seat> {
+    return this.queue.run(requireId(roundTableId), { accountId, keyClaim, isCheckIn });
   }
 }
 

@@ -172,12 +172,12 @@ export class RoundTableMutations {
     return CancelRoundTable.success({ roundTable: await this.sittings.cancel(viewer, roundTableId, reason) });
   }
 
-  @mutation(CheckIn, "Checks the viewer in at the seat of the viewer's delegation. Repeating it changes nothing.")
+  @mutation(CheckIn, "Checks the viewer in at the seat of the viewer's delegation.")
   async checkIn(@input(CheckInInput) { roundTableId }: CheckInInput, @currentViewer viewer: Viewer) {
     return CheckIn.success({ seat: await this.presence.checkIn(viewer, roundTableId) });
   }
 
-  @mutation(CheckOut, "Checks the viewer out. Repeating it changes nothing.")
+  @mutation(CheckOut, "Checks the viewer out.")
   async checkOut(@input(CheckOutInput) { roundTableId }: CheckOutInput, @currentViewer viewer: Viewer) {
     return CheckOut.success({ seat: await this.presence.checkOut(viewer, roundTableId) });
   }

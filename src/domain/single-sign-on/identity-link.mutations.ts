@@ -23,7 +23,7 @@ export class IdentityLinkMutations {
 
   @mutation(
     LinkIdentities,
-    "Links participants to identities at the OpenID Connect provider, which can then act in their names. A link to another identity is replaced, and its sign-ins end. If one person cannot be linked, nobody is. Safe to repeat. Only the secretariat may do this.",
+    "Links participants to identities at the OpenID Connect provider, which can then act in their names. A link to another identity is replaced, and its sign-ins end. If one person cannot be linked, nobody is. Only the secretariat may do this.",
   )
   async linkIdentities(@input(LinkIdentitiesInput) input: LinkIdentitiesInput, @currentViewer viewer: Viewer) {
     return LinkIdentities.success({ linkedCount: await this.links.link(viewer, input) });

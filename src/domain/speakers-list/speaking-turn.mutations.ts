@@ -150,7 +150,7 @@ export class SpeakingTurnMutations {
 
   @mutation(
     RestoreIntervention,
-    "Undoes `callSpeaker`, `skipSpeaker` or `endSpeech`. A delegation that was called or skipped waits at its place on the list again. A speech that has ended is PAUSED with the time that it has used, if nobody else has the floor. Only the facilitator, a vice-chair or the secretariat may do this. Safe to repeat.",
+    "Undoes `callSpeaker`, `skipSpeaker` or `endSpeech`. A delegation that was called or skipped waits at its place on the list again. A speech that has ended is PAUSED with the time that it has used, if nobody else has the floor. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async restoreIntervention(
     @input(RestoreInterventionInput) { interventionId }: RestoreInterventionInput,

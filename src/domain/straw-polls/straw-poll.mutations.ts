@@ -63,7 +63,7 @@ export class StrawPollMutations {
 
   @mutation(
     AnswerStrawPoll,
-    "Answers for the viewer's delegation, and replaces its earlier answer. Everybody admitted sees it. Repeating it changes nothing. The people of a member delegation with a seat may do this, except advisers.",
+    "Answers for the viewer's delegation, and replaces its earlier answer. Everybody admitted sees it. The people of a member delegation with a seat may do this, except advisers.",
   )
   async answerStrawPoll(@input(AnswerStrawPollInput) input: AnswerStrawPollInput, @currentViewer viewer: Viewer) {
     return AnswerStrawPoll.success({ strawPoll: await this.polls.answer(viewer, input.strawPollId, input.option) });
@@ -71,7 +71,7 @@ export class StrawPollMutations {
 
   @mutation(
     CloseStrawPoll,
-    "Closes a straw poll. It also closes when its agenda item or the sitting ends. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Closes a straw poll. It also closes when its agenda item or the sitting ends. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async closeStrawPoll(@input(CloseStrawPollInput) input: CloseStrawPollInput, @currentViewer viewer: Viewer) {
     return CloseStrawPoll.success({ strawPoll: await this.polls.close(viewer, input.strawPollId) });
@@ -79,7 +79,7 @@ export class StrawPollMutations {
 
   @mutation(
     CorrectStrawPoll,
-    "Corrects the words of a straw poll. An open one is discarded and asked anew, so everybody answers again. A closed one keeps its answers, so only its spelling can change, and `asAsked` keeps what the room saw. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Corrects the words of a straw poll. An open one is discarded and asked anew, so everybody answers again. A closed one keeps its answers, so only its spelling can change, and `asAsked` keeps what the room saw. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async correctStrawPoll(@input(CorrectStrawPollInput) input: CorrectStrawPollInput, @currentViewer viewer: Viewer) {
     return CorrectStrawPoll.success({ strawPoll: await this.polls.correct(viewer, input) });
@@ -87,7 +87,7 @@ export class StrawPollMutations {
 
   @mutation(
     DiscardStrawPoll,
-    "Closes a straw poll, and takes it out of `AgendaItem.strawPolls` and the summary record for good. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Closes a straw poll, and takes it out of `AgendaItem.strawPolls` and the summary record for good. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async discardStrawPoll(@input(DiscardStrawPollInput) input: DiscardStrawPollInput, @currentViewer viewer: Viewer) {
     return DiscardStrawPoll.success({ strawPoll: await this.polls.discard(viewer, input.strawPollId) });

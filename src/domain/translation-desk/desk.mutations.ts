@@ -52,7 +52,7 @@ export class DeskMutations {
 
   @mutation(
     SaveTranslation,
-    "Saves or corrects the translation of a `TranslationTask`, as a translator or a member of the round table's staff. Readers get it at once; that of a text counts as a draft until the secretariat has checked it. What an API token sends is shown as the work of a machine, and for a title, a paragraph or an amendment only at the desk. For a PROPOSAL, a person's words become an amendment of its delegation, and those of a token stay a draft. Safe to repeat.",
+    "Saves or corrects the translation of a `TranslationTask`, as a translator or a member of the round table's staff. Readers get it at once; that of a text counts as a draft until the secretariat has checked it. What an API token sends is shown as the work of a machine, and for a title, a paragraph or an amendment only at the desk. For a PROPOSAL, a person's words become an amendment of its delegation, and those of a token stay a draft.",
   )
   async saveTranslation(@input(SaveTranslationInput) input: SaveTranslationInput, @currentViewer viewer: Viewer) {
     return SaveTranslation.success(await this.desk.save(viewer, input));
@@ -72,7 +72,7 @@ export class DeskMutations {
 
   @mutation(
     RequestTranslation,
-    "Asks the desk to translate something soon. Everybody who can read it may ask, and the desk learns only how many have. Safe to repeat.",
+    "Asks the desk to translate something soon. Everybody who can read it may ask, and the desk learns only how many have.",
   )
   async requestTranslation(
     @input(RequestTranslationInput) input: RequestTranslationInput,
@@ -84,7 +84,7 @@ export class DeskMutations {
 
   @mutation(
     SetReadingLanguage,
-    "Notes the language in which the viewer follows a round table, so that the chair and the desk know how many delegations read it. It changes no result of a query and causes no event. It does nothing for people without a seat. Safe to repeat.",
+    "Notes the language in which the viewer follows a round table, so that the chair and the desk know how many delegations read it. It changes no result of a query and causes no event. It does nothing for people without a seat.",
   )
   async setReadingLanguage(
     @input(SetReadingLanguageInput) input: SetReadingLanguageInput,
@@ -96,7 +96,7 @@ export class DeskMutations {
 
   @mutation(
     AssignTranslator,
-    "Lets a person work at the translation desk of a round table, or ends that. It admits the person to nothing else. Only the secretariat may do this. Safe to repeat.",
+    "Lets a person work at the translation desk of a round table, or ends that. It admits the person to nothing else. Only the secretariat may do this.",
   )
   async assignTranslator(@input(AssignTranslatorInput) input: AssignTranslatorInput, @currentViewer viewer: Viewer) {
     return AssignTranslator.success({ participation: await this.desk.assign(viewer, input) });

@@ -1,5 +1,5 @@
 import type { GraphQLScalarType } from "graphql";
-import { Arg, type ClassType, createUnionType, Field, InputType, Mutation } from "type-graphql";
+import { Arg, type ClassType, createUnionType, Extensions, Field, InputType, Mutation } from "type-graphql";
 import { Refusal } from "../kernel/refusal.js";
 import { NotEntitled, NotFound, successType } from "./domain-errors.js";
 import { guard, signedIn } from "./policy.js";
@@ -65,6 +65,20 @@ export function mutation(result: MutationResult, description: string): MethodDec
   };
 }
 
+/** The last sentence in the description of a mutation with `@safeToRepeat`. Unlike a directive, introspection shows it. */
+export const SAFE_TO_REPEAT = "Safe to repeat.";
+
+/** Marks a mutation that needs no idempotency key: a repeat succeeds and changes nothing, and no step can reverse it. */
+export const safeToRepeat = Extensions({ repeating: SAFE_TO_REPEAT }) as MethodDecorator;
+
+/** Marks a mutation that cannot take an idempotency key. `reason` ends its description. */
+export function notRepeatable(reason: string): MethodDecorator {
+  return Extensions({ repeating: `Not repeatable: ${reason}.` }) as MethodDecorator;
+}
+
+/** The most common reason for `@notRepeatable`. */
+export const NEW_SECRET = "each call makes a new secret, which the server does not store";
+
 /** Runs a mutation and returns its success or its domain error. Other exceptions are not caught. */
 export async function returnDomainErrors(work: () => Promise<object>): Promise<object> {
   try {
@@ -80,13 +94,12 @@ export function input(type: ClassType): ParameterDecorator {
   return Arg("input", () => type, { description: "The input of the mutation." }) as ParameterDecorator;
 }
 
-/** The input of a mutation that has one effect, however often a client sends it with the same key. */
+export const KEY_DESCRIPTION =
+  "Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing.";
+
+/** The input of a mutation whose service stores the key itself, and for good. Other inputs get this field at the start. */
 @InputType()
 export abstract class RetryableInput {
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing.",
-  })
+  @Field(() => String, { nullable: true, description: KEY_DESCRIPTION })
   idempotencyKey?: string | null;
 }

@@ -1,5 +1,6 @@
 import type { Client } from "../client.js";
 import { webOperations } from "../operations.js";
+import type { Repeater } from "../repeater.js";
 import type { SeededRandom } from "../seeded-random.js";
 
 /** A round table that a test walks through. */
@@ -8,6 +9,8 @@ export interface Walk {
   readonly chair: Client;
   readonly heads: readonly Client[];
   readonly random: SeededRandom;
+  /** If given, it sends the moves. */
+  readonly repeater?: Repeater;
   /** The id of the private draft that is open on the chair's page. */
   draftId: string | null;
   /** What has happened so far, for the message of a failure. */
@@ -29,10 +32,15 @@ export async function pageQuery(client: Client, name: string, id: string): Promi
 }
 
 /** Sends the moves one after the other. Returns why the server has refused one; null if it has accepted all. */
-export async function attempt({ log }: Walk, client: Client, ...moves: readonly Move[]): Promise<string | null> {
+export async function attempt(
+  { log, repeater }: Walk,
+  client: Client,
+  ...moves: readonly Move[]
+): Promise<string | null> {
   let result: any;
   for (const [name, input, selection] of moves) {
-    result = await client.mutate(name, typeof input === "function" ? input(result) : input, selection);
+    const values = typeof input === "function" ? input(result) : input;
+    result = await (repeater?.mutate(client, name, values, selection) ?? client.mutate(name, values, selection));
     const refusal = result.code ? (result.reason ?? result.code) : null;
     log.push(refusal ? `${name} (${refusal})` : name);
     if (refusal) return refusal;

@@ -3,6 +3,7 @@ import type { AnyVariables, TypedDocumentNode } from "urql";
 import { isKey, type Key, loadRefusals, t, type Values } from "../messages/messages.js";
 import { type ConferenceTimes, list } from "../messages/formats.js";
 import { idempotencyKey } from "../api/idempotency-key.js";
+import { sendWithKey } from "../api/send-with-key.js";
 import { useApp, useIsInSitting, useTimes } from "./app-context.js";
 import { codeOf, withEnglish } from "./failure.js";
 
@@ -45,7 +46,7 @@ export function useAction<Data, Variables extends AnyVariables>(
     setBusy(true);
     setProblem(null);
     try {
-      const { data, error } = await api.urql.mutation(document, variables, { isInSitting }).toPromise();
+      const { data, error } = await sendWithKey(api.urql, document, variables, isInSitting);
       const errorCode = codeOf(error);
       let outcome = outcomeOf<Data>(data, errorCode, times);
       if (outcome.kind === "refused") {

@@ -1,5 +1,6 @@
 import { useCallback } from "react";
 import type { AnyVariables, TypedDocumentNode } from "urql";
+import { sendWithKey } from "../api/send-with-key.js";
 import { loadRefusals } from "../messages/messages.js";
 import { type Outcome, outcomeOf, type SuccessOf } from "./action.js";
 import { useApp, useIsInSitting, useTimes } from "./app-context.js";
@@ -17,7 +18,7 @@ export function useSend(): Send {
   const isInSitting = useIsInSitting();
   return useCallback<Send>(
     async (document, variables) => {
-      const { data, error } = await urql.mutation(document, variables, { isInSitting }).toPromise();
+      const { data, error } = await sendWithKey(urql, document, variables, isInSitting);
       const code = codeOf(error);
       if (outcomeOf(data, code, times).kind === "refused") await loadRefusals();
       return outcomeOf(data, code, times);

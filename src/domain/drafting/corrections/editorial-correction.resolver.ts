@@ -54,7 +54,7 @@ export class EditorialCorrectionResolver {
 
   @mutation(
     UndoTextCorrection,
-    "Undoes an editorial correction, until the text changes again. Whoever may make one may do this. Repeating it changes nothing.",
+    "Undoes an editorial correction, until the text changes again. Whoever may make one may do this.",
   )
   async undoTextCorrection(
     @input(UndoTextCorrectionInput) input: UndoTextCorrectionInput,

@@ -86,7 +86,7 @@ export class AmendmentMutations {
 
   @mutation(
     RuleOnAlternatives,
-    "Rules whether two amendments that insert words at one place are alternatives. Without a ruling, both apply: “within a month within a year”. Only the facilitator, a vice-chair or the secretariat may do this. Safe to repeat.",
+    "Rules whether two amendments that insert words at one place are alternatives. Without a ruling, both apply: “within a month within a year”. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async ruleOnAlternatives(
     @input(RuleOnAlternativesInput) input: RuleOnAlternativesInput,
@@ -97,7 +97,7 @@ export class AmendmentMutations {
 
   @mutation(
     AcceptAmendment,
-    "Accepts an amendment without a vote. When all sponsors of the recommendation have accepted it, the recommendation gets a new version. An amendment to another amendment is accepted by the delegation that proposed the other one. Safe to repeat.",
+    "Accepts an amendment without a vote. When all sponsors of the recommendation have accepted it, the recommendation gets a new version. An amendment to another amendment is accepted by the delegation that proposed the other one.",
   )
   async acceptAmendment(
     @input(AcceptAmendmentInput) { amendmentId }: AcceptAmendmentInput,
@@ -108,7 +108,7 @@ export class AmendmentMutations {
 
   @mutation(
     FileAmendmentTranslation,
-    "Files a translation of an amendment, or replaces it. If the amendment is adopted, it also changes the translation of the paragraph, which is a draft until it is conformed. Only the secretariat may do this. Safe to repeat.",
+    "Files a translation of an amendment, or replaces it. If the amendment is adopted, it also changes the translation of the paragraph, which is a draft until it is conformed. Only the secretariat may do this.",
   )
   async fileAmendmentTranslation(
     @input(FileAmendmentTranslationInput) input: FileAmendmentTranslationInput,
@@ -119,7 +119,7 @@ export class AmendmentMutations {
 
   @mutation(
     WithdrawAmendment,
-    "Withdraws an amendment that has not been put to the vote. The delegation that proposed it may do this, and staff if they entered it, if it is the chair's, or with `onBehalfOfId`. Safe to repeat.",
+    "Withdraws an amendment that has not been put to the vote. The delegation that proposed it may do this, and staff if they entered it, if it is the chair's, or with `onBehalfOfId`.",
   )
   async withdrawAmendment(@input(WithdrawAmendmentInput) input: WithdrawAmendmentInput, @currentViewer viewer: Viewer) {
     return WithdrawAmendment.success({ amendment: await this.amendments.withdraw(viewer, input) });

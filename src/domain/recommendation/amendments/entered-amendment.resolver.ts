@@ -43,7 +43,7 @@ export class EnteredAmendmentResolver {
 
   @mutation(
     DisownAmendment,
-    "Records that the viewer's delegation did not propose an amendment that staff entered for it. An open amendment is withdrawn; a decision on it stands. Repeating it changes nothing.",
+    "Records that the viewer's delegation did not propose an amendment that staff entered for it. An open amendment is withdrawn; a decision on it stands.",
   )
   async disownAmendment(@input(DisownAmendmentInput) input: DisownAmendmentInput, @currentViewer viewer: Viewer) {
     return DisownAmendment.success({ amendment: await this.amendments.disown(viewer, input.amendmentId) });

@@ -46,14 +46,14 @@ export class ProposalMutations {
     return ProposeInOwnLanguage.success({ proposal: await this.proposals.propose(viewer, input) });
   }
 
-  @mutation(WithdrawProposal, "Takes back a waiting proposal of the viewer's delegation. Safe to repeat.")
+  @mutation(WithdrawProposal, "Takes back a waiting proposal of the viewer's delegation.")
   async withdrawProposal(@input(WithdrawProposalInput) input: WithdrawProposalInput, @currentViewer viewer: Viewer) {
     return WithdrawProposal.success({ proposal: await this.proposals.withdraw(viewer, input.proposalId) });
   }
 
   @mutation(
     DeclineProposal,
-    "Ends a waiting proposal without wording it. The staff of the round table may do this, but not its translators. Safe to repeat.",
+    "Ends a waiting proposal without wording it. The staff of the round table may do this, but not its translators.",
   )
   async declineProposal(@input(DeclineProposalInput) input: DeclineProposalInput, @currentViewer viewer: Viewer) {
     return DeclineProposal.success({ proposal: await this.proposals.decline(viewer, input) });

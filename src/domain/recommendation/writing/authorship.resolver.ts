@@ -25,7 +25,7 @@ export class AuthorshipResolver {
 
   @mutation(
     DisownRecommendation,
-    "Says that a text which staff entered for the viewer's delegation is not its own. Until the vote on the text has begun, this ends its sponsorship, and withdraws the text if it has no other sponsor. Safe to repeat.",
+    "Says that a text which staff entered for the viewer's delegation is not its own. Until the vote on the text has begun, this ends its sponsorship, and withdraws the text if it has no other sponsor.",
   )
   async disownRecommendation(
     @input(DisownRecommendationInput) { recommendationId }: DisownRecommendationInput,

@@ -65,7 +65,7 @@ export class PrivateDraftMutations {
 
   @mutation(
     RevisePrivateDraft,
-    "Saves an edit of a private draft, and merges it by paragraph with what others have saved since `baseVersion`. Safe to repeat.",
+    "Saves an edit of a private draft, and merges it by paragraph with what others have saved since `baseVersion`.",
   )
   async revisePrivateDraft(
     @input(RevisePrivateDraftInput) input: RevisePrivateDraftInput,
@@ -76,7 +76,7 @@ export class PrivateDraftMutations {
 
   @mutation(
     ProposePrivateDraft,
-    "Proposes a private draft to the open round table, like `proposeRecommendation`. It gets its symbol now. Safe to repeat.",
+    "Proposes a private draft to the open round table, like `proposeRecommendation`. It gets its symbol now.",
   )
   async proposePrivateDraft(
     @input(ProposePrivateDraftInput) input: ProposePrivateDraftInput,
@@ -85,7 +85,7 @@ export class PrivateDraftMutations {
     return ProposePrivateDraft.success({ recommendation: await this.drafts.propose(viewer, input) });
   }
 
-  @mutation(DiscardPrivateDraft, "Erases a private draft for everybody who works on it. Safe to repeat.")
+  @mutation(DiscardPrivateDraft, "Erases a private draft for everybody who works on it.")
   async discardPrivateDraft(
     @input(DiscardPrivateDraftInput) input: DiscardPrivateDraftInput,
     @currentViewer viewer: Viewer,

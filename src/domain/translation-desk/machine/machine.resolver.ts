@@ -29,7 +29,7 @@ export class MachineTranslationResolver {
 
   @mutation(
     SetMachineTranslation,
-    "Turns machine translation on or off. While it is on, the server sends the ideas, topics, questions, polls, comments, proposed texts and amendments of all round tables that are not over to the engine, without their authors. Private drafts are never sent. Only the secretariat may do this. Safe to repeat.",
+    "Turns machine translation on or off. While it is on, the server sends the ideas, topics, questions, polls, comments, proposed texts and amendments of all round tables that are not over to the engine, without their authors. Private drafts are never sent. Only the secretariat may do this.",
   )
   async setMachineTranslation(
     @input(SetMachineTranslationInput) input: SetMachineTranslationInput,

@@ -19,7 +19,7 @@ export class PositionMutations {
 
   @mutation(
     TakePosition,
-    "Supports or opposes an open amendment, in place of the delegation's earlier position. Everybody admitted sees it. Repeating it changes nothing. Member delegations with a seat may do this, and staff for them.",
+    "Supports or opposes an open amendment, in place of the delegation's earlier position. Everybody admitted sees it. Member delegations with a seat may do this, and staff for them.",
   )
   async takePosition(@input(TakePositionInput) input: TakePositionInput, @currentViewer viewer: Viewer) {
     return TakePosition.success({ amendment: await this.positions.take(viewer, input) });
