@@ -1,5 +1,5 @@
 import { useState, useSyncExternalStore } from "preact/compat";
-import { mutate, newKey, useSubmit } from "./actions.js";
+import { mutate, useSubmit } from "./actions.js";
 import { State } from "./agenda.jsx";
 import { ownVoteStore } from "./data.js";
 
@@ -72,8 +72,7 @@ function Ballot({ session, ballot, isCurrent, choice, choose }) {
 
 function vote(session, { id: ballotId, mode, options }, choice) {
   if (mode === "CONSENSUS") return mutate(session, "objectToConsensus", { ballotId });
-  const input = { ballotId, idempotencyKey: newKey() };
-  if (mode !== "SECRET") return mutate(session, "castVote", { ...input, choice, expectedMode: mode });
+  if (mode !== "SECRET") return mutate(session, "castVote", { ballotId, choice, expectedMode: mode });
   const optionId = options.find((option) => option.choice === choice).id;
-  return mutate(session, "castSecretVote", { ...input, optionId });
+  return mutate(session, "castSecretVote", { ballotId, optionId });
 }
