@@ -1,5 +1,6 @@
 import { type DocumentNode, print } from "graphql";
 import { type Client, createClient } from "graphql-ws";
+import { addressHint } from "./address-hint.js";
 import { isObject } from "./error-handling.js";
 import { createLiveClient, type LiveClientSettings, overGraphqlWs } from "./graphql-ws.js";
 import {
@@ -230,13 +231,18 @@ async function dataOf<Data>(url: string, sending: Promise<Response>): Promise<Da
   const response = await sending.catch((cause: unknown) => {
     if (cause instanceof RequestError) throw cause;
     const hint = "location" in globalThis ? ", and does its ALLOWED_ORIGINS list this page" : "";
-    throw new RequestError("NO_RESPONSE", `${url} does not respond; does a server run there${hint}?`, [], { cause });
+    const message = `${url} does not respond; does a server run there${hint}?${addressHint(url)}`;
+    throw new RequestError("NO_RESPONSE", message, [], { cause });
   });
   const result: unknown = await response.json().catch(() => null);
   const { data, errors } = (isObject(result) ? result : {}) as { data?: Data; errors?: GraphQLErrorLike[] };
   const [first] = Array.isArray(errors) ? errors : [];
   const code = first?.extensions?.["code"];
-  if (first) throw new RequestError(typeof code === "string" ? code : "ERROR", first.message, errors);
-  if (!data) throw new RequestError("NO_RESPONSE", `There is no GraphQL API at ${url} (HTTP ${response.status}).`);
+  const noApi = (): string => `There is no GraphQL API at ${url} (HTTP ${response.status}).${addressHint(url)}`;
+  // The start page redirects to the API, which then refuses a request that has lost its body.
+  const isAstray = (response.status === 404 || (response.redirected && code === "BAD_REQUEST")) && addressHint(url);
+  if (first)
+    throw new RequestError(typeof code === "string" ? code : "ERROR", isAstray ? noApi() : first.message, errors);
+  if (!data) throw new RequestError("NO_RESPONSE", noApi());
   return data;
 }

@@ -63,6 +63,15 @@ describe("a session of the SDK", () => {
     await expect(open({ url: "localhost:4000", apiToken: "b" })).rejects.toThrow("The url must look like");
   });
 
+  it.each(["", "/graphql/", "/api"])("names the address of the API if the url ends with '%s'", async (path) => {
+    const url = new URL(server.url).origin + path;
+    const remedy = `needs the path of the API, usually ${server.url}.`;
+    await expect(open({ url, accessCode: code() })).rejects.toThrow(remedy);
+    const session = await open({ url, tokens: (await open()).tokens! });
+    await expect(session.request(VIEWER)).rejects.toThrow(remedy);
+    await expect(open({ url, accessCode: code(), fetch: lost })).rejects.toThrow(remedy);
+  });
+
   it("renews the tokens once for simultaneous requests", async () => {
     const session = await open({ tokens: await expired() });
     await Promise.all([1, 2, 3, 4].map(() => session.request(VIEWER)));
