@@ -109,10 +109,10 @@ describe("a bilateral meeting", () => {
     (await client.mutate("createCalendar", { conferenceId: viewers.conference.id, locale: "EN" }, "path")).path ?? null;
   const readCalendar = async (path: string): Promise<string> =>
     (await (await fetch(new URL(path, server.url))).text()).replace(/^DTSTAMP.*$/gm, "");
-  /** Returns a hash of each table except for those of bilateral meetings, sign-ins and the audit trail, which follows the events. */
+  /** Returns a hash of each table except for those of bilateral meetings, sign-ins, expiring keys and the audit trail, which follows the events. */
   const readTables = async (): Promise<unknown> => {
     const tables = await server.sql<{ name: string }>(
-      "SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^(bilateral_|trail_|live_taken|sign_in_session|refresh_token)'",
+      "SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^(bilateral_|trail_|live_taken|sign_in_session|refresh_token|used_key)'",
     );
     // The notices about a request belong to it, and are deleted with it.
     const rowsOf = (name: string) =>
