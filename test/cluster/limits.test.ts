@@ -55,10 +55,10 @@ const IN_THE_CODE: Readonly<Record<string, number>> = {
   "rows that it loads": LIMITS.rows,
   "ids in each list of a filter of events": MAX_FILTER_IDS,
   "cursors of `conferenceEvents`": MAX_CURSORS,
-  "different live texts of a person": LIVE_QUERY_LIMITS.differentPerAccount,
-  "different live texts of a round table": LIVE_QUERY_LIMITS.differentPerTopic,
-  "size of a live text's result": LIVE_QUERY_LIMITS.resultBytes,
-  "size of all live texts of a node": LIVE_QUERY_LIMITS.nodeBytes,
+  "different live queries of a person": LIVE_QUERY_LIMITS.differentPerAccount,
+  "different live queries of a round table": LIVE_QUERY_LIMITS.differentPerTopic,
+  "size of a live query's result": LIVE_QUERY_LIMITS.resultBytes,
+  "size of all live queries of a node": LIVE_QUERY_LIMITS.nodeBytes,
 };
 
 /** Nothing listens there. The server asks the provider only after it has read the request. */
