@@ -53,7 +53,7 @@ const IN_THE_CODE: Readonly<Record<string, number>> = {
   "requests to join of an address": JOINING_LIMITS.requestsPerMinute,
   "requests of a conference that wait or can be undone": JOINING_LIMITS.requests,
   "rows that it loads": LIMITS.rows,
-  "ids in each list of a filter of events": MAX_FILTER_IDS,
+  "ids in each list of a filter": MAX_FILTER_IDS,
   "cursors of `conferenceEvents`": MAX_CURSORS,
   "different live queries of a person": LIVE_QUERY_LIMITS.differentPerAccount,
   "different live queries of a round table": LIVE_QUERY_LIMITS.differentPerTopic,

@@ -119,7 +119,7 @@ describe("a live text", () => {
     // The document of the first result keeps another follower.
     const query = `subscription($id: ID!, $all: Boolean!) { liveRecommendation(id: $id) { id ... @include(if: $all) { ${large(0)} } } }`;
     const first = heads[0]!.subscribe(query, { id, all: true });
-    await Promise.all([first.until(1), heads[0]!.subscribe(query, { id, all: false }).until(1)]);
+    await Promise.all([first.until(1), heads[1]!.subscribe(query, { id, all: false }).until(1)]);
     const fitting = Math.floor((96 * 1024 * 1024) / JSON.stringify(newestOf(first)).length);
     for (let index = 1; index < fitting; index += 1) await watchText(heads[index % heads.length]!, id, large(index));
     const refused = table.chair.subscribe(liveDocument(large(fitting)), { id });

@@ -28,7 +28,18 @@ describe("reads of live queries", () => {
 
   it("take half of it for all accounts, and do not hold up what a room shares", async () => {
     const accounts = [..."abcde"].map((accountId) => ({ accountId }));
-    expect(await sharesOf([...accounts, { topicId: "a" }, { topicId: "a" }])).toEqual([10, 10, 10, 10, 10, 25, 25]);
+    const shares = await sharesOf([{ topicId: "a" }, { topicId: "a" }, ...accounts]);
+    expect(shares.splice(0, 2)).toEqual([25, 25]);
+    expect(shares.reduce((sum, share) => sum + share)).toBe(50);
+    expect(Math.min(...shares)).toBeGreaterThan(5);
+  });
+
+  it("do not wait for one long read of another account", async () => {
+    const [queue, read] = [new ReadQueue(0), jest.fn(() => pass(10))];
+    for (const duration of [9_000, 9_000]) void queue.run({ accountId: "a" }, new EventEmitter(), () => pass(duration));
+    void queue.run({ accountId: "b" }, new EventEmitter(), read);
+    await jest.advanceTimersByTimeAsync(1);
+    expect(read).toHaveBeenCalled();
   });
 
   it("can use their share in advance", async () => {
@@ -37,11 +48,11 @@ describe("reads of live queries", () => {
 
   it("go on for an account whose waiting document has ended", async () => {
     const [queue, ended, read] = [new ReadQueue(0), new EventEmitter(), jest.fn(() => pass(100))];
-    void queue.run({ accountId: "a" }, new EventEmitter(), () => pass(100));
+    for (const accountId of "ac") void queue.run({ accountId }, new EventEmitter(), () => pass(100));
     for (const document of [ended, ended]) void queue.run({ accountId: "b" }, document, () => pass(100));
     ended.emit("close");
     void queue.run({ accountId: "b" }, new EventEmitter(), read);
-    await jest.advanceTimersByTimeAsync(700);
+    await jest.advanceTimersByTimeAsync(2_000);
     expect(read).toHaveBeenCalledTimes(1);
   });
 });

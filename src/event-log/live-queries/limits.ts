@@ -16,11 +16,14 @@ export const LIVE_QUERY_LIMITS = {
 
 /** The shares of a node's time that reads of live queries can take. More reads wait. */
 export const LIVE_QUERY_SHARES = {
-  /** A document with so many people for each set of variables counts for its topic, and any other for an account. */
-  peopleOfSharedQuery: 3,
+  /** A document with so many people counts for its topic, and any other for an account. */
+  peopleOfSharedDocument: 3,
   ofTopic: 1 / 2,
   ofAccount: 1 / 4,
   ofAllAccounts: 1 / 2,
+  /** Each read holds a snapshot. Together they leave some for the pages that load. */
+  parallelTopics: 3,
+  parallelAccounts: 2,
 } as const;
 
 /** The pace for a client that takes no patches. */

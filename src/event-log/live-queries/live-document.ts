@@ -64,6 +64,12 @@ export class LiveDocument {
     return [...this.results.values()].reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
+  /** An account can bring only one set of variables, so that it cannot make everybody's reads long. */
+  hasRoomFor({ options: { query, accountId } }: Follower): boolean {
+    const all = [...this.followers].map(({ options }) => options);
+    return all.some((other) => other.query === query) || all.every((other) => other.accountId !== accountId);
+  }
+
   /** The results of a query go with its last follower, as its place in the quotas does. */
   remove(follower: Follower): void {
     const { query } = follower.options;
@@ -103,11 +109,9 @@ export class LiveDocument {
   }
 
   private payer(): Payer {
-    const all = [...this.followers].map(({ options }) => options);
-    const people = new Set(all.map(({ accountId }) => accountId)).size;
-    const queries = new Set(all.map(({ query }) => query)).size;
-    const isShared = people >= queries * LIVE_QUERY_SHARES.peopleOfSharedQuery;
-    return isShared ? { topicId: this.options.topicId } : { accountId: all[0]!.accountId };
+    const accountIds = [...new Set([...this.followers].map(({ options }) => options.accountId))];
+    const isShared = accountIds.length >= LIVE_QUERY_SHARES.peopleOfSharedDocument;
+    return isShared ? { topicId: this.options.topicId } : { accountId: accountIds[0]! };
   }
 
   private recover(error: Error): void {

@@ -50,12 +50,13 @@ export class LiveQueries {
   /** Throws a `RequestError` if the subscription is refused. */
   follow(terms: LiveQueryTerms, { args, documentKey, sink, accepts }: LiveQueryRequest): SubscriptionEnd {
     const { principalId, topic } = terms.grant;
-    const key = `${terms.objectId} ${documentKey}`;
-    const query = this.queryFor(key, terms, args);
+    const commonKey = `${terms.objectId} ${documentKey}`;
+    const query = this.queryFor(commonKey, terms, args);
     const context = args.contextValue as Context;
     const isPaced = terms.pacesWholeResults === true && !accepts.patches;
     const { counters } = this.hub;
     const follower = new Follower({ query, accountId: principalId, context, sink, accepts, isPaced, counters });
+    const key = this.documents.get(commonKey)?.hasRoomFor(follower) === false ? query.key : commonKey;
     const releases: (() => unknown)[] = [];
     const leave = (): void => {
       follower.hasLeft = true;
