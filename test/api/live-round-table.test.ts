@@ -143,7 +143,13 @@ describe("a change of the conference", () => {
   it("takes the erased name of a former delegate from open screens", async () => {
     const { delegates } = (await delegationsOf(secretariat, conference)).get("zm")!;
     const { delegateId, participationId } = delegates.get("alternate")!;
-    await comment(await conference.as("alternate-zm"));
+    const note = { recommendationId: table.recommendationId, body: "Noted" };
+    const { id: parentId } = (await change(table.chair, "postComment", note, "comment { id }")).comment;
+    await change(await conference.as("alternate-zm"), "postComment", { ...note, parentId });
+    const notices = table.chair.subscribe(
+      "subscription { myNotices { notices { comment { author { displayName } } } } }",
+    );
+    await notices.until(1);
     await change(secretariat, "withdrawDelegate", { delegateId });
     const watch = await follow(
       zambia,
@@ -155,6 +161,7 @@ describe("a change of the conference", () => {
     ]);
     await watch.until(2);
     expect(JSON.stringify(resultsOf(watch)[1])).toContain("[anonymised]");
+    await eventually(() => JSON.stringify(notices.messages).includes("[anonymised]"), 40_000);
   });
 
   it("reaches round tables when it opens, gets another organisation and closes", async () => {

@@ -71,6 +71,16 @@ describeInBrowser("a presentation", () => {
     await hall!.getByText("How was it tested?").waitFor({ state: "detached" });
   });
 
+  it("takes the erased name of a speaker from the hall screen", async () => {
+    const participationId = await participationOf(await plenary.delegate("fr"));
+    const speakers = [{ participationId, office: "Head of the archive" }];
+    const input = { agendaItemId, form: "KEYNOTE", speakers, expectedVersion: 1 };
+    await expectSuccess(plenary.chair.mutate("setPresentation", input));
+    await hall!.getByText("Head of the archive").waitFor();
+    await expectSuccess((await environment.client("demo-secretariat")).mutate("anonymisePerson", { participationId }));
+    await hall!.getByText("[anonymised]", { exact: true }).waitFor();
+  });
+
   it("asks everybody with one touch, and shows the results only when the presenter does", async () => {
     await chair!.getByRole("button", { name: "Prepare a poll" }).click();
     await chair!.getByLabel("Question", { exact: true }).fill("Do you use it already?");
@@ -185,7 +195,7 @@ describeInBrowser("a presentation", () => {
     neighbour!.on("request", (request) => void requests.push(request.postData() ?? ""));
     const speakers = [{ participationId: await participationOf(await plenary.delegate("ke")) }];
     await expectSuccess(
-      plenary.chair.mutate("setPresentation", { agendaItemId, form: "PANEL", speakers, expectedVersion: 1 }),
+      plenary.chair.mutate("setPresentation", { agendaItemId, form: "PANEL", speakers, expectedVersion: 2 }),
     );
     await neighbour!.getByText("Expert panel").waitFor();
     const pollId = await openPoll(plenary.chair, presentationId, { question: "Is it clear?" });

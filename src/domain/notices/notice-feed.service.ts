@@ -101,6 +101,6 @@ async function send(follower: Follower, notices: readonly ListedNotice[]): Promi
 }
 
 function fingerprintOf(notices: readonly ListedNotice[]): string {
-  const known = notices.map(({ id, isRead, sittings }) => `${id} ${isRead} ${sittings}`);
+  const known = notices.map(({ id, isRead, sittings, author }) => `${id} ${isRead} ${sittings}${author ?? ""}`);
   return createHash("sha256").update(known.sort().join()).digest("base64url");
 }

@@ -25,6 +25,8 @@ export interface ListedNotice {
   readonly key: string;
   /** How many of its sittings belong to round tables that admit the person. */
   readonly sittings: number;
+  /** The name of its comment's author, which can be corrected or erased. */
+  readonly author: string | null;
 }
 
 const LISTED = forEachKey(
@@ -32,7 +34,8 @@ const LISTED = forEachKey(
   `SELECT me.account_id AS "accountId", item.id, item.is_read AS "isRead", item.announcement_id AS "announcementId",
           (extract(epoch FROM item.created_at) * 1000000)::bigint || ' ' || item.id AS key,
           CASE WHEN item.sitting_ids IS NULL THEN 0 ELSE (
-            SELECT count(*)::int FROM sitting WHERE id = ANY(item.sitting_ids) AND round_table_id = ANY(rights.admitted)) END AS sittings
+            SELECT count(*)::int FROM sitting WHERE id = ANY(item.sitting_ids) AND round_table_id = ANY(rights.admitted)) END AS sittings,
+          (SELECT display_name FROM participation WHERE id = (SELECT author_id FROM comment WHERE id = item.comment_id)) AS author
    FROM ${VISIBLE_NOTICES} AND me.account_id = k.account_id ORDER BY item.created_at DESC, item.id DESC`,
 );
 

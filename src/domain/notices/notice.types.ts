@@ -30,7 +30,9 @@ export class NoticeChanges {
     const remaining = new Set(now.map(({ id }) => id));
     this.isFirst = before === null;
     this.unreadCount = now.filter(({ isRead }) => !isRead).length;
-    this.added = now.filter(({ id, sittings }) => earlier.get(id)?.sittings !== sittings);
+    this.added = now.filter(
+      ({ id, sittings, author }) => earlier.get(id)?.sittings !== sittings || earlier.get(id)?.author !== author,
+    );
     this.readIds = now.filter(({ id, isRead }) => isRead && earlier.get(id)?.isRead === false).map(({ id }) => id);
     this.removedIds = [...earlier.keys()].filter((id) => !remaining.has(id));
   }
@@ -41,7 +43,7 @@ export class NoticeChanges {
 
   @Field(() => [Notice], {
     description:
-      "The notices that have entered the list, newest first. A notice comes again if a change of the viewer's admissions changes its sittings.",
+      "The notices that have entered the list, newest first. A notice comes again if a change of the viewer's admissions changes its sittings, and if the name of its comment's author is corrected or erased.",
   })
   notices(@Ctx() context: Context): Promise<Notice[]> {
     return loadNotices(context, this.added);

@@ -13,7 +13,6 @@ import {
   needsReload,
   type Presentation,
   type PresentationEvent,
-  type Question,
   withEvent,
 } from "./presentation-changes.js";
 
@@ -41,9 +40,9 @@ export function usePresentation(id: string, spread = 0, owner: object | null = n
   useEffect(
     () =>
       feed.onEvent((event) => {
-        const authors = authorsOf(store.getState().data);
+        const people = peopleOf(store.getState().data);
         // The title is that of the agenda item.
-        if (event.__typename === "AgendaChangedEvent" || renamesOneOf(event, authors)) store.invalidate();
+        if (event.__typename === "AgendaChangedEvent" || renamesOneOf(event, people)) store.invalidate();
       }),
     [feed, store],
   );
@@ -53,10 +52,14 @@ export function usePresentation(id: string, spread = 0, owner: object | null = n
   return { presentation: data, error, refetch: store.reload, change: store.change };
 }
 
-function authorsOf(presentation: Presentation | undefined): Question["author"][] {
+function peopleOf(presentation: Presentation | undefined): ({ readonly id: string } | null)[] {
   if (!presentation) return [];
-  const { shownQuestion, openQuestions, settledQuestions } = presentation;
-  return [shownQuestion, ...openQuestions.nodes, ...settledQuestions.nodes].map((one) => one?.author ?? null);
+  const { shownQuestion, openQuestions, settledQuestions, speakers } = presentation;
+  const questions = [shownQuestion, ...openQuestions.nodes, ...settledQuestions.nodes];
+  return [
+    ...questions.map((question) => question?.author ?? null),
+    ...speakers.map((speaker) => speaker.participation),
+  ];
 }
 
 type Message = { readonly roundTableEvents: PresentationEvent };
