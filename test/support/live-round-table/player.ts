@@ -61,18 +61,20 @@ export class Player {
     });
   }
 
-  /** Throws if the server takes the step from nobody. */
+  /** Throws if the server takes the step from nobody, or refuses its repetition. */
   async play({ name, input, by, then = {} }: Step): Promise<void> {
     const values = await this.inputFor(name, input);
     const refusals: string[] = [];
     for (const sender of by ? [this.senders[by]!] : Object.values(this.senders)) {
       let result = await sender.mutate(name, values, selectionFor(name));
       for (let version = 0; result.code === "STALE_VERSION" && version < MAX_VERSION; version += 1)
-        result = await sender.mutate(name, { ...values, expectedVersion: version }, selectionFor(name));
+        result = await sender.mutate(name, Object.assign(values, { expectedVersion: version }), selectionFor(name));
       if (result.code) {
         refusals.push(result.message);
         continue;
       }
+      const again = "idempotencyKey" in values && (await sender.mutate(name, values, selectionFor(name)));
+      if (again.code) throw new Error(`${name}, repeated with its key: ${again.message}`);
       this.remember(result);
       for (const [to, from] of Object.entries(then)) this.ids[to] = this.ids[from]!;
       return;
@@ -83,7 +85,7 @@ export class Player {
   private async inputFor(name: string, input: Step["input"]): Promise<object> {
     const values: Record<string, unknown> = { ...exampleInput(publishedSchema, name), ...input };
     if ("dryRun" in values) values.dryRun = false;
-    if ("idempotencyKey" in values) values.idempotencyKey = randomUUID();
+    if ("idempotencyKey" in fieldsOf(name, "Input")) values.idempotencyKey = randomUUID();
     if ("wordingHash" in values) {
       const tasks = await tasksOf(this.senders.chair!, this.ids.roundTableId!, "FR");
       values.wordingHash = tasks.find(({ subjectId }) => subjectId === this.ids.ideaId).wordingHash;
@@ -100,12 +102,16 @@ export class Player {
 }
 
 function selectionFor(mutation: string): string {
-  const success = publishedSchema.getType(`${mutation[0]!.toUpperCase()}${mutation.slice(1)}Success`);
-  const objects = Object.values((success as GraphQLObjectType).getFields()).flatMap(({ name, type }) => {
+  const objects = Object.values(fieldsOf(mutation, "Success")).flatMap(({ name, type }) => {
     const object = getNamedType(type);
     if (!isObjectType(object)) return [];
     const id = "id" in object.getFields() ? `${name.replace(/s$/, "")}Id: id` : "__typename";
     return `${name} { ${id} ${DETAILS[object.name] ?? ""} }`;
   });
   return `__typename ${objects.join(" ")}`;
+}
+
+function fieldsOf(mutation: string, ending: string) {
+  const type = publishedSchema.getType(mutation[0]!.toUpperCase() + mutation.slice(1) + ending);
+  return (type as GraphQLObjectType).getFields();
 }
