@@ -84,7 +84,12 @@ export async function signIn(options: SignInOptions): Promise<Session> {
   if (given) kept.store(given);
   if (kept.current) return new Session(url, kept, options);
   kept.close();
-  throw new RequestError("SIGNED_OUT", "There is no stored session. Sign in with an accessCode or an apiToken.");
+  const names = Object.entries(options).flatMap(([name, value]) => (value === undefined ? [] : [name]));
+  const cause = `signIn got neither, only: ${names.join(", ")}.`;
+  throw new RequestError(
+    "SIGNED_OUT",
+    `There is no stored session. Sign in with an accessCode or an apiToken. ${cause}`,
+  );
 }
 
 /** A signed-in person or program. `signIn` creates it. */

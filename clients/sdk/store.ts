@@ -14,6 +14,8 @@ const GATHER = 300;
 const PATIENCE = 4_000;
 /** After a longer time without listeners, loading costs less than catching up. */
 const CONTINUE_WITHIN = 5 * 60_000;
+/** The codes of problems that the programmer must correct. */
+const MISTAKE = /^(GRAPHQL_|BAD_USER_INPUT|NOT_SENT)/;
 
 /**
  * Keeps data current while somebody listens: loads it, applies events, repeats what fails, and says when it is behind.
@@ -38,6 +40,7 @@ export class LiveStore<Data, Event = Data, Query = string> {
   private isLate = false;
   /** How often the subscription has failed since its last good message. */
   private refusals = 0;
+  private lastWarning: string | undefined;
 
   /** Without `load`, a generated document gives the type of the data. */
   constructor(options: StoreOptions<Data, Event, Query> & TypedLiveQuery<Data>);
@@ -230,6 +233,7 @@ export class LiveStore<Data, Event = Data, Query = string> {
 
   /** Works out `isCurrent` and `isBehind`, and tells the listeners if anything has changed. */
   private set(part: Partial<StoreState<Data>>): void {
+    if (part.problem) this.warn(part.problem);
     const before = this.state;
     const next = { ...before, ...part };
     const { subscription, parent } = this.options;
@@ -241,6 +245,13 @@ export class LiveStore<Data, Event = Data, Query = string> {
     if (Object.entries(next).every(([key, value]) => before[key as keyof typeof before] === value)) return;
     this.state = next;
     for (const listener of [...this.listeners]) listener();
+  }
+
+  /** The store keeps trying, so a program that reads only `data` would never learn of its mistake. */
+  private warn({ code, message }: Problem): void {
+    if (!MISTAKE.test(code) || message === this.lastWarning) return;
+    this.lastWarning = message;
+    console.warn(`rotunda-sdk: A store's request was refused: ${message}`);
   }
 
   private noteWaiting(isWaiting: boolean): void {

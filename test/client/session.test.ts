@@ -59,6 +59,8 @@ describe("a session of the SDK", () => {
   it("says why it cannot sign in", async () => {
     await expect(open({ accessCode: "wrong" })).rejects.toMatchObject({ code: "ACCESS_CODE_REJECTED" });
     await expect(open({ storage: storage() })).rejects.toMatchObject({ code: "SIGNED_OUT" });
+    const misnamed: object = { code: "secret" };
+    await expect(open(misnamed)).rejects.toThrow(/accessCode.*got neither, only: .*\bcode\b/);
     await expect(open({ accessCode: "a", apiToken: "b" })).rejects.toThrow("only one of");
     await expect(open({ url: "localhost:4000", apiToken: "b" })).rejects.toThrow("The url must look like");
   });

@@ -1,7 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { LiveStore } from "../../clients/sdk/store.js";
 
-beforeEach(() => void jest.useFakeTimers());
+beforeEach(() => {
+  jest.useFakeTimers();
+  jest.spyOn(console, "warn").mockImplementation(() => undefined);
+});
 afterEach(() => {
   jest.useRealTimers();
   jest.restoreAllMocks();
@@ -46,6 +49,17 @@ function follow(options: object = {}) {
     },
   };
 }
+
+it("warns once of a refused document, and keeps trying", async () => {
+  const { end, state, subscriptions } = follow({ load: undefined, apply: undefined });
+  for (const code of ["RATE_LIMITED", "GRAPHQL_VALIDATION_FAILED", "GRAPHQL_VALIDATION_FAILED"]) {
+    await pass(600_000);
+    await end(code);
+  }
+  expect(subscriptions).toHaveLength(3);
+  expect(jest.mocked(console.warn).mock.calls).toEqual([[expect.stringContaining("refused: GRAPHQL_VALIDATION_FAILED")]]);
+  expect(state()).toMatchObject({ ended: null, problem: { code: "GRAPHQL_VALIDATION_FAILED" } });
+});
 
 describe("a store with a query and events", () => {
   it("subscribes from the cursor of the query, and draws close events together", async () => {
