@@ -133,9 +133,11 @@ describeInBrowser("the example app, on another origin and with the built package
         if (isBlocked) network.blockWebSockets("refuse");
       };
       restoreNetwork();
+      await roundTable.recordPresence("ZM", false);
       await enter(width);
       await button(page.locator("header"), "Check in").click();
-      await expectText(page.locator("header"), "You are checked in.");
+      await expectText(page.locator("header"), /You are .+ \(Zambia\).*is checked in/s);
+      expect(await button(page.locator("header"), "Check in").count()).toBe(0);
       const recommendationId = await propose(name);
       const comment = (body: string) => roundTable.chair.mutate("postComment", { recommendationId, body });
       const text = page.locator("article", { hasText: name });
@@ -182,6 +184,47 @@ describeInBrowser("the example app, on another origin and with the built package
     expect(await button(newer, "Send").isDisabled()).toBe(true);
   });
 
+  it("says that a second or late vote was not counted, and shows the result with the text", async () => {
+    await enter(360);
+    const ballotId = await roundTable.openBallot({ recommendationId: await propose("Decided text") });
+    const ballot = await formOf(ballotId);
+    await button(ballot, "No").click();
+    await roundTable.castVote("zm", ballotId, "FOR");
+    await button(ballot, "Send").click();
+    await expectText(ballot, /This vote was not counted.*has voted \(Yes\)/s);
+    await roundTable.closeBallot(ballotId);
+    await expectText(page.locator("article", { hasText: "Decided text" }), /Result:\s+adopted\s+1 for, 0 against/);
+
+    const lateId = await roundTable.openBallot({ recommendationId: await propose("Late text") });
+    const late = await formOf(lateId);
+    const question = await late.getByRole("heading").innerText();
+    await page.route("**/graphql", async (route) => {
+      if (route.request().postData()?.includes("castVote")) await roundTable.closeBallot(lateId);
+      await route.continue();
+    });
+    await vote(late, "Yes");
+    await expectText(page.locator("#ballots"), `“${question}” was not counted`);
+  });
+
+  it("shows the paragraph of a separate vote, and changes the round table", async () => {
+    await enter(360);
+    const recommendationId = roundTable.textId;
+    const { data } = await roundTable.chair.send(
+      `{ recommendation(id: "${recommendationId}") { currentVersion { paragraphs { paragraphId text } } } }`,
+    );
+    const { paragraphId, text } = data.recommendation.currentVersion.paragraphs.at(-1);
+    await roundTable.chair.mutate("openMotion", {
+      recommendationId,
+      kind: "SEPARATE_VOTE",
+      paragraphIds: [paragraphId],
+    });
+    await expectText(page.locator("#ballots"), text);
+    const label = await page.locator("option:not(:checked)").first().innerText();
+    await page.getByRole("combobox").selectOption({ label });
+    await expectText(page.locator("h1"), label);
+    await expectText(page.locator("#ballots"), "No ballot is open.");
+  });
+
   it("votes on a motion and in a secret ballot, shows a refusal, and objects to a consensus", async () => {
     await enter(360);
     const input = { recommendationId: roundTable.textId, kind: "NO_ACTION", mode: "RECORDED" };
@@ -194,7 +237,9 @@ describeInBrowser("the example app, on another origin and with the built package
     await expectText(motion, "has voted (No)");
     expect(await voteOf(roundTable, ballot.id)).toBe("AGAINST");
 
-    const { data } = await roundTable.chair.send(`{ ballot(id: "${secretId}") { options { id choice } } }`);
+    const { data } = await roundTable.chair.send(
+      `{ ballot(id: "${secretId}") { options { id choice } disclosure { notice } } }`,
+    );
     const sent = page.waitForRequest((request) => request.postData()?.includes("castSecretVote") ?? false);
     await vote(secret, "Abstain");
     expect(data.ballot.options).toContainEqual({
@@ -202,12 +247,16 @@ describeInBrowser("the example app, on another origin and with the built package
       choice: "ABSTAIN",
     });
     await expectText(secret, "has voted (secret)");
+    await expectText(secret, "steps of five: at least 0 of");
+    expect(await secret.innerText()).not.toContain(data.ballot.disclosure.notice);
+    await secret.getByText("What will be published").click();
+    expect(await secret.innerText()).toContain(data.ballot.disclosure.notice);
     for (const id of [ballot.id, secretId]) await roundTable.cancelBallot(id);
 
     const rollCallId = await roundTable.openBallot({ mode: "ROLL_CALL" });
     const rollCall = await formOf(rollCallId);
     await vote(rollCall, "Yes");
-    await expectText(rollCall.getByRole("status"), /call/);
+    await expectText(rollCall.getByRole("alert"), /not counted.*call/);
     await roundTable.cancelBallot(rollCallId);
 
     const consensusId = await roundTable.openBallot({ mode: "CONSENSUS" });

@@ -5,13 +5,16 @@ export async function mutate(session, name, input) {
   const type = `${name[0].toUpperCase()}${name.slice(1)}Input`;
   const mutation = `mutation ($input: ${type}!) { result: ${name}(input: $input) { ... on DomainError { message } } }`;
   const { result } = await session.request(mutation, { input: { idempotencyKey: newKey(), ...input } });
-  if (result.message) throw new Error(result.message);
+  if (result.message) throw new Refusal(result.message);
 }
+
+/** The server has changed nothing. After any other error, the mutation may have run. */
+export class Refusal extends Error {}
 
 /** An `idempotencyKey`. Pages without HTTPS have no `crypto.randomUUID`. */
 export const newKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
 
-/** For a form: runs `send`, and keeps its error, or the words that it returns, as `message`. */
+/** For a form: runs `send`, and keeps the words of its error as `message`. */
 export function useSubmit(send) {
   const [state, setState] = useState({ isBusy: false, message: "" });
   async function onSubmit(event) {

@@ -29,6 +29,25 @@ export function Agenda({ session, items }) {
 
 export const State = ({ value }) => <small data-state={value}>{value.toLowerCase().replaceAll("_", " ")}</small>;
 
+export const counts = (tally) => `${tally.for} for, ${tally.against} against, ${tally.abstain} abstaining`;
+
+export const Paragraphs = ({ paragraphs }) =>
+  paragraphs.map(({ paragraphId, label, text }) => (
+    <p key={paragraphId} dir="auto">
+      {label} {text}
+    </p>
+  ));
+
+function Decision({ outcome, tally }) {
+  // A secret ballot may withhold its tally, and a consensus has only zeros.
+  const hasCounts = tally && tally.for + tally.against + tally.abstain > 0;
+  return (
+    <p>
+      <b>Result:</b> <State value={outcome} /> {hasCounts && counts(tally)}
+    </p>
+  );
+}
+
 function Text({ session, text, draft, setDraft }) {
   const { nodes, totalCount } = text.comments;
   const { onSubmit, isBusy, message } = useSubmit(async () => {
@@ -42,11 +61,8 @@ function Text({ session, text, draft, setDraft }) {
       <h4>
         {text.symbol}: <bdi>{text.title}</bdi> <State value={text.state} />
       </h4>
-      {text.currentVersion.paragraphs.map((paragraph) => (
-        <p key={paragraph.paragraphId} dir="auto">
-          {paragraph.label} {paragraph.text}
-        </p>
-      ))}
+      {text.decision && <Decision {...text.decision} />}
+      <Paragraphs paragraphs={text.currentVersion.paragraphs} />
       <h5>Comments ({nodes.length < totalCount ? `the last ${nodes.length} of ${totalCount}` : totalCount})</h5>
       <ul>
         {nodes.map(({ id, author, body }) => (

@@ -1,9 +1,9 @@
-import { useState, useSyncExternalStore } from "preact/compat";
+import { useMemo, useState, useSyncExternalStore } from "preact/compat";
 import { createRoot } from "preact/compat/client";
 import { mutate, useSubmit } from "./actions.js";
 import { Agenda, State } from "./agenda.jsx";
 import { Ballots } from "./ballots.jsx";
-import { enter } from "./data.js";
+import { enter, roundTableStore } from "./data.js";
 
 const url = import.meta.env.VITE_ROTUNDA_URL ?? "http://127.0.0.1:4000/graphql";
 createRoot(document.getElementById("app")).render(<App />);
@@ -27,11 +27,17 @@ function App() {
   );
 }
 
-function Breakout({ session, id, store }) {
+function Breakout({ session, viewer, roundTables }) {
+  const [id, setId] = useState((roundTables.find(({ kind }) => kind === "REGIONAL") ?? roundTables[0]).id);
+  const store = useMemo(() => roundTableStore(session, id), [session, id]);
   const { data, isCurrent, problem, ended } = useSyncExternalStore(store.subscribe, store.getState);
-  const checkIn = useSubmit(() => mutate(session, "checkIn", { roundTableId: id }).then(() => "You are checked in."));
+  const checkIn = useSubmit(() => mutate(session, "checkIn", { roundTableId: id }));
   const table = data?.liveRoundTable;
-  const trouble = `${problem?.message ?? ""} ${ended ? "Reload the page to sign in again." : "Connecting…"}`;
+  const { delegation } = roundTables.find((roundTable) => roundTable.id === id).myAdmission;
+  const seat = table?.seats.find((seat) => seat.delegation.id === delegation?.id);
+  const trouble = ended
+    ? "Your access has ended. Reload the page to sign in again."
+    : `${problem?.message ?? ""} Connecting…`;
   return (
     <>
       <header>
@@ -39,10 +45,29 @@ function Breakout({ session, id, store }) {
         <output id="connection" className={isCurrent ? "live" : ""}>
           {isCurrent ? "Live" : trouble}
         </output>
-        {table && (
+        <p>
+          You are <bdi>{viewer.displayName}</bdi>
+          {delegation && ` (${delegation.name})`}.
+        </p>
+        {roundTables.length > 1 && (
+          <select aria-label="Round table" value={id} onChange={({ target }) => setId(target.value)}>
+            {roundTables.map(({ id, title }) => (
+              <option key={id} value={id}>
+                {title}
+              </option>
+            ))}
+          </select>
+        )}
+        {table && !ended && (
           <form onSubmit={checkIn.onSubmit}>
-            <State value={table.state} /> {table.presentCount} present{" "}
-            <button disabled={checkIn.isBusy}>Check in</button> <output>{checkIn.message}</output>
+            <State value={table.state} /> {table.presentCount} present.{" "}
+            {seat &&
+              (seat.isPresent ? (
+                "Your delegation is checked in."
+              ) : (
+                <button disabled={checkIn.isBusy}>Check in</button>
+              ))}{" "}
+            <output>{checkIn.message}</output>
           </form>
         )}
       </header>

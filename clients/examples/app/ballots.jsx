@@ -1,9 +1,10 @@
 import { useState, useSyncExternalStore } from "preact/compat";
-import { mutate, useSubmit } from "./actions.js";
-import { State } from "./agenda.jsx";
+import { mutate, Refusal, useSubmit } from "./actions.js";
+import { counts, Paragraphs, State } from "./agenda.jsx";
 import { ownVoteStore } from "./data.js";
 
 const VOTES = { FOR: "Yes", AGAINST: "No", ABSTAIN: "Abstain" };
+const MODES = { RECORDED: "vote by name", ROLL_CALL: "roll call", SECRET: "secret ballot", CONSENSUS: "consensus" };
 
 /**
  * A person chooses and then sends, and only one ballot has a choice at a time. So if a ballot closes and the next one slides
@@ -11,10 +12,18 @@ const VOTES = { FOR: "Yes", AGAINST: "No", ABSTAIN: "Abstain" };
  */
 export function Ballots({ session, ballots, isCurrent }) {
   const [chosen, setChosen] = useState({});
+  // Kept here, because a vote that comes too late is refused when its card is gone.
+  const [refused, setRefused] = useState(null);
+  const isGone = refused && !ballots.some(({ id }) => id === refused.id);
   return (
     <section id="ballots">
       <h2>Open ballots</h2>
       {ballots.length === 0 ? <p>No ballot is open.</p> : <a href="#ballots">Open ballots: {ballots.length}</a>}
+      {isGone && (
+        <p role="alert">
+          Your last vote on “<bdi>{refused.question}</bdi>” was not counted.
+        </p>
+      )}
       {ballots.map((ballot) => (
         <Ballot
           key={ballot.id}
@@ -23,31 +32,44 @@ export function Ballots({ session, ballots, isCurrent }) {
           isCurrent={isCurrent}
           choice={chosen[ballot.id]}
           choose={(choice) => setChosen({ [ballot.id]: choice })}
+          setRefused={setRefused}
         />
       ))}
     </section>
   );
 }
 
-function Ballot({ session, ballot, isCurrent, choice, choose }) {
-  const { question, mode, amendment, turnout, tally } = ballot;
+function Ballot({ session, ballot, isCurrent, choice, choose, setRefused }) {
+  const { question, mode, amendment, motion, disclosure, turnout, tally } = ballot;
   const [ownVote] = useState(() => ownVoteStore(session, ballot.id));
   const own = useSyncExternalStore(ownVote.subscribe, ownVote.getState);
-  // Also after an error: the response may be lost, or a colleague may have voted.
-  const { onSubmit, isBusy, message } = useSubmit(() => vote(session, ballot, choice).finally(ownVote.reload));
+  const { onSubmit, isBusy, message } = useSubmit(async () => {
+    setRefused(null);
+    try {
+      await vote(session, ballot, choice);
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      setRefused(ballot);
+      throw new Error(`This vote was not counted. ${error.message}`, { cause: error });
+    } finally {
+      // Also after an error: the response may be lost, or a colleague may have voted.
+      ownVote.reload();
+    }
+  });
   const recorded = own.data?.hasVoted ? "secret" : VOTES[own.data?.myVote?.choice];
   const called = ballot.calledDelegations.at(-1)?.delegation;
   return (
     <form className="card" aria-label={question} onSubmit={onSubmit}>
       <h3 dir="auto">{question}</h3>
-      <State value={mode} /> {ballot.state === "LOCKING" && <b>Closing soon</b>}
+      <small>{MODES[mode]}</small> {ballot.state === "LOCKING" && <b>Closing soon</b>}
       {amendment && (
         <p>
           {amendment.symbol} <State value={amendment.kind} /> <bdi>{amendment.text}</bdi>
         </p>
       )}
+      {motion?.division && <Paragraphs paragraphs={motion.division.separated} />}
       <p>
-        {ballot.meaningOfYes} {ballot.disclosure?.notice} {called && `The chair calls ${called.name}.`}
+        {ballot.meaningOfYes} {called && `The chair calls ${called.name}.`}
       </p>
       {!recorded && (
         <fieldset disabled={!isCurrent || !own.isCurrent || isBusy}>
@@ -59,12 +81,20 @@ function Ballot({ session, ballot, isCurrent, choice, choose }) {
           <button disabled={!choice}>Send</button>
         </fieldset>
       )}
-      <output>{recorded ? `Your delegation has voted (${recorded}).` : message}</output>
+      {message && <p role="alert">{message}</p>}
+      <output>{recorded && `Your delegation has voted (${recorded}).`}</output>
       {mode !== "CONSENSUS" && (
         <p>
+          {mode === "SECRET" && "For secrecy, the turnout moves in steps of five: at least "}
           {turnout.voted} of {turnout.eligible} voted
-          {tally && `: ${tally.for} for, ${tally.against} against, ${tally.abstain} abstaining`}
+          {tally && `: ${counts(tally)}`}
         </p>
+      )}
+      {disclosure && (
+        <details>
+          <summary>What will be published</summary>
+          {disclosure.notice}
+        </details>
       )}
     </form>
   );
