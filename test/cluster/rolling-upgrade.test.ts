@@ -4,6 +4,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import pg from "pg";
 import type { QueryRunner } from "typeorm";
+import { Client as UrqlClient, fetchExchange, gql } from "urql";
+import { sendWithKey } from "../../clients/web/src/api/send-with-key.js";
 import { MIGRATIONS } from "../../migrations/index.js";
 import { dataSourceOptions } from "../../src/server/data-source.js";
 import { buildRelease } from "../../releases/build.mjs";
@@ -116,6 +118,13 @@ it(`two nodes of release ${VERSION} are replaced under load without an error or 
     const { participation } = await secretariat.mutate("addStaff", staff, "participation { id }");
     await change(secretariat, "anonymisePerson", { participationId: participation.id });
     await serveSideBySide();
+  });
+  await step("a new page on the old node", async () => {
+    const fetchOptions = { headers: { authorization: `Bearer ${tokens[0]}` } };
+    const page = new UrqlClient({ url: nodes[1]!.url, fetchOptions, exchanges: [fetchExchange] });
+    const checkIn = gql("mutation ($input: CheckInInput!) { checkIn(input: $input) { __typename } }");
+    const { data } = await sendWithKey(page, checkIn, { input: { roundTableId: id } }, true);
+    expect(data).toEqual({ checkIn: { __typename: "CheckInSuccess" } });
   });
   await step("future migrations during a backup", async () => {
     await addColumnsDuringBackup(database!.url);

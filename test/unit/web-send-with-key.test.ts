@@ -1,5 +1,5 @@
 import { afterEach, expect, it, jest } from "@jest/globals";
-import { sendWithKey } from "../../clients/web/src/api/send-with-key.js";
+import { forgetKey, sendWithKey } from "../../clients/web/src/api/send-with-key.js";
 
 afterEach(() => void jest.useRealTimers());
 
@@ -29,4 +29,13 @@ it("takes a new key after another mutation, after a minute, and for another inpu
 it("leaves a given key, and an input that takes none", async () => {
   expect(await keyOf({}, { idempotencyKey: "own" })).toBe("own");
   expect(await keyOf({ takesNoKey: true })).toBeUndefined();
+});
+
+it("takes a new key once the page has shown the step", async () => {
+  const focus = {};
+  const key = await keyOf(focus);
+  forgetKey({});
+  expect(await keyOf(focus)).toBe(key);
+  forgetKey();
+  expect(await keyOf(focus)).not.toBe(key);
 });

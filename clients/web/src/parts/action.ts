@@ -3,7 +3,7 @@ import type { AnyVariables, TypedDocumentNode } from "urql";
 import { isKey, type Key, loadRefusals, t, type Values } from "../messages/messages.js";
 import { type ConferenceTimes, list } from "../messages/formats.js";
 import { idempotencyKey } from "../api/idempotency-key.js";
-import { sendWithKey } from "../api/send-with-key.js";
+import { forgetKey, sendWithKey } from "../api/send-with-key.js";
 import { useApp, useIsInSitting, useTimes } from "./app-context.js";
 import { codeOf, withEnglish } from "./failure.js";
 
@@ -63,6 +63,7 @@ export function useAction<Data, Variables extends AnyVariables>(
   };
   const reset = (): void => {
     key.current = null;
+    forgetKey(document);
     setProblem(null);
   };
   return { run, isBusy, problem, reset, key: () => (key.current ??= idempotencyKey()) };

@@ -5,6 +5,7 @@ import {
   DraftingUndoAgreementDocument,
 } from "../../api/generated/drafting.js";
 import { FacilitatorFocusParagraphDocument } from "../../api/generated/facilitator-actions.js";
+import { forgetKey } from "../../api/send-with-key.js";
 import { t } from "../../messages/messages.js";
 import { idempotencyKey, type Outcome } from "../../parts/action.js";
 import { useFeed } from "../../parts/app-context.js";
@@ -33,7 +34,10 @@ export function useChairActions() {
     const say = (outcome: Outcome<Success>): void =>
       outcome.kind === "done" ? report(words, undo && (() => undo(outcome.success))) : report(outcome.message, null);
     const outcome = await (shown ? unlessShown(sending, ...shown) : sending);
-    if (!outcome) return void sending.then((late) => late.kind !== "unanswered" && say(late));
+    if (!outcome) {
+      forgetKey();
+      return void sending.then((late) => late.kind !== "unanswered" && say(late));
+    }
     if (outcome.kind === "done" && shown) await untilShown(...shown);
     say(outcome);
   }
