@@ -49,11 +49,11 @@ it("replaces an emblem, keeps it when a file is refused, and removes it", async 
 it("is changed only by the secretariat of the conference in person", async () => {
   const conferenceId = conference.id;
   const stranger = await (await buildConference(server, { africanDelegations: 1 })).as("secretariat");
-  for (const [client, status, code] of [
-    [delegate!, 403, "NOT_ENTITLED"],
-    [stranger, 404, "NOT_FOUND"],
+  for (const [client, refusal, code] of [
+    [delegate!, "403 SECRETARIAT_ONLY", "NOT_ENTITLED"],
+    [stranger, "404 NOT_FOUND", "NOT_FOUND"],
   ] as const) {
-    expect(await uploadEmblem(client, conferenceId, await png(1, 1))).toBe(`${status} ${code}`);
+    expect(await uploadEmblem(client, conferenceId, await png(1, 1))).toBe(refusal);
     expect(await setName([], client)).toMatchObject({ code });
     expect(await client.mutate("removeEmblem", { conferenceId })).toMatchObject({ code });
   }

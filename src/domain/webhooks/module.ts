@@ -1,7 +1,9 @@
 import type { Dependencies, DomainModule, Job } from "../domain-module.js";
+import { CHANGES } from "./changes.js";
 import { pruneDeliveries } from "./prune-deliveries.js";
 import { WebhookSender } from "./webhook-sender.service.js";
 import { Webhook, WebhookDelivery } from "./webhook.entity.js";
+import { declareEventTypes } from "./webhook.enums.js";
 import { ConferenceWebhooksResolver, WebhookResolver } from "./webhook.fields.js";
 import { WebhookMutations } from "./webhook.mutations.js";
 import { WebhookService } from "./webhook.service.js";
@@ -12,6 +14,7 @@ export const webhooksModule: DomainModule = {
   entities: [Webhook, WebhookDelivery],
   events: [webhookEvents],
   create(dependencies) {
+    declareEventTypes(CHANGES);
     const { transactions, keys, webhookDestinations } = dependencies;
     return {
       resolvers: [

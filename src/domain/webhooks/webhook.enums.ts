@@ -1,5 +1,4 @@
 import { registerEnumType } from "type-graphql";
-import { CHANGES } from "./changes.js";
 
 const EVENT_TYPES: Record<string, { description: string }> = {
   DECISION_DECLARED: { description: "The chair announced a decision on a text or an amendment, with its result." },
@@ -18,7 +17,6 @@ const EVENT_TYPES: Record<string, { description: string }> = {
   ROUND_TABLE_RESUMED: { description: "A round table was resumed." },
   ROUND_TABLE_CLOSED: { description: "A round table was closed." },
   CONCLUSIONS_PUBLISHED: { description: "The conclusions of the conference were published." },
-  ...Object.fromEntries([...CHANGES].map(([kind, { description }]) => [kind, { description }])),
 };
 
 /** Each value is also a kind of event in the event log. Events of other kinds are never sent. */
@@ -31,6 +29,14 @@ registerEnumType(WebhookEventType, {
   description: "The events that a webhook can receive. docs/api/webhooks.md describes their payloads.",
   valuesConfig: EVENT_TYPES,
 });
+
+/** Adds the types of `changes.ts`, which a table may not import. Call it before the schema is built. */
+export function declareEventTypes(types: ReadonlyMap<string, { readonly description: string }>): void {
+  for (const [kind, { description }] of types) {
+    WebhookEventType[kind] = kind;
+    EVENT_TYPES[kind] = { description };
+  }
+}
 
 export enum WebhookDeliveryState {
   PENDING = "PENDING",

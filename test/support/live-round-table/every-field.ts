@@ -51,7 +51,8 @@ export function everyLiveField(agendaItemId: string): string[] {
         // Needs the paragraphs of one text. `Motion.division` has the same type.
         if (`${type.name}.${field.name}` === "Recommendation.division") return [];
         const given = field.args.filter((argument) => argument.name in values || isRequiredArgument(argument));
-        const call = field.name + (given.length ? `(${given.map(({ name }) => `${name}: ${values[name]}`)})` : "");
+        const call =
+          field.name + (given.length ? `(${given.map(({ name }) => `${name}: ${values[name]}`).join()})` : "");
         const next = typeOf(field);
         if (isLeafType(next)) return [call];
         const below = homes.get(next) === field || next.name === "TextDivision" ? liveFieldsOf(next) : briefly(next);

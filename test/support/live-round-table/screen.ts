@@ -68,7 +68,7 @@ export class LiveScreen {
       return JSON.stringify(followed.data) === fresh;
     };
     await eventually(isEqual, 20_000).catch(async () => {
-      const end = await Promise.race([followed.watch.ended, "running"]);
+      const end = await Promise.race([followed.watch.ended, Promise.resolve("running")]);
       expect({ step, end, data: followed.data }).toEqual({ step, end: "running", data });
     });
     const before = followed.compared ?? data;
