@@ -23,7 +23,7 @@ const SHORT: Plan = { rounds: 1, plenary: 10, region: 10, milliseconds: 300, cos
 type Plan = typeof FULL;
 
 const EXAMPLE = readFileSync(join(packageRoot(), "clients", "examples", "app", "breakout.graphql"), "utf8");
-/** The example with the list of seats, in the language of each phone. */
+/** The example with the names of all seats, in the language of each phone. */
 const WITH_SEATS = EXAMPLE.replace("$id: ID!", "$id: ID!, $locale: Locale!").replace(
   "liveRoundTable(id: $id) {",
   "$& quorum { isMet } seats { id isPresent delegation { name(locale: $locale) } }",

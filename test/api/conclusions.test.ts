@@ -300,6 +300,7 @@ describe("the conclusions of a conference", () => {
 
     expect(events).toEqual([
       { __typename: "ConclusionsPublishedEvent", conclusions: { hash: conclusions.hash, items: symbols } },
+      { __typename: "ConferenceChangedEvent" },
     ]);
   });
 

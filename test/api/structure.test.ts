@@ -274,8 +274,8 @@ it("reopens a round table and a conference that were closed by mistake", async (
     "roundTable { state agendaItems { id } }",
   );
   expect(reopened.roundTable.state).toBe("SUSPENDED");
-  await watch.until(3);
-  expect(watch.messages.slice(1, 3).map(({ data }) => data.roundTableEvents.reason)).toEqual([reason, reason]);
+  await watch.until(4);
+  expect(watch.messages.slice(2, 4).map(({ data }) => data.roundTableEvents.reason)).toEqual([reason, reason]);
   await change(chair, "resumeRoundTable", { roundTableId });
   await change(chair, "takeUpAgendaItem", { agendaItemId: reopened.roundTable.agendaItems[0].id });
   await change(chair, "openBallot", { recommendationId });

@@ -3,8 +3,9 @@ import { useState } from "preact/compat";
 /** Sends a mutation with a key, so that the SDK can repeat it, and throws the server's message if it is refused. */
 export async function mutate(session, name, input) {
   const type = `${name[0].toUpperCase()}${name.slice(1)}Input`;
-  const mutation = `mutation ($input: ${type}!) { result: ${name}(input: $input) { ... on DomainError { message } } }`;
+  const mutation = `mutation ($input: ${type}!) { result: ${name}(input: $input) { ... on DomainError { code message } } }`;
   const { result } = await session.request(mutation, { input: { idempotencyKey: newKey(), ...input } });
+  if (result.code === "ALREADY_VOTED") throw new Refusal("Your delegation had already voted.");
   if (result.message) throw new Refusal(result.message);
 }
 
