@@ -72,13 +72,17 @@ describeInBrowser("a presentation", () => {
   });
 
   it("takes the erased name of a speaker from the hall screen", async () => {
-    const participationId = await participationOf(await plenary.delegate("fr"));
-    const speakers = [{ participationId, office: "Head of the archive" }];
+    const participationId = await participationOf(await plenary.delegate("nz"));
+    const speakers = [
+      { name: "Ada Example", office: "Head of the laboratory" },
+      { participationId, office: "Head of the archive" },
+    ];
     const input = { agendaItemId, form: "KEYNOTE", speakers, expectedVersion: 1 };
     await expectSuccess(plenary.chair.mutate("setPresentation", input));
     await hall!.getByText("Head of the archive").waitFor();
     await expectSuccess((await environment.client("demo-secretariat")).mutate("anonymisePerson", { participationId }));
-    await hall!.getByText("[anonymised]", { exact: true }).waitFor();
+    await hall!.getByText("[anonymised]").waitFor();
+    await expectCount(hall!.getByText("Head of the archive"), 0);
   });
 
   it("asks everybody with one touch, and shows the results only when the presenter does", async () => {
