@@ -57,7 +57,9 @@ it("warns once of a refused document, and keeps trying", async () => {
     await end(code);
   }
   expect(subscriptions).toHaveLength(3);
-  expect(jest.mocked(console.warn).mock.calls).toEqual([[expect.stringContaining("refused: GRAPHQL_VALIDATION_FAILED")]]);
+  expect(jest.mocked(console.warn).mock.calls).toEqual([
+    [expect.stringContaining("refused: GRAPHQL_VALIDATION_FAILED")],
+  ]);
   expect(state()).toMatchObject({ ended: null, problem: { code: "GRAPHQL_VALIDATION_FAILED" } });
 });
 
