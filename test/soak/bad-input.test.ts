@@ -37,6 +37,8 @@ const WITHOUT_ROUND_TABLE = [
   "paragraphNumbering",
   "wordingNotes",
 ];
+/** Lists that need no id. They have only what the caller may see. */
+const OWN_LISTS = ["recommendations", "regions", "roundTables"];
 const roots = rootFields().filter((root) => root.field.args.length > 0);
 
 /** A round table with a comment, an amendment and an open ballot. */
@@ -97,6 +99,7 @@ describe("invalid input", () => {
       ballot: ballotId,
       conference: conference.id,
       liveRecommendation: roundTable.recommendationId,
+      liveRoundTable: roundTable.id,
       recommendation: roundTable.recommendationId,
       roundTable: roundTable.id,
     };
@@ -185,6 +188,8 @@ describe("invalid input", () => {
       const returned = reply.data?.[root.name];
       // Queries return null, except a list and those that can return other domain errors.
       if (root.name === "privateDrafts") expect(returned).toEqual([]);
+      else if (OWN_LISTS.includes(root.name))
+        expect(JSON.stringify(returned)).not.toMatch(new RegExp(`${secret.roundTableId}|${secret.recommendationId}`));
       else if (root.kind === "query")
         expect([root.name, returned?.code ?? returned]).toEqual([root.name, returned === null ? null : "NOT_FOUND"]);
       if (root.kind === "mutation") expect([root.name, returned.code]).toEqual([root.name, "NOT_FOUND"]);
