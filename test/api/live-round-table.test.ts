@@ -23,7 +23,7 @@ import { useServer } from "../support/server.js";
 import { change } from "../support/structure.js";
 import { endCodesOf } from "../support/viewers.js";
 
-const server = useServer({}, WITHOUT_REFRESH);
+const server = useServer({}, { ...WITHOUT_REFRESH, noticeRefresh: WITHOUT_REFRESH.liveQueryRefresh });
 let conference: TestConference;
 let table: OpenRoundTable;
 let zambia: Client, observer: Client, secretariat: Client;
@@ -161,7 +161,7 @@ describe("a change of the conference", () => {
     ]);
     await watch.until(2);
     expect(JSON.stringify(resultsOf(watch)[1])).toContain("[anonymised]");
-    await eventually(() => JSON.stringify(notices.messages).includes("[anonymised]"), 40_000);
+    await eventually(() => JSON.stringify(notices.messages).includes("[anonymised]"));
   });
 
   it("reaches round tables when it opens, gets another organisation and closes", async () => {

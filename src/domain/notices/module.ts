@@ -17,8 +17,8 @@ import { NoticeService } from "./notice.service.js";
 export const noticesModule: DomainModule = {
   entities: [Notice, Announcement],
   events: [announcementEvents],
-  create({ database, transactions }) {
-    const feed = new NoticeFeed(database);
+  create({ database, transactions, intervals }) {
+    const feed = new NoticeFeed(database, intervals["noticeRefresh"]);
     return {
       resolvers: [
         new MyNoticesResolver(new NoticeService(database)),

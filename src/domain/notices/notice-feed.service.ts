@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { type Channel, PolledSource } from "../../event-log/subscription.types.js";
 import type { Database } from "../../platform/database/database.js";
-import { type ListedNotice, noticesOf, unreadHashesOf } from "./notice.loaders.js";
+import { authorNamesOf, type ListedNotice, noticesOf, unreadHashesOf } from "./notice.loaders.js";
 import { NoticeChanges } from "./notice.types.js";
 
 /** Subscriptions whose notices are read and rendered together, before the event loop continues with other work. */
@@ -28,15 +28,18 @@ interface Follower {
 
 /**
  * Serves the subscriptions to notices of this node. Notices have no events, so it compares the table with what each client knows.
- * One cheap statement finds the people with new or read notices. Less often it reads all lists, which also finds the notices that
- * people may no longer see (docs/decisions/0037-notices.md).
+ * Cheap statements find the people with new or read notices, or with an outdated name in one. Less often it reads all lists, which
+ * also finds the notices that people may no longer see (docs/decisions/0037-notices.md).
  */
 export class NoticeFeed {
   private readonly followers = new Set<Follower>();
   /** By `performance.now()`. */
   private readonly nextCheckAt = { unread: 0, all: 0 };
 
-  constructor(private readonly database: Database) {}
+  constructor(
+    private readonly database: Database,
+    private readonly shortestPauseOfAll: number = SHORTEST_PAUSE_OF_ALL,
+  ) {}
 
   sourceFor(accountId: string): PolledSource {
     return new PolledSource((channel) => {
@@ -49,23 +52,26 @@ export class NoticeFeed {
   /** Sends what has changed. Calls must not overlap. After an error, the next call does the rest. */
   async check(): Promise<void> {
     if (this.followers.size === 0) return;
-    if (performance.now() >= this.nextCheckAt.unread) await this.compareHashes();
+    if (performance.now() >= this.nextCheckAt.unread) await this.findDue();
     const checksAll = performance.now() >= this.nextCheckAt.all;
     if (checksAll) for (const follower of this.followers) follower.isDue = true;
     const due = [...this.followers].filter(({ isDue, channel }) => isDue && channel.isReady());
     const startedAt = performance.now();
     for (let start = 0; start < due.length; start += BATCH_SIZE)
       await this.update(due.slice(start, start + BATCH_SIZE));
-    if (checksAll) this.pause("all", startedAt, SHORTEST_PAUSE_OF_ALL);
+    if (checksAll) this.pause("all", startedAt, this.shortestPauseOfAll);
   }
 
-  private async compareHashes(): Promise<void> {
+  private async findDue(): Promise<void> {
     const startedAt = performance.now();
     const followers = [...this.followers];
     const hashes = await unreadHashesOf(this.database, accountsOf(followers));
+    const sent = followers.flatMap((follower) => follower.sent ?? []);
+    const names = await authorNamesOf(this.database, sent);
+    const isRenamed = ({ author }: ListedNotice): boolean => author !== null && author.name !== names.get(author.id);
     for (const follower of followers) {
       const hash = hashes.get(follower.accountId);
-      follower.isDue ||= hash !== follower.hash;
+      follower.isDue ||= hash !== follower.hash || (follower.sent ?? []).some(isRenamed);
       follower.hash = hash;
     }
     this.pause("unread", startedAt, 0);
@@ -101,6 +107,6 @@ async function send(follower: Follower, notices: readonly ListedNotice[]): Promi
 }
 
 function fingerprintOf(notices: readonly ListedNotice[]): string {
-  const known = notices.map(({ id, isRead, sittings, author }) => `${id} ${isRead} ${sittings}${author ?? ""}`);
+  const known = notices.map(({ id, isRead, sittings, author }) => `${id} ${isRead} ${sittings}${author?.name ?? ""}`);
   return createHash("sha256").update(known.sort().join()).digest("base64url");
 }

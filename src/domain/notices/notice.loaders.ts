@@ -16,6 +16,11 @@ export const announcementById = rowBy(Announcement, "id");
 
 export const announcementsOf = rowsBy(Announcement, "conferenceId", { orderBy: "made_at DESC, id DESC" });
 
+interface Author {
+  readonly id: string;
+  readonly name: string;
+}
+
 export interface ListedNotice {
   readonly accountId: string;
   readonly id: string;
@@ -25,8 +30,8 @@ export interface ListedNotice {
   readonly key: string;
   /** How many of its sittings belong to round tables that admit the person. */
   readonly sittings: number;
-  /** The name of its comment's author, which can be corrected or erased. */
-  readonly author: string | null;
+  /** The participation that wrote its comment. The name can be corrected or erased. */
+  readonly author: Author | null;
 }
 
 const LISTED = forEachKey(
@@ -35,7 +40,8 @@ const LISTED = forEachKey(
           (extract(epoch FROM item.created_at) * 1000000)::bigint || ' ' || item.id AS key,
           CASE WHEN item.sitting_ids IS NULL THEN 0 ELSE (
             SELECT count(*)::int FROM sitting WHERE id = ANY(item.sitting_ids) AND round_table_id = ANY(rights.admitted)) END AS sittings,
-          (SELECT display_name FROM participation WHERE id = (SELECT author_id FROM comment WHERE id = item.comment_id)) AS author
+          (SELECT json_build_object('id', id, 'name', display_name) FROM participation
+           WHERE id = (SELECT author_id FROM comment WHERE id = item.comment_id)) AS author
    FROM ${VISIBLE_NOTICES} AND me.account_id = k.account_id ORDER BY item.created_at DESC, item.id DESC`,
 );
 
@@ -67,6 +73,17 @@ export async function unreadHashesOf(reader: Reader, accountIds: readonly string
     queryPrepared<{ accountId: string; hash: string }>(tx, "unread notices", UNREAD_HASHES, [accountIds]),
   );
   return new Map(rows.map(({ accountId, hash }) => [accountId, hash]));
+}
+
+const NAMES = forEachKey(["id"], "SELECT id, display_name AS name FROM participation WHERE id = k.id");
+
+/** The current names of the authors in notices, by their ids. */
+export async function authorNamesOf(reader: Reader, notices: readonly ListedNotice[]): Promise<Map<string, string>> {
+  const ids = new Set<string>();
+  for (const { author } of notices) if (author) ids.add(author.id);
+  if (ids.size === 0) return new Map();
+  const rows = await reader.read((tx) => queryPrepared<Author>(tx, "authors of notices", NAMES, [[...ids]]));
+  return new Map(rows.map(({ id, name }) => [id, name]));
 }
 
 export async function mayReadNotice(context: Context, notice: Notice): Promise<boolean> {

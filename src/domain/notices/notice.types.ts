@@ -31,7 +31,8 @@ export class NoticeChanges {
     this.isFirst = before === null;
     this.unreadCount = now.filter(({ isRead }) => !isRead).length;
     this.added = now.filter(
-      ({ id, sittings, author }) => earlier.get(id)?.sittings !== sittings || earlier.get(id)?.author !== author,
+      ({ id, sittings, author }) =>
+        earlier.get(id)?.sittings !== sittings || earlier.get(id)?.author?.name !== author?.name,
     );
     this.readIds = now.filter(({ id, isRead }) => isRead && earlier.get(id)?.isRead === false).map(({ id }) => id);
     this.removedIds = [...earlier.keys()].filter((id) => !remaining.has(id));
