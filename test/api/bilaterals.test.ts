@@ -5,6 +5,7 @@ import { buildConference, type TestConference } from "../support/conference.js";
 import { type DelegationIds, delegationsOf } from "../support/delegations.js";
 import { eventually } from "../support/eventually.js";
 import { expectSuccess } from "../support/presentation.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 
 const REQUESTS = `bilateralRequests { delegation { country { code } } isOwn priority state table sitting { id startsAt } }`;
@@ -33,11 +34,11 @@ describe("a request for a bilateral meeting", () => {
   });
   const idOf = (country: string): string => ids.get(country)!.id;
   const ask = (client: Client, country: string, priority = "WISH"): Promise<any> =>
-    client.mutate("requestBilateralMeeting", { delegationId: idOf(country), priority });
+    mutateTwice(client, "requestBilateralMeeting", { delegationId: idOf(country), priority });
   const answer = (client: Client, country: string, isAccepted: boolean): Promise<any> =>
-    client.mutate("answerBilateralRequest", { delegationId: idOf(country), isAccepted });
+    mutateTwice(client, "answerBilateralRequest", { delegationId: idOf(country), isAccepted });
   const withdraw = (client: Client, country: string): Promise<any> =>
-    client.mutate("withdrawBilateralRequest", { delegationId: idOf(country) });
+    mutateTwice(client, "withdrawBilateralRequest", { delegationId: idOf(country) });
 
   it("is accepted when the other delegation asks too, and only the first one sees its priority", async () => {
     await expectSuccess(ask(zambia, "ke", "MUST"));

@@ -11,6 +11,7 @@ import {
 } from "../support/consultation.js";
 import { delegationsOf } from "../support/delegations.js";
 import { expectSuccess } from "../support/presentation.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 
 describe("a consultation", () => {
@@ -168,7 +169,7 @@ describe("a consultation", () => {
     await expectSuccess(submit(head, 2));
     expect((await writeAnswer(adviser, consultationId, "Late words.", 2)).reason).toBe("ANSWER_SUBMITTED");
     expect((await adviser.mutate("reopenAnswer", { consultationId })).__typename).toBe("NotEntitled");
-    await expectSuccess(head.mutate("reopenAnswer", { consultationId }));
+    await expectSuccess(mutateTwice(head, "reopenAnswer", { consultationId }));
     await expectSuccess(writeAnswer(adviser, consultationId, "Last words.", 2));
     await expectSuccess(submit(head, 3));
 
@@ -221,7 +222,8 @@ describe("a consultation", () => {
     const consultationId = await openConsultation(secretariat, conference.id, 60);
     const extend = async (client: Client, seconds: number, expectedVersion = 1): Promise<string> => {
       const closesAt = await timeIn(secretariat, seconds);
-      return (await client.mutate("extendConsultation", { consultationId, expectedVersion, closesAt })).__typename;
+      return (await mutateTwice(client, "extendConsultation", { consultationId, expectedVersion, closesAt }))
+        .__typename;
     };
     expect(await extend(head, 900)).toBe("NotEntitled");
     expect(await extend(secretariat, 30)).toBe("InvalidInput"); // earlier than before

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { participationOf } from "../support/delegations.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 import { columnsContaining } from "../support/sql.js";
 import { buildStructure, change, outcomeOf, read, signInAs } from "../support/structure.js";
@@ -205,6 +206,8 @@ it("a token cannot give an external id to a delegate who belongs to the staff, b
   const { displayName } = await read(secretariat, "node", participationId, "... on Participation { displayName }");
   const input = { conferenceId: scene.conferenceId, rows: [row("u-1", displayName)], dryRun: false };
   expect(await outcomeOf(program, "enrolDelegates", input)).toBe("PERSON_IS_STAFF");
-  await change(secretariat, "setExternalId", { participationId, externalId: "u-1" });
+  expect(await mutateTwice(secretariat, "setExternalId", { participationId, externalId: "u-1" })).not.toHaveProperty(
+    "code",
+  );
   expect(await outcomeOf(program, "enrolDelegates", input)).toBe("OK");
 });

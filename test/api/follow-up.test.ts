@@ -7,6 +7,7 @@ import { closeWithConclusion, planAction, report } from "../support/follow-up.js
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { adopt, forward } from "../support/plenary.js";
 import { expectSuccess } from "../support/presentation.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 
 const FIELDS = "text agency dueOn status version";
@@ -235,7 +236,7 @@ describe("the follow-up of conclusions", () => {
     expect(action).toEqual({ text: "Train judges", agency: null, dueOn: "2020-01-31", status: "PLANNED", version: 1 });
 
     const change = (values: object): Promise<any> =>
-      nigeria.mutate("changeAction", { actionId, expectedVersion: 1, ...values }, `action { ${FIELDS} }`);
+      mutateTwice(nigeria, "changeAction", { actionId, expectedVersion: 1, ...values }, `action { ${FIELDS} }`);
     const changed = { text: "Train judges and officers", agency: "Ministry of Justice" };
     for (const result of [await change(changed), await change(changed)])
       expect(result.action).toEqual({ ...changed, dueOn: null, status: "PLANNED", version: 2 });

@@ -2,6 +2,7 @@ import { expect, it } from "@jest/globals";
 import { FILE } from "../../releases/conference.mjs";
 import type { Client } from "../support/client.js";
 import { seriesCode } from "../support/conference.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
@@ -41,7 +42,7 @@ async function create() {
       ?.nodes ?? null;
   const names = async (): Promise<string[]> => (await list())!.map((code) => code.participation.displayName);
   const revoke = (accessCodeIds?: string[], by = secretariat): Promise<any> =>
-    by.mutate("revokeEarlierAccessCodes", { conferenceId, accessCodeIds }, "revokedCount");
+    mutateTwice(by, "revokeEarlierAccessCodes", { conferenceId, accessCodeIds }, "revokedCount");
   const works = async (code?: string): Promise<boolean> =>
     !(await importer.mutate("signIn", { accessCode: code })).code;
   return {

@@ -1,6 +1,7 @@
 import { expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { participationOf } from "../support/delegations.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 
 // test/cluster/single-sign-on.test.ts tests servers that have a provider.
@@ -15,7 +16,7 @@ it("offers no single sign-on until a provider is configured", async () => {
     reason: "SINGLE_SIGN_ON_OFF",
   });
   const fields = "participation { identityLink { subject } conference { hasSingleSignOn } }";
-  expect(await secretariat.mutate("unlinkIdentity", { participationId }, fields)).toMatchObject({
+  expect(await mutateTwice(secretariat, "unlinkIdentity", { participationId }, fields)).toMatchObject({
     participation: { identityLink: null, conference: { hasSingleSignOn: false } },
   });
 });

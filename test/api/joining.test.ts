@@ -3,6 +3,7 @@ import { participationOf } from "../support/delegations.js";
 import { downloadRows } from "../support/files.js";
 import { joiningAt, ownRequest, startRoundTable } from "../support/joining.js";
 import { followRoundTable } from "../support/open-round-table.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 import { columnsContaining } from "../support/sql.js";
 import { buildStructure, change, outcomeOf, read, seatsAt, signInAs } from "../support/structure.js";
@@ -175,7 +176,7 @@ it("a refusal after an undo leaves no name, and no delegation that came with the
   await change(table.chair, "undoJoinAdmissions", all);
   expect(await table.waiting()).toMatchObject([{ name: "Rude head" }, { name: "Rude adviser" }]);
   expect(await seatsAt(table.chair, table.roundTableId)).toEqual(["TG"]);
-  await change(table.chair, "refuseJoinRequests", all);
+  expect(await mutateTwice(table.chair, "refuseJoinRequests", all)).not.toHaveProperty("code");
   expect(await columnsContaining(server, ["Rude "])).toEqual([]);
   expect((await verifiedTrail(server, table.conferenceId)).findings).toEqual([]);
 });

@@ -4,6 +4,7 @@ import { replaceWords } from "../support/drafting.js";
 import { eventually } from "../support/eventually.js";
 import { followRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
+import { mutateTwice } from "../support/repeater.js";
 import { type OpenServer, openServer } from "../support/server.js";
 import { tablesWith } from "../support/stored-words.js";
 import { recommendationOf } from "../support/texts.js";
@@ -38,7 +39,7 @@ beforeEach(async () => {
 });
 
 const turn = (destination: string | null, client = room.secretariat): Promise<any> =>
-  client.mutate("setMachineTranslation", { conferenceId: room.conference.id, destination });
+  mutateTwice(client, "setMachineTranslation", { conferenceId: room.conference.id, destination });
 
 const status = async (client = room.secretariat): Promise<any> =>
   (

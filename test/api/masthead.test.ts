@@ -3,6 +3,7 @@ import type { Client } from "../support/client.js";
 import { buildConference, importConference, seriesCode, type TestConference } from "../support/conference.js";
 import { picture, uploadEmblem } from "../support/emblems.js";
 import { expectSuccess } from "../support/presentation.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 
 const server = useServer();
@@ -42,7 +43,7 @@ it("replaces an emblem, keeps it when a file is refused, and removes it", async 
   expect(await upload(Buffer.alloc(2 * 1024 * 1024 + 1))).toBe("413 EMBLEM_TOO_LARGE");
   expect(await upload(await png(6_001, 1))).toBe("413 EMBLEM_TOO_MANY_PIXELS");
   expect((await read()).emblem).toEqual({ width: 600, height: 150 });
-  await expectSuccess(secretariat!.mutate("removeEmblem", { conferenceId: conference.id }));
+  await expectSuccess(mutateTwice(secretariat!, "removeEmblem", { conferenceId: conference.id }));
   expect((await read()).emblem).toBeNull();
 });
 

@@ -6,6 +6,7 @@ import { delegationsOf } from "../support/delegations.js";
 import { announce, followNotices, kindsOf, noticesOf, untilUnread } from "../support/notices.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 import { step } from "../support/step.js";
 import { proposeText } from "../support/texts.js";
@@ -106,7 +107,7 @@ describe("notices", () => {
     await step("a withdrawn announcement leaves all lists", async () => {
       await untilUnread(phone, 1);
       const input = { announcementId: third.announcement.id };
-      for (const _ of [1, 2]) await expectSuccess(secretariat.mutate("withdrawAnnouncement", input));
+      for (const _ of [1, 2]) await expectSuccess(mutateTwice(secretariat, "withdrawAnnouncement", input));
       expect(await untilUnread(phone, 0)).toEqual({ ...nothing, unreadCount: 0, removedIds: [third.id] });
       expect(await nodeOf(kenya, input.announcementId)).toBeNull();
     });

@@ -3,6 +3,7 @@ import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventsDuring } from "../support/events.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { mutateTwice } from "../support/repeater.js";
 import { withRoundTableLocked } from "../support/round-table-lock.js";
 import { useServer } from "../support/server.js";
 import { PARAGRAPHS, paragraphTextsOf, proposeText } from "../support/texts.js";
@@ -119,7 +120,7 @@ describe("a private draft", () => {
     const draftId = (await create(head)).draft.id;
     await save(alternate, draftId, { title: "Better" });
     const discard = (expectedVersion: number) =>
-      head.mutate("discardPrivateDraft", { draftId, expectedVersion }, "draftId");
+      mutateTwice(head, "discardPrivateDraft", { draftId, expectedVersion }, "draftId");
     expect(await discard(1)).toMatchObject({ reason: "STALE_VERSION" });
     expect([await discard(2), await discard(2)]).toMatchObject([{ draftId }, { draftId }]);
     expect((await head.send("query($draftId: ID!) { privateDraft(id: $draftId) { id } }", { draftId })).data).toEqual({

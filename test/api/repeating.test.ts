@@ -167,6 +167,8 @@ describe("an idempotency key", () => {
       "recipient.address",
       contact.address,
     );
+    const { participationId } = contact;
+    expect(await send("revokeAccessCodes", { participationId }, "__typename")).not.toHaveProperty("code");
     expect(await send("withdrawDelegate", { delegateId: delegate.id }, "delegate { id }")).toHaveProperty("delegate");
     expect(await send("deleteCalendar", { conferenceId: conference.id }, "viewer { id }")).toHaveProperty("viewer");
   });

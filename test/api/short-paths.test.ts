@@ -70,7 +70,7 @@ describe("fields of round tables, texts and delegations", () => {
     expect([plenary.seats[0].delegation.name, plenary.seats.at(-1).delegation.name]).toEqual(["Canada", "Europol"]);
   });
 
-  it("hide a decision from delegates until it is declared", async () => {
+  it("hide a decision from delegates until it is declared, and from all after its annulment", async () => {
     const { id } = await proposeText(zambia, table.agendaItemId);
     const decisionFor = async (client: Client) =>
       (await read(client, `recommendation(id: "${id}") { decision { outcome } }`)).decision;
@@ -85,6 +85,9 @@ describe("fields of round tables, texts and delegations", () => {
       `roundTable(id: "${table.id}") { recommendations(filterBy: { state: [NOT_ADOPTED] }) { id } }`,
     );
     expect(rejected.recommendations).toEqual([{ id }]);
+    await act(table.chair, "proposeAnnulment", { ballotId, reason: "The wrong text was shown." });
+    await act(secretariat, "confirmAnnulment", { ballotId });
+    expect([await decisionFor(zambia), await decisionFor(table.chair)]).toEqual([null, null]);
   });
 });
 

@@ -3,6 +3,7 @@ import { buildConference } from "../support/conference.js";
 import { eventsDuring } from "../support/events.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
 import { recountAfter } from "../support/recount.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 import { recommendationOf } from "../support/texts.js";
 import { verifiedTrail } from "../support/verified-trail.js";
@@ -240,7 +241,7 @@ describe("an amendment with several changes", () => {
 describe("references", () => {
   const FIELDS = "shiftedReferences { referenceId paragraphNumber cited corrected }";
   const correct = async (by, corrections) =>
-    by.mutate("correctReferences", {
+    mutateTwice(by, "correctReferences", {
       recommendationId: id,
       expectedVersion: (await version("number")).number,
       corrections,

@@ -3,6 +3,7 @@ import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 
 const RECORD = `query($id: ID!, $locale: Locale!) { roundTable(id: $id) { summaryRecord(locale: $locale) {
@@ -22,7 +23,7 @@ describe("the summary record", () => {
   const read = async (locale = "EN"): Promise<any[]> =>
     (await rapporteur.send(RECORD, { id: roundTable.id, locale })).data.roundTable.summaryRecord.sections;
   const save = (input: object, client = rapporteur): Promise<any> =>
-    client.mutate("saveSummaryNote", {
+    mutateTwice(client, "saveSummaryNote", {
       roundTableId: roundTable.id,
       locale: "EN",
       text: "Prose",

@@ -8,6 +8,7 @@ import type { Client } from "../support/client.js";
 import { agree, delegationIdOf, replaceWords } from "../support/drafting.js";
 import { eventually } from "../support/eventually.js";
 import { expectSuccess } from "../support/presentation.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 import { tablesWith } from "../support/stored-words.js";
 import { recommendationOf } from "../support/texts.js";
@@ -94,7 +95,7 @@ describe("a translator", () => {
     );
     expect(await endCodesOf(watch)).toEqual(["REVOKED"]);
     expect(await saveTask(translator, task, "Trop tard.")).toMatchObject({ code: "NOT_FOUND" });
-    await expectSuccess(secretariat.mutate("assignTranslator", { roundTableId: id, participationId }));
+    await expectSuccess(mutateTwice(secretariat, "assignTranslator", { roundTableId: id, participationId }));
     expect(await readNode(room.chair, id, "RoundTable", "translators { displayName }")).toEqual({
       translators: [{ displayName: "Camille" }],
     });
@@ -182,7 +183,7 @@ describe("the queue", () => {
       [kenya, ids[2]],
       [chair, ids[2]],
     ] as const)
-      await expectSuccess(client.mutate("requestTranslation", { subjectId, locale: "FR" }));
+      await expectSuccess(mutateTwice(client, "requestTranslation", { subjectId, locale: "FR" }));
     await expectQueue("Third", "Second", "First", "Fourth", "Topic");
     await chair.mutate("showInBreakout", { breakoutId, ideaId: ids[3] });
     await expectQueue("Fourth", "Third", "Second", "First", "Topic");
@@ -210,7 +211,10 @@ describe("the queue", () => {
     const ideaId = await postIdea(room.zambia, await openBreakout(room.chair, room.agendaItemId), "Six months.");
     const task = await taskFor(room.translator, room.id, "Six months.");
     await expectSuccess(
-      colleague.mutate("takeTranslationTask", { roundTableId: room.id, task: { subjectId: ideaId, locale: "FR" } }),
+      mutateTwice(colleague, "takeTranslationTask", {
+        roundTableId: room.id,
+        task: { subjectId: ideaId, locale: "FR" },
+      }),
     );
     const takenBy = async (client: Client): Promise<string> => (await taskFor(client, room.id, "Six months.")).takenBy;
     expect([await takenBy(room.translator), await takenBy(colleague)]).toEqual(["Dominique", null]);
@@ -248,7 +252,7 @@ describe("the queue", () => {
       [room.kenya, "FR"],
       [room.chair, "ES"],
     ] as const)
-      await expectSuccess(client.mutate("setReadingLanguage", { roundTableId: room.id, locale }));
+      await expectSuccess(mutateTwice(client, "setReadingLanguage", { roundTableId: room.id, locale }));
     const id = await propose(room);
     await translateAt(room, URGES, EXHORTE);
     const { part } = await taskFor(room.chair, room.id, REPORT);

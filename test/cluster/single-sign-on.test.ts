@@ -11,6 +11,7 @@ import { participationOf } from "../support/delegations.js";
 import { eventually } from "../support/eventually.js";
 import { TestProvider } from "../support/identity-provider.js";
 import { RawSocket } from "../support/raw-requests.js";
+import { mutateTwice } from "../support/repeater.js";
 import { linesWith } from "../support/request-log.js";
 import { type OpenServer, openServer } from "../support/server.js";
 import { columnsContaining } from "../support/sql.js";
@@ -292,7 +293,7 @@ describe("identity links", () => {
       `SELECT id AS "participationId", id AS subject FROM participation WHERE conference_id = $1 LIMIT 300`,
       [large.id],
     );
-    expect(await (await large.as("secretariat")).mutate("linkIdentities", { links }, "linkedCount")).toMatchObject({
+    expect(await mutateTwice(await large.as("secretariat"), "linkIdentities", { links }, "linkedCount")).toMatchObject({
       linkedCount: 300,
     });
     expect(await participationOf(await signOn(links[299].subject))).toBe(links[299].participationId);

@@ -10,6 +10,7 @@ import { eventually } from "../support/eventually.js";
 import { faultsLogged } from "../support/faults.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
+import { mutateTwice } from "../support/repeater.js";
 import { castSecretVotes, openSecretBallot } from "../support/secret-ballots.js";
 import { freePort } from "../support/server-process.js";
 import { useServer } from "../support/server.js";
@@ -119,7 +120,7 @@ describe("the management of webhooks", () => {
     receiver.status = null;
     await open();
     await receiver.until(1);
-    await act("deleteWebhook", { webhookId: id });
+    await expectSuccess(mutateTwice(secretariat, "deleteWebhook", { webhookId: id }));
     receiver.requests[0]!.response.end();
     expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
     const entries = await server.sql(
@@ -237,7 +238,7 @@ describe("the delivery of webhooks", () => {
     }
     expect(delivery).toMatchObject({ state: "FAILED", attemptCount: 12, responseStatus: 500 });
     receiver.status = 200;
-    await act("redeliverWebhook", { deliveryId: delivery.id });
+    await expectSuccess(mutateTwice(secretariat, "redeliverWebhook", { deliveryId: delivery.id }));
     await webhook.delivered(1);
     expect(receiver.ids).toEqual(Array(13).fill(delivery.id));
     expect(new Set(receiver.verified(webhook.secret).map((one) => JSON.stringify(one))).size).toBe(1);

@@ -26,3 +26,6 @@ export class Repeater {
     return refused;
   }
 }
+
+/** Sends one mutation twice with the same key. Use it for those that are no step of `every-mutation.ts`. */
+export const mutateTwice: Repeater["mutate"] = (...request) => new Repeater().mutate(...request);

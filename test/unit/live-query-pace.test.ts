@@ -2,6 +2,7 @@ import { EventEmitter } from "node:events";
 import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { LiveCounters } from "../../src/event-log/counters.js";
 import { Follower } from "../../src/event-log/live-queries/follower.js";
+import { LiveDocument } from "../../src/event-log/live-queries/live-document.js";
 import { type Payer, ReadQueue } from "../../src/event-log/live-queries/read-queue.js";
 
 beforeEach(() => void jest.useFakeTimers());
@@ -40,6 +41,15 @@ describe("reads of live queries", () => {
     void queue.run({ accountId: "b" }, new EventEmitter(), read);
     await jest.advanceTimersByTimeAsync(1);
     expect(read).toHaveBeenCalled();
+  });
+
+  it("are shared for one set of variables of each account", () => {
+    const document = new LiveDocument({ intervals: { liveQueryRefresh: 30_000 } } as any);
+    const [english, french, arabic] = [{}, {}, {}];
+    const follower = (accountId: string, query: object): any => ({ options: { accountId, query } });
+    document.followers.add(follower("a", english)).add(follower("b", french));
+    const newcomers = [follower("a", french), follower("a", arabic), follower("c", arabic)];
+    expect(newcomers.map((newcomer) => document.hasRoomFor(newcomer))).toEqual([true, false, true]);
   });
 
   it("can use their share in advance", async () => {
