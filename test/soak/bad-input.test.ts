@@ -188,15 +188,26 @@ describe("invalid input", () => {
       const returned = reply.data?.[root.name];
       // Queries return null, except a list and those that can return other domain errors.
       if (root.name === "privateDrafts") expect(returned).toEqual([]);
-      else if (OWN_LISTS.includes(root.name))
-        expect(JSON.stringify(returned)).not.toMatch(new RegExp(`${secret.roundTableId}|${secret.recommendationId}`));
-      else if (root.kind === "query")
+      else if (root.kind === "query" && !OWN_LISTS.includes(root.name))
         expect([root.name, returned?.code ?? returned]).toEqual([root.name, returned === null ? null : "NOT_FOUND"]);
       if (root.kind === "mutation") expect([root.name, returned.code]).toEqual([root.name, "NOT_FOUND"]);
       if (root.kind === "subscription")
         expect([root.name, reply.errors?.[0]?.extensions]).toEqual([root.name, { code: "NOT_FOUND" }]);
     }
     await socket.close();
+  });
+
+  it.each([
+    ["regions { roundTable { id } }", "id"],
+    ["roundTables { id }", "id"],
+    ["recommendations { nodes { id } }", "recommendationId"],
+  ] as const)("cannot reach a round table through %s without an admission", async (list, key) => {
+    const isShownTo = async (ref: string) => {
+      const { data, errors } = await (await scene.conference.as(ref)).send(`{ ${list} }`);
+      expect(errors).toBeUndefined();
+      return JSON.stringify(data).includes(scene.roundTable[key]);
+    };
+    expect([await isShownTo("head-zm"), await isShownTo("head-ca")]).toEqual([true, false]);
   });
 
   it("does not change a closed ballot, which accepts no vote and cannot be cancelled", async () => {
