@@ -107,7 +107,8 @@ describe("notices", () => {
     await step("a withdrawn announcement leaves all lists", async () => {
       await untilUnread(phone, 1);
       const input = { announcementId: third.announcement.id };
-      for (const _ of [1, 2]) await expectSuccess(mutateTwice(secretariat, "withdrawAnnouncement", input));
+      await expectSuccess(mutateTwice(secretariat, "withdrawAnnouncement", input));
+      await expectSuccess(secretariat.mutate("withdrawAnnouncement", input)); // a repeat also succeeds without a key
       expect(await untilUnread(phone, 0)).toEqual({ ...nothing, unreadCount: 0, removedIds: [third.id] });
       expect(await nodeOf(kenya, input.announcementId)).toBeNull();
     });

@@ -27,5 +27,5 @@ export class Repeater {
   }
 }
 
-/** Sends one mutation twice with the same key. Use it for those that are no step of `every-mutation.ts`. */
+/** Sends one mutation twice with the same key. Use it for those that `every-mutation.ts` does not repeat. */
 export const mutateTwice: Repeater["mutate"] = (...request) => new Repeater().mutate(...request);
