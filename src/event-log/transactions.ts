@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import { EntityManager } from "typeorm";
+import type { TransactionKind } from "../platform/database/connection-shares.js";
 import type { Database, Reader } from "../platform/database/database.js";
 import { queryPrepared } from "../platform/database/prepared-statements.js";
 import type { Json } from "../platform/kernel/json.js";
@@ -127,7 +128,11 @@ export class Transactions implements Reader {
    * Runs `work` in a transaction for an account, or for the server itself (null). See `Database.transaction`. The last
    * statement before the commit stores the events. It locks their topics, so a statement after it could cause a deadlock.
    */
-  async run<T>(actor: Actor | null, work: (tx: Transaction) => Promise<T>): Promise<T> {
+  async run<T>(
+    actor: Actor | null,
+    work: (tx: Transaction) => Promise<T>,
+    kind: TransactionKind = actor ? "request" : "plain",
+  ): Promise<T> {
     const { value, callbacks } = await this.database.transaction(async (manager) => {
       const collected = nothingCollected();
       const tx = new Transaction(manager, actor?.accountId ?? null, collected);
@@ -141,7 +146,7 @@ export class Transactions implements Reader {
         tx.afterCommit(() => this.transport.publish(stored));
       }
       return { value: result, callbacks: collected.callbacks };
-    });
+    }, kind);
     for (const callback of callbacks) callback();
     return value;
   }

@@ -25,6 +25,15 @@ function controlled(most = 100, patience = 1_000): { batches: BatchQueue<number,
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe("BatchQueue", () => {
+  it("refuses an item at once if too many of its key wait", async () => {
+    const batches = new BatchQueue((_key, items) => Promise.resolve(items.map((value) => ({ value }))), {
+      maximumBatchSize: 9,
+      maximumWaiting: 2,
+    });
+    const results = ["a", "a", "a", "b"].map((key, item) => batches.run(key, item).catch(({ name }) => name));
+    expect(await Promise.all(results)).toEqual([0, 1, "Overloaded", 3]);
+  });
+
   it("starts a single item at once, and combines those that arrive while it runs", async () => {
     const { batches, jobs } = controlled();
     const first = batches.run("a", 1);

@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { leaveReserve } from "../../platform/database/connection-shares.js";
 import { columnsOf, KEEP_PLANS, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import { readRules, type Rules, type StoredRules } from "../conference/rule-set.rules.js";
 import { type Admission, type AdmissionRow, admissionsOf, toAdmission } from "../round-table/admission.policy.js";
@@ -61,17 +62,19 @@ const ADMISSIONS_OF_VOTERS = admissionsOf(
   "p.account_id = ANY($2::uuid[]) AND t.id = (SELECT round_table_id FROM ballot WHERE id = $1)",
 );
 
+const SHARED_LOCK = "advisory_xact_lock_shared(hashtextextended(a.round_table_id::text, 0))";
+
 // Locks the round table first and then the ballot's row, in the same order as every mutation
 // (`acquireRoundTableLock()`). The subquery takes the lock of the round table before PostgreSQL touches the row. That
 // lock is shared, so revoking an admission waits for running votes and the other way round. The lock of the row makes
 // votes and the close run one after the other. People who are not admitted lock nothing.
-const lockStatement = (columns: string): string => `
+const lockStatement = (columns: string, ifLocked: "skip" | "wait"): string => `
   SELECT ${columns}, r.rules, ${KEEP_PLANS} FROM ballot b JOIN rule_set r ON r.id = b.rule_set_id
   WHERE b.id = $1 AND (
-    SELECT count(pg_advisory_xact_lock_shared(hashtextextended(a.round_table_id::text, 0)))
+    SELECT ${ifLocked === "skip" ? `count(*) FILTER (WHERE pg_try_${SHARED_LOCK})` : `count(pg_${SHARED_LOCK})`}
     FROM (SELECT round_table_id FROM (${ADMISSIONS_OF_VOTERS}) all_admitted LIMIT 1) a
   ) > 0
-  FOR NO KEY UPDATE OF b`;
+  FOR NO KEY UPDATE OF b ${ifLocked === "skip" ? "SKIP LOCKED" : ""}`;
 
 // Must run as a separate statement after the lock statement: its own snapshot includes what the previous transaction
 // with these locks committed.
@@ -105,13 +108,23 @@ export async function lockBallotForVoting(
   ballotId: string,
   voters: readonly Voter[],
 ): Promise<BallotForVoting | null> {
-  const accountIds = voters.map(({ accountId }) => accountId);
-  const [row] = await queryPrepared<{ rules: StoredRules }>(
+  const values = [ballotId, voters.map(({ accountId }) => accountId)];
+  const columns = columnsOf(tx, Ballot, "b");
+  let [row] = await queryPrepared<{ rules: StoredRules }>(
     tx,
-    "lock_ballot_for_voting",
-    lockStatement(columnsOf(tx, Ballot, "b")),
-    [ballotId, accountIds],
+    "lock_free_ballot",
+    lockStatement(columns, "skip"),
+    values,
   );
+  if (!row) {
+    leaveReserve(tx);
+    [row] = await queryPrepared<{ rules: StoredRules }>(
+      tx,
+      "lock_ballot_for_voting",
+      lockStatement(columns, "wait"),
+      values,
+    );
+  }
   return row ? { ballot: toEntity(tx, Ballot, row), rules: readRules(row.rules) } : null;
 }
 

@@ -1,8 +1,7 @@
 import type { Transactions } from "../../event-log/transactions.js";
-import { isTemporary } from "../../platform/database/errors.js";
 import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { IdempotencyConflict } from "../../platform/graphql/domain-errors.js";
-import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
+import type { BatchQueue } from "../../platform/kernel/batch-queue.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -15,21 +14,15 @@ import { BallotMode, type VoteChoice } from "./ballot.enums.js";
 import type { VoteInput } from "./ballot.inputs.js";
 import type { BallotForVoting, DatedChoice, VoterStatus } from "./voter-status.js";
 import { recordVotes, type VoteReceipt, type VoteRequest } from "./record-votes.js";
+import { voteQueue } from "./vote-queue.js";
 import { requireMayVote, requireMayVoteNow } from "./voting-checks.js";
-
-/** The maximum number of votes in one transaction. */
-const MAX_BATCH = 200;
 
 /** Casts and changes recorded votes. A vote that was confirmed to the voter is committed and counted. */
 export class VotingService {
-  // Votes on one ballot must wait for the lock of its row anyway. Those that wait are recorded together and share a
-  // commit.
   private readonly queue: BatchQueue<VoteRequest, VoteReceipt>;
 
-  constructor(private readonly transactions: Transactions) {
-    this.queue = new BatchQueue((ballotId, requests) => this.recordBatch(ballotId, requests), {
-      maximumBatchSize: MAX_BATCH,
-    });
+  constructor(transactions: Transactions) {
+    this.queue = voteQueue(transactions, recordVotes);
   }
 
   /** Whether votes are being recorded, or were a moment ago. */
@@ -52,23 +45,6 @@ export class VotingService {
     const { choice, expectedMode = null } = input;
     const key = requireIdempotencyKey(input.idempotencyKey);
     return this.queue.run(ballotId, { accountId: viewer.accountId, key, choice, expectedMode, check });
-  }
-
-  /** Records all votes in one transaction. If it fails, each is tried alone, so that one cannot fail the others. */
-  private async recordBatch(ballotId: string, requests: readonly VoteRequest[]): Promise<Outcome<VoteReceipt>[]> {
-    try {
-      return await this.transactions.run(null, (tx) => recordVotes(tx, ballotId, requests));
-    } catch (error) {
-      // After a fault such as a lost connection it is unknown whether the votes were committed, so every voter gets the
-      // error. A client that sends the vote again with the same key finds out.
-      if (requests.length === 1 || isTemporary(error)) throw error;
-    }
-    const outcomes: Outcome<VoteReceipt>[] = [];
-    for (const request of requests)
-      outcomes.push(
-        ...(await this.recordBatch(ballotId, [request]).catch((error: unknown): Outcome<VoteReceipt>[] => [{ error }])),
-      );
-    return outcomes;
   }
 }
 

@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { joinLine } from "../../platform/database/connection-shares.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -22,6 +23,7 @@ export async function lockConference(
   const participation = await tx.findOneBy(Participation, { accountId: viewer.accountId, conferenceId: id });
   if (!participation) return refuse(new NotFound());
   if (!mayManage(participation)) refuseViewer("SECRETARIAT_ONLY", `${action} is only for the secretariat.`);
+  joinLine(tx, id);
   return tx.findOneOrFail(Conference, { where: { id }, lock: { mode: "for_no_key_update" } });
 }
 
@@ -34,6 +36,7 @@ export async function holdStructure(
   conferenceId: string,
   mode: "share" | "write" = "share",
 ): Promise<void> {
+  joinLine(tx, conferenceId);
   const lock = mode === "share" ? "pg_advisory_xact_lock_shared" : "pg_advisory_xact_lock";
   await tx.query(`SELECT ${lock}(hashtextextended('structure ' || $1, 0))`, [conferenceId]);
 }

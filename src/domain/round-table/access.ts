@@ -1,4 +1,5 @@
 import { type EntityManager, type FindOptionsWhere, IsNull } from "typeorm";
+import { joinLine } from "../../platform/database/connection-shares.js";
 import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -28,6 +29,7 @@ const LOCK: Record<LockMode, string> = { share: "pg_advisory_xact_lock_shared", 
  * the chair's mutations would never get the lock.
  */
 export async function acquireRoundTableLock(tx: EntityManager, roundTableId: string, mode: LockMode): Promise<void> {
+  joinLine(tx, roundTableId);
   await queryPrepared(tx, `lock_round_table_${mode}`, `SELECT ${LOCK[mode]}(hashtextextended($1, 0))`, [roundTableId]);
 }
 
@@ -68,6 +70,7 @@ export async function lockRoundTable(
   roundTableId: string,
   mode: LockMode = "share",
 ): Promise<RoundTableAccess> {
+  joinLine(tx, roundTableId);
   const values = [viewer.accountId, roundTableId];
   const admitted = `(${ADMISSIONS} AND t.id = $2 OFFSET 0) a`;
   const lock = `SELECT ${LOCK[mode]}(hashtextextended(a.round_table_id::text, 0)) FROM ${admitted}`;

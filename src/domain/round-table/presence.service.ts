@@ -1,5 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { LOCKING_BATCHES } from "../../platform/database/connection-shares.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { BatchQueue } from "../../platform/kernel/batch-queue.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -10,22 +11,16 @@ import { insertPresenceRecords, type PresenceRequest, publishPresence, recordPre
 import { NotPresent } from "./round-table.errors.js";
 import { Seat } from "./seat.entity.js";
 
-/** The maximum number of check-ins and check-outs in one transaction. */
-const MAX_BATCH = 200;
-
 /** Check-ins and check-outs of delegates. An open connection does not count as presence. */
 export class PresenceService {
-  /**
-   * Check-ins at one round table must wait for its lock anyway. Those that wait are recorded together. Otherwise 190
-   * delegates who check in at once would occupy all database connections for mutations, and block other round tables.
-   */
+  /** Check-ins at one round table must wait for its lock anyway. Those that wait are recorded together. */
   private readonly queue: BatchQueue<PresenceRequest & Claiming, Seat>;
 
   constructor(transactions: Transactions) {
     this.queue = new BatchQueue(
       (roundTableId, requests) =>
         transactions.run(null, (tx) => runEachOnce(tx, requests, (fresh) => recordPresence(tx, roundTableId, fresh))),
-      { maximumBatchSize: MAX_BATCH },
+      LOCKING_BATCHES,
     );
   }
 

@@ -2,6 +2,7 @@ import type { Pool } from "pg";
 import type { DataSource, EntityManager } from "typeorm";
 import type { PostgresDriver } from "typeorm/driver/postgres/PostgresDriver.js";
 import { Semaphore } from "../kernel/semaphore.js";
+import { ConnectionShares, type TransactionKind, WAITING_LIMITS, withTurn } from "./connection-shares.js";
 import { isDiskFull, isReadOnly, sqlState } from "./errors.js";
 
 /** Runs read-only queries, either on the connection pool or in a snapshot. Loaders do not need to know which. */
@@ -16,16 +17,14 @@ export interface SnapshotReader extends Reader {
 
 const DEADLOCK = "40P01";
 const ATTEMPTS = 3;
-/** How long work waits for a connection. After that the client gets `UNAVAILABLE`. */
-const QUEUE_TIMEOUT_MS = 10_000;
 
 /**
  * All access to the database: transactions, plain reads and snapshots. Transactions and snapshots share three quarters
- * of the connection pool, and snapshots use at most half of these, so that votes never wait for them. The rest is for
- * plain reads. When 190 delegations vote at once, the work waits here, because the pool itself gives up after two seconds.
+ * of the connection pool (`ConnectionShares`), and snapshots use at most half of these. The rest is for plain reads. In a
+ * rush, the work waits here, because the pool itself gives up after two seconds.
  */
 export class Database implements Reader {
-  private readonly transactions: Semaphore;
+  private readonly transactions: ConnectionShares;
   private readonly reads: Semaphore;
   private readonly snapshots: Semaphore;
   /** When a transaction last failed because a disk was full, in milliseconds of `performance.now()`. */
@@ -39,20 +38,21 @@ export class Database implements Reader {
   ) {
     const forReads = Math.max(1, Math.floor(poolSize / 4));
     const forTransactions = Math.max(1, poolSize - forReads);
-    this.reads = new Semaphore(forReads, QUEUE_TIMEOUT_MS);
-    this.transactions = new Semaphore(forTransactions, QUEUE_TIMEOUT_MS);
-    this.snapshots = new Semaphore(Math.max(1, Math.floor(forTransactions / 2)), QUEUE_TIMEOUT_MS);
+    this.reads = new Semaphore(forReads, WAITING_LIMITS.connectionMilliseconds);
+    this.transactions = new ConnectionShares(forTransactions);
+    this.snapshots = new Semaphore(Math.max(1, Math.floor(forTransactions / 2)), WAITING_LIMITS.connectionMilliseconds);
   }
 
   /**
    * Runs `work` in a READ COMMITTED transaction, which an exception rolls back. Repeats it after a deadlock, at most
-   * twice. `work` must use only `tx` and await each query, because a connection cannot run queries in parallel.
+   * twice, and after it had to wait in a line, so it must change nothing outside of the transaction. `work` must use only
+   * `tx` and await each query, because a connection cannot run queries in parallel.
    * Mutations use `Transactions.run` instead, which also stores and publishes their events.
    */
-  async transaction<T>(work: (tx: EntityManager) => Promise<T>): Promise<T> {
+  async transaction<T>(work: (tx: EntityManager) => Promise<T>, kind: TransactionKind = "plain"): Promise<T> {
     for (let attempt = 1; ; attempt += 1) {
       try {
-        return await this.transactions.run(() => this.source.transaction(work));
+        return await this.transactions.run(kind, (turn) => this.source.transaction((tx) => work(withTurn(tx, turn))));
       } catch (error) {
         if (isDiskFull(error)) this.diskFullAt = performance.now();
         if (isReadOnly(error)) this.closeIdleConnections();

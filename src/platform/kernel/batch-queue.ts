@@ -9,11 +9,9 @@ interface Waiting<Item, Result> {
 
 export interface BatchQueueOptions {
   readonly maximumBatchSize: number;
-  /**
-   * How many batches run at the same time; 2 by default. If there were more, each would have fewer items, and the cost of a
-   * transaction is nearly the same for one item as for twenty. If there were only one, a key that waits for a lock would
-   * stop all others.
-   */
+  /** How many items of one key can wait. Further ones are refused at once. */
+  readonly maximumWaiting?: number;
+  /** How many batches of different keys run at the same time; 2 by default. With more, each has fewer items. */
   readonly parallelBatches?: number;
   /** How long a batch waits for further items before it can start. Without it, it starts as soon as possible. */
   readonly delayMilliseconds?: number;
@@ -28,8 +26,8 @@ export type Outcome<Result> = { readonly value: Result } | { readonly error: unk
 
 /**
  * Processes the items of a key in batches. The first batch starts at the end of the current turn of the event loop.
- * Items that arrive while it runs form the next batch. A single caller waits only while two batches of other keys are running, and many callers share
- * one transaction. Batches of different keys take turns. Waiting items use no connection and no lock.
+ * Items that arrive while it runs form the next batch, so a single caller does not wait, and many share one transaction.
+ * Batches of different keys take turns. Waiting items use no connection and no lock.
  */
 export class BatchQueue<Item, Result> {
   /** The waiting items of each key. A key stays here while its last batch runs. */
@@ -55,10 +53,11 @@ export class BatchQueue<Item, Result> {
     return this.queues.has(key);
   }
 
-  /** Rejects with `Overloaded` if the item could not be started in time. It is then never processed. */
+  /** Rejects with `Overloaded` if too many wait, or if the item could not start in time. It is then never processed. */
   run(key: string, item: Item): Promise<Result> {
     return new Promise((resolve, reject) => {
       const waiting = this.queues.get(key) ?? [];
+      if (waiting.length >= (this.options.maximumWaiting ?? Infinity)) return reject(new Overloaded());
       const timer = setTimeout(() => {
         waiting.splice(waiting.indexOf(one), 1);
         reject(new Overloaded());

@@ -21,6 +21,14 @@ export class Semaphore {
     private readonly timeoutMilliseconds: number,
   ) {}
 
+  get waitingCount(): number {
+    return this.waiting.length + this.waitingUrgently.length;
+  }
+
+  get isIdle(): boolean {
+    return this.acquired === 0;
+  }
+
   /** Runs the work when there is room; urgent work before other work. Rejects with `Overloaded` after the timeout. */
   async run<T>(work: () => Promise<T>, isUrgent = false): Promise<T> {
     const release = await this.acquire(isUrgent);
@@ -32,9 +40,20 @@ export class Semaphore {
   }
 
   /** Waits until there is room. Returns a function that must be called when the work is done. */
-  async acquire(isUrgent = false): Promise<() => void> {
+  async acquire(isUrgent = false, timeoutMilliseconds = this.timeoutMilliseconds): Promise<() => void> {
     if (this.acquired < this.limit) this.acquired += 1;
-    else await this.waitForTurn(isUrgent);
+    else await this.waitForTurn(isUrgent, timeoutMilliseconds);
+    return this.releaseOnce();
+  }
+
+  /** Like `acquire`, but returns null instead of waiting. */
+  tryAcquire(): (() => void) | null {
+    if (this.acquired >= this.limit) return null;
+    this.acquired += 1;
+    return this.releaseOnce();
+  }
+
+  private releaseOnce(): () => void {
     let isReleased = false;
     return () => {
       if (isReleased) return;
@@ -46,13 +65,13 @@ export class Semaphore {
     };
   }
 
-  private waitForTurn(isUrgent: boolean): Promise<void> {
+  private waitForTurn(isUrgent: boolean, timeoutMilliseconds: number): Promise<void> {
     const waiting = isUrgent ? this.waitingUrgently : this.waiting;
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => {
         waiting.splice(waiting.indexOf(admit), 1);
         reject(new Overloaded());
-      }, this.timeoutMilliseconds);
+      }, timeoutMilliseconds);
       const admit = (): void => {
         clearTimeout(timer);
         resolve();

@@ -1,9 +1,8 @@
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import type { Keys } from "../../../platform/auth/keys.js";
-import { isTemporary } from "../../../platform/database/errors.js";
 import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
-import { BatchQueue, type Outcome } from "../../../platform/kernel/batch-queue.js";
+import type { BatchQueue, Outcome } from "../../../platform/kernel/batch-queue.js";
 import { Refusal, refuse } from "../../../platform/kernel/refusal.js";
 import { refuseInput } from "../../refusals.js";
 import type { Ballot } from "../ballot.entity.js";
@@ -16,6 +15,7 @@ import {
   type Voter,
   type VoterStatus,
 } from "../voter-status.js";
+import { voteQueue } from "../vote-queue.js";
 import { countBallot } from "../ballot-counts.js";
 import { coarseTurnout } from "../turnout.rules.js";
 import { requireMayVote, requireMayVoteNow } from "../voting-checks.js";
@@ -55,21 +55,16 @@ interface AcceptedPaper {
   readonly paper: Paper;
 }
 
-/** The maximum number of votes in one transaction. */
-const MAX_BATCH = 200;
-
 /** Casts secret votes. One transaction marks the delegation and stores a sealed paper. Nothing links the two. */
 export class SecretVotingService {
   private readonly queue: BatchQueue<Paper, StoredPaper>;
 
   constructor(
-    private readonly transactions: Transactions,
+    transactions: Transactions,
     private readonly keys: Keys,
     private readonly sealing: SealingService,
   ) {
-    this.queue = new BatchQueue((ballotId, papers) => this.storeBatch(ballotId, papers), {
-      maximumBatchSize: MAX_BATCH,
-    });
+    this.queue = voteQueue(transactions, (tx, ballotId, papers) => this.storeBatch(tx, ballotId, papers));
   }
 
   /** Whether votes are being recorded, or were a moment ago. */
@@ -87,22 +82,7 @@ export class SecretVotingService {
     return { ballot, receipt: await signReceipt(this.keys, ballot, delegationId) };
   }
 
-  /** Stores all papers in one transaction. If it fails, each is tried alone, so that one cannot fail the others. */
-  private async storeBatch(ballotId: string, papers: readonly Paper[]): Promise<Outcome<StoredPaper>[]> {
-    try {
-      return await this.transactions.run(null, (tx) => this.storeBatchIn(tx, ballotId, papers));
-    } catch (error) {
-      if (papers.length === 1 || isTemporary(error)) throw error;
-    }
-    const outcomes: Outcome<StoredPaper>[] = [];
-    for (const paper of papers)
-      outcomes.push(
-        ...(await this.storeBatch(ballotId, [paper]).catch((error: unknown): Outcome<StoredPaper>[] => [{ error }])),
-      );
-    return outcomes;
-  }
-
-  private async storeBatchIn(
+  private async storeBatch(
     tx: Transaction,
     ballotId: string,
     papers: readonly Paper[],
