@@ -15,6 +15,7 @@ import {
   READING_SECONDS,
 } from "../../src/domain/text-files/file-limits.js";
 import { LIVE_QUERY_LIMITS } from "../../src/event-log/live-queries/limits.js";
+import { WAITING_LIMITS } from "../../src/platform/database/connection-shares.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
 import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
 import { useServer } from "../support/server.js";
@@ -47,6 +48,10 @@ const IN_THE_CODE: Readonly<Record<string, number>> = {
   "messages on a socket in a minute, on average": CONNECTION_LIMITS.messagesPerMinute,
   "operations on a socket before signing in": CONNECTION_LIMITS.anonymousOperationsPerSocket,
   "sockets of a node, unless `MAX_SOCKETS` is set": readConfig({}).maxSockets,
+  "mutations that wait for one round table, or for the batches of one ballot or other subject":
+    WAITING_LIMITS.lineLength,
+  "time that they wait": WAITING_LIMITS.lineMilliseconds,
+  "time to get a database connection; for a vote, also its locks": WAITING_LIMITS.connectionMilliseconds,
   "running operations of a person": LIMITS.parallelOperations,
   "running operations of an address before signing in": LIMITS.parallelOperationsPerAddress,
   "unknown joining codes of an address; then its short codes are not looked up": JOINING_LIMITS.guessesPerMinute,

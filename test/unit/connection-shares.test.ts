@@ -78,15 +78,24 @@ describe("an urgent transaction", () => {
   it("finds the reserve free, however many others wait for locks", async () => {
     await start("plain", names("other", 30));
     await start("urgent", names("blocked", 30), waitsForLock);
-    await start("urgent", names("vote", 4));
-    expect([...running.keys()]).toEqual([...names("other", 11), ...names("vote", 4)]);
+    await start("urgent", names("vote", 5));
+    expect([...running.keys()]).toEqual([...names("other", 10), ...names("vote", 5)]);
     await end("other0");
     expect([...running.keys()].at(-1)).toBe("blocked0");
   });
 
+  it("shares the reserve with snapshots, which leave it two connections", async () => {
+    await start("plain", names("other", 30));
+    let snapshots = 0;
+    for (let count = 0; count < 7; count += 1) void shares.acquire().then(() => (snapshots += 1));
+    await pass();
+    await start("urgent", names("vote", 3));
+    expect([snapshots, ...[...running.keys()].slice(10)]).toEqual([3, "vote0", "vote1"]);
+  });
+
   it("goes on when its own lock is free, although no other connection is", async () => {
     let isLocked = true;
-    await start("plain", names("other", 11));
+    await start("plain", names("other", 10));
     await start("urgent", "vote", (turn) => isLocked && turn.leaveReserve());
     await pass(500);
     expect(running.has("vote")).toBe(false);
@@ -103,7 +112,7 @@ describe("an urgent transaction", () => {
     }
     expect(outcomes.get("vote")).toBe("Overloaded");
     await start("plain", names("other", 15));
-    expect(running.size).toBe(11);
+    expect(running.size).toBe(10);
   });
 
   it("is not repeated if it may have been committed", async () => {

@@ -28,19 +28,21 @@ export const LOCKING_BATCHES = {
 export type TransactionKind = "urgent" | "request" | "plain";
 
 /**
- * Decides which transaction gets a connection (reasons: docs/decisions/0051-waiting-for-locks.md). A quarter of the
- * connections is a reserve for urgent transactions, and one line gets only a few of the others. What has to wait does
- * so in memory, and fails with `Overloaded` at one of the `WAITING_LIMITS`.
+ * Decides who gets a connection (reasons: docs/decisions/0051-waiting-for-locks.md). A third of them is a reserve for
+ * work that waits for no lock: urgent transactions, and snapshots, which never take all of it. One line gets only a few
+ * of the others. What has to wait does so in memory, and fails with `Overloaded` at one of the `WAITING_LIMITS`.
  */
 export class ConnectionShares {
   private readonly all: Semaphore;
+  private readonly notUrgent: Semaphore;
   private readonly unreserved: Semaphore;
   private readonly lines = new Map<string, Semaphore>();
   private readonly runningInLine: number;
 
   constructor(connections: number) {
-    const unreserved = connections - Math.round(connections / 4);
+    const unreserved = connections - Math.round(connections / 3);
     this.all = new Semaphore(connections, WAITING_LIMITS.connectionMilliseconds);
+    this.notUrgent = new Semaphore(connections - Math.round(connections / 8), WAITING_LIMITS.connectionMilliseconds);
     this.unreserved = new Semaphore(unreserved, WAITING_LIMITS.connectionMilliseconds);
     this.runningInLine = Math.min(WAITING_LIMITS.runningInLine, Math.ceil(unreserved / 2));
   }
@@ -51,9 +53,9 @@ export class ConnectionShares {
     return kind === "request" ? this.runRequest(attempt) : this.runUnreserved(attempt, {});
   }
 
-  /** Waits for a connection outside of the reserve. Returns the function that gives it back. */
+  /** Waits for a connection, for work that takes no lock. Returns the function that gives it back. */
   async acquire(): Promise<Release> {
-    const releaseShare = await this.unreserved.acquire();
+    const releaseShare = await this.notUrgent.acquire();
     const releaseConnection = await this.all.acquire().catch((error: unknown) => {
       releaseShare();
       throw error;
@@ -64,9 +66,11 @@ export class ConnectionShares {
     };
   }
 
-  private async runUnreserved<T>(attempt: Attempt<T>, turn: Turn): Promise<T> {
-    const release = await this.acquire();
-    return attempt(turn).finally(release);
+  private runUnreserved<T>(attempt: Attempt<T>, turn: Turn): Promise<T> {
+    return this.unreserved.run(async () => {
+      const release = await this.acquire();
+      return attempt(turn).finally(release);
+    });
   }
 
   private async runRequest<T>(attempt: Attempt<T>): Promise<T> {
