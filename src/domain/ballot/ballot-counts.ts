@@ -64,6 +64,17 @@ const COUNTS = `
   CROSS JOIN LATERAL (${TALLY}) v
   WHERE b.id = ${anyOf("$1")}`;
 
+/**
+ * SQL for the `BallotCounts` of the locked ballot `$1`, if the newest event of its round table is a vote on it; otherwise
+ * null. Whatever changes the counts holds the ballot's lock or the round table's write lock, and sends an event there. So
+ * the counts of that vote still hold. They serve only the events and responses of votes: a result is counted from the rows.
+ */
+export const COUNTS_AFTER_LAST_VOTE = `(
+  SELECT jsonb_build_object('tally', e.body->'tally', 'turnout', e.body->'turnout', 'objections', 0)
+  FROM live_event e
+  WHERE (e.topic_id, e.seq) = (SELECT topic_id, last_seq FROM live_topic WHERE topic_id = (SELECT round_table_id FROM ballot WHERE id = $1))
+    AND e.kind IN ('VOTE_CAST', 'VOTE_CHANGED', 'MOTION_VOTE_RECORDED') AND e.body->>'ballotId' = $1::uuid::text)`;
+
 /** Counts the votes, objections and delegations of ballots, in the order of the ids. Returns null for an unknown id. */
 export async function countBallots(tx: EntityManager, ballotIds: readonly string[]): Promise<(BallotCounts | null)[]> {
   const rows = await queryPrepared<Row>(tx, "ballot_counts", COUNTS, [ballotIds]);

@@ -63,7 +63,7 @@ export async function recordVotes(
   if (!locked) return requests.map(() => ({ error: new Refusal(new NotFound()) }));
   const { ballot } = locked;
   const outcomes: Outcome<VoteReceipt>[] = [];
-  let counts = await countBallot(tx, ballotId);
+  let counts: BallotCounts | undefined;
   let remaining = requests.map((_, index) => index);
   while (remaining.length > 0) {
     const voters = await readVoterStatuses(
@@ -72,6 +72,8 @@ export async function recordVotes(
       remaining.map((index) => requests[index]!),
     );
     const { accepted, postponed } = checkVotes(remaining, voters, requests, locked, outcomes);
+    if (accepted.length === 0) break; // only an accepted vote postpones another
+    counts ??= accepted[0]!.voter.knownCounts ?? (await countBallot(tx, ballotId));
     const recorded = await insertVotes(tx, ballotId, accepted.map(rowOf));
     for (const { index, request, voter } of accepted) {
       const recordedVote = recorded.get(voter.admission.seat!.delegationId)!;

@@ -4,6 +4,7 @@ import { columnsOf, KEEP_PLANS, queryPrepared, toEntity } from "../../platform/d
 import { readRules, type Rules, type StoredRules } from "../conference/rule-set.rules.js";
 import { type Admission, type AdmissionRow, admissionsOf, toAdmission } from "../round-table/admission.policy.js";
 import type { RoundTableState } from "../round-table/round-table.entity.js";
+import { type BallotCounts, COUNTS_AFTER_LAST_VOTE } from "./ballot-counts.js";
 import { Ballot } from "./ballot.entity.js";
 import type { VoteChoice } from "./ballot.enums.js";
 
@@ -37,6 +38,8 @@ export interface VoterStatus {
   readonly calledDelegationId: string | null;
   /** The vote that this person recorded earlier with the same idempotency key; null if there is none. */
   readonly earlierRequest: DatedChoice | null;
+  /** The counts of the ballot before this transaction; null if they must be counted. The same for all voters. */
+  readonly knownCounts: BallotCounts | null;
 }
 
 interface Row extends AdmissionRow {
@@ -56,6 +59,7 @@ interface Row extends AdmissionRow {
   called: string | null;
   earlier_choice: VoteChoice | null;
   earlier_at: Date | null;
+  known_counts: BallotCounts | null;
 }
 
 const ADMISSIONS_OF_VOTERS = admissionsOf(
@@ -85,7 +89,8 @@ const VOTER_STATUSES = `
          v.choice, v.cast_at, v.delegate_id AS cast_by, h.function = 'HEAD' AS cast_by_head,
          CASE WHEN v.choice IS NULL THEN 0 ELSE (SELECT count(*)::int FROM vote_record
            WHERE ballot_id = $1 AND delegation_id = a.delegation_id AND participation_id = a.participation_id) END AS vote_count,
-         (SELECT delegation_id FROM ballot_call WHERE ballot_id = $1 ORDER BY number DESC LIMIT 1) AS called, k.choice AS earlier_choice, k.at AS earlier_at
+         (SELECT delegation_id FROM ballot_call WHERE ballot_id = $1 ORDER BY number DESC LIMIT 1) AS called, k.choice AS earlier_choice, k.at AS earlier_at,
+         ${COUNTS_AFTER_LAST_VOTE} AS known_counts
   FROM unnest($2::uuid[], $3::text[]) WITH ORDINALITY AS i(account_id, key, position)
   JOIN (${ADMISSIONS_OF_VOTERS}) a ON a.account_id = i.account_id
   JOIN ballot b ON b.id = $1
@@ -158,6 +163,7 @@ function toVoterStatus(row: Row): VoterStatus {
     mark: row.marked_by ? { participationId: row.marked_by, key: row.mark_key } : null,
     calledDelegationId: row.called,
     earlierRequest: toDatedChoice(row.earlier_choice, row.earlier_at),
+    knownCounts: row.known_counts,
   };
 }
 
