@@ -1,4 +1,5 @@
-import { Resolver } from "type-graphql";
+import { Ctx, Resolver } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -56,8 +57,14 @@ export class RankingMutations {
     NamePriorities,
     "Names the priorities of the viewer's delegation, and replaces its earlier ones. Only the head or an alternate of a member delegation with a seat may do this.",
   )
-  async namePriorities(@input(NamePrioritiesInput) input: NamePrioritiesInput, @currentViewer viewer: Viewer) {
-    return NamePriorities.success({ ranking: await this.rankings.answer(viewer, input) });
+  async namePriorities(
+    @input(NamePrioritiesInput) input: NamePrioritiesInput,
+    @currentViewer viewer: Viewer,
+    @Ctx() context: Context,
+  ) {
+    const ranking = await this.rankings.answer(viewer, input);
+    context.shareLoaders(ranking);
+    return NamePriorities.success({ ranking });
   }
 
   @mutation(

@@ -1,6 +1,6 @@
 import { In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireDistinct, requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
@@ -8,15 +8,16 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { NoticeKind } from "../notices/notice.entity.js";
 import { notifyDelegations } from "../notices/notify-about-corrections.js";
 import { RATES } from "../quotas.rules.js";
-import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
+import { refuseInput, refuseState } from "../refusals.js";
 import { requireChair } from "../round-table/access.js";
-import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { limitRate } from "../round-table/limit-rate.js";
+import { RoomQueue } from "../round-table/room-queue.js";
 import type { Breakout } from "./breakout.entity.js";
-import { RankingAnsweredEvent, RankingClosedEvent, RankingOpenedEvent } from "./breakout.events.js";
+import { RankingClosedEvent, RankingOpenedEvent } from "./breakout.events.js";
 import { expectedCounts, latestRankingOf, rankingById, topicsWithRemoved } from "./breakout.loaders.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { type BreakoutAccess, keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
+import { preparePriorities } from "./prepare-priorities.js";
 import { Ranking, RankingAnswer } from "./ranking.entity.js";
 import type { NamePrioritiesInput, OpenRankingInput } from "./ranking.inputs.js";
 import { currentTopicIds, rankTopics } from "./ranking.rules.js";
@@ -26,7 +27,11 @@ const MAX_PRIORITIES = 10;
 
 /** Asks the delegations for their priorities, and counts them. */
 export class RankingService {
-  constructor(private readonly transactions: Transactions) {}
+  private readonly answers: RoomQueue<readonly string[], Ranking>;
+
+  constructor(private readonly transactions: Transactions) {
+    this.answers = new RoomQueue(transactions, { subject: Ranking, prepare: preparePriorities });
+  }
 
   open(viewer: Viewer, input: OpenRankingInput): Promise<Ranking> {
     const key = requireIdempotencyKey(input.idempotencyKey);
@@ -56,23 +61,7 @@ export class RankingService {
 
   /** Replaces the earlier answer of the delegation. Safe to repeat. */
   answer(viewer: Viewer, input: NamePrioritiesInput): Promise<Ranking> {
-    return this.transactions.run(viewer, async (tx) => {
-      const { row: ranking, breakout, admission } = await lockPart(tx, viewer, rankingById, input.rankingId);
-      if (!maySpeakForDelegation(admission))
-        refuseViewer("DELEGATION_OFFICE", "Only the head or an alternate of a member delegation names its priorities.");
-      const key = { rankingId: ranking.id, delegationId: admission.seat!.delegationId };
-      const named = input.topicIds.map(requireId).sort();
-      if (named.length > 0 && (await tx.findOneBy(RankingAnswer, key))?.topicIds.join() === named.join())
-        return ranking;
-      if (ranking.result) refuseState("RANKING_CLOSED", "CLOSED", "The ranking is closed.", [ranking]);
-      requireOpenBreakout(breakout);
-      await requirePriorities(tx, ranking, named);
-      await limitRate(tx, admission, "ideas", RATES.ideas);
-
-      await tx.upsert(RankingAnswer, { ...key, topicIds: named }, ["rankingId", "delegationId"]);
-      tx.publish(RankingAnsweredEvent, ranking.roundTableId, { ...keysOf(breakout), ...key, topicIds: named });
-      return ranking;
-    });
+    return this.answers.run(viewer, requireId(input.rankingId), input.topicIds);
   }
 
   /** Safe to repeat. */
@@ -131,18 +120,4 @@ export async function removePriority(
     roundTableId: breakout.roundTableId,
     breakoutId: breakout.id,
   });
-}
-
-/** A topic that was merged a moment ago is accepted. It counts for the topic that it has become. */
-async function requirePriorities(tx: Transaction, ranking: Ranking, ids: readonly string[]): Promise<void> {
-  if (ids.length < 1 || ids.length > ranking.priorityCount)
-    refuseInput("VALUE_OUT_OF_RANGE", "topicIds", `Name 1 to ${ranking.priorityCount} topics.`);
-  requireDistinct("topicIds", ids, "Name each topic only once.");
-  const topics = (await findIn(tx, topicsWithRemoved, ranking.breakoutId))!;
-  for (const id of ids) {
-    if (!topics.some((topic) => topic.id === id))
-      refuseInput("VALUE_UNKNOWN", "topicIds", "One of these is not a topic of this breakout.");
-    if (currentTopicIds(topics, [id]).length === 0)
-      refuseState("TOPIC_REMOVED", "REMOVED", "One of the topics was deleted meanwhile. Choose again.", [{ id }]);
-  }
 }

@@ -11,12 +11,13 @@ import { refuseState, refuseViewer } from "../refusals.js";
 import { lockRoundTable, lockRow, requireNotOver } from "../round-table/access.js";
 import type { Admission } from "../round-table/admission.policy.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
+import { RoomQueue } from "../round-table/room-queue.js";
 import { forgetTranslations } from "../translation/stored-translations.js";
+import { audienceAction } from "./audience-action.js";
 import { AUDIENCE_QUESTION_ROWS } from "./audience-question.audit.js";
 import { AudienceQuestion, AudienceQuestionState, QuestionSupport } from "./audience-question.entity.js";
 import type { AskQuestionInput } from "./audience-question.inputs.js";
 import type { CountPublisher } from "./count-publisher.service.js";
-import { CrowdQueue } from "./crowd-queue.js";
 import { Presentation } from "./presentation.entity.js";
 import { AudienceQuestionAskedEvent, AudienceQuestionChangedEvent } from "./presentation.events.js";
 
@@ -30,20 +31,19 @@ const MAX_ASKED = 20;
 /** What everybody at the round table can do with questions from the floor. */
 export class AudienceQuestionService {
   /** Whether people support a question, by question. */
-  private readonly supports: CrowdQueue<AudienceQuestion, boolean>;
+  private readonly supports: RoomQueue<boolean, AudienceQuestion>;
 
   constructor(
     private readonly transactions: Transactions,
     private readonly counts: CountPublisher,
   ) {
-    this.supports = new CrowdQueue(transactions, {
-      type: AudienceQuestion,
-      check: requireSupportable,
-      write: (tx, question, supports) => {
+    this.supports = new RoomQueue(
+      transactions,
+      audienceAction(AudienceQuestion, requireSupportable, (tx, question, supports) => {
         counts.wakeAfter(tx);
         return writeSupport(tx, question, supports);
-      },
-    });
+      }),
+    );
   }
 
   /**

@@ -5,8 +5,9 @@ import { requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput } from "../refusals.js";
+import { RoomQueue } from "../round-table/room-queue.js";
+import { audienceAction } from "./audience-action.js";
 import type { CountPublisher } from "./count-publisher.service.js";
-import { CrowdQueue } from "./crowd-queue.js";
 import { Poll, type PollAnswer, PollKind, PollState } from "./poll.entity.js";
 import type { AnswerPollInput } from "./poll.inputs.js";
 import { pollState } from "./poll.service.js";
@@ -17,17 +18,16 @@ type Answer = Pick<PollAnswer, "choices" | "words">;
 
 /** Records answers to polls. An answer replaces the earlier one of the same person, so a retry has no further effect. */
 export class PollAnswerService {
-  private readonly queue: CrowdQueue<Poll, Answer>;
+  private readonly queue: RoomQueue<Answer, Poll>;
 
   constructor(transactions: Transactions, counts: CountPublisher) {
-    this.queue = new CrowdQueue(transactions, {
-      type: Poll,
-      check: checkAnswer,
-      write: (tx, poll, answers) => {
+    this.queue = new RoomQueue(
+      transactions,
+      audienceAction(Poll, checkAnswer, (tx, poll, answers) => {
         counts.wakeAfter(tx);
         return writeAnswers(tx, poll, answers);
-      },
-    });
+      }),
+    );
   }
 
   /** Returns the poll and the recorded answer. */

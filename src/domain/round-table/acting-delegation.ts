@@ -18,6 +18,17 @@ export async function requireActingDelegation(
   onBehalfOfId: string | null,
   action: string,
 ): Promise<ActingDelegation> {
+  const seatedIds = await readSeatedMembers(tx, admission.roundTableId, onBehalfOfId ? [onBehalfOfId] : []);
+  return requireActingAmong(seatedIds, admission, onBehalfOfId, action);
+}
+
+/** The same without a statement. `seatedIds` is what `readSeatedMembers()` has returned for the named delegations. */
+export function requireActingAmong(
+  seatedIds: readonly string[],
+  admission: Admission,
+  onBehalfOfId: string | null,
+  action: string,
+): ActingDelegation {
   const ownId = maySpeakForDelegation(admission) ? admission.seat!.delegationId : null;
   const delegationId =
     onBehalfOfId ??
@@ -26,7 +37,7 @@ export async function requireActingDelegation(
   if (delegationId === ownId) return { delegationId, isByStaff: false };
   if (viewerRoleOf(admission) !== "STAFF")
     refuseViewer("STAFF_ONLY", `Only the staff of the round table can ${action} for another delegation.`);
-  await requireSeatedMember(tx, admission.roundTableId, delegationId, "onBehalfOfId");
+  if (!seatedIds.includes(delegationId)) refuseUnseated("onBehalfOfId");
   return { delegationId, isByStaff: true };
 }
 
@@ -37,10 +48,24 @@ export async function requireSeatedMember(
   delegationId: string,
   field: string,
 ): Promise<void> {
-  const seats: unknown[] = await tx.query(
-    "SELECT FROM seat WHERE round_table_id = $1 AND delegation_id = $2 AND delegation_kind = 'MEMBER' AND ended_at IS NULL",
-    [roundTableId, delegationId],
+  if ((await readSeatedMembers(tx, roundTableId, [delegationId])).length === 0) refuseUnseated(field);
+}
+
+/** Returns those of these delegations that are members with a seat at the round table. */
+export async function readSeatedMembers(
+  tx: EntityManager,
+  roundTableId: string,
+  delegationIds: readonly string[],
+): Promise<string[]> {
+  if (delegationIds.length === 0) return [];
+  const seats: { delegation_id: string }[] = await tx.query(
+    `SELECT delegation_id FROM seat
+     WHERE round_table_id = $1 AND delegation_id = ANY($2) AND delegation_kind = 'MEMBER' AND ended_at IS NULL`,
+    [roundTableId, delegationIds],
   );
-  if (seats.length === 0)
-    refuseInput("VALUE_UNKNOWN", field, "This is not a member delegation with a seat at this round table.");
+  return seats.map((seat) => seat.delegation_id);
+}
+
+function refuseUnseated(field: string): never {
+  return refuseInput("VALUE_UNKNOWN", field, "This is not a member delegation with a seat at this round table.");
 }

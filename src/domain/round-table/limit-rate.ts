@@ -16,13 +16,12 @@ const KINDS = {
   floorRequests: "requests for the floor",
 } as const;
 
-const COUNT = `
-  INSERT INTO rate_counter AS c (round_table_id, actor_id, kind, count, ends_at)
-  VALUES ($1, $2, $3, 1, now() + interval '${RATE_MINUTES} minutes')
-  ON CONFLICT (round_table_id, actor_id, kind) DO UPDATE SET
-    count = CASE WHEN c.ends_at > now() THEN c.count + 1 ELSE 1 END,
-    ends_at = CASE WHEN c.ends_at > now() THEN c.ends_at ELSE excluded.ends_at END
-  RETURNING count, ceil(extract(epoch FROM ends_at - now()))::int AS seconds`;
+interface Counter {
+  readonly actor_id: string;
+  readonly count: number;
+  /** Until the period ends. */
+  readonly seconds: number;
+}
 
 /**
  * Counts a mutation for the viewer's delegation, or for the viewer if they have no seat, and refuses it above `rate`. A period
@@ -31,16 +30,89 @@ const COUNT = `
  */
 export async function limitRate(
   tx: EntityManager,
-  { roundTableId, seat, participationId }: Admission,
+  admission: Admission,
   kind: keyof typeof KINDS,
   rate: number,
 ): Promise<void> {
-  const values = [roundTableId, seat?.delegationId ?? participationId, kind];
-  const [row] = await queryPrepared<{ count: number; seconds: number }>(tx, "count_rate", COUNT, values);
-  if (row!.count <= rate) return;
-  refuseState(
+  const [counter] = await addCounts(tx, admission.roundTableId, kind, new Map([[actorOf(admission), 1]]));
+  if (counter!.count > rate) refuseRate(admission, kind, rate, counter!);
+}
+
+/** Counters that change in memory until `write`. */
+interface LockedRates {
+  /** Refuses if one more mutation would be above the rate. */
+  check(admission: Admission): void;
+  /** Checks and counts a mutation. Call it after all other checks, because nothing takes the count back. */
+  count(admission: Admission): void;
+  write(): Promise<void>;
+}
+
+/** Like `limitRate`, for requests at one round table that share a transaction. */
+export async function lockRates(
+  tx: EntityManager,
+  requests: readonly { readonly admission: Admission }[],
+  kind: keyof typeof KINDS,
+  rate: number,
+): Promise<LockedRates> {
+  const roundTableId = requests[0]?.admission.roundTableId;
+  const actorIds = [...new Set(requests.map(({ admission }) => actorOf(admission)))];
+  const rows = roundTableId ? await queryPrepared<Counter>(tx, "lock_rates", LOCK, [roundTableId, kind, actorIds]) : [];
+  const counters = new Map(rows.map((row) => [row.actor_id, row]));
+  const added = new Map<string, number>();
+  const addedBy = (admission: Admission): number => added.get(actorOf(admission)) ?? 0;
+  const check = (admission: Admission): void => {
+    const counter = counters.get(actorOf(admission))!;
+    if (counter.count + addedBy(admission) >= rate) refuseRate(admission, kind, rate, counter);
+  };
+  return {
+    check,
+    count(admission) {
+      check(admission);
+      added.set(actorOf(admission), addedBy(admission) + 1);
+    },
+    async write() {
+      if (added.size > 0) await addCounts(tx, roundTableId!, kind, added);
+    },
+  };
+}
+
+// In one order, so that two batches cannot block each other. The period of a new row is over, so locking begins none.
+const LOCK = `
+  INSERT INTO rate_counter AS c (round_table_id, kind, actor_id, count, ends_at)
+  SELECT $1::uuid, $2::text, id, 0, to_timestamp(0) FROM unnest($3::uuid[]) id ORDER BY id
+  ON CONFLICT (round_table_id, actor_id, kind) DO UPDATE SET count = c.count
+  RETURNING actor_id, CASE WHEN ends_at > now() THEN count ELSE 0 END AS count,
+    CASE WHEN ends_at > now() THEN ceil(extract(epoch FROM ends_at - now()))::int ELSE ${RATE_MINUTES} * 60 END AS seconds`;
+
+const ADD = `
+  INSERT INTO rate_counter AS c (round_table_id, kind, actor_id, count, ends_at)
+  SELECT $1, $2, key::uuid, value::int, now() + interval '${RATE_MINUTES} minutes' FROM json_each_text($3)
+  ON CONFLICT (round_table_id, actor_id, kind) DO UPDATE SET
+    count = excluded.count + CASE WHEN c.ends_at > now() THEN c.count ELSE 0 END,
+    ends_at = CASE WHEN c.ends_at > now() THEN c.ends_at ELSE excluded.ends_at END
+  RETURNING actor_id, count, ceil(extract(epoch FROM ends_at - now()))::int AS seconds`;
+
+function addCounts(
+  tx: EntityManager,
+  roundTableId: string,
+  kind: string,
+  byActor: ReadonlyMap<string, number>,
+): Promise<Counter[]> {
+  return queryPrepared<Counter>(tx, "count_rate", ADD, [
+    roundTableId,
+    kind,
+    JSON.stringify(Object.fromEntries(byActor)),
+  ]);
+}
+
+function actorOf({ seat, participationId }: Admission): string {
+  return seat?.delegationId ?? participationId;
+}
+
+function refuseRate({ seat }: Admission, kind: keyof typeof KINDS, rate: number, { seconds }: Counter): never {
+  return refuseState(
     "TOO_FREQUENT",
     "FULL",
-    `${seat ? "A delegation" : "A person"} can send ${rate} ${KINDS[kind]} in ${RATE_MINUTES} minutes. Try again in ${row!.seconds} seconds.`,
+    `${seat ? "A delegation" : "A person"} can send ${rate} ${KINDS[kind]} in ${RATE_MINUTES} minutes. Try again in ${seconds} seconds.`,
   );
 }

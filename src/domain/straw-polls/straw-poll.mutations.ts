@@ -1,4 +1,5 @@
-import { Resolver } from "type-graphql";
+import { Ctx, Resolver } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
 import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -65,8 +66,14 @@ export class StrawPollMutations {
     AnswerStrawPoll,
     "Answers for the viewer's delegation, and replaces its earlier answer. Everybody admitted sees it. The people of a member delegation with a seat may do this, except advisers.",
   )
-  async answerStrawPoll(@input(AnswerStrawPollInput) input: AnswerStrawPollInput, @currentViewer viewer: Viewer) {
-    return AnswerStrawPoll.success({ strawPoll: await this.polls.answer(viewer, input.strawPollId, input.option) });
+  async answerStrawPoll(
+    @input(AnswerStrawPollInput) input: AnswerStrawPollInput,
+    @currentViewer viewer: Viewer,
+    @Ctx() context: Context,
+  ) {
+    const strawPoll = await this.polls.answer(viewer, input.strawPollId, input.option);
+    context.shareLoaders(strawPoll);
+    return AnswerStrawPoll.success({ strawPoll });
   }
 
   @mutation(

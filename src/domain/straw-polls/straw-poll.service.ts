@@ -1,38 +1,34 @@
 import { isDeepStrictEqual } from "node:util";
 import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { QUOTAS, RATES } from "../quotas.rules.js";
-import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
+import { QUOTAS } from "../quotas.rules.js";
+import { refuseInput, refuseState, requireRoom } from "../refusals.js";
 import { RecommendationParagraph } from "../recommendation/paragraph.entity.js";
 import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { lockRoundTable, lockRow, requireChair, requireItemNotOver, requireOpen } from "../round-table/access.js";
-import { maySpeakForDelegation } from "../round-table/admission.policy.js";
+import { lockRow, requireChair, requireItemNotOver, requireOpen } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
-import { limitRate } from "../round-table/limit-rate.js";
+import { RoomQueue } from "../round-table/room-queue.js";
+import { prepareAnswers } from "./prepare-answers.js";
 import { isRespelling } from "./spelling.rules.js";
 import { copyTranslationsTo } from "../translation/stored-translations.js";
 import { StrawPoll, StrawPollAnswer } from "./straw-poll.entity.js";
 import {
-  StrawPollAnsweredEvent,
   StrawPollAnswerWithdrawnEvent,
   StrawPollClosedEvent,
   StrawPollCorrectedEvent,
   StrawPollDiscardedEvent,
   StrawPollOpenedEvent,
 } from "./straw-poll.events.js";
-import { strawPollById } from "./straw-poll.loaders.js";
 import type { CorrectStrawPollInput, OpenStrawPollInput, StrawPollParagraphInput } from "./straw-poll.inputs.js";
-import { optionsOf, type Words, wordsOf } from "./straw-poll.rules.js";
+import { type Words, wordsOf } from "./straw-poll.rules.js";
 
 const MAX_QUESTION_LENGTH = 300;
 const MAX_OPTIONS = 6;
@@ -40,7 +36,11 @@ const MAX_OPTION_LENGTH = 100;
 
 /** Opening and closing take the exclusive lock of the round table and answers the shared one, so no answer comes after the close. */
 export class StrawPollService {
-  constructor(private readonly transactions: Transactions) {}
+  private readonly answers: RoomQueue<number, StrawPoll>;
+
+  constructor(private readonly transactions: Transactions) {
+    this.answers = new RoomQueue(transactions, { subject: StrawPoll, prepare: prepareAnswers });
+  }
 
   /** Closes the straw poll that is open, because the screens show one. */
   open(viewer: Viewer, input: OpenStrawPollInput): Promise<StrawPoll> {
@@ -66,26 +66,7 @@ export class StrawPollService {
 
   /** Replaces the earlier answer of the delegation. Safe to repeat. */
   answer(viewer: Viewer, id: string, option: number): Promise<StrawPoll> {
-    const strawPollId = requireId(id);
-    return this.transactions.run(viewer, async (tx) => {
-      const seen = (await findIn(tx, strawPollById, strawPollId)) ?? refuse(new NotFound());
-      const { admission } = await lockRoundTable(tx, viewer, seen.roundTableId);
-      if (!maySpeakForDelegation(admission))
-        refuseViewer("DELEGATION_OFFICE", "A member delegation with a seat answers, but not through an adviser.");
-      const poll = (await findIn(tx, strawPollById, strawPollId))!;
-      const count = optionsOf(poll, Locale.EN).length;
-      if (option < 1 || option > count)
-        refuseInput("VALUE_OUT_OF_RANGE", "option", `Choose an option from 1 to ${count}.`);
-      const { delegationId } = admission.seat!;
-      const changed = await queryPrepared(tx, "answer_straw_poll", ANSWER, [strawPollId, delegationId, option]);
-      if (changed.length === 0) return poll; // also a retry after the close
-      if (poll.closedAt) refuseState("POLL_STATE", "CLOSED", "The straw poll is closed.", [poll]);
-      await limitRate(tx, admission, "strawPollAnswers", RATES.strawPollAnswers);
-
-      const payload = { strawPollId, agendaItemId: poll.agendaItemId, delegationId, option };
-      tx.publish(StrawPollAnsweredEvent, poll.roundTableId, payload);
-      return poll;
-    });
+    return this.answers.run(viewer, requireId(id), option);
   }
 
   /** Safe to repeat. */
@@ -178,10 +159,6 @@ async function respell(tx: Transaction, poll: StrawPoll, words: Words): Promise<
   tx.publish(StrawPollCorrectedEvent, roundTableId, payload);
   return tx.findOneByOrFail(StrawPoll, { id });
 }
-
-const ANSWER = `
-  INSERT INTO straw_poll_answer AS a (straw_poll_id, delegation_id, option) VALUES ($1, $2, $3)
-  ON CONFLICT (straw_poll_id, delegation_id) DO UPDATE SET option = $3 WHERE a.option <> $3 RETURNING 1`;
 
 /** Closes the open straw poll if it matches. The caller must have the exclusive lock of the round table. */
 export async function closeStrawPollOf(

@@ -27,6 +27,8 @@ type Batch<K, V> = (reader: Reader, keys: readonly K[]) => Promise<V[]>;
 /** DataLoaders by their batch function. The method `load` of the context restores their types. */
 export type Loaders = Map<unknown, DataLoader<never, unknown>>;
 
+const loadersByResult = new WeakMap<object, Loaders>();
+
 /** The GraphQL context. Each operation and each event of a subscription has its own. */
 export class Context {
   private snapshotReader: SnapshotReader | null = null;
@@ -111,7 +113,16 @@ export class Context {
    * mutations.
    */
   clearLoaders(): void {
-    this.loaders?.clear();
+    this.loaders = null; // others may still use them
+  }
+
+  /**
+   * Shares loaded rows with the other mutations of a batch, until the next mutation of this operation. `result` must be an
+   * object that only their transaction has returned, so that every shared read comes after its commit.
+   */
+  shareLoaders(result: object): void {
+    this.loaders = loadersByResult.get(result) ?? new Map();
+    loadersByResult.set(result, this.loaders);
   }
 
   /** Counts the rows that this operation loads. */

@@ -1,4 +1,5 @@
-import { Resolver } from "type-graphql";
+import { Ctx, Resolver } from "type-graphql";
+import type { Context } from "../../../../platform/graphql/context.js";
 import { InvalidInput, InvalidState } from "../../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../../identity/viewer.policy.js";
@@ -21,7 +22,13 @@ export class PositionMutations {
     TakePosition,
     "Supports or opposes an open amendment, in place of the delegation's earlier position. Everybody admitted sees it. Member delegations with a seat may do this, and staff for them.",
   )
-  async takePosition(@input(TakePositionInput) input: TakePositionInput, @currentViewer viewer: Viewer) {
-    return TakePosition.success({ amendment: await this.positions.take(viewer, input) });
+  async takePosition(
+    @input(TakePositionInput) input: TakePositionInput,
+    @currentViewer viewer: Viewer,
+    @Ctx() context: Context,
+  ) {
+    const amendment = await this.positions.take(viewer, input);
+    context.shareLoaders(amendment);
+    return TakePosition.success({ amendment });
   }
 }

@@ -1,4 +1,4 @@
-import type { Transactions } from "../../../../event-log/transactions.js";
+import type { Transaction, Transactions } from "../../../../event-log/transactions.js";
 import { queryPrepared } from "../../../../platform/database/prepared-statements.js";
 import { NotFound } from "../../../../platform/graphql/domain-errors.js";
 import { requireId } from "../../../../platform/graphql/input.js";
@@ -7,49 +7,90 @@ import { refuse } from "../../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../../identity/viewer.policy.js";
 import { RATES } from "../../../quotas.rules.js";
 import { refuseState } from "../../../refusals.js";
-import { lockRoundTable, requireNotOver } from "../../../round-table/access.js";
-import { requireActingDelegation } from "../../../round-table/acting-delegation.js";
-import { limitRate } from "../../../round-table/limit-rate.js";
-import type { Amendment } from "../amendment.entity.js";
+import { requireNotOver } from "../../../round-table/access.js";
+import { readSeatedMembers, requireActingAmong } from "../../../round-table/acting-delegation.js";
+import { lockRates } from "../../../round-table/limit-rate.js";
+import { type Recorder, type RoomBatch, RoomQueue } from "../../../round-table/room-queue.js";
+import { Amendment } from "../amendment.entity.js";
 import { shownAmendmentById } from "../amendment.loaders.js";
 import { isWithdrawable } from "../amendment.rules.js";
+import { lockPositions, type NewPosition } from "./lock-positions.js";
+import type { Stance } from "./position.enums.js";
 import { PositionTakenEvent } from "./position.events.js";
 import type { TakePositionInput } from "./position.inputs.js";
-import { readSharedWordings, requireWording, writePosition } from "./stored-positions.js";
+import { readSharedWordings, requireWording } from "./stored-positions.js";
 
-const LOCK_TEXT = "SELECT FROM recommendation WHERE id = $1 FOR SHARE";
+interface SentPosition {
+  readonly onBehalfOfId: string | null;
+  readonly stance: Stance | null;
+  readonly wordingHash: string | null;
+}
 
 /** Positions take the shared lock of the round table and an agreement the exclusive one, so it sees every opposition before it. */
 export class PositionService {
-  constructor(private readonly transactions: Transactions) {}
+  private readonly queue: RoomQueue<SentPosition, Amendment>;
+
+  constructor(transactions: Transactions) {
+    this.queue = new RoomQueue(transactions, { subject: Amendment, prepare: preparePositions });
+  }
 
   /** Replaces the earlier position of the delegation. Safe to repeat. */
   take(viewer: Viewer, input: TakePositionInput): Promise<Amendment> {
-    const id = requireId(input.amendmentId);
-    const onBehalfOfId = input.onBehalfOfId == null ? null : requireId(input.onBehalfOfId);
-    const stance = input.stance ?? null;
-    return this.transactions.run(viewer, async (tx) => {
-      const seen = (await findIn(tx, shownAmendmentById, id)) ?? refuse(new NotFound());
-      const { roundTable, admission } = await lockRoundTable(tx, viewer, seen.roundTableId);
-      const acting = await requireActingDelegation(tx, admission, onBehalfOfId, "take a position");
-      // Waits for a proposal or withdrawal of the same change, which copies the opposition.
-      await queryPrepared(tx, "share_recommendation", LOCK_TEXT, [seen.recommendationId]);
-      const amendment = (await findIn(tx, shownAmendmentById, id)) ?? refuse(new NotFound());
-      const wordings = await readSharedWordings(tx, id);
-      requireWording(wordings, amendment, input.wordingHash);
-      await limitRate(tx, admission, "positions", RATES.positions);
-      if (!(await writePosition(tx, wordings, acting, stance))) return amendment; // also a retry after the decision
-      requireNotOver(roundTable);
-      if (!isWithdrawable(amendment.state))
-        refuseState("AMENDMENT_STATE", amendment, `The amendment is ${amendment.state}, and takes no more positions.`);
-      tx.publish(PositionTakenEvent, roundTable.id, {
-        recommendationId: amendment.recommendationId,
-        amendmentIds: wordings.map(({ amendmentId }) => amendmentId),
-        delegationId: acting.delegationId,
-        stance,
-        isNotedByStaff: acting.isByStaff,
-      });
-      return amendment;
+    return this.queue.run(viewer, requireId(input.amendmentId), {
+      onBehalfOfId: input.onBehalfOfId == null ? null : requireId(input.onBehalfOfId),
+      stance: input.stance ?? null,
+      wordingHash: input.wordingHash ?? null,
     });
   }
+}
+
+const LOCK_TEXT =
+  "SELECT FROM recommendation WHERE id = (SELECT recommendation_id FROM amendment WHERE id = $1) FOR SHARE";
+
+async function preparePositions(
+  tx: Transaction,
+  { subjectId: id, roundTable, requests }: RoomBatch<SentPosition>,
+): Promise<Recorder<SentPosition, Amendment>> {
+  // Waits for a proposal or withdrawal of the same change, which copies the opposition.
+  await queryPrepared(tx, "share_amended_text", LOCK_TEXT, [id]);
+  const amendment = (await findIn(tx, shownAmendmentById, id)) ?? refuse(new NotFound());
+  const wordings = await readSharedWordings(tx, id);
+  const namedIds = requests.flatMap(({ item }) => item.onBehalfOfId ?? []);
+  const ownIds = requests.flatMap(({ admission }) => admission.seat?.delegationId ?? []);
+  const seatedIds = await readSeatedMembers(tx, roundTable.id, namedIds);
+  const positions = await lockPositions(tx, wordings, [...ownIds, ...seatedIds]);
+  const rates = await lockRates(tx, requests, "positions", RATES.positions);
+  const taken: (NewPosition & { by: string })[] = [];
+  return {
+    decide({ accountId, admission, item: { onBehalfOfId, stance, wordingHash } }) {
+      const { delegationId, isByStaff } = requireActingAmong(seatedIds, admission, onBehalfOfId, "take a position");
+      requireWording(wordings, amendment, wordingHash);
+      rates.check(admission);
+      const position = { delegationId, stance, isNotedByStaff: isByStaff };
+      // A retry succeeds also after the decision.
+      if (!positions.has(position)) {
+        requireNotOver(roundTable);
+        if (!isWithdrawable(amendment.state))
+          refuseState(
+            "AMENDMENT_STATE",
+            amendment,
+            `The amendment is ${amendment.state}, and takes no more positions.`,
+          );
+        positions.set(position);
+        taken.push({ ...position, by: accountId });
+      }
+      rates.count(admission);
+      return amendment;
+    },
+    async write() {
+      await rates.write();
+      await positions.write();
+      const { recommendationId } = amendment;
+      const amendmentIds = wordings.map(({ amendmentId }) => amendmentId);
+      // Queries list positions of the same moment in this order, and a screen that follows the events must agree.
+      taken.sort((a, b) => a.delegationId.localeCompare(b.delegationId));
+      for (const { by, ...position } of taken)
+        tx.publish(PositionTakenEvent, roundTable.id, { recommendationId, amendmentIds, ...position }, { by });
+    },
+  };
 }

@@ -42,31 +42,22 @@ export async function readPositions(tx: EntityManager, wordings: readonly Wordin
   return positionsOn(wordings, await tx.findBy(AmendmentPosition, { amendmentId }));
 }
 
-/** Stores the position of a delegation on all these wordings; null deletes it. Returns whether that changed anything. */
+/** Stores the position of a delegation on all these wordings. */
 export async function writePosition(
   tx: EntityManager,
   wordings: readonly Wording[],
   { delegationId, isByStaff }: ActingDelegation,
-  stance: Stance | null,
-): Promise<boolean> {
+  stance: Stance,
+): Promise<void> {
   const keys = [wordings.map((one) => one.amendmentId), wordings.map((one) => one.wordingHash), delegationId];
-  const changed = await (stance === null
-    ? queryPrepared(tx, "delete_position", DELETE, keys)
-    : queryPrepared(tx, "write_position", WRITE, [...keys, stance, isByStaff]));
-  return changed.length > 0;
+  await queryPrepared(tx, "write_position", WRITE, [...keys, stance, isByStaff]);
 }
 
 const WRITE = `
   INSERT INTO amendment_position AS p (amendment_id, wording_hash, delegation_id, stance, is_noted_by_staff, taken_at)
   SELECT w.id, w.hash, $3, $4, $5, statement_timestamp() FROM unnest($1::uuid[], $2::text[]) AS w(id, hash)
   ON CONFLICT (amendment_id, wording_hash, delegation_id)
-  DO UPDATE SET stance = $4, is_noted_by_staff = $5, taken_at = excluded.taken_at WHERE p.stance <> $4 RETURNING 1`;
-
-const DELETE = `
-  WITH deleted AS (
-    DELETE FROM amendment_position WHERE amendment_id = ANY($1) AND delegation_id = $3
-      AND (amendment_id, wording_hash) IN (SELECT * FROM unnest($1::uuid[], $2::text[])) RETURNING 1)
-  SELECT FROM deleted`;
+  DO UPDATE SET stance = $4, is_noted_by_staff = $5, taken_at = excluded.taken_at WHERE p.stance <> $4`;
 
 /**
  * Lets the proposer support a new amendment, which inherits the opposition to the same change, also from withdrawn and rejected ones.

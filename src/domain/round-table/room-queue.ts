@@ -1,0 +1,158 @@
+import type { EntityManager } from "typeorm";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { LOCKING_BATCHES } from "../../platform/database/connection-shares.js";
+import { isTemporary } from "../../platform/database/errors.js";
+import { anyOf, KEEP_PLANS, queryPrepared } from "../../platform/database/prepared-statements.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
+import { refuse, Refusal } from "../../platform/kernel/refusal.js";
+import { type Claiming, runEachOnce } from "../identity/key-claim.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { acquireRoundTableLock, type RoundTableAccess } from "./access.js";
+import { type Admission, type AdmissionRow, admissionsOf, toAdmission } from "./admission.policy.js";
+import type { RoundTableState } from "./round-table.entity.js";
+
+/** What a whole room does with one subject at the same moment, for example answering a poll. */
+export interface RoomAction<Item, Result> {
+  readonly subject: new () => { readonly id: string; readonly roundTableId: string };
+  /** How long requests wait for each other. Without it, a single request does not wait. */
+  readonly delayMilliseconds?: number;
+  /** Locks and reads what the requests need. It runs again if the transaction is repeated. */
+  readonly prepare: (tx: Transaction, batch: RoomBatch<Item>) => Promise<Recorder<Item, Result>>;
+}
+
+/** The requests of admitted people, in the order of their arrival. The round table has its shared lock. */
+export interface RoomBatch<Item> {
+  readonly subjectId: string;
+  readonly roundTable: Pick<RoundTableAccess["roundTable"], "id" | "state" | "isConferenceClosed">;
+  readonly requests: readonly RoomRequest<Item>[];
+}
+
+export interface RoomRequest<Item> {
+  /** The transaction runs for no account, so an event names its actor with `by`. */
+  readonly accountId: string;
+  readonly admission: Admission;
+  readonly item: Item;
+}
+
+export interface Recorder<Item, Result> {
+  /**
+   * Decides a request in memory, and must see what the earlier ones have changed. A `Refusal` rolls nothing back, so it
+   * must come before the first change or event.
+   */
+  readonly decide: (request: RoomRequest<Item>) => Result;
+  /** Stores the changes of all requests. It is not called if all were refused. */
+  readonly write: () => Promise<void>;
+}
+
+interface Queued<Item> extends Claiming {
+  readonly accountId: string;
+  readonly item: Item;
+}
+
+/**
+ * Records the requests about one subject that arrive together in one transaction, with a fixed number of statements. Each has
+ * its own outcome and idempotency key, as if they had come in turn. A batch that waits for a lock holds up no other subject.
+ */
+export class RoomQueue<Item, Result> {
+  private readonly queue: BatchQueue<Queued<Item>, Result>;
+
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly action: RoomAction<Item, Result>,
+  ) {
+    this.queue = new BatchQueue((subjectId, queued) => this.runBatch(subjectId, queued), {
+      ...LOCKING_BATCHES,
+      delayMilliseconds: action.delayMilliseconds ?? 0,
+    });
+  }
+
+  /** Returns after the commit. Throws `NotFound` if there is no such subject, or if the viewer is not admitted. */
+  run({ accountId, keyClaim }: Viewer, subjectId: string, item: Item): Promise<Result> {
+    return this.queue.run(subjectId, { accountId, keyClaim, item });
+  }
+
+  /** If the transaction fails, as it does for an event of a closed audit trail, each request is tried alone. */
+  private async runBatch(subjectId: string, queued: readonly Queued<Item>[]): Promise<Outcome<Result>[]> {
+    try {
+      // A room can have many subjects, such as amendments, so its batches wait in its line like single requests.
+      return await this.transactions.run(
+        null,
+        (tx) => runEachOnce(tx, queued, (fresh) => this.record(tx, subjectId, fresh)),
+        "request",
+      );
+    } catch (error) {
+      // After a fault such as a lost connection, it is unknown whether the batch was committed.
+      if (queued.length === 1 || isTemporary(error)) return queued.map(() => ({ error }));
+    }
+    const outcomes: Outcome<Result>[] = [];
+    for (const request of queued) outcomes.push(...(await this.runBatch(subjectId, [request])));
+    return outcomes;
+  }
+
+  private async record(
+    tx: Transaction,
+    subjectId: string,
+    queued: readonly Queued<Item>[],
+  ): Promise<Outcome<Result>[]> {
+    const accountIds = queued.map(({ accountId }) => accountId);
+    const rows = await lockForAdmitted(tx, this.action.subject, subjectId, accountIds);
+    if (!rows[0]) return queued.map(() => outcomeOf(() => refuse(new NotFound())));
+    const { round_table_id: id, state, is_conference_closed: isConferenceClosed } = rows[0];
+    const admissions = new Map(rows.map((row) => [row.account_id, toAdmission(row)]));
+    const requests = queued.map(({ accountId, item }) => {
+      const admission = admissions.get(accountId);
+      return admission ? { accountId, admission, item } : null;
+    });
+    const { decide, write } = await this.action.prepare(tx, {
+      subjectId,
+      roundTable: { id, state, isConferenceClosed },
+      requests: requests.filter((request) => request !== null),
+    });
+    const outcomes = requests.map((request) => outcomeOf(() => decide(request ?? refuse(new NotFound()))));
+    if (outcomes.some((outcome) => "value" in outcome)) await write();
+    return outcomes;
+  }
+}
+
+function outcomeOf<Result>(decide: () => Result): Outcome<Result> {
+  try {
+    return { value: decide() };
+  } catch (error) {
+    if (error instanceof Refusal) return { error };
+    throw error;
+  }
+}
+
+interface AdmittedRow extends AdmissionRow {
+  account_id: string;
+  state: RoundTableState;
+  is_conference_closed: boolean;
+}
+
+const ADMITTED = `
+  SELECT a.*, t.state, (SELECT state = 'CLOSED' FROM conference WHERE id = t.conference_id) AS is_conference_closed
+  FROM (${admissionsOf("p.account_id = ANY($2::uuid[]) AND t.id = $1")}) a
+  JOIN round_table t ON t.id = a.round_table_id`;
+
+/** Locks the round table of the subject, unless none of the accounts is admitted. Returns those that are admitted then. */
+async function lockForAdmitted(
+  tx: EntityManager,
+  subject: new () => object,
+  subjectId: string,
+  accountIds: readonly string[],
+): Promise<AdmittedRow[]> {
+  const { tableName } = tx.connection.getMetadata(subject);
+  const admitted = admissionsOf(
+    `p.account_id = ${anyOf("$2")} AND t.id = (SELECT round_table_id FROM ${tableName} WHERE id = $1)`,
+  );
+  const [found] = await queryPrepared<{ id: string }>(
+    tx,
+    `round_table_of_${tableName}`,
+    `SELECT round_table_id AS id, ${KEEP_PLANS} FROM (${admitted} LIMIT 1) a`,
+    [subjectId, accountIds],
+  );
+  if (!found) return [];
+  await acquireRoundTableLock(tx, found.id, "share");
+  return queryPrepared<AdmittedRow>(tx, "admitted_accounts", ADMITTED, [found.id, accountIds]);
+}

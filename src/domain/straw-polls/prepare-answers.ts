@@ -1,0 +1,62 @@
+import type { Transaction } from "../../event-log/transactions.js";
+import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
+import { RATES } from "../quotas.rules.js";
+import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
+import { maySpeakForDelegation } from "../round-table/admission.policy.js";
+import { lockRates } from "../round-table/limit-rate.js";
+import type { Recorder, RoomBatch } from "../round-table/room-queue.js";
+import type { StrawPoll } from "./straw-poll.entity.js";
+import { StrawPollAnsweredEvent } from "./straw-poll.events.js";
+import { strawPollById } from "./straw-poll.loaders.js";
+import { optionsOf } from "./straw-poll.rules.js";
+
+/** Prepares a batch of answers to a straw poll. An item is the number of an option. */
+export async function prepareAnswers(
+  tx: Transaction,
+  { subjectId: strawPollId, requests }: RoomBatch<number>,
+): Promise<Recorder<number, StrawPoll>> {
+  const poll = (await findIn(tx, strawPollById, strawPollId))!;
+  const count = optionsOf(poll, Locale.EN).length;
+  // The lock on a delegation's counter also keeps other nodes from changing its answer, so it comes before the read.
+  const rates = await lockRates(tx, requests, "strawPollAnswers", RATES.strawPollAnswers);
+  const rows = await queryPrepared<{ delegation_id: string; option: number }>(tx, "read_straw_poll_answers", READ, [
+    strawPollId,
+    requests.flatMap(({ admission }) => admission.seat?.delegationId ?? []),
+  ]);
+  const stored = new Map(rows.map((row) => [row.delegation_id, row.option]));
+  const changed = new Map<string, number>();
+  return {
+    decide({ accountId, admission, item: option }) {
+      if (!maySpeakForDelegation(admission))
+        refuseViewer("DELEGATION_OFFICE", "A member delegation with a seat answers, but not through an adviser.");
+      if (option < 1 || option > count)
+        refuseInput("VALUE_OUT_OF_RANGE", "option", `Choose an option from 1 to ${count}.`);
+      const { delegationId } = admission.seat!;
+      if (option === (changed.get(delegationId) ?? stored.get(delegationId))) return poll; // also a retry after the close
+      if (poll.closedAt) refuseState("POLL_STATE", "CLOSED", "The straw poll is closed.", [poll]);
+      rates.count(admission);
+
+      changed.set(delegationId, option);
+      const payload = { strawPollId, agendaItemId: poll.agendaItemId, delegationId, option };
+      tx.publish(StrawPollAnsweredEvent, poll.roundTableId, payload, { by: accountId });
+      return poll;
+    },
+    async write() {
+      if (changed.size === 0) return;
+      await rates.write();
+      await queryPrepared(tx, "write_straw_poll_answers", WRITE, [
+        strawPollId,
+        [...changed.keys()],
+        [...changed.values()],
+      ]);
+    },
+  };
+}
+
+const READ = "SELECT delegation_id, option FROM straw_poll_answer WHERE straw_poll_id = $1 AND delegation_id = ANY($2)";
+
+const WRITE = `
+  INSERT INTO straw_poll_answer (straw_poll_id, delegation_id, option) SELECT $1, * FROM unnest($2::uuid[], $3::int[])
+  ON CONFLICT (straw_poll_id, delegation_id) DO UPDATE SET option = excluded.option`;
