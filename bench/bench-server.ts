@@ -1,3 +1,5 @@
+import { writeFileSync } from "node:fs";
+import { Session } from "node:inspector/promises";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { type BenchEvent, FIRST_SEQ, makeEvent } from "./events.js";
 import { childOptions } from "./settings.js";
@@ -30,22 +32,47 @@ export function serve<O>(start: (options: O) => Promise<BenchServer>): void {
   );
 }
 
+/** Tells the runner that a process other than a server has started. It ends with the runner. */
+export function reportReady(port = 0): void {
+  process.on("disconnect", () => process.exit(0));
+  send({ ready: true, port });
+}
+
 function handleCommands(server: BenchServer): void {
   let seq = FIRST_SEQ;
+  const inspector = new Session();
   const execute = async (command: ServerCommand): Promise<unknown> => {
     if (command.do === "usage") return usage(command.gc);
+    if (command.do === "startProfile") return startProfile(inspector);
+    if (command.do === "saveProfile") return saveProfile(inspector, command.file);
     if (command.do === "close") return (await server.close?.()) ?? null;
     const calledAt = process.hrtime.bigint();
     const events = Array.from({ length: command.count }, () => makeEvent(seq++, command.text));
     const at = events.length > 0 ? await server.emit?.(events) : calledAt;
     return { at: String(at ?? calledAt) } satisfies Emitted;
   };
-  process.on("message", ({ id, command }: CommandMessage<ServerCommand>) => {
+  answerCommands(execute);
+}
+
+/** Sends the runner the result of each of its commands. */
+export function answerCommands<Command>(execute: (command: Command) => Promise<unknown>): void {
+  process.on("message", ({ id, command }: CommandMessage<Command>) => {
     execute(command).then(
       (result) => send({ id, result }),
       (error: unknown) => send({ id, error: messageOf(error) }),
     );
   });
+}
+
+async function startProfile(inspector: Session): Promise<void> {
+  inspector.connect();
+  await inspector.post("Profiler.enable");
+  await inspector.post("Profiler.start");
+}
+
+async function saveProfile(inspector: Session, file: string): Promise<void> {
+  writeFileSync(file, JSON.stringify((await inspector.post("Profiler.stop")).profile));
+  inspector.disconnect();
 }
 
 /** Collects garbage twice if `gc` is set, because finalizers of the first pass release memory for the second. */

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { Agent, type IncomingMessage, request } from "node:http";
 import type { Socket } from "node:net";
@@ -8,6 +9,8 @@ import { webRequest } from "./operations.js";
 
 /** As in the web app. */
 const PING_MS = 5_000;
+/** Shorter than the server's limit, so that no request is sent on a connection that it is closing. */
+const IDLE_MS = 55_000;
 
 /** A phone or screen with the web app: its own HTTP connections and one WebSocket. It sends the web app's documents. */
 export class Device {
@@ -15,7 +18,7 @@ export class Device {
   onEvent: (message: string) => void = () => undefined;
   /** Why a subscription has failed; null if none has. */
   failure: string | null = null;
-  private readonly agent = new Agent({ keepAlive: true, maxSockets: 6 });
+  private readonly agent = new Agent({ keepAlive: true, maxSockets: 6, timeout: IDLE_MS });
   private socket: WebSocket | undefined;
   private pingTimer: NodeJS.Timeout | undefined;
   private readonly connections = new Set<Socket>();
@@ -23,9 +26,12 @@ export class Device {
   private readonly listeners = new Map<string, (message: string) => void>();
 
   constructor(
-    private readonly port: number,
-    private readonly token: string,
+    readonly port: number,
+    /** Empty before the sign-in. */
+    public token: string,
     readonly locale = "EN",
+    /** The checkout whose documents it sends; by default this one. */
+    private readonly root?: string,
   ) {}
 
   /** All that the server has sent to this device, with the headers of HTTP and WebSocket. */
@@ -33,14 +39,27 @@ export class Device {
     return [...this.connections].reduce((sum, { bytesRead }) => sum + bytesRead, 0);
   }
 
+  async signIn(accessCode: string): Promise<void> {
+    this.token = (await this.send<{ accessToken: string }>("WebSignIn", { input: { accessCode } })).accessToken;
+  }
+
+  /** Sends a mutation with a new idempotency key. */
+  mutate<Result>(name: string, input: object): Promise<Result> {
+    return this.send(name, { input: { idempotencyKey: randomUUID(), ...input }, locale: this.locale });
+  }
+
   /** Sends an operation and returns its only root field. Throws after errors, and if a mutation is refused. */
-  async send<Result>(name: string, variables: object): Promise<Result> {
-    const { query, operationName } = webRequest(name, variables);
+  send<Result>(name: string, variables: object): Promise<Result> {
+    return this.request(webRequest(name, variables, this.token, this.root).query, variables, name);
+  }
+
+  /** The same with any document. */
+  async request<Result>(query: string, variables: object, operationName?: string): Promise<Result> {
     const headers = {
       accept: "application/graphql-response+json, application/json",
       "accept-encoding": "gzip, deflate, br",
       "content-type": "application/json",
-      authorization: `Bearer ${this.token}`,
+      ...(this.token && { authorization: `Bearer ${this.token}` }),
     };
     const sent = request(`http://127.0.0.1:${this.port}/graphql`, { method: "POST", agent: this.agent, headers });
     const [response] = (await once(sent.end(JSON.stringify({ query, operationName, variables })), "response")) as [
@@ -52,7 +71,7 @@ export class Device {
     const { data, errors } = JSON.parse(text) as { data?: Record<string, { __typename: string }>; errors?: unknown };
     const [result] = Object.values(data ?? {});
     if (errors || !result || ("input" in variables && !result.__typename.endsWith("Success")))
-      throw new Error(`${name}: ${text.slice(0, 300)}`);
+      throw new Error(`${operationName ?? query}: ${text.slice(0, 300)}`);
     return result as Result;
   }
 
@@ -78,7 +97,7 @@ export class Device {
 
   /** Returns a function that ends the subscription. */
   subscribe(name: string, variables: object, onMessage?: (message: string) => void): () => void {
-    const { query, operationName } = webRequest(name, variables);
+    const { query, operationName } = webRequest(name, variables, this.token, this.root);
     return this.start({ query, operationName, variables }, onMessage);
   }
 

@@ -8,6 +8,8 @@ export type ServerCommand =
   /** Sends `count` events in one tick. `text` is the number of characters in each; the default is a small event. */
   | { readonly do: "emit"; readonly count: number; readonly text?: number }
   | { readonly do: "usage"; readonly gc: boolean }
+  | { readonly do: "startProfile" }
+  | { readonly do: "saveProfile"; readonly file: string }
   /** Removes everything that the server created outside of its process, because it will be stopped. */
   | { readonly do: "close" };
 

@@ -4,12 +4,11 @@ import { concatAST, type DocumentNode, type FieldNode, Kind, parse, print, separ
 import { packageRoot } from "../src/platform/package-root.js";
 import type { GraphqlRequest } from "./messages.js";
 
-const folder = join(packageRoot(), "schema", "operations");
-const read = (...path: string[]): DocumentNode => parse(readFileSync(join(folder, ...path), "utf8"));
+const read = (...path: string[]): DocumentNode => parse(readFileSync(join(...path), "utf8"));
 const textsOf = (document: DocumentNode): Map<string, string> =>
   new Map(Object.entries(separateOperations(document)).map(([name, operation]) => [name, print(operation)]));
-const contract = textsOf(read("contract.graphql"));
-const web = textsOf(withTypenames(concatAST(readdirSync(join(folder, "web")).map((file) => read("web", file)))));
+const contract = textsOf(read(packageRoot(), "schema/operations/contract.graphql"));
+const webByRoot = new Map<string, Map<string, string>>();
 
 /** Returns a request with an operation of the contract and the fragments that it needs, as clients send it. */
 export function contractRequest(name: string, variables: object, token?: string): GraphqlRequest {
@@ -17,8 +16,17 @@ export function contractRequest(name: string, variables: object, token?: string)
 }
 
 /** Returns the same with an operation of the web app, which also selects `__typename` of each object. */
-export function webRequest(name: string, variables: object, token?: string): GraphqlRequest {
-  return requestOf(web, name, variables, token);
+export function webRequest(name: string, variables: object, token?: string, root = packageRoot()): GraphqlRequest {
+  return requestOf(webOperations(root), name, variables, token);
+}
+
+/** Returns the operations of the web app in a checkout, by name. */
+export function webOperations(root: string): ReadonlyMap<string, string> {
+  if (!webByRoot.has(root)) {
+    const folder = join(root, "schema/operations/web");
+    webByRoot.set(root, textsOf(withTypenames(concatAST(readdirSync(folder).map((file) => read(folder, file))))));
+  }
+  return webByRoot.get(root)!;
 }
 
 function withTypenames(document: DocumentNode): DocumentNode {

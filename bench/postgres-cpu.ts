@@ -51,6 +51,7 @@ export function postgresCpuBetween(before: CpuByBackend | null, after: CpuByBack
   return [...after].reduce((sum, [pid, cpu]) => sum + cpu - (before.get(pid) ?? 0), 0);
 }
 
-function nanoseconds(pid: number): number {
+/** Returns the CPU time of the main thread of a process. Throws on other systems than Linux. */
+export function nanoseconds(pid: number): number {
   return Number(readFileSync(`/proc/${pid}/schedstat`, "utf8").split(" ", 1)[0]);
 }

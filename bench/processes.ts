@@ -44,10 +44,10 @@ export class Child {
     );
   }
 
-  /** Starts a file of dist/bench/ and waits until it is ready. */
-  static async start(file: string, options: object = {}): Promise<Child> {
+  /** Starts a file of dist/bench/ in `root` and waits until it is ready. */
+  static async start(file: string, options: object = {}, root = packageRoot()): Promise<Child> {
     const child = new Child(
-      fork(join(packageRoot(), "dist", "bench", file), {
+      fork(join(root, "dist", "bench", file), {
         execArgv: ["--enable-source-maps", "--expose-gc"],
         env: childEnvironment(options),
         stdio: ["ignore", "pipe", "pipe", "ipc"],
@@ -60,6 +60,10 @@ export class Child {
       await child.stop();
       throw error;
     }
+  }
+
+  get pid(): number {
+    return this.process.pid!;
   }
 
   /** Sends a command and returns its result. */
@@ -124,8 +128,13 @@ export class Child {
 }
 
 /** Runs `work` with a child process and stops it afterwards. */
-export async function withChild<T>(file: string, options: object, work: (child: Child) => Promise<T>): Promise<T> {
-  const child = await Child.start(file, options);
+export async function withChild<T>(
+  file: string,
+  options: object,
+  work: (child: Child) => Promise<T>,
+  root = packageRoot(),
+): Promise<T> {
+  const child = await Child.start(file, options, root);
   try {
     return await work(child);
   } finally {

@@ -1,5 +1,7 @@
 import "reflect-metadata";
 import { parseArgs } from "node:util";
+import { buildCommit } from "./builds.js";
+import { conference, PART_NAMES } from "./conference/conference.js";
 import { listenForInterrupts } from "./interrupt.js";
 import { checkOpenFiles, loadAverage, machineFacts } from "./machine.js";
 import { installPackages } from "./packages.js";
@@ -28,6 +30,7 @@ import type { Settings } from "./settings.js";
 
 /** All scenarios, in the order in which they run. */
 const SCENARIOS: readonly Scenario[] = [
+  conference,
   fanOut,
   latency,
   memory,
@@ -54,6 +57,7 @@ const SCENARIOS: readonly Scenario[] = [
 
 const USAGE = `Usage: npm run bench -- <scenario or group> [options]
 
+  conference  ${conference.description}
   live        ${describeGroup("live")}
   requests    ${describeGroup("requests")}
   arrivals    ${describeGroup("arrivals")}
@@ -68,7 +72,12 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   --rounds N        how often each server is measured (the default depends on the scenario)
   --servers A,B     measures only these: raw, corked, stock, mercurius, rotunda, apollo, separate, bare
   --megabytes N     stalled: how much data is sent while one client does not read (default 100)
-  --no-write        does not change bench/results
+  --against COMMIT  conference, plenary-vote, comments: also builds and measures this commit, and gives the ratios
+  --parts A,B       conference: only these of ${PART_NAMES.join(", ")}
+  --delays A,B      conference: milliseconds each way to PostgreSQL, such as 0,2
+  --nodes A,B       conference: numbers of nodes, such as 1,2
+  --profile FOLDER  conference: writes a CPU profile of each part and node, except those of --against
+  --no-write        changes neither bench/results nor the documentation. The four options above imply it
   --help            prints this text
 
 Set BENCH_POSTGRES_URL to a PostgreSQL server on which the benchmarks may create and drop databases. The default is
@@ -79,6 +88,11 @@ const options = {
   rounds: { type: "string" },
   servers: { type: "string" },
   megabytes: { type: "string" },
+  against: { type: "string" },
+  parts: { type: "string" },
+  delays: { type: "string" },
+  nodes: { type: "string" },
+  profile: { type: "string" },
   "no-write": { type: "boolean", default: false },
   help: { type: "boolean", default: false },
 } as const;
@@ -89,10 +103,10 @@ function describeGroup(group: Scenario["group"]): string {
     .join("\n              ");
 }
 
-function readNumber(option: string, value: string | undefined): number | null {
+function readNumber(option: string, value: string | undefined, least = 1): number | null {
   if (value === undefined) return null;
   const number = Number(value);
-  if (!Number.isInteger(number) || number < 1) throw new Error(`--${option} must be a whole number from 1.`);
+  if (!Number.isInteger(number) || number < least) throw new Error(`--${option} must be a whole number from ${least}.`);
   return number;
 }
 
@@ -112,13 +126,19 @@ async function main(): Promise<number> {
     rounds: readNumber("rounds", values.rounds),
     servers: values.servers?.split(",").map((name) => name.trim()) ?? null,
     megabytes: readNumber("megabytes", values.megabytes),
+    parts: values.parts?.split(",") ?? null,
+    delays: values.delays?.split(",").map((value) => readNumber("delays", value, 0)!) ?? null,
+    nodes: values.nodes?.split(",").map((value) => readNumber("nodes", value)!) ?? null,
+    profile: values.profile ?? null,
+    against: values.against === undefined ? null : buildCommit(values.against),
   };
+  const isComplete = !(values.short || values.parts || values.delays || values.nodes || values.profile);
   checkOpenFiles();
   installPackages();
   let failures = 0;
   const runRemaining = async (): Promise<void> => {
     for (let scenario = scenarios.shift(); scenario; scenario = scenarios.shift()) {
-      const errors = await runScenario(scenario, settings, !values.short && !values["no-write"]);
+      const errors = await runScenario(scenario, settings, isComplete && !values["no-write"]);
       failures += errors;
     }
   };

@@ -1,3 +1,5 @@
+import type { Build } from "./builds.js";
+
 /** The command-line options. `npm run bench -- --help` explains them. */
 export interface Settings {
   readonly short: boolean;
@@ -6,6 +8,14 @@ export interface Settings {
   /** Null: all servers of the scenario. */
   readonly servers: readonly string[] | null;
   readonly megabytes: number | null;
+  /** Another commit, which is measured in the same run. */
+  readonly against: Build | null;
+  /** These three choose what `conference` measures. Null: its own choice. */
+  readonly parts: readonly string[] | null;
+  readonly delays: readonly number[] | null;
+  readonly nodes: readonly number[] | null;
+  /** The folder for CPU profiles. */
+  readonly profile: string | null;
 }
 
 /** Returns the URL of a PostgreSQL server on which the benchmarks may create and drop databases. */

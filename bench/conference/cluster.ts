@@ -1,0 +1,150 @@
+import { mkdirSync } from "node:fs";
+import { resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import pg from "pg";
+import { withDatabaseOf } from "../build-database.js";
+import type { Build } from "../builds.js";
+import { Device } from "../device.js";
+import type { Usage } from "../messages.js";
+import { nanoseconds, PostgresCpu } from "../postgres-cpu.js";
+import { Child } from "../processes.js";
+import { LOCALES } from "../scenarios/sitting-room.js";
+import { sum } from "../statistics.js";
+import type { ProxyOptions, RoundTrips } from "./database-proxy.js";
+import { conferenceFilesOf, seatingsOf } from "./files.js";
+import type { Plan } from "./plan.js";
+
+export interface ClusterOptions {
+  readonly build: Build;
+  readonly plan: Plan;
+  /** Milliseconds each way to PostgreSQL. */
+  readonly delay: number;
+  readonly nodes: number;
+  /** The folder for CPU profiles. */
+  readonly profile: string | null;
+}
+
+/** Times are in seconds. `mainThread` and `rssMiB` are those of the node that has most. */
+export type Cost = Record<"seconds" | "cpu" | "server" | "postgres" | "mainThread" | "rssMiB" | "roundTrips", number>;
+
+/** The nodes of one build, with a new database behind the proxy. */
+export class Cluster {
+  readonly devices: Device[] = [];
+
+  private constructor(
+    readonly options: ClusterOptions,
+    private readonly nodes: readonly Child[],
+    private readonly proxy: Child,
+    private readonly databaseUrl: string,
+  ) {}
+
+  static run(options: ClusterOptions, work: (cluster: Cluster) => Promise<void>): Promise<void> {
+    const { build, plan, delay } = options;
+    return withDatabaseOf(build, conferenceFilesOf(seatingsOf(plan)), async ({ databaseUrl, dataDir }) => {
+      const { host, port, user, password, database } = new pg.Client({ connectionString: databaseUrl! });
+      const target = host.startsWith("/") ? { path: `${host}/.s.PGSQL.${port}` } : { host, port };
+      const proxy = await Child.start("conference/database-proxy.js", { target, delay } satisfies ProxyOptions);
+      const login = [user, password].map((part) => encodeURIComponent(part ?? "")).join(":");
+      const server = { databaseUrl: `postgres://${login}@127.0.0.1:${proxy.port}/${database}`, dataDir, metrics: true };
+      const nodes: Child[] = [];
+      const cluster = new Cluster(options, nodes, proxy, databaseUrl!);
+      try {
+        while (nodes.length < options.nodes)
+          nodes.push(await Child.start("servers/requests/rotunda.js", server, build.root));
+        await work(cluster);
+      } finally {
+        for (const device of cluster.devices) device.close();
+        await Promise.all([...nodes, proxy].map((child) => child.stop()));
+      }
+    });
+  }
+
+  /** Returns a device that has not signed in. Each node gets every language. */
+  addDevice(): Device {
+    const index = this.devices.length;
+    const { port } = this.nodes[Math.floor(index / LOCALES.length) % this.nodes.length]!;
+    const device = new Device(port, "", LOCALES[index % LOCALES.length], this.options.build.root);
+    this.devices.push(device);
+    return device;
+  }
+
+  settle(): Promise<void> {
+    return sleep(this.options.plan.settlingMilliseconds);
+  }
+
+  /** Returns the counts since the last call. */
+  takeRoundTrips(): Promise<RoundTrips> {
+    return this.proxy.send({});
+  }
+
+  /** All figures but `seconds` include the background work that follows. */
+  async costOf(name: string, work: () => Promise<unknown>): Promise<Cost> {
+    await this.settle();
+    const reader = await PostgresCpu.connect(this.databaseUrl);
+    return this.profiled(name, async () => {
+      const before = await this.usage();
+      await this.takeRoundTrips();
+      let seconds = 0;
+      const microseconds = await reader.during("rotunda", async () => {
+        seconds = await secondsOf(work);
+        await this.settle();
+      });
+      const after = await this.usage();
+      const server = sum(after.map(({ cpu }, node) => cpu - before[node]!.cpu));
+      return {
+        seconds,
+        cpu: server + microseconds / 1e6,
+        server,
+        postgres: microseconds / 1e6,
+        mainThread: Math.max(...after.map(({ mainThread }, node) => mainThread - before[node]!.mainThread)),
+        rssMiB: Math.max(...after.map(({ rss }) => rss)) / 2 ** 20,
+        roundTrips: (await this.takeRoundTrips()).all,
+      };
+    }).finally(() => reader.close());
+  }
+
+  /** Writes a CPU profile of each node during `work`, if the options ask for it. */
+  async profiled<T>(name: string, work: () => Promise<T>): Promise<T> {
+    const { profile, delay, nodes } = this.options;
+    if (profile === null) return work();
+    mkdirSync(profile, { recursive: true });
+    for (const node of this.nodes) await node.send({ do: "startProfile" });
+    try {
+      return await work();
+    } finally {
+      for (const [index, node] of this.nodes.entries()) {
+        const file = `${name.replaceAll(" ", "-")}-${delay}ms-node${index + 1}of${nodes}.cpuprofile`;
+        await node.send({ do: "saveProfile", file: resolve(profile, file) });
+      }
+    }
+  }
+
+  /** Throws unless the vote of each confirmed idempotency key is recorded, and none twice. */
+  async checkVotes(ballotId: string, confirmedKeys: readonly string[]): Promise<void> {
+    const client = new pg.Client({ connectionString: this.databaseUrl });
+    await client.connect();
+    const { rows } = await client
+      .query<{ key: string }>("SELECT client_mutation_id AS key FROM vote_record WHERE ballot_id = $1", [ballotId])
+      .finally(() => client.end());
+    const recorded = new Set(rows.map(({ key }) => key));
+    const lost = confirmedKeys.filter((key) => !recorded.has(key)).length;
+    const doubled = rows.length - recorded.size;
+    if (lost + doubled > 0) throw new Error(`${lost} votes are lost, and ${doubled} are recorded twice.`);
+  }
+
+  private usage(): Promise<Record<"cpu" | "mainThread" | "rss", number>[]> {
+    return Promise.all(
+      this.nodes.map(async (node) => {
+        const { user, system, rss } = await node.send<Usage>({ do: "usage", gc: false });
+        const mainThread = process.platform === "linux" ? nanoseconds(node.pid) / 1e9 : Number.NaN;
+        return { cpu: (user + system) / 1e6, mainThread, rss };
+      }),
+    );
+  }
+}
+
+export async function secondsOf(work: () => Promise<unknown>): Promise<number> {
+  const start = performance.now();
+  await work();
+  return (performance.now() - start) / 1_000;
+}

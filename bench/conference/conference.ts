@@ -1,0 +1,119 @@
+import { type Build, CURRENT } from "../builds.js";
+import { Failures } from "../failures.js";
+import { logProgress, type Outcome, type Scenario } from "../scenario.js";
+import type { Settings } from "../settings.js";
+import { alternateOrder, medianRows, ratio, type Row } from "../statistics.js";
+import { Cluster, secondsOf } from "./cluster.js";
+import { FULL, SHORT } from "./plan.js";
+import { type Measurement, Venue } from "./venue.js";
+
+export const conference: Scenario = {
+  name: "conference",
+  group: "conference",
+  description: "315 phones at five round tables, with a near and a distant database, on one node and two",
+  run,
+};
+
+/** In the order in which they run. */
+const PARTS: Readonly<Record<string, (venue: Venue) => Promise<unknown>>> = {
+  arrival: (venue) => venue.regions(),
+};
+
+export const PART_NAMES = Object.keys(PARTS);
+
+interface Setup {
+  readonly delay: number;
+  readonly nodes: number;
+  readonly parts: readonly string[];
+  /** The parts that the commit of `--against` runs too. */
+  readonly compared: readonly string[];
+}
+
+/** Waiting shows best with a distant database, so only that setup has all parts. */
+const SETUPS: readonly Setup[] = [
+  { delay: 0, nodes: 1, parts: ["arrival", "busy"], compared: ["arrival"] },
+  { delay: 2, nodes: 1, parts: PART_NAMES, compared: PART_NAMES },
+  { delay: 2, nodes: 2, parts: ["arrival", "busy", "bursts"], compared: [] },
+];
+
+interface Sample extends Measurement {
+  readonly version: string;
+}
+
+async function run(settings: Settings): Promise<Outcome> {
+  const failures = new Failures();
+  const samples: Sample[] = [];
+  const builds = settings.against ? [CURRENT, settings.against] : [CURRENT];
+  for (const setup of setupsOf(settings))
+    for (let round = 0; round < (settings.rounds ?? 1); round += 1) {
+      const measured: Sample[] = [];
+      for (const build of alternateOrder(builds, round))
+        measured.push(...(await measure(build, setup, settings, failures)));
+      samples.push(...withRatios(measured));
+    }
+  const rowsOf = (title: string): Row[] =>
+    medianRows(
+      samples.filter(({ table }) => table === title),
+      ({ labels, version }) => ({ ...labels, version }),
+      ({ values }) => values,
+    );
+  const tables = Object.fromEntries(samples.map(({ table }) => [table, rowsOf(table)]));
+  return { plan: settings.short ? SHORT : FULL, tables, failures: failures.errors };
+}
+
+/** With any of the three options, all their combinations run. */
+function setupsOf({ parts, delays, nodes, short }: Settings): readonly Setup[] {
+  if (!parts && !delays && !nodes && !short) return SETUPS;
+  const chosen = parts ?? PART_NAMES;
+  if (chosen.some((part) => !PART_NAMES.includes(part)))
+    throw new Error(`--parts must be some of ${PART_NAMES.join(", ")}.`);
+  return (delays ?? [2]).flatMap((delay) =>
+    (nodes ?? [short ? 2 : 1]).map((count) => ({ delay, nodes: count, parts: chosen, compared: chosen })),
+  );
+}
+
+async function measure(build: Build, setup: Setup, settings: Settings, failures: Failures): Promise<Sample[]> {
+  const { delay, nodes } = setup;
+  const isCurrent = build === CURRENT;
+  const parts = PART_NAMES.filter((part) => (isCurrent ? setup.parts : setup.compared).includes(part));
+  if (parts.length === 0) return [];
+  const title = `${build.name}, ${delay} ms, nodes: ${nodes}`;
+  const samples: Sample[] = [];
+  const play = async (cluster: Cluster): Promise<void> => {
+    const venue = new Venue(cluster);
+    for (const part of parts)
+      await failures.run(`${title}, ${part}`, async () => {
+        logProgress(`${title}, ${part}: ${Math.round(await secondsOf(() => PARTS[part]!(venue)))} s`);
+        const failed = [...venue.failedRequests.splice(0), ...cluster.devices.flatMap(({ failure }) => failure ?? [])];
+        if (failed.length === 0) return;
+        const message = `${failed.length} requests or subscriptions have failed. The first: ${failed[0]}`;
+        if (isCurrent) throw new Error(message);
+        logProgress(message);
+      });
+    for (const { table, labels, values } of venue.measurements)
+      samples.push({ table, labels: { delay, nodes, ...labels }, values, version: build.name });
+  };
+  const options = {
+    build,
+    plan: settings.short ? SHORT : FULL,
+    delay,
+    nodes,
+    profile: isCurrent ? settings.profile : null,
+  };
+  await failures.run(title, () => Cluster.run(options, play));
+  return samples;
+}
+
+/** Returns each sample of the current version, followed by that of the other commit and by their ratio. */
+function withRatios(samples: readonly Sample[]): Sample[] {
+  const keyOf = ({ table, labels }: Sample): string => JSON.stringify([table, labels]);
+  return samples.flatMap((sample) => {
+    const other = samples.find((candidate) => candidate !== sample && keyOf(candidate) === keyOf(sample));
+    if (!other) return [sample];
+    if (sample.version !== CURRENT.name) return [];
+    const ratios = Object.entries(sample.values).map(
+      ([name, value]) => [name, ratio(value, other.values[name])] as const,
+    );
+    return [sample, other, { ...sample, version: "ratio", values: Object.fromEntries(ratios) }];
+  });
+}

@@ -1,0 +1,123 @@
+import { COUNTRY_CODES } from "../../src/domain/conference/country-names.rules.js";
+import { sum } from "../statistics.js";
+import type { Plan } from "./plan.js";
+
+/** Who sits at a round table. */
+export interface Seating {
+  readonly ref: string;
+  readonly countries: readonly string[];
+  /** The heads come first, in the order of `countries`. */
+  readonly people: readonly { readonly ref: string; readonly country: string }[];
+}
+
+/** The round tables of three conferences. */
+export interface Seatings {
+  readonly regions: readonly Seating[];
+  /** A room that is larger than any region. */
+  readonly plenary: Seating;
+  /** A room that new countries can join. */
+  readonly joinable: Seating;
+}
+
+export function seatingsOf({ countries, phones, bursts, joining }: Plan): Seatings {
+  const countriesBefore = (room: number): number => sum(countries.slice(0, room));
+  const phonesBefore = (room: number): number => Math.round((countriesBefore(room) * phones) / sum(countries));
+  return {
+    regions: countries.map((_, room) =>
+      seat(
+        `region${room + 1}`,
+        COUNTRY_CODES.slice(countriesBefore(room), countriesBefore(room + 1)),
+        phonesBefore(room + 1) - phonesBefore(room),
+      ),
+    ),
+    plenary: seat("plenary", COUNTRY_CODES.slice(0, bursts.delegations)),
+    joinable: seat("joinable", COUNTRY_CODES.slice(-joining.voters)),
+  };
+}
+
+export function conferenceFilesOf({ regions, plenary, joinable }: Seatings): object[] {
+  return [regions, [plenary], [joinable]].map(conferenceFile);
+}
+
+function seat(ref: string, countries: readonly string[], length = countries.length): Seating {
+  const people = Array.from({ length }, (_, index) => ({
+    ref: `${ref}-${index}`,
+    country: countries[index % countries.length]!,
+  }));
+  return { ref, countries, people };
+}
+
+const RULES = {
+  mode: "RECORDED",
+  majority: "SIMPLE",
+  tallyVisibility: "LIVE",
+  languageGate: false,
+  modes: ["RECORDED"],
+  majorities: ["SIMPLE"],
+};
+const RULE_SET = {
+  code: "BENCH",
+  title: "Rules for benchmarks",
+  citation: "Nobody's official rules.",
+  quorum: { numerator: 1, denominator: 3, strict: false, at: ["OPEN_BALLOT"] },
+  bodies: { REGIONAL: RULES, PLENARY: RULES },
+  allowVoteChange: true,
+};
+
+export const SENTENCE =
+  "Many of our land posts cannot query the databases. They telephone the bureau, and travellers wait.";
+export const TEXT = Array(8).fill(SENTENCE).join("\n\n");
+
+function conferenceFile(rooms: readonly Seating[], index: number): object {
+  const today = new Date().toISOString().slice(0, 10);
+  return {
+    format: "rotunda-conference/1",
+    series: { code: `BENCH${index}`, title: "Benchmarks" },
+    conference: {
+      number: 1,
+      title: "A measured conference",
+      city: "Lyon",
+      startsOn: today,
+      endsOn: today,
+      timeZone: "UTC",
+      workingLanguages: ["ar", "en", "fr", "es"],
+    },
+    state: "IN_SESSION",
+    ruleSet: RULE_SET,
+    regions: rooms.map(({ ref }) => ({ code: ref.toUpperCase(), names: { ar: ref, en: ref, fr: ref, es: ref } })),
+    delegations: rooms.flatMap(delegationsOf),
+    staff: [
+      { ref: `${rooms[0]!.ref}-secretariat`, name: "Secretariat", roles: [{ role: "SECRETARIAT" }] },
+      ...rooms.map(({ ref }) => ({
+        ref: `${ref}-chair`,
+        name: "Chair",
+        roles: [{ role: "FACILITATOR", roundTable: ref }],
+      })),
+    ],
+    roundTables: rooms.map(({ ref, countries }) => ({
+      ref,
+      code: `RT${countries[0]}`,
+      title: `Round table ${ref}`,
+      ...(rooms.length > 1
+        ? { kind: "REGIONAL", region: ref.toUpperCase(), seats: "REGION" }
+        : { kind: "PLENARY", seats: "ALL" }),
+      agenda: Array.from({ length: 6 }, (_, item) => ({
+        title: `Item ${item + 1}`,
+        kind: "DECISION",
+        recommendations: [{ title: "A text", texts: { en: TEXT }, proposedBy: countries[0]!.toLowerCase() }],
+      })),
+    })),
+  };
+}
+
+function delegationsOf(room: Seating): object[] {
+  return room.countries.map((country) => ({
+    ref: country.toLowerCase(),
+    country,
+    region: room.ref.toUpperCase(),
+    credentials: "ACCEPTED",
+    delegates: room.people
+      .filter((person) => person.country === country)
+      .map(({ ref }, index) => ({ ref, name: `Delegate ${ref}`, function: index === 0 ? "HEAD" : "DELEGATE" })),
+  }));
+}

@@ -1,0 +1,116 @@
+import type { Device } from "../device.js";
+import { MAIN_FILTER } from "../operations.js";
+
+/** What a page shows: a round table whose current item has a text, and a breakout with ideas in several languages. */
+export interface Place {
+  readonly conferenceId: string;
+  readonly roundTableId: string;
+  readonly agendaItemId: string;
+  readonly textId: string;
+  readonly breakoutId: string;
+}
+
+const CLOCK_SAMPLES = 5;
+const TRANSLATION_KINDS = [
+  "TRANSLATIONS_CHANGED",
+  "IDEA_TOPIC_RENAMED",
+  "BREAKOUT_OPENED",
+  "BREAKOUT_CHANGED",
+  "AUDIENCE_QUESTION_CHANGED",
+];
+
+/** A page of the web app on a device, without its files. */
+export class Page {
+  /** Receives the events of the round table and of the breakout. */
+  onEvent: (message: string) => void = () => undefined;
+  private translationCursor = "";
+  private stopTranslations: () => void = () => undefined;
+
+  constructor(
+    readonly device: Device,
+    private readonly role: "Delegate" | "Facilitator" | "Hall",
+    private readonly place: Place,
+  ) {
+    device.onEvent = (message) => this.onEvent(message);
+  }
+
+  /** Sends what the web app sends after the sign-in. */
+  async open(): Promise<void> {
+    await Promise.all([this.readClock(), this.load()]);
+  }
+
+  /** A ballot takes the place of the breakout, whose translations are not followed meanwhile. */
+  async showBallot(id: string): Promise<void> {
+    this.stopTranslations();
+    await this.device.send(`${this.role}Ballot`, { id, locale: this.device.locale });
+  }
+
+  followTranslations(): void {
+    this.stopTranslations = this.device.subscribe("TranslationEvents", {
+      id: this.place.roundTableId,
+      into: this.into,
+      filterBy: { kinds: TRANSLATION_KINDS, agendaItemIds: [this.place.agendaItemId] },
+      after: this.translationCursor,
+    });
+  }
+
+  private get into(): string | null {
+    return this.role === "Hall" ? null : this.device.locale;
+  }
+
+  private async load(): Promise<void> {
+    const { device, role } = this;
+    const id = this.place.roundTableId;
+    await device.send("MyAdmission", { id });
+    const [{ liveCursor }] = await Promise.all([
+      device.send<{ liveCursor: string }>(`${role}RoundTable`, { id, locale: device.locale }),
+      role !== "Hall" && device.send("MyAdmission", { id }),
+    ]);
+    const following = this.follow(liveCursor);
+    await Promise.all([following.then(() => this.readClock()), this.loadBreakout(following), ...this.loadRest()]);
+  }
+
+  private async follow(after: string): Promise<void> {
+    const { device, role } = this;
+    const { roundTableId } = this.place;
+    await device.connect();
+    device.subscribe("RoundTableEvents", {
+      roundTableId,
+      after,
+      withOutlook: role === "Facilitator",
+      withVoters: role !== "Delegate",
+      filterBy: MAIN_FILTER,
+    });
+    if (role === "Delegate") device.subscribe("DelegateOwnEvents", { roundTableId, after });
+    if (role !== "Hall") device.subscribe("OwnNoticeChanges", { locale: device.locale });
+  }
+
+  private async loadBreakout(following: Promise<void>): Promise<void> {
+    const { device, into } = this;
+    const { roundTableId, agendaItemId, breakoutId } = this.place;
+    const { agendaItem } = await device.send<{ agendaItem: { roundTable: { liveCursor: string } } }>("Breakout", {
+      id: breakoutId,
+    });
+    await following;
+    const after = agendaItem.roundTable.liveCursor;
+    device.subscribe("BreakoutEvents", { agendaItemId, roundTableId, after }, device.onEvent);
+    const variables = { after: null, id: roundTableId, into, parentId: agendaItemId };
+    this.translationCursor = (await device.send<{ liveCursor: string }>("Translations", variables)).liveCursor;
+    this.followTranslations();
+  }
+
+  private loadRest(): Promise<unknown>[] {
+    const { device, role } = this;
+    const { locale } = device;
+    const { roundTableId: id, conferenceId, textId } = this.place;
+    if (role === "Hall") return [device.send("JoiningState", { id: conferenceId })];
+    const unread = device.send("UnreadOfRoundTable", { id });
+    if (role === "Delegate")
+      return [unread, device.send("DelegateSetLanguage", { input: { locale, roundTableId: id } })];
+    return [unread, device.send("PrivateDrafts", { id }), device.send("FacilitatorText", { id: textId, locale })];
+  }
+
+  private async readClock(): Promise<void> {
+    for (let sample = 0; sample < CLOCK_SAMPLES; sample += 1) await this.device.send("WebServerTime", {});
+  }
+}

@@ -1,0 +1,35 @@
+/** The volumes of `conference`. */
+export const FULL = {
+  phones: 315,
+  /** The countries at each round table: 145, in the proportions of the demo conference's regions. */
+  countries: [37, 37, 30, 28, 13],
+  arrivingAtOnce: 60,
+  /** What all rooms together do in a busy minute, beside one ballot each. */
+  minute: { milliseconds: 60_000, ideas: 60, supports: 240, comments: 30 },
+  /** How often the quiet room goes through its share of that minute, and the least time between its taps. */
+  quiet: { rounds: 3, milliseconds: 120 },
+  /** `delegations` answer a straw poll and a ranking. */
+  bursts: { rounds: 3, ideas: 150, comments: 50, delegations: 190 },
+  /** How long votes are measured without anything beside them. */
+  quietVoteMilliseconds: 4_000,
+  signIns: { rounds: 5, people: 60 },
+  /** `people` of new countries join a round table at which `voters` sit. */
+  joining: { people: 200, voters: 40 },
+  /** How long the server gets to finish its background work before and after a measurement. */
+  settlingMilliseconds: 1_000,
+};
+
+export type Plan = typeof FULL;
+
+export const SHORT: Plan = {
+  phones: 12,
+  countries: [4, 4],
+  arrivingAtOnce: 6,
+  minute: { milliseconds: 1_500, ideas: 4, supports: 8, comments: 2 },
+  quiet: { rounds: 1, milliseconds: 10 },
+  bursts: { rounds: 1, ideas: 6, comments: 4, delegations: 5 },
+  quietVoteMilliseconds: 200,
+  signIns: { rounds: 1, people: 4 },
+  joining: { people: 3, voters: 3 },
+  settlingMilliseconds: 50,
+};
