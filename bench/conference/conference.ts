@@ -3,8 +3,12 @@ import { Failures } from "../failures.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
 import { alternateOrder, medianRows, ratio, type Row } from "../statistics.js";
+import { measureBursts } from "./bursts.js";
+import { measureBusyMinute } from "./busy-minute.js";
 import { Cluster, secondsOf } from "./cluster.js";
+import { measureAdmissions, measureLatecomers } from "./joining.js";
 import { FULL, SHORT } from "./plan.js";
+import { measureSignIns } from "./sign-ins.js";
 import { type Measurement, Venue } from "./venue.js";
 
 export const conference: Scenario = {
@@ -17,6 +21,11 @@ export const conference: Scenario = {
 /** In the order in which they run. */
 const PARTS: Readonly<Record<string, (venue: Venue) => Promise<unknown>>> = {
   arrival: (venue) => venue.regions(),
+  busy: measureBusyMinute,
+  "sign-ins": measureSignIns,
+  bursts: measureBursts,
+  admissions: measureAdmissions,
+  latecomers: measureLatecomers,
 };
 
 export const PART_NAMES = Object.keys(PARTS);
@@ -29,10 +38,10 @@ interface Setup {
   readonly compared: readonly string[];
 }
 
-/** Waiting shows best with a distant database, so only that setup has all parts. */
+/** Waiting shows best with a distant database, so only that setup has all parts. Round trips are the same in all. */
 const SETUPS: readonly Setup[] = [
-  { delay: 0, nodes: 1, parts: ["arrival", "busy"], compared: ["arrival"] },
-  { delay: 2, nodes: 1, parts: PART_NAMES, compared: PART_NAMES },
+  { delay: 0, nodes: 1, parts: ["arrival", "busy", "admissions"], compared: ["arrival", "admissions"] },
+  { delay: 2, nodes: 1, parts: PART_NAMES, compared: PART_NAMES.filter((part) => part !== "admissions") },
   { delay: 2, nodes: 2, parts: ["arrival", "busy", "bursts"], compared: [] },
 ];
 

@@ -10,13 +10,15 @@ export interface Seating {
   readonly people: readonly { readonly ref: string; readonly country: string }[];
 }
 
-/** The round tables of three conferences. */
+/** The round tables of four conferences. */
 export interface Seatings {
   readonly regions: readonly Seating[];
   /** A room that is larger than any region. */
   readonly plenary: Seating;
   /** A room that new countries can join. */
   readonly joinable: Seating;
+  /** A room in which most delegations have nobody yet. */
+  readonly awaiting: Seating;
 }
 
 export function seatingsOf({ countries, phones, bursts, joining }: Plan): Seatings {
@@ -31,12 +33,17 @@ export function seatingsOf({ countries, phones, bursts, joining }: Plan): Seatin
       ),
     ),
     plenary: seat("plenary", COUNTRY_CODES.slice(0, bursts.delegations)),
-    joinable: seat("joinable", COUNTRY_CODES.slice(-joining.voters)),
+    joinable: seat("joinable", COUNTRY_CODES.slice(-1)),
+    awaiting: seat(
+      "awaiting",
+      [...COUNTRY_CODES.slice(-joining.voters), ...COUNTRY_CODES.slice(0, joining.people)],
+      joining.voters,
+    ),
   };
 }
 
-export function conferenceFilesOf({ regions, plenary, joinable }: Seatings): object[] {
-  return [regions, [plenary], [joinable]].map(conferenceFile);
+export function conferenceFilesOf({ regions, plenary, joinable, awaiting }: Seatings): object[] {
+  return [regions, [plenary], [joinable], [awaiting]].map(conferenceFile);
 }
 
 function seat(ref: string, countries: readonly string[], length = countries.length): Seating {
@@ -59,7 +66,7 @@ const RULE_SET = {
   code: "BENCH",
   title: "Rules for benchmarks",
   citation: "Nobody's official rules.",
-  quorum: { numerator: 1, denominator: 3, strict: false, at: ["OPEN_BALLOT"] },
+  quorum: { numerator: 1, denominator: 10, strict: false, at: ["OPEN_BALLOT"] },
   bodies: { REGIONAL: RULES, PLENARY: RULES },
   allowVoteChange: true,
 };

@@ -9,11 +9,11 @@ export const FULL = {
   /** How often the quiet room goes through its share of that minute, and the least time between its taps. */
   quiet: { rounds: 3, milliseconds: 120 },
   /** `delegations` answer a straw poll and a ranking. */
-  bursts: { rounds: 3, ideas: 150, comments: 50, delegations: 190 },
+  bursts: { rounds: 2, ideas: 150, comments: 50, delegations: 190 },
   /** How long votes are measured without anything beside them. */
   quietVoteMilliseconds: 4_000,
-  signIns: { rounds: 5, people: 60 },
-  /** `people` of new countries join a round table at which `voters` sit. */
+  signIns: { rounds: 3, people: 60 },
+  /** `voters` are there before the `people` who come during a ballot. */
   joining: { people: 200, voters: 40 },
   /** How long the server gets to finish its background work before and after a measurement. */
   settlingMilliseconds: 1_000,

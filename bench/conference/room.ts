@@ -9,7 +9,7 @@ import { Page, type Place } from "./page.js";
 const FIRST_IDEAS = 12;
 
 const OWN_ROUND_TABLE =
-  "{ viewer { facilitates { id conference { id } seats { delegation { id } } agendaItems { id recommendations { id } } } } }";
+  "{ viewer { facilitates { id conference { id } seats { delegation { id country { code } } } agendaItems { id recommendations { id } } } } }";
 
 export interface WithId {
   readonly id: string;
@@ -17,7 +17,7 @@ export interface WithId {
 
 interface OwnRoundTable extends WithId {
   readonly conference: WithId;
-  readonly seats: readonly { readonly delegation: WithId }[];
+  readonly seats: readonly { readonly delegation: WithId & { readonly country: { readonly code: string } } }[];
   readonly agendaItems: readonly (WithId & { readonly recommendations: readonly WithId[] })[];
 }
 
@@ -57,8 +57,9 @@ export class Room {
     };
     const pages = phones.map((phone) => new Page(phone, "Delegate", place));
     const room = new Room(seating, place, new Page(chair, "Facilitator", place), new Page(hall, "Hall", place), pages);
+    const author = seats.find(({ delegation }) => delegation.country.code === seating.countries[0])!.delegation;
     for (let idea = 0; idea < FIRST_IDEAS; idea += 1)
-      await room.postIdea(chair, LOCALES[idea % LOCALES.length], seats[idea % seats.length]!.delegation.id);
+      await room.postIdea(chair, LOCALES[idea % LOCALES.length], author.id);
     await Promise.all([room.chair.open(), room.hall.open()]);
     return room;
   }
@@ -67,9 +68,9 @@ export class Room {
     return [this.chair, this.hall, ...this.phones];
   }
 
-  /** One phone of each delegation. */
+  /** One phone of each delegation that has people. */
   get heads(): Device[] {
-    return this.seating.countries.map((_, index) => this.phone(index));
+    return this.phones.slice(0, this.seating.countries.length).map(({ device }) => device);
   }
 
   /** After the last phone comes the first again. */
@@ -100,7 +101,7 @@ export class Room {
 
   /** Returns a pair that has not occurred before. The ideas take turns, so that an event belongs to one tap. */
   nextSupport(): { readonly phone: Device; readonly ideaId: string } {
-    const { heads } = this;
+    const heads = this.heads.slice(1); // the first delegation cannot support its own ideas
     const count = this.supportCount++;
     const idea = count % FIRST_IDEAS;
     return { phone: heads[(Math.floor(count / FIRST_IDEAS) + idea * 3) % heads.length]!, ideaId: this.ideaIds[idea]! };

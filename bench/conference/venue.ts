@@ -31,7 +31,7 @@ export class Venue {
     return (this.regionRooms ??= this.arrive());
   }
 
-  async room(name: "plenary" | "joinable"): Promise<Room> {
+  async room(name: Exclude<keyof Seatings, "regions">): Promise<Room> {
     if (!this.otherRooms.has(name)) {
       const room = await Room.open(this.cluster, this.seatings[name]);
       await fillRooms([room], this.plan.arrivingAtOnce);

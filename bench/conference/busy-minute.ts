@@ -1,0 +1,117 @@
+import { createHash } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Device } from "../device.js";
+import { percentile, sum } from "../statistics.js";
+import type { Plan } from "./plan.js";
+import type { Room } from "./room.js";
+import { type TapKind, Taps } from "./taps.js";
+import type { Venue } from "./venue.js";
+
+/** These are shares of the minute: 15 seconds to vote, 2 until a read mark, and 10 between the polls of "Agenda". */
+const VOTING = 1 / 4;
+const READING = 1 / 30;
+const POLLING = 1 / 6;
+
+/** Measures taps in one room while the others do nothing, and then a busy minute of all rooms. */
+export async function measureBusyMinute(venue: Venue): Promise<void> {
+  const rooms = await venue.regions();
+  const quiet = new Taps(venue, rooms[0]!);
+  await playQuietly(venue, quiet);
+  await quiet.finish();
+  const busy = rooms.map((room) => new Taps(venue, room));
+  const textIds = await Promise.all(rooms.map((room) => room.proposeText()));
+  const cost = await venue.cluster.costOf("busy", () =>
+    Promise.all(busy.map((taps, index) => playMinute(venue, taps, textIds[index]!, index / rooms.length))),
+  );
+  for (const taps of busy) await taps.finish();
+  venue.measurements.push({
+    table: "A busy minute: times in s",
+    values: { ...cost, mainThreadPercent: (100 * cost.mainThread) / cost.seconds, failed: venue.failedRequests.length },
+  });
+  for (const taps of ["all", "votes"]) {
+    const timesOf = ({ delays }: Taps): number[] =>
+      delays.filter(({ kind }) => taps === "all" || kind === "vote").map(({ milliseconds }) => milliseconds);
+    const values = compare(timesOf(quiet), busy.flatMap(timesOf));
+    venue.measurements.push({ table: "Taps: until the chair's socket, in ms", labels: { taps }, values });
+  }
+}
+
+function compare(quiet: readonly number[], busy: readonly number[]): Record<string, number> {
+  return {
+    quietTaps: quiet.length,
+    quietP50: percentile(quiet, 50),
+    quietP99: percentile(quiet, 99),
+    busyTaps: busy.length,
+    busyP50: percentile(busy, 50),
+    busyP99: percentile(busy, 99),
+    busyToQuiet: percentile(busy, 99) / percentile(quiet, 99),
+  };
+}
+
+/** The same taps as in the busy minute, but each waits until the one before has reached the chair. */
+async function playQuietly({ plan, cluster }: Venue, taps: Taps): Promise<void> {
+  const inTurn = async (steps: readonly (() => Promise<unknown>)[]): Promise<void> => {
+    await cluster.settle();
+    for (const step of steps) await Promise.all([step(), sleep(plan.quiet.milliseconds)]);
+  };
+  for (let round = 0; round < plan.quiet.rounds; round += 1) {
+    await inTurn(
+      discussionOf(plan, taps.room).map(
+        ({ kind }) =>
+          () =>
+            taps.discuss(kind),
+      ),
+    );
+    await taps.holdBallot(await taps.room.proposeText(), inTurn);
+  }
+}
+
+/** The room discusses, except during its ballot. `position`, from 0 to 1, says how late that is. */
+async function playMinute(venue: Venue, taps: Taps, textId: string, position: number): Promise<void> {
+  const { room } = taps;
+  const after = (share: number): Promise<void> => sleep(share * venue.plan.minute.milliseconds);
+  const markRead = async (phone: Device): Promise<void> => {
+    await after(READING);
+    await venue.attempt(phone.send("UnreadMarkIdeas", { input: { ideaId: room.ideaIds.at(-1) } }));
+  };
+  const discussing = 1 - VOTING - READING;
+  const opensAt = position * discussing;
+  const discussion = discussionOf(venue.plan, room).map(async ({ kind, moment }) => {
+    await after(moment * discussing + (moment < position ? 0 : VOTING));
+    const phone = await taps.discuss(kind);
+    if (kind === "support") await markRead(phone);
+  });
+  const ballot = after(opensAt).then(async () => {
+    await taps.holdBallot(textId, (votes) =>
+      Promise.all(votes.map((vote, index) => after(VOTING * momentOf(room, "vote", index)).then(vote))),
+    );
+    // The breakout appears again, with ideas that most people have not marked as read.
+    await Promise.all(room.phones.map(({ device }) => markRead(device)));
+  });
+  const onAgenda = room.phones.filter((_, index) => index % 10 === 0);
+  const polls = onAgenda.flatMap(({ device }, index) =>
+    Array.from({ length: 1 / POLLING }, async (_, poll) => {
+      await after((poll + momentOf(room, "poll", index)) * POLLING);
+      await venue.attempt(device.send("PrivateDrafts", { id: room.place.roundTableId }));
+    }),
+  );
+  await Promise.all([...discussion, ballot, ...polls, after(1)]);
+}
+
+/** Returns the room's share of the ideas, supports and comments, in the order of their moments. */
+function discussionOf({ minute, countries }: Plan, room: Room): { kind: Exclude<TapKind, "vote">; moment: number }[] {
+  const share = room.seating.countries.length / sum(countries);
+  return (["idea", "support", "comment"] as const)
+    .flatMap((kind) =>
+      Array.from({ length: Math.round(minute[`${kind}s`] * share) }, (_, index) => ({
+        kind,
+        moment: momentOf(room, kind, index),
+      })),
+    )
+    .sort((a, b) => a.moment - b.moment);
+}
+
+/** Returns a number from 0 to 1 that looks random, and is the same in every run. */
+function momentOf({ seating }: Room, kind: string, index: number): number {
+  return createHash("sha256").update(`${seating.ref} ${kind} ${index}`).digest().readUInt32BE() / 2 ** 32;
+}

@@ -1,0 +1,66 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { withChild } from "../processes.js";
+import { median, percentile } from "../statistics.js";
+import { secondsOf } from "./cluster.js";
+import type { Room } from "./room.js";
+import type { Venue } from "./venue.js";
+import type { SentVote, VoterOptions } from "./voters.js";
+
+/** How long some work took, and the votes meanwhile. */
+export interface VotesBeside {
+  readonly seconds: number;
+  readonly votes: readonly SentVote[];
+}
+
+export interface RunningBallot {
+  /** Sends ten votes a second during `work`. */
+  voteDuring(work: () => Promise<unknown>): Promise<VotesBeside>;
+  /** Compares votes with those on the quiet server. Times are in milliseconds. */
+  figuresOf(rounds: readonly VotesBeside[]): Record<string, number>;
+}
+
+/** Keeps a ballot open during `use`. Throws if a vote is lost or doubled. */
+export async function withRunningBallot(
+  venue: Venue,
+  room: Room,
+  use: (ballot: RunningBallot) => Promise<void>,
+): Promise<void> {
+  const { cluster, plan } = venue;
+  const textId = await room.proposeText();
+  const ballotId = await room.openBallot(textId);
+  const phones = room.heads.map(({ port, token }) => ({ port, token }));
+  const options: VoterOptions = { root: cluster.options.build.root, ballotId, phones };
+  const confirmedKeys: string[] = [];
+  await withChild("conference/voters.js", options, async (voters) => {
+    const voteDuring: RunningBallot["voteDuring"] = async (work) => {
+      await voters.send({ do: "start" });
+      const seconds = await secondsOf(work);
+      const votes = await voters.send<SentVote[]>({ do: "stop" });
+      for (const { key, error } of votes)
+        if (error === null) confirmedKeys.push(key);
+        else venue.failedRequests.push(error);
+      return { seconds, votes };
+    };
+    const voteAlone = (): Promise<VotesBeside> => voteDuring(() => sleep(plan.quietVoteMilliseconds));
+    await voteAlone(); // opens the connections and warms the server up
+    const quietVote = median((await voteAlone()).votes.map(({ milliseconds }) => milliseconds));
+    await use({ voteDuring, figuresOf: (rounds) => figuresOf(rounds, quietVote) });
+  });
+  await cluster.checkVotes(ballotId, confirmedKeys);
+  await room.decide(ballotId, textId);
+}
+
+function figuresOf(rounds: readonly VotesBeside[], quietVote: number): Record<string, number> {
+  const votes = rounds.flatMap((round) => round.votes);
+  const times = votes.map(({ milliseconds }) => milliseconds);
+  const [medianVote, slowestVote] = [median(times), percentile(times, 100)];
+  return {
+    votes: votes.length,
+    refused: votes.filter(({ error }) => error !== null).length,
+    quietVote,
+    medianVote,
+    slowestVote,
+    medianToQuiet: medianVote / quietVote,
+    slowestToQuiet: slowestVote / quietVote,
+  };
+}

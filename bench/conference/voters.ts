@@ -1,0 +1,70 @@
+/** Phones that vote at fixed times. They have their own process, so that the runner's other devices do not delay them. */
+import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { answerCommands, reportReady } from "../bench-server.js";
+import { Device } from "../device.js";
+import { childOptions } from "../settings.js";
+
+export interface VoterOptions {
+  readonly root: string;
+  readonly ballotId: string;
+  readonly phones: readonly { readonly port: number; readonly token: string }[];
+}
+
+/** The command "stop" returns one for each vote since "start". */
+export interface SentVote {
+  readonly key: string;
+  /** From the planned time until the response. */
+  readonly milliseconds: number;
+  readonly error: string | null;
+}
+
+const INTERVAL_MS = 100;
+
+const { root, ballotId, phones } = childOptions<VoterOptions>();
+
+/** Casts a vote, and changes it each further time. */
+class Voter {
+  private choice: string | null = null;
+  private last: Promise<unknown> = Promise.resolve();
+
+  constructor(private readonly device: Device) {}
+
+  /** Waits for its previous vote, because the same choice twice would write nothing. */
+  vote(plannedAt: number): Promise<SentVote> {
+    return (this.last = this.last.then(async () => {
+      const key = randomUUID();
+      const error = await this.send(key).then(() => null, String);
+      return { key, error, milliseconds: performance.now() - plannedAt };
+    }));
+  }
+
+  private async send(idempotencyKey: string): Promise<void> {
+    const choice = this.choice === "FOR" ? "AGAINST" : "FOR";
+    const input = { ballotId, choice, expectedMode: "RECORDED", idempotencyKey };
+    await this.device.mutate(this.choice ? "DelegateChangeVote" : "DelegateCastVote", input);
+    this.choice = choice;
+  }
+}
+
+const voters = phones.map(({ port, token }) => new Voter(new Device(port, token, "EN", root)));
+let turn = 0;
+let isVoting = false;
+let voting: Promise<SentVote[]>;
+
+async function keepVoting(): Promise<SentVote[]> {
+  const votes: Promise<SentVote>[] = [];
+  for (let plannedAt = performance.now() + INTERVAL_MS / 2; isVoting; plannedAt += INTERVAL_MS) {
+    await sleep(Math.max(0, plannedAt - performance.now()));
+    if (isVoting || votes.length === 0) votes.push(voters[turn++ % voters.length]!.vote(plannedAt));
+  }
+  return Promise.all(votes);
+}
+
+answerCommands(async (command: { do: "start" | "stop" }) => {
+  isVoting = command.do === "start";
+  if (!isVoting) return await voting;
+  voting = keepVoting();
+  return null;
+});
+reportReady();
