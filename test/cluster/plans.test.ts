@@ -4,6 +4,7 @@ import pg from "pg";
 import { buildConference } from "../support/conference.js";
 import { LOG_STATEMENTS } from "../support/log-statements.mjs";
 import { followRoundTable, openBallot, openRoundTable } from "../support/open-round-table.js";
+import { webOperations } from "../support/operations.js";
 import { useServer } from "../support/server.js";
 import { waitForCompleteTrail } from "../support/verified-trail.js";
 
@@ -34,6 +35,9 @@ it("no prepared statement of a sitting reads a whole table when the database has
   const kept =
     "query ($id: ID!) { recommendation(id: $id) { currentVersion { languages { keptAfterCorrection { text } } } } }";
   expect((await chair.send(kept, { id: recommendationId })).errors).toBeUndefined();
+  const page = { id, locale: "FR", into: "FR", parentId: recommendationId };
+  for (const name of ["DelegateRoundTable", "Translations"])
+    expect((await heads.get("head-zm")!.send(webOperations.get(name)!, page)).errors).toBeUndefined();
   await watch.until(2 * heads.size);
   await waitForCompleteTrail(server, conference.id);
   const logged = server.logged.filter((line) => line.includes('"statement"')).map((line) => JSON.parse(line));

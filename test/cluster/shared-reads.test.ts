@@ -128,7 +128,17 @@ describe("requests that share a read", () => {
     expect(gunzipSync(compressed!).toString()).toBe(plain!.toString());
   });
 
-  it("do not share it if one has a default value and the other null", async () => {
+  it("each get their own language", async () => {
+    const query = webOperations.get("DelegateRoundTable")!;
+    const requests = [...roundTable.heads.values()].flatMap((head) =>
+      ["EN", "FR", "ES", "AR"].map((locale) => [head, query, { id: roundTable.id, locale }] as const),
+    );
+    const together = await Promise.all(requests.map((one) => read(...one)));
+    expect(new Set(together.slice(0, 4)).size).toBe(4);
+    expect(together).toEqual(await Promise.all(requests.map((one) => read(...one, separateServer.url))));
+  });
+
+  it("do not share a response if one has a default value and the other null", async () => {
     const query = `query Q($id: ID!, $locale: Locale = FR) {
       recommendation(id: $id) { currentVersion { text(locale: $locale) } } }`;
     const id = roundTable.recommendationId;

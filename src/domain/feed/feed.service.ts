@@ -10,6 +10,7 @@ import {
   type SubscriptionGrant,
 } from "../../event-log/subscription.types.js";
 import type { Database } from "../../platform/database/database.js";
+import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { BatchQueue } from "../../platform/kernel/batch-queue.js";
 import { isUuid } from "../../platform/kernel/ids.js";
@@ -59,13 +60,16 @@ interface StartRow extends AdmissionRow, HeadRow {
 }
 
 // The admission and the head must be read by one statement: a revocation that it does not see is then newer than the head
-// and ends the subscription. The parent of a ballot's topic is its round table.
+// and ends the subscription. The parent of a ballot's topic is its round table. `forEachKey()` explains the subqueries.
 const STARTS = `
   SELECT i.position, a.*, ${HEAD}, (SELECT prior FROM live_event WHERE topic_id = l.topic_id AND seq = i.cursor_seq + 1) AS stored_mark
-  FROM unnest($1::uuid[], $2::uuid[], $3::boolean[], $4::bigint[]) WITH ORDINALITY AS i(account_id, topic_id, is_ballot, cursor_seq, position)
-  JOIN live_topic l ON l.topic_id = i.topic_id AND (NOT i.is_ballot OR EXISTS (SELECT FROM ballot WHERE id = i.topic_id))
+  FROM unnest((SELECT $1::uuid[]), (SELECT $2::uuid[]), (SELECT $3::boolean[]), (SELECT $4::bigint[]))
+    WITH ORDINALITY AS i(account_id, topic_id, is_ballot, cursor_seq, position)
   CROSS JOIN LATERAL (
-    ${admissionsOf("p.account_id = i.account_id AND t.id = CASE WHEN i.is_ballot THEN l.parent_id ELSE l.topic_id END")}
+    SELECT * FROM live_topic WHERE topic_id = i.topic_id AND (NOT i.is_ballot OR (SELECT true FROM ballot WHERE id = i.topic_id)) OFFSET 0
+  ) l
+  CROSS JOIN LATERAL (
+    ${admissionsOf("p.account_id = i.account_id AND t.id = CASE WHEN i.is_ballot THEN l.parent_id ELSE l.topic_id END")} OFFSET 0
   ) a`;
 
 /** Starts subscriptions and checks whether viewers may continue them. */
@@ -154,8 +158,8 @@ export class FeedService {
   /** Returns null for viewers who are not admitted. */
   private async readStarts(requests: readonly StartRequest[]): Promise<(SubscriptionStart | null)[]> {
     const readAt = performance.now();
-    const rows: StartRow[] = await this.database.read((tx) =>
-      tx.query(STARTS, [
+    const rows = await this.database.read((tx) =>
+      queryPrepared<StartRow>(tx, "start_subscriptions", STARTS, [
         requests.map(({ accountId }) => accountId),
         requests.map(({ topicId }) => topicId),
         requests.map(({ isBallot }) => isBallot),

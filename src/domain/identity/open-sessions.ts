@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { invalidToken } from "../../platform/graphql/errors.js";
 import { uuidv4, uuidv7 } from "../../platform/kernel/ids.js";
 import type { SessionEndReason } from "./session-end.enums.js";
@@ -91,7 +91,9 @@ const openStatement = (ifLocked: IfLocked): string => `
 // The people of the sessions $1, and the codes that each got since the last sign-in with the same code before these sessions.
 // A sign-in with another code does not count: it may be that of somebody who should not have this code. Codes that were
 // revoked before anybody used them did no harm.
-const PEOPLE_WITH_NEW_CODES = `
+const PEOPLE_WITH_NEW_CODES = forEachKey(
+  ["id"],
+  `
   SELECT s.id AS session_id, s.account_id, s.access_code_id, a.display_name, a.is_admin, ${CHECKED_AT}, (
     SELECT coalesce(jsonb_agg(n ORDER BY n."issuedAt" DESC), '[]') FROM (
       SELECT c.id, c.created_at AS "issuedAt", i.display_name AS "issuedBy", coalesce(c.email, c.subject) AS identity,
@@ -103,7 +105,8 @@ const PEOPLE_WITH_NEW_CODES = `
       ORDER BY c.created_at DESC LIMIT ${MAXIMUM_NEW_CODES}
     ) n
   ) AS new_codes
-  FROM sign_in_session s JOIN account a ON a.id = s.account_id WHERE s.id = ANY($1)`;
+  FROM sign_in_session s JOIN account a ON a.id = s.account_id WHERE s.id = k.id`,
+);
 
 interface PersonRow extends AccountRow {
   session_id: string;

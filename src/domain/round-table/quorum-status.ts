@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { type Attendance, countQuorum, type Quorum, type QuorumCount } from "../conference/quorum.rules.js";
 import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
 
@@ -33,7 +34,9 @@ export interface QuorumStatus {
 
 type Row = { id: string; quorum: Quorum; members: number; present: number; accredited: number; both: number };
 
-const QUORUM_STATUSES = `
+const QUORUM_STATUSES = forEachKey(
+  ["id"],
+  `
   SELECT t.id, r.rules->'quorum' AS quorum, count(d.id)::int AS members, count(d.id) FILTER (WHERE p.present)::int AS present,
          count(d.id) FILTER (WHERE ${ACCREDITED_DELEGATION})::int AS accredited,
          count(d.id) FILTER (WHERE ${ACCREDITED_DELEGATION} AND p.present)::int AS both
@@ -41,16 +44,17 @@ const QUORUM_STATUSES = `
   JOIN conference c ON c.id = t.conference_id
   JOIN rule_set r ON r.id = c.rule_set_id
   LEFT JOIN seat s ON s.round_table_id = t.id AND s.ended_at IS NULL
-  LEFT JOIN delegation d ON d.id = s.delegation_id AND d.kind = 'MEMBER'
-  LEFT JOIN LATERAL (SELECT ${PRESENT_SEAT} AS present) p ON true
-  WHERE t.id = ANY($1) GROUP BY t.id, r.id`;
+  LEFT JOIN LATERAL (SELECT * FROM delegation WHERE id = s.delegation_id AND kind = 'MEMBER' OFFSET 0) d ON true
+  LEFT JOIN LATERAL (SELECT ${PRESENT_SEAT} AS present OFFSET 0) p ON true
+  WHERE t.id = k.id GROUP BY t.id, r.id`,
+);
 
 /** Returns the status by round table id. A mutation that changes presence or credentials must hold the write lock first. */
 export async function quorumStatusesOf(
   tx: EntityManager,
   roundTableIds: readonly string[],
 ): Promise<Map<string, QuorumStatus>> {
-  const rows: Row[] = await tx.query(QUORUM_STATUSES, [roundTableIds]);
+  const rows = await queryPrepared<Row>(tx, "quorum_statuses", QUORUM_STATUSES, [roundTableIds]);
   return new Map(
     rows.map(({ id, quorum, members, present, accredited, both }) => {
       const attendance = { members, present, accredited, accreditedPresent: both };

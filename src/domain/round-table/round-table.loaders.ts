@@ -1,5 +1,6 @@
 import { In } from "typeorm";
 import type { Reader } from "../../platform/database/database.js";
+import { anyOf, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { type Context, joinKey, orderByKey, splitKeys } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { viewerOf } from "../identity/viewer.policy.js";
@@ -68,7 +69,12 @@ export const firstCheckInOf = rowBy(PresenceRecord, "seatId", { where: "number =
 
 export async function seatPresence(reader: Reader, seatIds: readonly string[]): Promise<boolean[]> {
   const rows: { id: string; present: boolean }[] = await reader.read((tx) =>
-    tx.query(`SELECT s.id, ${PRESENT_SEAT} AS present FROM seat s WHERE s.id = ANY($1)`, [seatIds]),
+    queryPrepared(
+      tx,
+      "seat_presence",
+      `SELECT s.id, ${PRESENT_SEAT} AS present FROM seat s WHERE s.id = ${anyOf("$1")}`,
+      [seatIds],
+    ),
   );
   return orderByKey(seatIds, rows, (row) => row.id).map((row) => row?.present ?? false);
 }

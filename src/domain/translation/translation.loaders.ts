@@ -29,9 +29,9 @@ const KEY = `(x."subjectId" || ' ' || x.part || ' ' || l) COLLATE "C"`;
 
 // $5 and $6 are the ids in the cursors, with which PostgreSQL can skip the other ideas and comments.
 const TRANSLATED = `
-  FROM (${passagesWhere(`p.round_table_id = $1 AND p.parent_id = $2 AND p.audience = ANY($3)
+  FROM (${passagesWhere(`p.round_table_id = $1 AND p.parent_id = $2 AND p.audience = ${anyOf("$3", "text")}
     AND p.subject_id BETWEEN coalesce($5::uuid, '00000000-0000-0000-0000-000000000000') AND coalesce($6::uuid, 'ffffffff-ffff-ffff-ffff-ffffffffffff')`)}) x,
-    unnest($4::text[]) l
+    unnest((SELECT $4::text[])) l
   WHERE l <> x."originalLocale"
     AND (x.typed ? lower(l) OR EXISTS (SELECT FROM translation t WHERE (t.subject_id, t.part, t.locale) = (x."subjectId", x.part, l)))`;
 
@@ -52,10 +52,12 @@ export async function loadTranslations(
     locale ? [locale] : Object.values(Locale),
   ];
   const rows: (Passage & { readonly locale: Locale })[] = await reader.read((tx) =>
-    tx.query(
+    queryPrepared(
+      tx,
+      fromEnd ? "last_translations" : "first_translations",
       `SELECT x.*, l AS locale ${TRANSLATED} AND ($7::text IS NULL OR ${KEY} > $7) AND ($8::text IS NULL OR ${KEY} < $8)
-       ORDER BY ${KEY} ${fromEnd ? "DESC" : "ASC"} LIMIT ${limit}`,
-      [...values, after?.split(" ")[0], before?.split(" ")[0], after, before],
+       ORDER BY ${KEY} ${fromEnd ? "DESC" : "ASC"} LIMIT $9`,
+      [...values, after?.split(" ")[0], before?.split(" ")[0], after, before, limit],
     ),
   );
   return pageOf(

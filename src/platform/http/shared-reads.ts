@@ -6,7 +6,9 @@ import {
   getVariableValues,
   GraphQLError,
   type GraphQLSchema,
+  Kind,
   type OperationDefinitionNode,
+  type VariableDefinitionNode,
 } from "graphql";
 import type { Database, SnapshotReader } from "../database/database.js";
 import { isTemporary, sqlState } from "../database/errors.js";
@@ -41,6 +43,8 @@ export type ReadResponse = { readonly body: Buffer; readonly isCompressed: boole
 /** A request that waits for a shared read. */
 interface Waiting extends ReadRequest {
   readonly plan: ReadPlan;
+  /** The first variable of the type `Locale`, as JSON. The requests of a read can differ only in this one. */
+  readonly language: string;
   /** True: another read was running, so the session may have ended since the server checked it. */
   readonly hasWaited: boolean;
   /** Null: the request has to be executed separately. */
@@ -51,7 +55,7 @@ interface Waiting extends ReadRequest {
 interface Read {
   readonly snapshot: SnapshotReader;
   readonly loaders: Loaders;
-  /** The shared part of the response by the attributes of its viewers; null if it has errors. */
+  /** The shared part of the response by the language and attributes of its viewers; null if it has errors. */
   readonly sharedParts: Map<string, Promise<SharedPart | null>>;
 }
 
@@ -68,10 +72,10 @@ const MAX_REQUESTS = 1_000;
 const GROUP_SIZE = 48;
 
 /**
- * Answers queries that arrive together from one snapshot of the database. Requests with the same document and variables
- * wait while a read for them is running. The next read then serves all of them: it executes the shared part of the
- * document once for each role, and the personal part for each viewer. Nothing is kept after the read, so a response is
- * never older than its request.
+ * Answers queries that arrive together from one snapshot of the database. Requests with the same document and variables,
+ * apart from the language, wait while a read for them is running. The next read then serves all of them: it executes the
+ * shared part of the document once for each role and language, and the personal part for each viewer. Nothing is kept
+ * after the read, so a response is never older than its request.
  */
 export class SharedReads {
   /** `separate`: requests that were executed separately because of an error, for example a wrong `@shareable`. */
@@ -100,13 +104,16 @@ export class SharedReads {
     // Apollo rejects invalid variables. Valid ones are never nested too deeply for `canonicalJson`.
     if (!getVariableValues(this.options.schema, definitions, variables).coerced) return null;
     // A variable that is null differs from one that is missing, which can have a default value.
-    const declared = Object.fromEntries(
-      definitions.map(({ variable: { name } }) => [name.value, variables[name.value]]),
-    );
-    const key = `${queryHash} ${operation.name?.value} ${canonicalJson(declared as Json)}`;
+    const valuesOf = (some: readonly VariableDefinitionNode[]): string =>
+      canonicalJson(
+        Object.fromEntries(some.map(({ variable: { name } }) => [name.value, variables[name.value]])) as Json,
+      );
+    const ofLanguage = definitions.find(isLanguage);
+    const language = valuesOf(ofLanguage ? [ofLanguage] : []);
+    const key = `${queryHash} ${operation.name?.value} ${valuesOf(definitions.filter((other) => other !== ofLanguage))}`;
     return new Promise((respond, reject) => {
       const hasWaited = this.queue.isProcessing(key);
-      this.queue.run(key, { ...request, plan, hasWaited, respond }).catch((error: Error) => {
+      this.queue.run(key, { ...request, plan, language, hasWaited, respond }).catch((error: Error) => {
         // Errors of the execution have status 200, so these have it as well.
         reject(new GraphQLError(error.message, { originalError: error, extensions: { http: { status: 200 } } }));
       });
@@ -178,7 +185,7 @@ export class SharedReads {
   }
 
   private async responseFor(
-    { plan, operation, variables, acceptsGzip }: Waiting,
+    { plan, language, operation, variables, acceptsGzip }: Waiting,
     context: Context,
     attributes: Readonly<Record<string, string>>,
     read: Read,
@@ -187,7 +194,7 @@ export class SharedReads {
       const result = await this.execute(plan.personal!, operation, variables, context);
       return result.data === undefined ? null : result; // Apollo sets the status for invalid variables.
     }
-    const key = JSON.stringify(attributes);
+    const key = language + JSON.stringify(attributes);
     let sharedPart = read.sharedParts.get(key);
     if (!sharedPart) {
       const sharedContext = context.forCohort(attributes, read.loaders, read.snapshot);
@@ -224,6 +231,11 @@ export class SharedReads {
     if (failure) throw failure.originalError!;
     return result;
   }
+}
+
+function isLanguage({ type }: VariableDefinitionNode): boolean {
+  const nullable = type.kind === Kind.NON_NULL_TYPE ? type.type : type;
+  return nullable.kind === Kind.NAMED_TYPE && nullable.name.value === "Locale";
 }
 
 /** Like `Promise.all`, but waits for all even if one fails, so that nothing uses the snapshot after its end. */
