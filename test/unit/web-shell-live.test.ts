@@ -306,12 +306,14 @@ describe("the server's time", () => {
     expect(Math.abs(clock.now() - truth())).toBeLessThanOrEqual(2);
   });
 
-  it("is taken from the response with the shortest round trip", async () => {
+  it.each([
+    ["the shortest of five round trips", [900, 700, 320, 800, 600], 5, 160],
+    ["the first short round trip", [900, 300, 20], 2, 150],
+  ])("is taken from %s", async (_, trips, requests, error) => {
     // All of the delay is before the server reads its clock, so the error is half of the round trip.
-    const { clock, truth, requestCount } = server(0, [900, 700, 20, 800, 600], 1);
+    const { clock, truth, requestCount } = server(0, trips, 1);
     await clock.measure();
-    expect(requestCount()).toBe(5);
-    expect(Math.abs(clock.now() - truth())).toBeLessThanOrEqual(11);
+    expect([requestCount(), clock.now() - truth()]).toEqual([requests, error]);
   });
 
   it("is the time of the device until the server has responded", async () => {
@@ -351,6 +353,6 @@ describe("the server's time", () => {
   it("is requested once for simultaneous calls", async () => {
     const { clock, requestCount } = server(0, [20]);
     await Promise.all([clock.measure(), clock.measure()]);
-    expect(requestCount()).toBe(5);
+    expect(requestCount()).toBe(1);
   });
 });

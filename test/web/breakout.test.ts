@@ -22,8 +22,6 @@ const LAPTOP = { width: 1440, height: 900 };
 const HALL = { width: 1280, height: 720 };
 const ARABIC = messagesOf("pages", "ar");
 const [OFFLINE, TRAINING, IN_ARABIC] = ["Our posts are offline", "We train in one class", "ينقطع الاتصال في معابرنا"];
-/** What a page requests more than once while it starts. */
-const AT_START: Readonly<Record<string, number>> = { MyAdmission: 2 };
 
 const button = (within: Page | Locator, name: string): Locator => within.getByRole("button", { name, exact: true });
 const nextStep = (page: Page, name: string): Promise<void> => button(page.locator(".track [data-now]"), name).click();
@@ -194,7 +192,7 @@ describeInBrowser("a whole breakout", () => {
     for (const [who, { loads }] of requests) {
       // Private drafts have no events, so the chair's page asks for them where it offers them.
       const live = [...loads].filter(([load]) => !load.startsWith("PrivateDrafts "));
-      const repeated = live.filter(([load, count]) => count > (AT_START[load.split(" ")[0]!] ?? 1));
+      const repeated = live.filter(([, count]) => count > 1);
       expect([who, repeated]).toEqual([who, []]);
     }
     expect(environment.errors).toEqual([]);

@@ -2,6 +2,8 @@ import { type Client } from "urql";
 import { WebServerTimeDocument } from "../api/generated/session.js";
 
 const SAMPLES = 5;
+/** After a round trip this short, in milliseconds, the time is wrong by at most half of it. That is enough for a countdown. */
+const SHORT_TRIP = 300;
 const INTERVAL = 5 * 60_000;
 /** Small corrections are spread out, by at most this many milliseconds per second, so that a countdown never jumps. */
 const SLEW = 100;
@@ -13,7 +15,7 @@ const JUMP = 5_000;
 
 /**
  * The server's time, which decides when ballots close. The clock of the device may be wrong by hours. The server is
- * asked five times, and the response with the shortest round trip counts. Between measurements, the device's monotonic
+ * asked up to five times, and the response with the shortest round trip counts. Between measurements, the device's monotonic
  * clock is used.
  */
 export class ServerClock {
@@ -63,6 +65,7 @@ export class ServerClock {
       if (!data) continue;
       const offset = Date.parse(data.serverTime) - (sent + received) / 2;
       if (!best || received - sent < best.trip) best = { trip: received - sent, offset };
+      if (best.trip <= SHORT_TRIP) break;
     }
     if (!best) return;
     if (this.measuredOffset === null || Math.abs(best.offset - this.offset) > JUMP) this.offset = best.offset;

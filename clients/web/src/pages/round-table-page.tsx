@@ -1,4 +1,4 @@
-import { lazy, useEffect, useState } from "react";
+import { lazy, Suspense, useEffect, useState } from "react";
 import { MyAdmissionDocument } from "../api/generated/session.js";
 import { t } from "../messages/messages.js";
 import { causeOf } from "../parts/failure.js";
@@ -32,9 +32,15 @@ export function RoundTablePage(props: {
     if (!admission) return;
     setPage(admission.standing === "STAFF" ? "facilitator" : admission.standing === "DELEGATE" ? "delegate" : "hall");
   }, [admission]);
-  if (page === "facilitator") return <Facilitator {...props} />;
-  if (page === "delegate") return <Delegate {...props} />;
-  if (page === "hall") return <Hall id={id} />;
+  // Without a boundary here, this component would be suspended too, and send its query again afterwards.
+  if (page)
+    return (
+      <Suspense fallback={<LoadingPage />}>
+        {page === "facilitator" && <Facilitator {...props} />}
+        {page === "delegate" && <Delegate {...props} />}
+        {page === "hall" && <Hall id={id} />}
+      </Suspense>
+    );
   if (fetching || admission) return <LoadingPage />;
   const retry = (): void => refetch({ requestPolicy: "network-only" });
   if (!error) return <MissingPage isLoading={false} error={error} reason="connection.notAdmitted" retry={retry} />;
