@@ -18,8 +18,6 @@ export interface DataLocation {
 
 /** How to start the complete server. */
 export interface RotundaOptions extends DataLocation {
-  /** False: each request is executed separately. */
-  readonly sharedReads?: boolean;
   readonly metrics?: boolean;
   /** Further environment variables. */
   readonly variables?: Readonly<Record<string, string>>;
@@ -63,7 +61,7 @@ export function prepareContext(context: Context, document: DocumentNode, operati
   if (wantsSnapshot(document, operation)) context.useSnapshot();
 }
 
-function configOf({ databaseUrl, dataDir, sharedReads = true, metrics = false, variables }: RotundaOptions): Config {
+function configOf({ databaseUrl, dataDir, metrics = false, variables }: RotundaOptions): Config {
   return readConfig({
     DATA_DIR: dataDir,
     ...(databaseUrl ? { DATABASE_URL: databaseUrl } : {}),
@@ -72,7 +70,6 @@ function configOf({ databaseUrl, dataDir, sharedReads = true, metrics = false, v
     COMMENT_RATE: "1000000", // comments are the events of the benchmarks
     METRICS: metrics ? "on" : "off", // the other servers have neither metrics nor a request log
     PLAYGROUND: "off",
-    SHARED_READS: sharedReads ? "on" : "off",
     ...variables,
   });
 }

@@ -141,20 +141,6 @@ async function openRoundTables(client: pg.Client, condition: string): Promise<Vo
   return groupByRoundTable(rows);
 }
 
-/**
- * Checks the heads of all delegations in or out who are not yet, with SQL. Each record has the next number; those of
- * check-ins are odd.
- */
-export async function setPresence(client: pg.Client, roundTableId: string, isPresent: boolean): Promise<void> {
-  await client.query(
-    `INSERT INTO presence_record (id, seat_id, delegation_id, delegate_id, number, recorded_by)
-     SELECT gen_random_uuid(), s.id, s.delegation_id, r.delegate_id, max(r.number) + 1, r.recorded_by
-     FROM presence_record r JOIN seat s ON s.id = r.seat_id WHERE s.round_table_id = $1
-     GROUP BY s.id, r.delegate_id, r.recorded_by HAVING (max(r.number) % 2 = 1) <> $2`,
-    [roundTableId, isPresent],
-  );
-}
-
 interface Row {
   round_table_id: string;
   recommendation_id: string;

@@ -7,11 +7,9 @@ import { checkOpenFiles, loadAverage, machineFacts } from "./machine.js";
 import { installPackages } from "./packages.js";
 import { printResults, type RunConditions, saveResults } from "./results.js";
 import type { Scenario } from "./scenario.js";
-import { arrivals, plenaryLoad } from "./scenarios/arrivals.js";
 import { fanOut } from "./scenarios/fan-out.js";
 import { growth } from "./scenarios/growth.js";
 import { hostile } from "./scenarios/hostile.js";
-import { joining } from "./scenarios/joining.js";
 import { latency } from "./scenarios/latency.js";
 import { memory } from "./scenarios/memory.js";
 import { requests } from "./scenarios/requests.js";
@@ -19,7 +17,7 @@ import { secret } from "./scenarios/secret.js";
 import { drafting } from "./scenarios/sitting-drafting.js";
 import { languages } from "./scenarios/sitting-languages.js";
 import { liveRoundTable } from "./scenarios/sitting-live.js";
-import { breakouts, comments, plenaryVote } from "./scenarios/sitting.js";
+import { comments, plenaryVote } from "./scenarios/sitting.js";
 import { stalled } from "./scenarios/stalled.js";
 import { textFiles } from "./scenarios/text-files.js";
 import { texts } from "./scenarios/texts.js";
@@ -40,16 +38,12 @@ const SCENARIOS: readonly Scenario[] = [
   texts,
   textFiles,
   hostile,
-  arrivals,
-  joining,
   drafting,
   plenaryVote,
   comments,
   liveRoundTable,
   languages,
-  plenaryLoad,
   wifi,
-  breakouts,
   votes,
   secret,
   trail,
@@ -60,9 +54,7 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   conference  ${conference.description}
   live        ${describeGroup("live")}
   requests    ${describeGroup("requests")}
-  arrivals    ${describeGroup("arrivals")}
   sitting     ${describeGroup("sitting")}
-  breakouts   ${describeGroup("breakouts")}
   votes       ${describeGroup("votes")}
   all         all scenarios
   <scenario>  one of: ${SCENARIOS.map(({ name }) => name).join(", ")}
@@ -70,7 +62,7 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   --short           checks that the scenarios work: small numbers, two scenarios at a time, writes no files.
                     Without a scenario it runs all of them
   --rounds N        how often each server is measured (the default depends on the scenario)
-  --servers A,B     measures only these: raw, corked, stock, mercurius, rotunda, apollo, separate, bare
+  --servers A,B     measures only these: raw, corked, stock, mercurius, rotunda, apollo
   --megabytes N     stalled: how much data is sent while one client does not read (default 100)
   --against COMMIT  conference, plenary-vote, comments: also builds and measures this commit, and gives the ratios
   --parts A,B       conference: only these of ${PART_NAMES.join(", ")}

@@ -13,7 +13,7 @@ export interface Outcome {
 export interface Scenario {
   readonly name: string;
   /** The command-line argument that runs all scenarios of this group. */
-  readonly group: "conference" | "live" | "requests" | "arrivals" | "sitting" | "breakouts" | "votes";
+  readonly group: "conference" | "live" | "requests" | "sitting" | "votes";
   readonly description: string;
   run(settings: Settings): Promise<Outcome>;
 }

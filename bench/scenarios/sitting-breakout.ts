@@ -30,11 +30,9 @@ interface BreakoutEvent {
 
 /** A breakout in which the phones of a room post and support ideas, at even intervals. */
 export class BreakoutRun {
-  /** From sending each request until its event reaches the facilitator, in milliseconds. */
-  readonly delays: number[] = [];
+  /** The ideas and supports that have reached the facilitator. */
+  private changeCount = 0;
   private readonly ideaIds: Promise<string>[] = [];
-  /** When the requests were sent whose events have not arrived: an idea by its text, and support by the idea's id. */
-  private readonly waiting = new Map<string, number[]>();
   private readonly supportCounts = new Map<string, number>();
   private readonly readMarks = new Map<Device, Promise<unknown>>();
   private newestIdeaId = "";
@@ -84,7 +82,7 @@ export class BreakoutRun {
         const supported = waitFor((idea + 1 + n / count) / ideas).then(async () => {
           const ideaId = await this.ideaIds[idea]!;
           expected.set(ideaId, count);
-          await this.send(idea + n, ideaId, "BreakoutSupportIdea", { ideaId, isSupported: true });
+          await this.send(idea + n, "BreakoutSupportIdea", { ideaId, isSupported: true });
         });
         supported.catch(() => undefined); // thrown below
         requests.push(supported);
@@ -102,14 +100,13 @@ export class BreakoutRun {
     const { locale } = this.room.phones[index % this.room.phones.length]!;
     const body = `${(ideaCount += 1)}: ${IDEA[locale]}`;
     const input = { breakoutId: this.breakoutId, kind: "CHALLENGE", body, locale, idempotencyKey: randomUUID() };
-    const id = this.send(index, body, "BreakoutPostIdea", input).then(({ idea }) => (this.newestIdeaId = idea.id));
+    const id = this.send(index, "BreakoutPostIdea", input).then(({ idea }) => (this.newestIdeaId = idea.id));
     id.catch(() => undefined); // thrown by play()
     return id;
   }
 
-  private send(phone: number, key: string, name: string, input: object): Promise<{ idea: { id: string } }> {
+  private send(phone: number, name: string, input: object): Promise<{ idea: { id: string } }> {
     const { phones } = this.room;
-    this.waiting.set(key, [...(this.waiting.get(key) ?? []), performance.now()]);
     const device = phones[phone % phones.length]!;
     if (!this.readMarks.has(device)) this.readMarks.set(device, this.markAsRead(device));
     return device.send(name, { input });
@@ -127,19 +124,17 @@ export class BreakoutRun {
     const { payload } = JSON.parse(message) as { payload: { data: { roundTableEvents: BreakoutEvent } } };
     const { idea, ideas = [], changes = [] } = payload.data.roundTableEvents;
     for (const { id, supportCount } of ideas) this.supportCounts.set(id, supportCount);
-    for (const key of idea ? [idea.body] : changes.map(({ ideaId }) => ideaId))
-      this.delays.push(performance.now() - (this.waiting.get(key)?.shift() ?? NaN));
+    this.changeCount += idea ? 1 : changes.length;
   }
 
   private async check(expected: ReadonlyMap<string, number>): Promise<void> {
     const { devices } = this.room;
     const total = this.size.ideas + this.size.supports;
     const isComplete = (): boolean =>
-      this.delays.length === total && new Set(devices.map((device) => this.messageCounts.get(device))).size === 1;
+      this.changeCount === total && new Set(devices.map((device) => this.messageCounts.get(device))).size === 1;
     for (let waited = 0; !isComplete() && waited < 10_000; waited += 20) await sleep(20);
     const failure = devices.find((device) => device.failure)?.failure;
-    if (failure || !isComplete())
-      throw new Error(failure ?? `Of ${total} changes, ${this.delays.length} have arrived.`);
+    if (failure || !isComplete()) throw new Error(failure ?? `Of ${total} changes, ${this.changeCount} have arrived.`);
     for (const [id, count] of expected)
       if (this.supportCounts.get(id) !== count)
         throw new Error(`An idea shows ${this.supportCounts.get(id)} supporters instead of ${count}.`);

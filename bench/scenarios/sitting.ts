@@ -1,14 +1,12 @@
 import { randomUUID } from "node:crypto";
 import pg from "pg";
-import { DemoClient } from "../demo-client.js";
 import { Device } from "../device.js";
 import { Failures } from "../failures.js";
 import { type Child, withChild } from "../processes.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { BaselineOptions } from "../servers/requests/baseline.js";
 import type { Settings } from "../settings.js";
-import { alternateOrder, medianRows, percentile, ratio, roundTo, type Row } from "../statistics.js";
-import { BreakoutRun, type BreakoutSize } from "./sitting-breakout.js";
+import { alternateOrder, medianRows, percentile, ratio, roundTo } from "../statistics.js";
 import { Crowd, Room } from "./sitting-room.js";
 import { type Cpu, cpuOf, type Environment, withSittingServer } from "./sitting-server.js";
 
@@ -19,8 +17,6 @@ interface Plan {
   readonly readers: number;
   readonly comments: number;
   readonly commentMilliseconds: number;
-  /** The last two have the same pace, so that they differ only in size. */
-  readonly breakouts: readonly BreakoutSize[];
 }
 
 const FULL: Plan = {
@@ -30,11 +26,6 @@ const FULL: Plan = {
   readers: 49,
   comments: 60,
   commentMilliseconds: 60_000,
-  breakouts: [
-    { ideas: 300, supports: 2_000, milliseconds: 120_000 },
-    { ideas: 300, supports: 2_000, milliseconds: 24_000 },
-    { ideas: 3_000, supports: 20_000, milliseconds: 240_000 },
-  ],
 };
 const SHORT: Plan = {
   rounds: 1,
@@ -43,7 +34,6 @@ const SHORT: Plan = {
   readers: 10,
   comments: 10,
   commentMilliseconds: 300,
-  breakouts: [{ ideas: 10, supports: 40, milliseconds: 300 }],
 };
 
 /** What a room does, on Rotunda and on the baseline. */
@@ -110,33 +100,6 @@ async function runJob(jobOf: (plan: Plan) => Job, settings: Settings): Promise<O
     }),
   );
   return { plan, tables: tablesOf(samples), failures: failures.errors };
-}
-
-/** Runs once, whatever the number of rounds, because it takes minutes. Each breakout has an agenda item of its own. */
-async function runBreakouts(settings: Settings): Promise<Outcome> {
-  const { readers, breakouts } = settings.short ? SHORT : FULL;
-  const failures = new Failures();
-  const rows: Row[] = [];
-  await failures.run("breakouts", () =>
-    withSittingServer(async ({ server, postgres }) => {
-      const room = await Room.open(server.port, "africa", readers);
-      const { agendaItems } = await new DemoClient(server.port).roundTable("africa");
-      try {
-        for (const [index, size] of breakouts.entries()) {
-          const breakout = await BreakoutRun.open(room, agendaItems.at(-1 - index)!.id, size);
-          const cpu = await cpuOf(server, postgres, "rotunda", () => breakout.play());
-          const perChange = roundTo((cpu.server + cpu.postgres) / (size.ideas + size.supports), 2);
-          const [delayP95, delayMax] = [95, 100].map((share) => roundTo(percentile(breakout.delays, share)!, 0));
-          rows.push({ ...size, ...cpu, perChange, delayP95: delayP95!, delayMax: delayMax! });
-          logProgress(JSON.stringify(rows.at(-1)));
-        }
-      } finally {
-        room.close();
-      }
-    }),
-  );
-  const tables = { "Breakouts: CPU time, and the delay from a request to the facilitator, in ms": rows };
-  return { plan: { readers, breakouts }, tables, failures: failures.errors };
 }
 
 async function measureJob(job: Job, rounds: number, { server, postgres, location }: Environment): Promise<Sample[]> {
@@ -234,11 +197,4 @@ export const comments: Scenario = {
   group: "sitting",
   description: "a minute of comments, beside bare ws",
   run: (settings) => runJob(commentJob, settings),
-};
-
-export const breakouts: Scenario = {
-  name: "breakouts",
-  group: "breakouts",
-  description: "phones post and support ideas",
-  run: runBreakouts,
 };
