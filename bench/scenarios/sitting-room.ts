@@ -105,18 +105,26 @@ export class Room extends Crowd {
     super(phones, [chair, hall]);
   }
 
-  static async open(port: number, region: string, size: number, locales: readonly string[] = LOCALES): Promise<Room> {
+  static async open(
+    port: number,
+    region: string,
+    size: number,
+    locales: readonly string[] = LOCALES,
+    root?: string,
+  ): Promise<Room> {
     const client = new DemoClient(port);
+    const signIn = async (code: string, locale?: string): Promise<Device> =>
+      new Device(port, await client.token(code), locale, root);
     const roundTable = await client.roundTable(region);
     const { id } = roundTable;
     const item = roundTable.agendaItems.find(({ recommendations }) => recommendations.length > 0)!;
-    const chair = new Device(port, await client.token(`demo-facilitator-${region}`));
+    const chair = await signIn(`demo-facilitator-${region}`);
     await chair.send("FacilitatorOpenRoundTable", { input: { roundTableId: id } });
     await chair.send("FacilitatorTakeUpAgendaItem", { input: { agendaItemId: item.id } });
     const phones: Device[] = [];
     for (const [index, code] of headCodesOf(roundTable).entries()) {
       // All are present, because a ballot needs a quorum.
-      const phone = new Device(port, await client.token(code), locales[index % locales.length]);
+      const phone = await signIn(code, locales[index % locales.length]);
       await phone.send("DelegateCheckIn", { input: { roundTableId: id } });
       if (index < size) phones.push(phone);
       else phone.close();
@@ -124,8 +132,8 @@ export class Room extends Crowd {
     const { accessCode } = await chair.send<{ accessCode: string }>("FacilitatorOpenHallScreen", {
       input: { roundTableId: id },
     });
-    const hall = new Device(port, await client.token(accessCode), locales[1]);
-    const room = new Room(phones, chair, hall, new Device(port, await client.token("demo-secretariat")), id, item.id);
+    const hall = await signIn(accessCode, locales[1]);
+    const room = new Room(phones, chair, hall, await signIn("demo-secretariat"), id, item.id);
     await room.follow(chair, "FacilitatorRoundTable", { withOutlook: true, withVoters: true });
     await room.follow(hall, "HallRoundTable", { withOutlook: false, withVoters: true });
     for (const phone of phones) {

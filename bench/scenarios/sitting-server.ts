@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { withDemoDatabase } from "../demo-database.js";
+import { withDatabaseOf } from "../build-database.js";
+import { type Build, CURRENT } from "../builds.js";
 import type { Usage } from "../messages.js";
 import { PostgresCpu } from "../postgres-cpu.js";
 import { type Child, withChild } from "../processes.js";
@@ -22,12 +23,18 @@ export interface Cpu {
 export function withSittingServer<T>(
   work: (environment: Environment) => Promise<T>,
   variables: Record<string, string> = {},
+  build: Build = CURRENT,
 ): Promise<T> {
-  return withDemoDatabase((location) =>
-    withChild("servers/requests/rotunda.js", { ...location, metrics: true, variables }, async (server) => {
-      const postgres = await PostgresCpu.connect(location.databaseUrl!);
-      return work({ server, postgres, location }).finally(() => postgres.close());
-    }),
+  return withDatabaseOf(build, [], (location) =>
+    withChild(
+      "servers/requests/rotunda.js",
+      { ...location, metrics: true, variables },
+      async (server) => {
+        const postgres = await PostgresCpu.connect(location.databaseUrl!);
+        return work({ server, postgres, location }).finally(() => postgres.close());
+      },
+      build.root,
+    ),
   );
 }
 

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import pg from "pg";
+import { type Build, CURRENT } from "../builds.js";
 import { Device } from "../device.js";
 import { Failures } from "../failures.js";
 import { type Child, withChild } from "../processes.js";
@@ -7,7 +8,7 @@ import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { BaselineOptions } from "../servers/requests/baseline.js";
 import type { Settings } from "../settings.js";
 import { alternateOrder, medianRows, percentile, ratio, roundTo } from "../statistics.js";
-import { Crowd, Room } from "./sitting-room.js";
+import { Crowd, LOCALES, Room } from "./sitting-room.js";
 import { type Cpu, cpuOf, type Environment, withSittingServer } from "./sitting-server.js";
 
 interface Plan {
@@ -53,8 +54,9 @@ interface Cost extends Cpu {
 
 interface Sample {
   readonly job: string;
-  /** The first round runs on servers that have just started. */
-  readonly isFirst: boolean;
+  readonly version: string;
+  /** Round 0 runs on servers that have just started. */
+  readonly round: number;
   readonly rotunda: Cost;
   readonly baseline: Cost;
   /** Of each vote, in milliseconds. */
@@ -94,17 +96,24 @@ async function runJob(jobOf: (plan: Plan) => Job, settings: Settings): Promise<O
   const job = jobOf(plan);
   const failures = new Failures();
   const samples: Sample[] = [];
-  await failures.run(job.name, () =>
-    withSittingServer(async (environment) => {
-      samples.push(...(await measureJob(job, settings.rounds ?? plan.rounds, environment)));
-    }),
-  );
+  for (const build of settings.against ? [CURRENT, settings.against] : [CURRENT])
+    await failures.run(`${job.name}, ${build.name}`, async () => {
+      const rounds = settings.rounds ?? plan.rounds;
+      samples.push(
+        ...(await withSittingServer((environment) => measureJob(job, rounds, environment, build), {}, build)),
+      );
+    });
   return { plan, tables: tablesOf(samples), failures: failures.errors };
 }
 
-async function measureJob(job: Job, rounds: number, { server, postgres, location }: Environment): Promise<Sample[]> {
+async function measureJob(
+  job: Job,
+  rounds: number,
+  { server, postgres, location }: Environment,
+  build: Build,
+): Promise<Sample[]> {
   const databaseUrl = location.databaseUrl!;
-  const room = await Room.open(server.port, job.region, job.phones);
+  const room = await Room.open(server.port, job.region, job.phones, LOCALES, build.root);
   const samples: Sample[] = [];
   const costOf = async (child: Child, application: string, crowd: Crowd, work: () => Promise<void>): Promise<Cost> => {
     let before = 0;
@@ -128,8 +137,14 @@ async function measureJob(job: Job, rounds: number, { server, postgres, location
           for (const side of alternateOrder(["baseline", "rotunda"] as const, round))
             if (side === "baseline") cpu.baseline = await onBaseline();
             else if (round > 0) cpu.rotunda = await onRotunda();
-          samples.push({ job: job.name, isFirst: round === 0, ...cpu, delays: await delaysOf(room, databaseUrl) });
-          logProgress(`${job.name}, CPU in ms: ${JSON.stringify(cpu)}`);
+          samples.push({
+            job: job.name,
+            version: build.name,
+            round,
+            ...cpu,
+            delays: await delaysOf(room, databaseUrl),
+          });
+          logProgress(`${job.name}, ${build.name}, CPU in ms: ${JSON.stringify(cpu)}`);
         }
       },
     );
@@ -170,15 +185,19 @@ async function delaysOf({ id, voteArrivals }: Room, databaseUrl: string): Promis
 }
 
 function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
+  const cpuOfCommit = samples
+    .filter(({ version }) => version !== CURRENT.name)
+    .map(({ rotunda }) => rotunda.server + rotunda.postgres);
   const rows = medianRows(
     samples,
-    ({ job, isFirst }) => ({ job, round: isFirst ? "first after the start" : "later" }),
-    ({ rotunda, baseline, delays }) => ({
+    ({ job, version, round }) => ({ job, version, round: round === 0 ? "first after the start" : "later" }),
+    ({ version, round, rotunda, baseline, delays }) => ({
       ...rotunda,
       baselineServer: baseline.server,
       baselinePostgres: baseline.postgres,
       baselineMegabytes: baseline.megabytes,
       ratio: ratio(rotunda.server + rotunda.postgres, baseline.server + baseline.postgres),
+      ratioToCommit: version === CURRENT.name ? ratio(rotunda.server + rotunda.postgres, cpuOfCommit[round]) : null,
       delayP95: percentile(delays, 95),
     }),
   );
