@@ -5,6 +5,7 @@ import type { Socket } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { WebSocket } from "ws";
+import { ACCESS_TOKEN_SECONDS } from "../src/platform/auth/tokens.js";
 import { webRequest } from "./operations.js";
 
 /** As in the web app. */
@@ -22,6 +23,7 @@ export class Device {
   private socket: WebSocket | undefined;
   private pingTimer: NodeJS.Timeout | undefined;
   private readonly connections = new Set<Socket>();
+  private session: { readonly accessCode: string; readonly since: number } | null = null;
   private lastId = 0;
   private readonly listeners = new Map<string, (message: string) => void>();
 
@@ -41,6 +43,14 @@ export class Device {
 
   async signIn(accessCode: string): Promise<void> {
     this.token = (await this.send<{ accessToken: string }>("WebSignIn", { input: { accessCode } })).accessToken;
+    this.session = { accessCode, since: performance.now() };
+  }
+
+  /** Signs in again if half of the token's time is over. */
+  async renewToken(): Promise<void> {
+    if (!this.session || performance.now() - this.session.since < (ACCESS_TOKEN_SECONDS * 1_000) / 2) return;
+    this.token = "";
+    await this.signIn(this.session.accessCode);
   }
 
   /** Sends a mutation with a new idempotency key. */

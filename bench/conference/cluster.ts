@@ -68,6 +68,11 @@ export class Cluster {
     return device;
   }
 
+  /** On a slow machine, all parts together take longer than a token is valid. */
+  async renewTokens(): Promise<void> {
+    await Promise.all(this.devices.map((device) => device.renewToken()));
+  }
+
   settle(): Promise<void> {
     return sleep(this.options.plan.settlingMilliseconds);
   }

@@ -92,6 +92,7 @@ async function measure(build: Build, setup: Setup, settings: Settings, failures:
     const venue = new Venue(cluster);
     for (const part of parts)
       await failures.run(`${title}, ${part}`, async () => {
+        await cluster.renewTokens();
         logProgress(`${title}, ${part}: ${Math.round(await secondsOf(() => PARTS[part]!(venue)))} s`);
         const failed = [...venue.failedRequests.splice(0), ...cluster.devices.flatMap(({ failure }) => failure ?? [])];
         if (failed.length === 0) return;

@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { Device } from "../device.js";
 import { MAIN_FILTER } from "../operations.js";
 
@@ -8,6 +10,19 @@ export interface Place {
   readonly agendaItemId: string;
   readonly textId: string;
   readonly breakoutId: string;
+}
+
+/** How the requests of the web app differ between versions. */
+export interface WebApp {
+  /** After a response within this many milliseconds, it stops asking for the time. */
+  readonly shortTrip: number;
+  readonly repeatsAdmission: boolean;
+}
+
+/** Reads it from a checkout. Versions without `SHORT_TRIP` always ask five times, and ask twice for the admission. */
+export function readWebApp(root: string): WebApp {
+  const found = /SHORT_TRIP = (\d+)/.exec(readFileSync(join(root, "clients/web/src/live/clock.ts"), "utf8"));
+  return { shortTrip: Number(found?.[1] ?? 0), repeatsAdmission: found === null };
 }
 
 const CLOCK_SAMPLES = 5;
@@ -30,6 +45,7 @@ export class Page {
     readonly device: Device,
     private readonly role: "Delegate" | "Facilitator" | "Hall",
     private readonly place: Place,
+    private readonly app: WebApp,
   ) {
     device.onEvent = (message) => this.onEvent(message);
   }
@@ -64,7 +80,7 @@ export class Page {
     await device.send("MyAdmission", { id });
     const [{ liveCursor }] = await Promise.all([
       device.send<{ liveCursor: string }>(`${role}RoundTable`, { id, locale: device.locale }),
-      role !== "Hall" && device.send("MyAdmission", { id }),
+      role !== "Hall" && this.app.repeatsAdmission && device.send("MyAdmission", { id }),
     ]);
     const following = this.follow(liveCursor);
     await Promise.all([following.then(() => this.readClock()), this.loadBreakout(following), ...this.loadRest()]);
@@ -111,6 +127,10 @@ export class Page {
   }
 
   private async readClock(): Promise<void> {
-    for (let sample = 0; sample < CLOCK_SAMPLES; sample += 1) await this.device.send("WebServerTime", {});
+    for (let sample = 0; sample < CLOCK_SAMPLES; sample += 1) {
+      const sentAt = performance.now();
+      await this.device.send("WebServerTime", {});
+      if (performance.now() - sentAt <= this.app.shortTrip) return;
+    }
   }
 }

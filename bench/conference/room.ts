@@ -3,7 +3,7 @@ import type { Device } from "../device.js";
 import { LOCALES } from "../scenarios/sitting-room.js";
 import type { Cluster } from "./cluster.js";
 import { type Seating, SENTENCE, TEXT } from "./files.js";
-import { Page, type Place } from "./page.js";
+import { Page, type Place, readWebApp } from "./page.js";
 
 /** The ideas that a breakout has before the phones arrive. */
 const FIRST_IDEAS = 12;
@@ -55,8 +55,15 @@ export class Room {
       textId: recommendations[0]!.id,
       breakoutId: breakout.id,
     };
-    const pages = phones.map((phone) => new Page(phone, "Delegate", place));
-    const room = new Room(seating, place, new Page(chair, "Facilitator", place), new Page(hall, "Hall", place), pages);
+    const app = readWebApp(cluster.options.build.root);
+    const pages = phones.map((phone) => new Page(phone, "Delegate", place, app));
+    const room = new Room(
+      seating,
+      place,
+      new Page(chair, "Facilitator", place, app),
+      new Page(hall, "Hall", place, app),
+      pages,
+    );
     const author = seats.find(({ delegation }) => delegation.country.code === seating.countries[0])!.delegation;
     for (let idea = 0; idea < FIRST_IDEAS; idea += 1)
       await room.postIdea(chair, LOCALES[idea % LOCALES.length], author.id);

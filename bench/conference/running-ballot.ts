@@ -26,6 +26,7 @@ export async function withRunningBallot(
   use: (ballot: RunningBallot) => Promise<void>,
 ): Promise<void> {
   const { cluster, plan } = venue;
+  await cluster.renewTokens();
   const textId = await room.proposeText();
   const ballotId = await room.openBallot(textId);
   const phones = room.heads.map(({ port, token }) => ({ port, token }));

@@ -32,11 +32,13 @@ class Voter {
 
   /** Waits for its previous vote, because the same choice twice would write nothing. */
   vote(plannedAt: number): Promise<SentVote> {
-    return (this.last = this.last.then(async () => {
+    const vote = this.last.then(async () => {
       const key = randomUUID();
       const error = await this.send(key).then(() => null, String);
       return { key, error, milliseconds: performance.now() - plannedAt };
-    }));
+    });
+    this.last = vote;
+    return vote;
   }
 
   private async send(idempotencyKey: string): Promise<void> {
