@@ -63,7 +63,7 @@ export class RankingMutations {
     @Ctx() context: Context,
   ) {
     const ranking = await this.rankings.answer(viewer, input);
-    context.shareLoaders(ranking);
+    await context.shareLoaders(ranking);
     return NamePriorities.success({ ranking });
   }
 

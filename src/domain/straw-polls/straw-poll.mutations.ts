@@ -72,7 +72,7 @@ export class StrawPollMutations {
     @Ctx() context: Context,
   ) {
     const strawPoll = await this.polls.answer(viewer, input.strawPollId, input.option);
-    context.shareLoaders(strawPoll);
+    await context.shareLoaders(strawPoll);
     return AnswerStrawPoll.success({ strawPoll });
   }
 

@@ -1,5 +1,6 @@
 import DataLoader from "dataloader";
 import type { Database, Reader, SnapshotReader } from "../database/database.js";
+import { TimeSlices } from "../kernel/time-slices.js";
 import type { RequestRecord } from "../monitoring/request-record.js";
 import { RowBudget } from "./row-budget.js";
 import { NotShareable } from "./sharing.js";
@@ -27,11 +28,14 @@ type Batch<K, V> = (reader: Reader, keys: readonly K[]) => Promise<V[]>;
 /** DataLoaders by their batch function. The method `load` of the context restores their types. */
 export type Loaders = Map<unknown, DataLoader<never, unknown>>;
 
-const loadersByResult = new WeakMap<object, Loaders>();
+const sharedByResult = new WeakMap<object, { readonly loaders: Loaders; readonly slices: TimeSlices }>();
 
 /** The GraphQL context. Each operation and each event of a subscription has its own. */
 export class Context {
   private snapshotReader: SnapshotReader | null = null;
+  /** Set after `shareLoaders`. */
+  private slices: TimeSlices | null = null;
+  private nextTurn: Promise<void> | null = null;
   private rowBudget: RowBudget | null = null;
   /**
    * The body of the response, if it is ready to be sent. The result that Apollo returns is then ignored. This is an object
@@ -114,15 +118,20 @@ export class Context {
    */
   clearLoaders(): void {
     this.loaders = null; // others may still use them
+    this.slices = null;
   }
 
   /**
    * Shares loaded rows with the other mutations of a batch, until the next mutation of this operation. `result` must be an
-   * object that only their transaction has returned, so that every shared read comes after its commit.
+   * object that only their transaction has returned, so that every shared read comes after its commit. The responses
+   * take turns, because one read would otherwise resume hundreds of them at once, and block the event loop.
    */
-  shareLoaders(result: object): void {
-    this.loaders = loadersByResult.get(result) ?? new Map();
-    loadersByResult.set(result, this.loaders);
+  shareLoaders(result: object): Promise<void> {
+    const shared = sharedByResult.get(result) ?? { loaders: new Map(), slices: new TimeSlices() };
+    sharedByResult.set(result, shared);
+    this.loaders = shared.loaders;
+    this.slices = shared.slices;
+    return shared.slices.waitForTurn();
   }
 
   /** Counts the rows that this operation loads. */
@@ -135,7 +144,8 @@ export class Context {
    * rows, so for data that depends on the viewer, the key must contain the viewer's account (see `joinKey`).
    */
   load<K, V>(batch: Batch<K, V>, key: K): Promise<V> {
-    return loadOnce(this.loaderOf(batch), key);
+    const value = loadOnce(this.loaderOf(batch), key);
+    return this.slices ? this.inTurn(this.slices, value) : value;
   }
 
   /** Saves `load` a read, if another statement has returned the row as well. */
@@ -143,11 +153,25 @@ export class Context {
     this.loaderOf(batch).prime(key, value);
   }
 
+  private inTurn<V>(slices: TimeSlices, loading: Promise<V>): Promise<V> {
+    const value = loading.then(async (loaded) => {
+      await (this.nextTurn ??= slices.waitForTurn().then(() => void (this.nextTurn = null)));
+      return loaded;
+    });
+    value.catch(() => undefined); // a caller that has failed meanwhile no longer awaits it
+    return value;
+  }
+
   private loaderOf<K, V>(batch: Batch<K, V>): DataLoader<K, V> {
     this.loaders ??= new Map();
     let loader = this.loaders.get(batch) as DataLoader<K, V> | undefined;
     if (!loader) {
-      loader = new DataLoader<K, V>((keys) => batch(this.reader, keys), { maxBatchSize: 1000 });
+      const { slices } = this;
+      loader = new DataLoader<K, V>((keys) => batch(this.reader, keys), {
+        maxBatchSize: 1000,
+        // The read comes after the turns of the other responses, which add their keys.
+        ...(slices && { batchScheduleFn: (read: () => void) => void slices.waitForTurn().then(read) }),
+      });
       this.loaders.set(batch, loader as DataLoader<never, unknown>);
     }
     return loader;

@@ -29,7 +29,9 @@ export async function loadPositions(context: Context, amendment: Amendment): Pro
       rows.then((lists) => positionsOn(wordings, lists.flat())),
     );
   }
-  return loaded.get(wordings)!;
+  // The responses of a batch share the promise. Only a load of their own makes them continue in turns.
+  const [positions] = await Promise.all([loaded.get(wordings)!, context.load(positionRowsOf, amendment.id)]);
+  return positions;
 }
 
 export async function loadDelegationIds(context: Context, amendment: Amendment, wanted: Stance): Promise<string[]> {

@@ -28,7 +28,7 @@ export class PositionMutations {
     @Ctx() context: Context,
   ) {
     const amendment = await this.positions.take(viewer, input);
-    context.shareLoaders(amendment);
+    await context.shareLoaders(amendment);
     return TakePosition.success({ amendment });
   }
 }
