@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
-import { RATES } from "../../src/domain/quotas.rules.js";
 import { createTopic, openBreakout, openRanking } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
@@ -61,7 +60,7 @@ const ACTIONS = [
   {
     name: "answerStrawPoll",
     event: "STRAW_POLL_ANSWERED",
-    rate: "strawPollAnswers",
+    rate: 100,
     invalid: "VALUE_OUT_OF_RANGE",
     fields: "strawPoll { counts ourAnswer }",
     open: () => openPoll(),
@@ -71,7 +70,7 @@ const ACTIONS = [
   {
     name: "namePriorities",
     event: "RANKING_ANSWERED",
-    rate: "ideas",
+    rate: 300,
     invalid: "VALUE_UNKNOWN",
     fields: "ranking { answerCount ourPriorities { id } }",
     async open() {
@@ -84,7 +83,7 @@ const ACTIONS = [
   {
     name: "takePosition",
     event: "POSITION_TAKEN",
-    rate: "positions",
+    rate: 600,
     invalid: "WORDING_CHANGED",
     fields: "amendment { positions { stance delegation { id } } }",
     open: async () => amend(await newText()),
@@ -164,7 +163,7 @@ describe.each(ACTIONS)("a batch of $name", ({ name, event, rate, invalid, fields
 
   it("refuses only what is above the rate of a delegation, and does not count refusals", async () => {
     await request(zambia, 1)();
-    await server.sql("UPDATE rate_counter SET count = $1", [RATES[rate] - 2]);
+    await server.sql("UPDATE rate_counter SET count = $1", [rate - 2]);
     const results = await together(
       request(zambia, 2),
       request(zambia, 0),
