@@ -2,6 +2,7 @@ import { randomInt } from "node:crypto";
 import type { EntityManager } from "typeorm";
 import type { Database } from "../platform/database/database.js";
 import { anyOf, queryPrepared } from "../platform/database/prepared-statements.js";
+import { groupBy } from "../platform/kernel/group-by.js";
 import type { Json } from "../platform/kernel/json.js";
 import type { AuditRows } from "./audit-rows.js";
 import { checkIdentity, IdentityReader, raiseEpochs } from "./database-identity.js";
@@ -90,22 +91,36 @@ export async function appendEvents(
   events: readonly NewEvent[],
   actorId: string | null,
 ): Promise<{ stored: LiveEvent[]; isTrailClosed: boolean }> {
-  const all = [...events];
-  for (const event of events)
-    if (event.revokes?.length || event.rechecks?.length || event.ends)
-      all.push(...(await eventsForChildTopics(tx, event)));
+  const all = [...events, ...(await eventsForChildTopics(tx, events))];
   const stored = await queryPrepared<StoredEvent & { is_trail_closed: boolean }>(tx, "live_append", APPEND, [
     JSON.stringify(groupEvents(all, actorId)),
   ]);
   return { stored: toLiveEvents(all, stored), isTrailClosed: stored.some((row) => row.is_trail_closed) };
 }
 
-async function eventsForChildTopics(tx: EntityManager, event: NewEvent): Promise<NewEvent[]> {
-  const rows: { topic_id: string }[] = await tx.query("SELECT topic_id FROM live_topic WHERE parent_id = $1", [
-    event.topicId,
-  ]);
-  return rows.map((row) => ({ ...event, topicId: row.topic_id }));
+/**
+ * Returns one event for each child topic, with all changes of access in its parent. One is enough, because the subscribers
+ * of a child topic receive only its newest state.
+ */
+async function eventsForChildTopics(tx: EntityManager, events: readonly NewEvent[]): Promise<NewEvent[]> {
+  const byParent = groupBy(events.filter(changesAccess), ({ topicId }) => topicId);
+  if (byParent.size === 0) return [];
+  const parents: { id: string; childIds: string[] }[] = await tx.query(
+    'SELECT parent_id AS id, array_agg(topic_id) AS "childIds" FROM live_topic WHERE parent_id = ANY($1) GROUP BY 1',
+    [[...byParent.keys()]],
+  );
+  return parents.flatMap(({ id, childIds }) => {
+    const changes = byParent.get(id)!;
+    const { kind, payload } = changes.at(-1)!;
+    const revokes = changes.flatMap((event) => event.revokes ?? []);
+    const rechecks = changes.flatMap((event) => event.rechecks ?? []);
+    const ends = changes.some((event) => event.ends);
+    return childIds.map((topicId) => ({ topicId, kind, payload, revokes, rechecks, ends }));
+  });
 }
+
+const changesAccess = ({ revokes = [], rechecks = [], ends = false }: NewEvent): boolean =>
+  revokes.length > 0 || rechecks.length > 0 || ends;
 
 /** Returns the heads of the topics, without those that do not exist. */
 export async function readHeads(tx: EntityManager, topicIds: readonly string[]): Promise<TopicHead[]> {
@@ -218,6 +233,8 @@ interface EventGroup {
   readonly topics: string[];
   readonly kind: string;
   readonly payload: NewEvent["payload"];
+  readonly revokes: readonly string[] | null;
+  readonly rechecks: readonly string[] | null;
   readonly ends: boolean;
   readonly by: string | null;
   readonly record: AuditRows | undefined;
@@ -227,33 +244,26 @@ interface EventGroup {
  * Returns the input of APPEND. Successive events that differ only in their topic share a row, so their payload is sent
  * once.
  */
-function groupEvents(events: readonly NewEvent[], actor: string | null): object[] {
-  const rows: object[] = [];
-  let last: EventGroup | null = null;
+function groupEvents(events: readonly NewEvent[], actor: string | null): EventGroup[] {
+  const rows: EventGroup[] = [];
   for (const [place, event] of events.entries()) {
-    const { topicId, kind, payload, revokes, rechecks, ends = false, by = actor, record } = event;
-    // Events that change access or end a topic are never grouped.
-    const isPlain = !revokes?.length && !rechecks?.length && !ends;
-    const isSame = last?.payload === payload && last.kind === kind && last.by === by;
-    if (isPlain && last && isSame && (!record || record === last.record) && !last.topics.includes(topicId)) {
-      last.topics.push(topicId);
-      continue;
-    }
-    const row: EventGroup = { place, mark: randomInt(1, MARKS), topics: [topicId], kind, payload, ends, by, record };
-    rows.push({ ...row, revokes: revokes?.length ? revokes : null, rechecks: rechecks?.length ? rechecks : null });
-    last = isPlain ? row : null;
+    const { topicId, kind, payload, ends = false, by = actor, record } = event;
+    const revokes = event.revokes?.length ? event.revokes : null;
+    const rechecks = event.rechecks?.length ? event.rechecks : null;
+    const row = { place, topics: [topicId], kind, payload, revokes, rechecks, ends, by, record };
+    const last = rows.at(-1);
+    const isSame = last && SHARED.every((key) => last[key] === row[key]) && (!record || record === last.record);
+    if (isSame && !last.topics.includes(topicId)) last.topics.push(topicId);
+    else rows.push({ ...row, mark: randomInt(1, MARKS) });
   }
   return rows;
 }
 
+const SHARED = ["kind", "payload", "by", "revokes", "rechecks", "ends"] as const;
+
 /** Combines the new events with their stored columns. Both lists have the events of each topic in the same order. */
 function toLiveEvents(events: readonly NewEvent[], stored: readonly StoredEvent[]): LiveEvent[] {
-  const byTopic = new Map<string, NewEvent[]>();
-  for (const event of events) {
-    const sameTopic = byTopic.get(event.topicId);
-    if (sameTopic) sameTopic.push(event);
-    else byTopic.set(event.topicId, [event]);
-  }
+  const byTopic = groupBy(events, ({ topicId }) => topicId);
   const used = new Map<string, number>();
   return stored.map((row) => {
     const index = used.get(row.topic_id) ?? 0;

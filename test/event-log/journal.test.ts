@@ -42,6 +42,16 @@ describe("the journal", () => {
     expect(attempts).toBe(12 * 20);
   });
 
+  it("gives each child topic one event with all changes of access in its parent", async () => {
+    const topicId = await log.openTopic();
+    const children = [await log.openTopic(randomUUID(), topicId), await log.openTopic(randomUUID(), topicId)];
+    const [first, second, third] = [randomUUID(), randomUUID(), randomUUID()];
+    await log.append({ topicId, revokes: [first] }, { topicId, rechecks: [second] }, { topicId, revokes: [third] });
+    const events = await log.journal.eventsAfter(new Map(children.map((id) => [id, 0])), 10);
+    expect(events).toMatchObject(children.map(() => ({ revokes: [first, third], rechecks: [second], ends: false })));
+    expect(await log.numbers(topicId)).toEqual([1, 2, 3]);
+  });
+
   it("stores `revokes` only for the topic for which it was given, even if several topics share the event", async () => {
     const [one, two, three] = [await log.openTopic(), await log.openTopic(), await log.openTopic()];
     const out = randomUUID();
