@@ -1,36 +1,51 @@
 import { randomBytes } from "node:crypto";
-import type { EntityManager } from "typeorm";
 import { AddressLimit } from "../../platform/auth/address-limit.js";
 import type { Keys } from "../../platform/auth/keys.js";
+import { LOCKING_BATCHES } from "../../platform/database/connection-shares.js";
 import type { Database } from "../../platform/database/database.js";
-import { findIn } from "../../platform/graphql/row-loaders.js";
-import { uuidv7 } from "../../platform/kernel/ids.js";
-import { refuse } from "../../platform/kernel/refusal.js";
+import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
+import { outcomeOf, refuse } from "../../platform/kernel/refusal.js";
 import { COUNTRY_CODES } from "../conference/country-names.rules.js";
 import { LENGTHS } from "../conference/structure.rules.js";
-import { AccessCode } from "../identity/access-code.entity.js";
-import { refuseInput, requireRoom } from "../refusals.js";
+import { refuseInput } from "../refusals.js";
 import { requireLine } from "../structure/require-values.js";
 import { findOwnRequest } from "./find-own-request.js";
-import { JoinRequest } from "./join-request.entity.js";
 import { JoiningRefused } from "./joining.errors.js";
 import type { AskToJoinInput } from "./joining.inputs.js";
 import { countryFor, delegationsByCountry, findJoining, type JoiningState } from "./joining.loaders.js";
-import { isSecret, JOINING_LIMITS, longCodeOf, newNumber, readJoiningCode } from "./joining.rules.js";
+import { isSecret, JOINING_LIMITS, longCodeOf, readJoiningCode } from "./joining.rules.js";
 import { JoiningInvitation, type OwnJoinRequest } from "./joining.types.js";
-import { lockJoining } from "./lock-requests.js";
+import { type NewRequest, requireOpen, storeRequests } from "./store-requests.js";
+
+interface SentRequest {
+  readonly input: AskToJoinInput;
+  readonly address: string;
+}
+
+type CheckedRequest = NewRequest & { readonly conferenceId: string; readonly secret: string };
 
 /** What people can do who have only a joining code. Nothing here needs a sign-in, gives access or publishes an event. */
 export class AskingService {
   private limits: Record<"guesses" | "requests", AddressLimit> | undefined;
+  /** By address and code, which a whole hall has in common. */
+  private readonly checking: BatchQueue<SentRequest, CheckedRequest>;
+  /** By conference. */
+  private readonly storing: BatchQueue<NewRequest, OwnJoinRequest>;
 
   constructor(
     private readonly database: Database,
     private readonly keys: Keys,
-  ) {}
+  ) {
+    this.checking = new BatchQueue((_key, requests) => this.checkRequests(requests), LOCKING_BATCHES);
+    this.storing = new BatchQueue(
+      (conferenceId, requests) => database.transaction((tx) => storeRequests(tx, conferenceId, requests)),
+      LOCKING_BATCHES,
+    );
+  }
 
   async invitation(typed: string, address: string): Promise<JoiningInvitation> {
-    const joining = requireOpen(await this.requireCode(typed, address));
+    const joining = (await this.findByCode(typed, address)) ?? refuse((await this.countGuesses(typed, address, 1))[0]!);
+    requireOpen(joining);
     const delegations = (await delegationsByCountry(this.database, [joining.conferenceId]))[0]!;
     const codes = COUNTRY_CODES.filter((code) => joining.allowsNewCountries || delegations.has(code));
     const { conferenceId, title, titleTranslations } = joining;
@@ -41,22 +56,8 @@ export class AskingService {
 
   /** Stores a request, or replaces the one that waits with this secret. A request that was admitted stays as it is. */
   async ask(input: AskToJoinInput, address: string): Promise<{ secret: string; joinRequest: OwnJoinRequest }> {
-    const { code, conferenceId } = await this.requireCode(input.code, address);
-    const secret = input.secret ?? randomBytes(32).toString("hex");
-    if (!isSecret(secret)) refuseInput("VALUE_INVALID", "secret", "It must be 64 hexadecimal digits in lower case.");
-    const name = requireLine("name", input.name, LENGTHS.name);
-    const wait = await this.limitOf("requests").count(address);
-    if (wait > 0) refuse(new JoiningRefused("TOO_FREQUENT", wait));
-    const secretHash = this.hashOf(secret);
-    return this.database.transaction(async (tx) => {
-      await lockJoining(tx, conferenceId);
-      const joining = (await findJoining(tx, code)) ?? refuse(new JoiningRefused("JOINING_CODE_UNKNOWN"));
-      if (!(await tx.existsBy(AccessCode, { codeHash: secretHash })))
-        await storeRequest(tx, joining, { secretHash, name, countryCode: input.countryCode.trim().toUpperCase() });
-      const joinRequest = await findOwnRequest(tx, secretHash);
-      if (joinRequest?.conferenceId === conferenceId) return { secret, joinRequest };
-      return refuseInput("VALUE_INVALID", "secret", "This secret was used before. Make a new one.");
-    });
+    const request = await this.checking.run(`${address} ${input.code}`, { input, address });
+    return { secret: request.secret, joinRequest: await this.storing.run(request.conferenceId, request) };
   }
 
   /** Returns null if the request was refused or has expired, or if the access that it gave has ended. */
@@ -64,16 +65,45 @@ export class AskingService {
     return isSecret(secret) ? this.database.read((tx) => findOwnRequest(tx, this.hashOf(secret))) : null;
   }
 
+  /** Checks what needs no lock. All requests have the same address and code. Only the valid ones count for its limit. */
+  private async checkRequests(requests: readonly SentRequest[]): Promise<Outcome<CheckedRequest>[]> {
+    const { input: first, address } = requests[0]!;
+    const joining = await this.findByCode(first.code, address);
+    if (!joining) return (await this.countGuesses(first.code, address, requests.length)).map(refused);
+    const outcomes = requests.map(({ input }) => outcomeOf(() => this.requireInput(input, joining)));
+    const validCount = outcomes.filter((outcome) => "value" in outcome).length;
+    const waits = await this.limitOf("requests").countEach(address, validCount);
+    return outcomes.map((outcome) => {
+      const wait = "value" in outcome ? waits.shift()! : 0;
+      return wait > 0 ? refused(new JoiningRefused("TOO_FREQUENT", wait)) : outcome;
+    });
+  }
+
+  private requireInput(input: AskToJoinInput, { code, conferenceId }: JoiningState): CheckedRequest {
+    const secret = input.secret ?? randomBytes(32).toString("hex");
+    if (!isSecret(secret)) refuseInput("VALUE_INVALID", "secret", "It must be 64 hexadecimal digits in lower case.");
+    const name = requireLine("name", input.name, LENGTHS.name);
+    const countryCode = input.countryCode.trim().toUpperCase();
+    return { code, conferenceId, secret, secretHash: this.hashOf(secret), name, countryCode };
+  }
+
   /** An address that has guessed too often learns nothing about a short code, not even that it is right. */
-  private async requireCode(typed: string, address: string): Promise<JoiningState> {
-    const guesses = this.limitOf("guesses");
+  private async findByCode(typed: string, address: string): Promise<JoiningState | null> {
     const given = readJoiningCode(typed);
-    const blockedFor = given?.linkKey ? 0 : await guesses.waitOf(address);
+    const blockedFor = given?.linkKey ? 0 : await this.limitOf("guesses").waitOf(address);
     if (blockedFor > 0) refuse(new JoiningRefused("TOO_MANY_JOINING_CODES", blockedFor));
     const joining = given && (await this.database.read((tx) => findJoining(tx, given.code)));
-    if (joining && (given.linkKey ?? joining.linkKey) === joining.linkKey) return joining;
-    await guesses.count(address);
-    return refuse(new JoiningRefused("JOINING_CODE_UNKNOWN"));
+    return joining && (given.linkKey ?? joining.linkKey) === joining.linkKey ? joining : null;
+  }
+
+  /** Counts attempts with an unknown code, and returns the error for each. */
+  private async countGuesses(typed: string, address: string, times: number): Promise<JoiningRefused[]> {
+    const isLimited = !readJoiningCode(typed)?.linkKey;
+    return (await this.limitOf("guesses").countEach(address, times)).map((wait) =>
+      isLimited && wait > 0
+        ? new JoiningRefused("TOO_MANY_JOINING_CODES", wait)
+        : new JoiningRefused("JOINING_CODE_UNKNOWN"),
+    );
   }
 
   private limitOf(what: "guesses" | "requests"): AddressLimit {
@@ -89,44 +119,4 @@ export class AskingService {
   }
 }
 
-function requireOpen(joining: JoiningState): JoiningState {
-  return joining.isOpen ? joining : refuse(new JoiningRefused("JOINING_CLOSED"));
-}
-
-interface NewRequest extends Pick<JoinRequest, "secretHash" | "countryCode"> {
-  readonly name: string;
-}
-
-/** A changed request gets a new id, so that the secretariat admits only what it has seen. It keeps its number. */
-async function storeRequest(tx: EntityManager, joining: JoiningState, request: NewRequest): Promise<void> {
-  const { conferenceId } = joining;
-  const { secretHash, countryCode, name } = request;
-  await tx.query("DELETE FROM join_request WHERE secret_hash = $1 AND expires_at <= now()", [secretHash]);
-  const earlier = await tx.findOneBy(JoinRequest, { secretHash });
-  if (earlier && earlier.conferenceId !== conferenceId) return;
-  if (earlier?.countryCode === countryCode && earlier.name === name) return;
-  // People who wait can still correct a slip after joining was closed.
-  if (!earlier) requireOpen(joining);
-  const isKnown = joining.allowsNewCountries
-    ? COUNTRY_CODES.includes(countryCode)
-    : (await findIn(tx, delegationsByCountry, conferenceId))!.has(countryCode);
-  if (!isKnown) refuseInput("VALUE_UNKNOWN", "countryCode", "Choose one of the countries of joiningInvitation.");
-  if (earlier) await tx.delete(JoinRequest, { id: earlier.id });
-  await tx.insert(JoinRequest, {
-    ...request,
-    id: uuidv7(),
-    conferenceId,
-    number: earlier?.number ?? (await freeNumber(tx, conferenceId)),
-    expiresAt: () => `now() + interval '${JOINING_LIMITS.requestHours} hours'`,
-  });
-}
-
-async function freeNumber(tx: EntityManager, conferenceId: string): Promise<string> {
-  const [{ numbers, count }]: [{ numbers: string[] | null; count: number }] = await tx.query(
-    `SELECT array_agg(number) AS numbers, count(*) FILTER (WHERE expires_at > now())::int AS count
-     FROM join_request WHERE conference_id = $1`,
-    [conferenceId],
-  );
-  requireRoom("JOINING_FULL", count, JOINING_LIMITS.requests, "{quota} people wait or were just admitted.");
-  return newNumber(new Set(numbers));
-}
+const refused = (error: JoiningRefused): Outcome<never> => outcomeOf(() => refuse(error));

@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import { anyOf, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { countryNames, type NamesByTag } from "../conference/country-names.rules.js";
 import { countryOf } from "../conference/country.types.js";
 import { VALID_CODE } from "../identity/open-sessions.js";
@@ -13,26 +13,45 @@ type Row = Omit<OwnJoinRequest, "country"> & {
 };
 
 // One statement, so that a request is never missed while it is being admitted.
-const OWN_REQUEST = `
+const ownRequestOf = (hash: string): string => `
   SELECT o.*, f.title, f.title_translations AS "titleTranslations" FROM (
     SELECT r.conference_id AS "conferenceId", false AS "isAdmitted", r.number, r.name,
       r.country_code AS "countryCode", d.country_names AS "ownNames", NULL::uuid AS "roundTableId"
     FROM join_request r
     LEFT JOIN delegation d ON d.conference_id = r.conference_id AND d.country_code = r.country_code
-    WHERE r.secret_hash = $1 AND r.expires_at > now() AND NOT r.is_admitted
+    WHERE r.secret_hash = ${hash} AND r.expires_at > now() AND NOT r.is_admitted
     UNION ALL
     SELECT a.conference_id, true, NULL, a.display_name, NULL, NULL, (
       SELECT (array_agg(round_table_id))[1] FROM (${admissionsOf("p.account_id = c.account_id")}) own HAVING count(*) = 1)
-    FROM access_code c JOIN account a ON a.id = c.account_id WHERE c.code_hash = $1 AND ${VALID_CODE}
+    FROM access_code c JOIN account a ON a.id = c.account_id WHERE c.code_hash = ${hash} AND ${VALID_CODE}
   ) o JOIN conference f ON f.id = o."conferenceId"`;
 
 /** Returns the request that waits with this secret, or the access that it has given; null if there is neither. */
-export async function findOwnRequest(
+export async function findOwnRequest(tx: EntityManager, secretHash: Buffer): Promise<OwnJoinRequest | null> {
+  const [row] = await queryPrepared<Row>(tx, "own_join_request", ownRequestOf("$1"), [secretHash]);
+  return row ? toOwnRequest(row) : null;
+}
+
+/**
+ * Returns those of the secrets that are access codes, by their hashes in hexadecimal. Each has the access that it gives to this
+ * conference, or null.
+ */
+export async function findUsedSecrets(
   tx: EntityManager,
-  secretHash: Buffer,
-): Promise<(OwnJoinRequest & { conferenceId: string }) | null> {
-  const [row] = await queryPrepared<Row>(tx, "own_join_request", OWN_REQUEST, [secretHash]);
-  if (!row) return null;
+  conferenceId: string,
+  secretHashes: readonly Buffer[],
+): Promise<Map<string, OwnJoinRequest | null>> {
+  const rows = await queryPrepared<Row & { key: string }>(
+    tx,
+    "used_join_secrets",
+    `SELECT encode(k.code_hash, 'hex') AS key, found.* FROM access_code k
+     LEFT JOIN LATERAL (${ownRequestOf("k.code_hash")} OFFSET 0) found ON true WHERE k.code_hash = ${anyOf("$1", "bytea")}`,
+    [secretHashes],
+  );
+  return new Map(rows.map(({ key, ...row }) => [key, row.conferenceId === conferenceId ? toOwnRequest(row) : null]));
+}
+
+export function toOwnRequest(row: Omit<Row, "conferenceId">): OwnJoinRequest {
   const { countryCode, ownNames } = row;
   const names = countryCode ? (ownNames ?? countryNames(countryCode)) : null;
   const country = countryOf({ countryCode, countryNames: names, bureau: null });

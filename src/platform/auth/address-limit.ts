@@ -29,12 +29,20 @@ export class AddressLimit {
 
   /** Counts one more. Returns how many seconds the client should wait; 0 while it is within the limit. */
   async count(address: string): Promise<number> {
+    return (await this.countEach(address, 1))[0]!;
+  }
+
+  /** Counts several with one statement, and returns for each what `count` would. */
+  async countEach(address: string, times: number): Promise<number[]> {
+    const waits = new Array<number>(times).fill(0);
     try {
-      await this.database.read(() => this.limiter.consume(this.keyOf(address)));
-      return 0;
+      if (times > 0) await this.database.read(() => this.limiter.consume(this.keyOf(address), times));
+      return waits;
     } catch (error) {
-      if (error instanceof RateLimiterRes) return secondsOf(error);
-      throw error;
+      if (!(error instanceof RateLimiterRes)) throw error;
+      // For an address that is blocked in memory, the library reports no points.
+      const excess = error.consumedPoints > this.allowed ? error.consumedPoints - this.allowed : times;
+      return waits.fill(secondsOf(error), Math.max(0, times - excess));
     }
   }
 

@@ -1,3 +1,5 @@
+import type { Outcome } from "./batch-queue.js";
+
 /**
  * Carries a domain error out of a transaction, which then rolls back. `returnDomainErrors()` catches it and
  * returns `reason` as a member of the result union. `reason` must not be an `Error`: graphql-js would report it as a
@@ -16,4 +18,14 @@ export class Refusal<Reason extends object = object> extends Error {
  */
 export function refuse(error: object, objects: readonly { readonly id: string }[] = []): never {
   throw new Refusal(Object.assign(error, { objectIds: objects.map(({ id }) => id) }));
+}
+
+/** Decides about one item of a batch, so that its refusal does not concern the others. */
+export function outcomeOf<Result>(decide: () => Result): Outcome<Result> {
+  try {
+    return { value: decide() };
+  } catch (error) {
+    if (error instanceof Refusal) return { error };
+    throw error;
+  }
 }
