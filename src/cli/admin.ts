@@ -118,7 +118,7 @@ export async function revokeCodes(options: OwnerOptions): Promise<void> {
     transactions.run(null, async (tx) => {
       const found = await accountOf(tx, owner);
       record(tx, AccessCodesRevokedEvent, found);
-      return { account: found, count: await codes.revokeAll(tx, found.id) };
+      return { account: found, count: (await codes.revokeAll(tx, [found.id])).length };
     }),
   );
   say(`${count === 1 ? "1 code" : `${count} codes`} of ${account.name} (account ${account.id}) revoked.`);

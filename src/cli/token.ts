@@ -56,7 +56,7 @@ export async function revokeToken(id: string): Promise<void> {
     transactions.run(null, async (tx) => {
       const [found]: { name: string }[] = await tx.query("SELECT name FROM api_token WHERE id = $1", [id]);
       if (!found) throw new CommandRefused(`There is no API token ${id}.`);
-      await apiTokens.revoke(tx, "id", id);
+      await apiTokens.revoke(tx, "id", [id]);
       return found.name;
     }),
   );

@@ -14,6 +14,8 @@ export interface AuditedContent {
   readonly key?: string;
   /** SQL for a list of values, in which `x` is the row of the table. They must not depend on settings of the session. */
   readonly values: string;
+  /** How many one statement hashes. The default suits long texts. */
+  readonly batchSize?: number;
 }
 
 /** SQL for a time among `values`. As a text, it would depend on the time zone of the session. */
@@ -66,13 +68,13 @@ const BATCH = 50;
 
 async function readHashes(
   tx: EntityManager,
-  { kind, table, key = "id", values }: AuditedContent,
+  { kind, table, key = "id", values, batchSize = BATCH }: AuditedContent,
   ids: readonly string[],
 ): Promise<ContentHash[]> {
   const sql = `SELECT x.${key} AS id, encode(sha256(convert_to(jsonb_build_array(x.${key}, ${values})::text, 'UTF8')), 'hex') AS hash
     FROM ${table} x WHERE x.${key} = ${anyOf("$1")}`;
   const hashes: ContentHash[] = [];
-  for (let from = 0; from < ids.length; from += BATCH)
-    hashes.push(...(await queryPrepared<ContentHash>(tx, `content ${kind}`, sql, [ids.slice(from, from + BATCH)])));
+  for (let from = 0; from < ids.length; from += batchSize)
+    hashes.push(...(await queryPrepared<ContentHash>(tx, `content ${kind}`, sql, [ids.slice(from, from + batchSize)])));
   return hashes;
 }

@@ -132,9 +132,9 @@ function settingsOf(config: Config, options: InfrastructureOptions): Pick<Resour
 function identityServices(database: Database, keys: Keys): Pick<Infrastructure, "signIns" | "apiTokens" | "codes"> {
   const signIns = new SignInService(database, keys, new AccessTokens(keys));
   const apiTokens = new ApiTokenService(keys, signIns, addTokenToConference);
-  const codes = new AccessCodeService(keys, signIns, async (tx, accountId) => {
-    await apiTokens.revoke(tx, "creator_id", accountId);
-    await deleteWebhooksOf(tx, accountId);
+  const codes = new AccessCodeService(keys, signIns, async (tx, accountIds) => {
+    await apiTokens.revoke(tx, "creator_id", accountIds);
+    await deleteWebhooksOf(tx, accountIds);
   });
   return { signIns, apiTokens, codes };
 }

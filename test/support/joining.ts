@@ -83,8 +83,10 @@ export async function startRoundTable(
     await joining.admit(requests, { checkInAt: roundTableId });
     return Promise.all(requests.map(({ secret }) => server.signIn(secret)));
   };
+  const plenary = { roundTableId, agendaItemId };
   /** Opens the sitting, and a ballot on a text of the chair. */
-  const openBallot = async (terms: object = {}): Promise<string> => {
+  const openBallot = async (terms: object = {}, at = plenary): Promise<string> => {
+    const { roundTableId, agendaItemId } = at;
     await chair.mutate("openRoundTable", { roundTableId });
     await chair.mutate("takeUpAgendaItem", { agendaItemId });
     const text = { agendaItemId, title: "Ports", text: "Urges members to check cars at ports.", isChairsText: true };

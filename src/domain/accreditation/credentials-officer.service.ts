@@ -4,7 +4,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
-import { changeParticipation } from "../conference/write-participations.js";
+import { changeParticipations } from "../conference/write-participations.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
@@ -35,7 +35,7 @@ export class CredentialsOfficerService {
       if (isCredentialsOfficer) await requirePerson(tx, id);
       const person = await tx.findOneOrFail(Participation, { where: { id }, lock: { mode: "pessimistic_write" } });
       if (person.isCredentialsOfficer === isCredentialsOfficer) return person;
-      await changeParticipation(tx, id, { isCredentialsOfficer });
+      await changeParticipations(tx, [id], { isCredentialsOfficer });
       const roundTables: { id: string }[] = await tx.query("SELECT id FROM round_table WHERE conference_id = $1", [
         person.conferenceId,
       ]);

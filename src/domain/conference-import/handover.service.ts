@@ -39,7 +39,7 @@ export class HandoverService {
           found.map(({ id }) => id),
         );
         for (const { accountId, isSecretariat } of owners) {
-          if (isSecretariat) await this.codes.revokeProgramAccess(tx, accountId);
+          if (isSecretariat) await this.codes.revokeProgramAccess(tx, [accountId]);
           tx.publish(AccessCodesRevokedEvent, conferenceId, { accountId });
         }
       }

@@ -86,7 +86,7 @@ export class ConferenceAccessCodeService {
   /** Revokes all codes of a participant and ends the sign-ins made with them. Returns the number of revoked codes. */
   async revokeAll(viewer: Viewer, participationId: string): Promise<number> {
     return this.forOwner(viewer, participationId, AccessCodesRevokedEvent, (tx, accountId) =>
-      this.codes.revokeAll(tx, accountId),
+      this.codes.revokeAll(tx, [accountId]).then((codes) => codes.length),
     );
   }
 

@@ -46,7 +46,7 @@ export class ConferenceApiTokenService {
         const message = "This token opens all conferences. Ask the operator of the server to revoke it.";
         refuseViewer("OPERATOR_ONLY", message);
       }
-      await this.apiTokens.revoke(tx, "id", id);
+      await this.apiTokens.revoke(tx, "id", [id]);
       return tx.findOneByOrFail(ApiToken, { id });
     });
   }

@@ -1,4 +1,4 @@
-import type { EntityManager } from "typeorm";
+import { type EntityManager, In } from "typeorm";
 import { insertInBatches, type SourcedRow } from "../../platform/database/batch-insert.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { Account } from "../identity/account.entity.js";
@@ -39,8 +39,8 @@ export async function insertPeople(
 }
 
 /** The caller checks who may do this, and publishes the event. */
-export async function changeParticipation(tx: EntityManager, id: string, details: Details): Promise<void> {
-  await tx.update(Participation, { id }, details);
+export async function changeParticipations(tx: EntityManager, ids: readonly string[], details: Details): Promise<void> {
+  await tx.update(Participation, { id: In(ids) }, details);
 }
 
 /** Changes the names of participations and their accounts, without a record. The keys are ids of participations. */

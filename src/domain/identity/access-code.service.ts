@@ -14,13 +14,15 @@ export interface IssuedCode {
   readonly expiresAt: Date;
 }
 
+type ActiveCode = Pick<IssuedCode, "id" | "accountId">;
+
 /** Issues and revokes access codes. Does not check permissions: callers must do this. */
 export class AccessCodeService {
   constructor(
     private readonly keys: Keys,
     private readonly signIns: SignInService,
-    /** Ends the API tokens and webhooks that an account has created. Somebody with a stolen code could have made them. */
-    readonly revokeProgramAccess: (tx: Transaction, accountId: string) => Promise<void>,
+    /** Ends the API tokens and webhooks that accounts have created. Somebody with a stolen code could have made them. */
+    readonly revokeProgramAccess: (tx: Transaction, accountIds: readonly string[]) => Promise<void>,
   ) {}
 
   /**
@@ -62,29 +64,30 @@ export class AccessCodeService {
    * continues: otherwise people who replace their own code would be signed out before they have read the new one.
    */
   async replace(tx: Transaction, accountId: string, expiresAt: Date, issuer: Viewer): Promise<IssuedCode> {
-    const replaced = await this.activeCodes(tx, accountId);
+    const replaced = await this.activeCodes(tx, [accountId]);
     const issued = await this.issue(tx, accountId, expiresAt, issuer.accountId);
     if (accountId === issuer.accountId)
       await tx.query("UPDATE sign_in_session SET access_code_id = $1 WHERE id = $2", [issued.id, issuer.sessionId]);
-    for (const id of replaced) await this.revoke(tx, id);
-    await this.revokeProgramAccess(tx, accountId);
+    for (const { id } of replaced) await this.revoke(tx, id);
+    await this.revokeProgramAccess(tx, [accountId]);
     return issued;
   }
 
-  /** Revokes all codes of an account and returns their number. */
-  async revokeAll(tx: Transaction, accountId: string): Promise<number> {
-    const ids = await this.activeCodes(tx, accountId);
-    for (const id of ids) await this.revoke(tx, id);
-    await this.revokeProgramAccess(tx, accountId);
-    return ids.length;
+  /** Revokes all codes of these accounts, and returns those that were valid. */
+  async revokeAll(tx: Transaction, accountIds: readonly string[]): Promise<ActiveCode[]> {
+    const codes = await this.activeCodes(tx, accountIds);
+    const ids = codes.map(({ id }) => id);
+    if (ids.length > 0) await this.revokeMany(tx, ids);
+    await this.revokeProgramAccess(tx, accountIds);
+    return codes;
   }
 
-  /** Returns the ids of the valid codes of an account, also of those behind its identity link and its mails. */
-  async activeCodes(tx: EntityManager, accountId: string): Promise<string[]> {
-    const rows: { id: string }[] = await tx.query(
-      "SELECT id FROM access_code WHERE account_id = $1 AND revoked_at IS NULL AND expires_at > now() ORDER BY id",
-      [accountId],
+  /** Returns the valid codes of accounts, also those behind their identity links and their mails. */
+  activeCodes(tx: EntityManager, accountIds: readonly string[]): Promise<ActiveCode[]> {
+    return tx.query(
+      `SELECT id, account_id AS "accountId" FROM access_code
+       WHERE account_id = ANY($1) AND revoked_at IS NULL AND expires_at > now() ORDER BY id`,
+      [accountIds],
     );
-    return rows.map((row) => row.id);
   }
 }

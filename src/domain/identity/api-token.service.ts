@@ -46,11 +46,11 @@ export class ApiTokenService {
     return { apiToken, token };
   }
 
-  /** Revokes one token, or all that an account has created, and closes their WebSockets. Safe to repeat. */
-  async revoke(tx: Transaction, column: "id" | "creator_id", value: string): Promise<void> {
+  /** Revokes tokens by their ids or by the accounts that have created them, and closes their WebSockets. Safe to repeat. */
+  async revoke(tx: Transaction, column: "id" | "creator_id", ids: readonly string[]): Promise<void> {
     const [rows]: [{ id: string }[], number] = await tx.query(
-      `UPDATE api_token t SET revoked_at = clock_timestamp() WHERE ${column} = $1 AND ${VALID_API_TOKEN} RETURNING id`,
-      [value],
+      `UPDATE api_token t SET revoked_at = clock_timestamp() WHERE ${column} = ANY($1) AND ${VALID_API_TOKEN} RETURNING id`,
+      [ids],
     );
     for (const { id } of rows) {
       const apiToken = await tx.findOneByOrFail(ApiToken, { id });

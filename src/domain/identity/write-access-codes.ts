@@ -2,7 +2,6 @@
 import { randomBytes } from "node:crypto";
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
-import { insertInBatches } from "../../platform/database/batch-insert.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Conference } from "../conference/conference.entity.js";
 import { AccessCode } from "./access-code.entity.js";
@@ -12,13 +11,18 @@ export type HashedCode = Pick<AccessCode, "accountId" | "codeHash" | "expiresAt"
 
 /** Makes access codes of secrets that their owners already have. */
 export async function insertHashedCodes(tx: EntityManager, codes: readonly HashedCode[]): Promise<void> {
-  const rows = codes.map((code) => ({ path: [], row: { ...code, id: uuidv7() } }));
-  await insertInBatches(tx, AccessCode, rows);
+  await tx.insert(
+    AccessCode,
+    codes.map((code) => ({ ...code, id: uuidv7() })),
+  );
 }
 
-/** A revoked code stays on record, but gives up its secret, so that a new code can have it. */
-export async function releaseSecret(tx: EntityManager, codeHash: Buffer): Promise<void> {
-  await tx.update(AccessCode, { codeHash }, { codeHash: randomBytes(32) });
+/** Revoked codes stay on record, but give up their secrets, so that new codes can have them. */
+export async function releaseSecrets(tx: EntityManager, codeHashes: readonly Buffer[]): Promise<void> {
+  await tx.query(
+    "UPDATE access_code SET code_hash = n.random FROM unnest($1::bytea[], $2::bytea[]) AS n(hash, random) WHERE code_hash = n.hash",
+    [codeHashes, codeHashes.map(() => randomBytes(32))],
+  );
 }
 
 export async function insertIdentityLinks(
@@ -36,14 +40,14 @@ export async function insertIdentityLinks(
   );
 }
 
-/** Deletes the identities behind the codes of an account, and revokes also those that have expired. */
-export async function anonymiseCodes(tx: EntityManager, accountId: string): Promise<void> {
-  await tx.query("DELETE FROM one_time_code WHERE link_id IN (SELECT id FROM access_code WHERE account_id = $1)", [
-    accountId,
+/** Deletes the identities behind the codes of accounts, and revokes also those that have expired. */
+export async function anonymiseCodes(tx: EntityManager, accountIds: readonly string[]): Promise<void> {
+  await tx.query("DELETE FROM one_time_code WHERE link_id IN (SELECT id FROM access_code WHERE account_id = ANY($1))", [
+    accountIds,
   ]);
   await tx.query(
-    "UPDATE access_code SET issuer = NULL, subject = NULL, email = NULL, revoked_at = coalesce(revoked_at, clock_timestamp()) WHERE account_id = $1",
-    [accountId],
+    "UPDATE access_code SET issuer = NULL, subject = NULL, email = NULL, revoked_at = coalesce(revoked_at, clock_timestamp()) WHERE account_id = ANY($1)",
+    [accountIds],
   );
 }
 

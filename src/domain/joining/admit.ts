@@ -1,5 +1,4 @@
-import { In } from "typeorm";
-import { insertInBatches } from "../../platform/database/batch-insert.js";
+import { type EntityManager, In } from "typeorm";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { DelegateAddedEvent } from "../accreditation/accreditation.events.js";
@@ -74,7 +73,11 @@ async function addDelegates(
   const { delegations, addedIds } = await delegationsFor(change, requests);
   if (requests.length === 1) await requireVacancy(tx, delegations[0]!.id, to);
   const people = requests.map(({ name }) => ({ id: uuidv7(), accountId: uuidv7(), displayName: name! }));
-  await insertPeople(tx, conferenceId, people.map(withoutPath));
+  await insertPeople(
+    tx,
+    conferenceId,
+    people.map((row) => ({ path: [], row })),
+  );
   const roundTables = await roundTablesOf(
     tx,
     delegations.map(({ id }) => id),
@@ -82,30 +85,40 @@ async function addDelegates(
   const expiresAt = accessCodeExpiry({ conference }, Date.now());
   const delegates: Delegate[] = [];
   const codes: HashedCode[] = [];
-  for (const [index, { id, secretHash }] of requests.entries()) {
+  for (const [index, { secretHash }] of requests.entries()) {
     const [{ id: participationId, accountId }, { id: delegationId }] = [people[index]!, delegations[index]!];
     const delegate = { id: uuidv7(), delegationId, participationId, conferenceId, function: to, withdrawnAt: null };
     delegates.push(delegate);
     codes.push({ accountId, codeHash: secretHash, expiresAt, createdBy: viewer.accountId });
-    const until = (): string => `now() + interval '${JOINING_LIMITS.undoMinutes} minutes'`;
-    const hasAddedDelegation = addedIds.has(delegationId);
-    await tx.update(JoinRequest, id, {
-      isAdmitted: true,
-      name: null,
-      participationId,
-      hasAddedDelegation,
-      expiresAt: until,
-    });
     tx.publish(JoinRequestAdmittedEvent, conferenceId, { accountId, delegationId });
     const topicIds = [conferenceId, ...(roundTables.get(delegationId) ?? [])];
     tx.publish(DelegateAddedEvent, topicIds, { delegationId, delegateId: delegate.id }, { rechecks: [accountId] });
   }
-  await insertInBatches(tx, Delegate, delegates.map(withoutPath));
+  await tx.insert(Delegate, delegates);
+  await markAdmitted(tx, requests, delegates, addedIds);
   await insertHashedCodes(tx, codes);
   return delegates;
 }
 
-const withoutPath = <Row>(row: Row): { path: never[]; row: Row } => ({ path: [], row });
+/** `delegates` has one for each request. `addedIds` are the delegations that came with them. */
+async function markAdmitted(
+  tx: EntityManager,
+  requests: readonly JoinRequest[],
+  delegates: readonly Delegate[],
+  addedIds: ReadonlySet<string>,
+): Promise<void> {
+  await tx.query(
+    `UPDATE join_request r SET is_admitted = true, name = NULL, participation_id = n.participation_id,
+       has_added_delegation = n.has_added_delegation, expires_at = now() + make_interval(mins => $4)
+     FROM unnest($1::uuid[], $2::uuid[], $3::boolean[]) AS n(id, participation_id, has_added_delegation) WHERE r.id = n.id`,
+    [
+      requests.map(({ id }) => id),
+      delegates.map(({ participationId }) => participationId),
+      delegates.map(({ delegationId }) => addedIds.has(delegationId)),
+      JOINING_LIMITS.undoMinutes,
+    ],
+  );
+}
 
 /** Returns the delegation for each request, and adds those that are missing. */
 async function delegationsFor(

@@ -1,19 +1,21 @@
 import { In, IsNull } from "typeorm";
+import { findIn } from "../../platform/graphql/row-loaders.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Participation } from "../conference/participation.entity.js";
-import { Delegation } from "../conference/delegations/delegation.entity.js";
+import type { Delegation } from "../conference/delegations/delegation.entity.js";
 import { REASONS } from "../error-reason.enums.js";
-import { releaseSecret } from "../identity/write-access-codes.js";
+import { releaseSecrets } from "../identity/write-access-codes.js";
 import { lockContacts } from "../mail/lock-contacts.js";
-import { forgetPerson } from "../personal-data/forget-person.js";
+import { forgetPeople } from "../personal-data/forget-people.js";
 import { refuseState } from "../refusals.js";
-import { withdrawDelegate } from "../round-table/appointment.service.js";
+import { withdrawDelegates } from "../round-table/withdraw-delegates.js";
 import { endAccess, endFunctions } from "../structure/end-access.js";
 import { requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
-import { withdrawDelegation } from "../structure/withdraw-delegation.js";
+import { withdrawDelegations } from "../structure/withdraw-delegation.js";
 import { JoinRequest } from "./join-request.entity.js";
 import { JoinAdmissionUndoneEvent } from "./joining.events.js";
 import type { UndoJoinAdmissionsInput } from "./joining.inputs.js";
+import { delegationsByCountry } from "./joining.loaders.js";
 import { JOINING_LIMITS } from "./joining.rules.js";
 import { lockRequests } from "./lock-requests.js";
 
@@ -26,43 +28,59 @@ export async function undoAdmissions(change: StructureChange, input: UndoJoinAdm
   await lockContacts(tx, conference.id);
   // A delegation can go only after the people who came to it later.
   const inOrder = requests.toSorted((one, other) => Number(one.hasAddedDelegation) - Number(other.hasAddedDelegation));
-  for (const request of inOrder) if (request.isAdmitted) await undo(change, request);
+  const admitted = inOrder.filter(({ isAdmitted }) => isAdmitted);
+  if (admitted.length > 0) await undo(change, admitted);
   return tx.find(JoinRequest, {
     where: { id: In(requests.map(({ id }) => id)) },
     order: { askedAt: "ASC", id: "ASC" },
   });
 }
 
-/** The name goes back from the person to the request, so that a refusal leaves none. */
-async function undo(change: StructureChange, request: JoinRequest): Promise<void> {
-  const { tx, codes, actor } = change;
-  const person = await tx.findOneByOrFail(Participation, { id: request.participationId! });
-  if (person.isSecretariat)
-    refuseState("JOIN_REQUEST_GONE", "ADMITTED", "This person belongs to the secretariat now.", [person]);
-  await endFunctions(change, person);
-  await leaveDelegation(change, request);
-  await endAccess(change, [person]);
-  await releaseSecret(tx, request.secretHash);
-  await tx.update(JoinRequest, request.id, {
-    isAdmitted: false,
-    name: person.displayName,
-    participationId: null,
-    hasAddedDelegation: false,
-    expiresAt: () => `now() + interval '${JOINING_LIMITS.requestHours} hours'`,
-  });
-  tx.publish(JoinAdmissionUndoneEvent, request.conferenceId, { accountId: person.accountId });
-  await forgetPerson(tx, codes, actor, person);
+async function undo(change: StructureChange, requests: readonly JoinRequest[]): Promise<void> {
+  const { tx, codes, actor, conference } = change;
+  const ids = requests.map(({ participationId }) => participationId!);
+  const byId = new Map((await tx.findBy(Participation, { id: In(ids) })).map((person) => [person.id, person]));
+  const people = ids.map((id) => byId.get(id)!);
+  const colleague = people.find(({ isSecretariat }) => isSecretariat);
+  if (colleague)
+    refuseState("JOIN_REQUEST_GONE", "ADMITTED", "This person belongs to the secretariat now.", [colleague]);
+  await endFunctions(change, people);
+  await leaveDelegations(change, requests);
+  await endAccess(change, people);
+  await releaseSecrets(
+    tx,
+    requests.map(({ secretHash }) => secretHash),
+  );
+  // The name goes back from the person to the request, so that a refusal leaves none.
+  await tx.query(
+    `UPDATE join_request r SET is_admitted = false, name = p.display_name, participation_id = NULL,
+       has_added_delegation = false, expires_at = now() + make_interval(hours => $2)
+     FROM participation p WHERE p.id = ANY($1) AND r.participation_id = p.id`,
+    [ids, JOINING_LIMITS.requestHours],
+  );
+  for (const { accountId } of people) tx.publish(JoinAdmissionUndoneEvent, conference.id, { accountId });
+  await forgetPeople(tx, codes, actor, people);
 }
 
-async function leaveDelegation(change: StructureChange, request: JoinRequest): Promise<void> {
-  const { tx, viewer } = change;
-  const delegate = await tx.findOneBy(Delegate, { participationId: request.participationId!, withdrawnAt: IsNull() });
-  if (!delegate) return;
-  const { delegationId } = delegate;
-  const goesWithPerson =
-    request.hasAddedDelegation &&
-    (await tx.existsBy(Delegation, { id: delegationId, countryCode: request.countryCode })) &&
-    (await tx.countBy(Delegate, { delegationId, withdrawnAt: IsNull() })) === 1;
-  if (goesWithPerson) await withdrawDelegation(change, { delegationId, dryRun: false });
-  else await withdrawDelegate(tx, viewer, delegate);
+/** A delegation goes with the person with whom it came, if nobody else is left in it. */
+async function leaveDelegations(change: StructureChange, requests: readonly JoinRequest[]): Promise<void> {
+  const { tx, conference } = change;
+  const delegations = (await findIn(tx, delegationsByCountry, conference.id))!;
+  const delegates = await tx.findBy(Delegate, { conferenceId: conference.id, withdrawnAt: IsNull() });
+  const delegateOf = new Map(delegates.map((delegate) => [delegate.participationId, delegate]));
+  const sizes = new Map<string, number>();
+  for (const { delegationId } of delegates) sizes.set(delegationId, (sizes.get(delegationId) ?? 0) + 1);
+  const leavingAlone: string[] = [];
+  const emptied: Delegation[] = [];
+  for (const { participationId, countryCode, hasAddedDelegation } of requests) {
+    const delegate = delegateOf.get(participationId!);
+    if (!delegate) continue;
+    const remaining = sizes.get(delegate.delegationId)! - 1;
+    sizes.set(delegate.delegationId, remaining);
+    const added = hasAddedDelegation ? delegations.get(countryCode) : undefined;
+    if (added?.id === delegate.delegationId && remaining === 0) emptied.push(added);
+    else leavingAlone.push(delegate.id);
+  }
+  await withdrawDelegates(tx, leavingAlone);
+  await withdrawDelegations(change, emptied);
 }

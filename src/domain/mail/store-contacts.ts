@@ -104,7 +104,7 @@ async function deleteContacts(
      WHERE s.access_code_id = ANY($1) AND p.is_secretariat`,
     [codeIds],
   );
-  for (const { account_id: accountId } of staff) await codes.revokeProgramAccess(tx, accountId);
+  for (const { account_id: accountId } of staff) await codes.revokeProgramAccess(tx, [accountId]);
   const ids = contacts.map(({ participationId }) => participationId);
   for (const table of ["mail", "mail_link", "contact"])
     await tx.query(`DELETE FROM ${table} WHERE participation_id = ANY($1)`, [ids]);

@@ -9,21 +9,22 @@ import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { holdStructure } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
-import { changeParticipation } from "../conference/write-participations.js";
+import { changeParticipations } from "../conference/write-participations.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { lockContacts } from "../mail/lock-contacts.js";
 import { refuseInput, refuseViewer } from "../refusals.js";
 import { acquireRoundTableLock, lockRoundTable } from "../round-table/access.js";
 import { Appointment } from "../round-table/appointment.entity.js";
-import { endAppointment, withdrawDelegate } from "../round-table/appointment.service.js";
+import { endAppointment } from "../round-table/appointment.service.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { revokeHallScreens } from "../round-table/hall-screen.service.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
+import { withdrawDelegates } from "../round-table/withdraw-delegates.js";
 import { Translator } from "../translation-desk/desk.entity.js";
-import { dismissTranslator } from "../translation-desk/translators.js";
-import { forgetPerson } from "./forget-person.js";
+import { dismissTranslators } from "../translation-desk/translators.js";
+import { forgetPeople } from "./forget-people.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import { lockAsSecretariat } from "./record-step.js";
 
@@ -59,7 +60,7 @@ export class PersonService {
         if (holder && holder.id !== id)
           refuseInput("EXTERNAL_ID_IN_USE", "externalId", `This is the id of ${holder.displayName}.`, [holder]);
       }
-      await changeParticipation(tx, id, { externalId });
+      await changeParticipations(tx, [id], { externalId });
       return tx.findOneByOrFail(Participation, { id });
     });
   }
@@ -76,7 +77,7 @@ export class PersonService {
 
       await lockContacts(tx, person.conferenceId); // before the round tables, as in an enrolment
       await this.endFunctions(tx, viewer, person);
-      await forgetPerson(tx, this.codes, actor, person);
+      await forgetPeople(tx, this.codes, actor, [person]);
       return tx.findOneByOrFail(Participation, { id });
     });
   }
@@ -100,8 +101,8 @@ export class PersonService {
         await revokeHallScreens(tx, this.codes, access.roundTable, participationId);
       else await endAppointment(tx, this.codes, access, await tx.findOneByOrFail(Appointment, { id }));
     }
-    await dismissTranslator(tx, conferenceId, { participationId });
-    if (delegate) await withdrawDelegate(tx, viewer, delegate);
+    await dismissTranslators(tx, conferenceId, { participationId });
+    if (delegate) await withdrawDelegates(tx, [delegate.id]);
   }
 }
 

@@ -19,16 +19,37 @@ const EVENTS: { readonly [kind in PersonalDataRecordKind]?: EventClass<RecordPay
 /** Records an erasure in its table and in the audit trail. `correctNames()` records corrections. */
 export async function recordStep(
   tx: Transaction,
-  { id: recordedById, conferenceId }: Participation,
+  actor: Participation,
   kind: PersonalDataRecordKind,
   subjectId: string,
   renewedHashes: RenewedHashes = {},
 ): Promise<PersonalDataRecord> {
-  const id = uuidv7();
-  await tx.insert(PersonalDataRecord, { id, conferenceId, kind, subjectId, recordedById, renewedHashes });
-  await tx.audit(PERSONAL_DATA_ROWS, { id });
-  tx.publish(EVENTS[kind] ?? TextErasedEvent, conferenceId, { recordId: id, subjectId }, { carriesAuditRows: true });
-  return tx.findOneByOrFail(PersonalDataRecord, { id });
+  const [id] = await recordSteps(tx, actor, kind, [subjectId], renewedHashes);
+  return tx.findOneByOrFail(PersonalDataRecord, { id: id! });
+}
+
+/** The same for several subjects. Returns the ids of the records. */
+export async function recordSteps(
+  tx: Transaction,
+  { id: recordedById, conferenceId }: Participation,
+  kind: PersonalDataRecordKind,
+  subjectIds: readonly string[],
+  renewedHashes: RenewedHashes = {},
+): Promise<string[]> {
+  const records = subjectIds.map((subjectId) => ({
+    id: uuidv7(),
+    conferenceId,
+    kind,
+    subjectId,
+    recordedById,
+    renewedHashes,
+  }));
+  const ids = records.map(({ id }) => id);
+  await tx.insert(PersonalDataRecord, records);
+  await tx.audit(PERSONAL_DATA_ROWS, { id: ids });
+  for (const { id: recordId, subjectId } of records)
+    tx.publish(EVENTS[kind] ?? TextErasedEvent, conferenceId, { recordId, subjectId }, { carriesAuditRows: true });
+  return ids;
 }
 
 /**

@@ -1,4 +1,5 @@
 /** The caller must have locked the recommendation, or have the write lock of the round table. */
+import type { FindOptionsWhere } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { NoticeKind } from "../notices/notice.entity.js";
 import { notifyDelegations } from "../notices/notify-about-corrections.js";
@@ -10,7 +11,7 @@ import { ProposalLapseCause, ProposalState } from "./proposals/proposal.enums.js
 import { ProposalEndedEvent } from "./proposal.events.js";
 
 type End = Pick<Proposal, "state"> & Partial<Pick<Proposal, "lapseCause" | "reason" | "amendmentId">>;
-type Selection = Partial<Pick<Proposal, "recommendationId" | "roundTableId" | "proposedById">>;
+type Selection = Pick<FindOptionsWhere<Proposal>, "recommendationId" | "roundTableId" | "proposedById">;
 
 /** Takes a waiting proposal from the desk. Its delegation is told, unless it has acted itself or hears of the amendment. */
 export async function endProposal(tx: Transaction, proposal: Proposal, end: End): Promise<void> {

@@ -122,7 +122,7 @@ export class RecommendationService {
 
       await tx.update(Recommendation, { id }, { disownedAt: () => "clock_timestamp()" });
       tx.publish(RecommendationDisownedEvent, roundTable.id, { recommendationId: id, delegationId });
-      if (leaves) await (others.length > 0 ? leaveSponsors(tx, text, own, others) : withdrawText(tx, text, sponsors));
+      if (leaves) await (others.length > 0 ? leaveSponsors(tx, text, [own], others) : withdrawText(tx, text, sponsors));
       return tx.findOneByOrFail(Recommendation, { id });
     });
   }

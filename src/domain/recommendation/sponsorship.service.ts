@@ -50,7 +50,7 @@ export class SponsorshipService {
           recommendation,
           "No other delegation sponsors the recommendation. Use withdrawRecommendation instead.",
         );
-      await leaveSponsors(tx, recommendation, own, others);
+      await leaveSponsors(tx, recommendation, [own], others);
     });
   }
 
@@ -83,16 +83,21 @@ export class SponsorshipService {
   }
 }
 
-/** Ends one sponsorship. If it is that of the proposer, the first of the `others` becomes the proposer. */
+/** Ends sponsorships. If one is that of the proposer, the first of the `others` becomes the proposer. */
 export async function leaveSponsors(
   tx: Transaction,
   { id, roundTableId, proposedById }: Recommendation,
-  { id: sponsorshipId, delegationId }: Sponsorship,
+  leaving: readonly Sponsorship[],
   others: readonly Sponsorship[],
 ): Promise<void> {
-  await endSponsorships(tx, [sponsorshipId]);
-  if (proposedById === delegationId) await tx.update(Recommendation, { id }, { proposedById: others[0]!.delegationId });
-  tx.publish(SponsorshipWithdrawnEvent, roundTableId, { recommendationId: id, delegationId });
+  await endSponsorships(
+    tx,
+    leaving.map((sponsor) => sponsor.id),
+  );
+  if (leaving.some(({ delegationId }) => delegationId === proposedById))
+    await tx.update(Recommendation, { id }, { proposedById: others[0]!.delegationId });
+  for (const { delegationId } of leaving)
+    tx.publish(SponsorshipWithdrawnEvent, roundTableId, { recommendationId: id, delegationId });
 }
 
 /** Returns the current sponsors, the earliest first. */

@@ -16,11 +16,9 @@ import { isChairOf, presidingOfficerOf, reassignChair } from "./chair.service.js
 import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot, type RoundTableAccess } from "./access.js";
 import { endDelegateAccess } from "./end-delegate-access.js";
 import { requirePerson, revokeHallScreens } from "./hall-screen.service.js";
-import { presentDelegationsOf, type QuorumStatus, quorumStatusesOf, quorumStatusOf } from "./quorum-status.js";
-import { insertPresenceRecords, publishPresence } from "./record-presence.js";
 import { RoundTableState } from "./round-table.entity.js";
 import { AdmissionEndedEvent, AdmissionGrantedEvent } from "./round-table.events.js";
-import type { Seat } from "./seat.entity.js";
+import { withdrawDelegates } from "./withdraw-delegates.js";
 
 /** Runs when somebody was appointed, with the write lock of the round table. */
 export type AppointmentHook = (tx: Transaction, roundTableId: string) => Promise<void>;
@@ -79,7 +77,9 @@ export class AppointmentService {
       if (!seen || !actor) return refuse(new NotFound());
       if (!actor.isSecretariat)
         refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can remove people from delegations.");
-      await withdrawDelegate(tx, viewer, seen);
+      await holdStructure(tx, seen.conferenceId);
+      await lockRoundTablesOf(tx, seen.delegationId);
+      await withdrawDelegates(tx, [id]);
       if (endsAccess) await endDelegateAccess(tx, this.codes, seen.participationId);
       return tx.findOneByOrFail(Delegate, { id });
     });
@@ -137,35 +137,9 @@ export async function endAppointment(
   await reassignChair(tx, roundTable, presiding, admission);
   if (!(await isChairOf(tx, roundTable.id, appointment.participationId)))
     await revokeHallScreens(tx, codes, roundTable, appointment.participationId);
-  await publishAdmissionEnd(tx, [appointment.roundTableId], appointment.participationId);
-}
-
-/** Takes the locks that it needs. */
-export async function withdrawDelegate(
-  tx: Transaction,
-  viewer: Viewer,
-  { id, delegationId, conferenceId }: Delegate,
-): Promise<void> {
-  await holdStructure(tx, conferenceId);
-  const seats = await lockRoundTablesOf(tx, delegationId);
-  const delegate = await tx.findOneOrFail(Delegate, { where: { id }, lock: { mode: "pessimistic_write" } });
-  if (delegate.withdrawnAt) return;
-  const roundTableIds = seats.map((seat) => seat.roundTableId);
-  const before = await quorumStatusesOf(tx, roundTableIds);
-  const leftSeats: Seat[] = [];
-  for (const seat of seats) if (await checkOut(tx, seat, delegate, viewer)) leftSeats.push(seat);
-  await tx.query("UPDATE delegate SET withdrawn_at = clock_timestamp() WHERE id = $1", [id]);
-  for (const seat of leftSeats) await publishCheckOut(tx, seat, before.get(seat.roundTableId)!);
-  await publishAdmissionEnd(tx, [conferenceId, ...roundTableIds], delegate.participationId);
-}
-
-async function publishAdmissionEnd(
-  tx: Transaction,
-  topicIds: readonly string[],
-  participationId: string,
-): Promise<void> {
+  const { roundTableId, participationId } = appointment;
   const { accountId } = await tx.findOneByOrFail(Participation, { id: participationId });
-  tx.publish(AdmissionEndedEvent, topicIds, { participationId }, { revokes: [accountId] });
+  tx.publish(AdmissionEndedEvent, roundTableId, { participationId }, { revokes: [accountId] });
 }
 
 async function requireNoFacilitator(tx: EntityManager, roundTableId: string): Promise<void> {
@@ -180,24 +154,4 @@ async function requireNoFacilitator(tx: EntityManager, roundTableId: string): Pr
       "This round table has a facilitator. End that appointment first.",
       existing,
     );
-}
-
-/** Checks the delegate out at a seat. Returns false if the delegate was not checked in there. */
-async function checkOut(tx: EntityManager, seat: Seat, delegate: Delegate, viewer: Viewer): Promise<boolean> {
-  const [row]: { newest: number | null }[] = await tx.query(
-    "SELECT max(number)::int AS newest FROM presence_record WHERE seat_id = $1 AND delegate_id = $2",
-    [seat.id, delegate.id],
-  );
-  if (!row?.newest || row.newest % 2 === 0) return false;
-  const record = { seatId: seat.id, delegationId: seat.delegationId, delegateId: delegate.id, note: null };
-  const { accountId: recordedBy } = viewer;
-  await insertPresenceRecords(tx, "WITHDRAWN", [{ ...record, number: row.newest + 1, recordedBy }]);
-  return true;
-}
-
-/** Publishes a check-out that is recorded already. `before` was read before it. */
-async function publishCheckOut(tx: Transaction, seat: Seat, before: QuorumStatus): Promise<void> {
-  const { roundTableId, delegationId } = seat;
-  const isPresent = (await presentDelegationsOf(tx, [roundTableId])).get(roundTableId)!.has(delegationId);
-  publishPresence(tx, seat, { isCheckIn: false, isPresent }, before, await quorumStatusOf(tx, roundTableId));
 }

@@ -22,5 +22,6 @@ export async function endDelegateAccess(tx: Transaction, codes: AccessCodeServic
     refuseViewer("PERSON_HAS_DELEGATION", "The person is in a delegation again. Withdraw that delegate.", [place]);
   const { accountId, conferenceId } = person;
   await lockAccounts(tx, [accountId]);
-  if ((await codes.revokeAll(tx, accountId)) > 0) tx.publish(AccessCodesRevokedEvent, conferenceId, { accountId });
+  if ((await codes.revokeAll(tx, [accountId])).length > 0)
+    tx.publish(AccessCodesRevokedEvent, conferenceId, { accountId });
 }

@@ -52,8 +52,8 @@ export class HallScreenService {
       await tx.query("SELECT FROM account WHERE id = $1 FOR UPDATE", [accountId]);
       await requireOnlyObserver(tx, screen);
       await appointAsObserver(tx, roundTable, screen);
-      const replaced = input.replace ? await this.codes.activeCodes(tx, accountId) : [];
-      for (const code of replaced) await this.codes.revoke(tx, code);
+      const replaced = input.replace ? await this.codes.activeCodes(tx, [accountId]) : [];
+      for (const code of replaced) await this.codes.revoke(tx, code.id);
       const expiresAt = new Date(Date.now() + CODE_HOURS * 3_600_000);
       const issued = await this.codes.issue(tx, accountId, expiresAt, viewer.accountId);
       const kind = replaced.length > 0 ? AccessCodesReissuedEvent : AccessCodeIssuedEvent;

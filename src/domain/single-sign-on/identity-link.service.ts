@@ -88,7 +88,7 @@ export class IdentityLinkService {
   private async revoke(tx: Transaction, conferenceId: string, link: Link): Promise<void> {
     await this.codes.revoke(tx, link.id);
     // If the wrong identity was linked, its owner could have created API tokens or webhooks.
-    await this.codes.revokeProgramAccess(tx, link.accountId);
+    await this.codes.revokeProgramAccess(tx, [link.accountId]);
     tx.publish(IdentityUnlinkedEvent, conferenceId, { accountId: link.accountId });
   }
 

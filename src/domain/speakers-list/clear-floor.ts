@@ -1,10 +1,11 @@
-import { type EntityManager, IsNull, Not } from "typeorm";
+import { type EntityManager, type FindOptionsWhere, In, IsNull, Not } from "typeorm";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction } from "../../event-log/transactions.js";
+import { groupBy } from "../../platform/kernel/group-by.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { FloorTaken } from "../round-table/round-table.errors.js";
 import { Intervention } from "./intervention.entity.js";
-import { floorHolderIn, interventionPayload, setInterventionState } from "./floor.js";
+import { floorHolderIn, interventionPayload, setInterventionStates } from "./floor.js";
 import { InterventionKind, InterventionState } from "./speakers-list.enums.js";
 import {
   FloorRequestWithdrawnEvent,
@@ -22,7 +23,7 @@ const { QUEUED, SPEAKING, PAUSED, DONE, SKIPPED, WITHDRAWN } = InterventionState
  * (`isOver`). Runs in the transaction of that mutation.
  */
 export function clearFloorOfSitting(tx: Transaction, roundTableId: string, isOver: boolean): Promise<void> {
-  return clearFloor(tx, { roundTableId }, isOver);
+  return clearFloor(tx, { roundTableId }, isOver ? endOf : pauseOf);
 }
 
 /**
@@ -38,21 +39,20 @@ export async function clearFloorOfItem(tx: Transaction, agendaItemId: string): P
      WHERE agenda_item_id = $1 AND (ended_at IS NULL OR state_at_item_end IS NOT NULL)`,
     [agendaItemId],
   );
-  return clearFloor(tx, { agendaItemId }, true);
+  return clearFloor(tx, { agendaItemId }, endOf);
 }
 
-/** Ends the requests and the speech of a delegation that has lost its seat. Reopening an agenda item restores none of them. */
-export async function clearFloorOfDelegation(
+/** Ends the requests and speeches of delegations that have lost their seats. Reopening an agenda item restores none of them. */
+export async function clearFloorOfDelegations(
   tx: Transaction,
   roundTableId: string,
-  delegationId: string,
+  delegationIds: readonly string[],
 ): Promise<void> {
-  const where = { roundTableId, delegationId };
+  const where = { roundTableId, delegationId: In(delegationIds) };
   await tx.update(Intervention, { ...where, stateAtItemEnd: Not(IsNull()) }, { stateAtItemEnd: null });
-  for (const one of await tx.find(Intervention, { where: { ...where, endedAt: IsNull() }, order: { id: "ASC" } })) {
-    const { to, kind } = one.state === QUEUED ? { to: WITHDRAWN, kind: FloorRequestWithdrawnEvent } : endOf(one);
-    tx.publish(kind, roundTableId, interventionPayload(await setInterventionState(tx, one.id, to)));
-  }
+  await clearFloor(tx, where, (intervention) =>
+    intervention.state === QUEUED ? { to: WITHDRAWN, kind: FloorRequestWithdrawnEvent } : endOf(intervention),
+  );
 }
 
 /**
@@ -85,18 +85,25 @@ async function requireFloorFor(tx: EntityManager, { kind, roundTableId }: Interv
 
 async function clearFloor(
   tx: Transaction,
-  where: { readonly roundTableId: string } | { readonly agendaItemId: string },
-  isOver: boolean,
+  where: FindOptionsWhere<Intervention>,
+  changeOf: (intervention: Intervention) => StateChange | null,
 ): Promise<void> {
   const openInterventions = await tx.find(Intervention, {
     where: { ...where, endedAt: IsNull() },
     order: { id: "ASC" },
   });
-  for (const one of openInterventions) {
-    const next = isOver ? endOf(one) : pauseOf(one);
-    if (!next) continue;
-    const changed = await setInterventionState(tx, one.id, next.to);
-    tx.publish(next.kind, one.roundTableId, interventionPayload(changed));
+  const changes = openInterventions.flatMap((intervention) => {
+    const change = changeOf(intervention);
+    return change ? { ...change, id: intervention.id } : [];
+  });
+  const changed = new Map<string, Intervention>();
+  for (const [state, group] of groupBy(changes, ({ to }) => to)) {
+    const ids = group.map(({ id }) => id);
+    for (const intervention of await setInterventionStates(tx, ids, state)) changed.set(intervention.id, intervention);
+  }
+  for (const { id, kind } of changes) {
+    const intervention = changed.get(id)!;
+    tx.publish(kind, intervention.roundTableId, interventionPayload(intervention));
   }
 }
 

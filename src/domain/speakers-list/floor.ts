@@ -1,4 +1,4 @@
-import type { EntityManager } from "typeorm";
+import { type EntityManager, In } from "typeorm";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
@@ -55,7 +55,7 @@ const SET_STATE = `
     called_at = CASE WHEN $2::text = 'CALLED' THEN clock_timestamp() ELSE called_at END,
     started_at = CASE WHEN $2::text = 'SPEAKING' THEN coalesce(started_at, clock_timestamp()) ELSE started_at END,
     ended_at = CASE WHEN $2::text IN ('DONE', 'WITHDRAWN', 'SKIPPED') THEN clock_timestamp() END
-  WHERE id = $1`;
+  WHERE id = ANY($1)`;
 
 /** Changes the state of an intervention, updates its speaking time and returns it. */
 export async function setInterventionState(
@@ -63,8 +63,17 @@ export async function setInterventionState(
   id: string,
   state: InterventionState,
 ): Promise<Intervention> {
-  await tx.query(SET_STATE, [id, state]);
-  return tx.findOneByOrFail(Intervention, { id });
+  return (await setInterventionStates(tx, [id], state))[0]!;
+}
+
+/** The same for several interventions, which it returns in any order. */
+export async function setInterventionStates(
+  tx: EntityManager,
+  ids: readonly string[],
+  state: InterventionState,
+): Promise<Intervention[]> {
+  await tx.query(SET_STATE, [ids, state]);
+  return tx.findBy(Intervention, { id: In(ids) });
 }
 
 /** The payload that all events about an intervention have in common. */

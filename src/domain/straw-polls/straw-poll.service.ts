@@ -19,7 +19,7 @@ import { RoomQueue } from "../round-table/room-queue.js";
 import { prepareAnswers } from "./prepare-answers.js";
 import { isRespelling } from "./spelling.rules.js";
 import { copyTranslationsTo } from "../translation/stored-translations.js";
-import { StrawPoll, StrawPollAnswer } from "./straw-poll.entity.js";
+import { StrawPoll } from "./straw-poll.entity.js";
 import {
   StrawPollAnswerWithdrawnEvent,
   StrawPollClosedEvent,
@@ -171,13 +171,21 @@ export async function closeStrawPollOf(
   tx.publish(StrawPollClosedEvent, poll.roundTableId, { strawPollId: poll.id, agendaItemId: poll.agendaItemId });
 }
 
-/** Deletes the answer of a delegation to the open straw poll. The caller must have the exclusive lock of the round table. */
-export async function withdrawOpenAnswer(tx: Transaction, roundTableId: string, delegationId: string): Promise<void> {
+/** Deletes the answers of delegations to the open straw poll. The caller must have the exclusive lock of the round table. */
+export async function withdrawOpenAnswers(
+  tx: Transaction,
+  roundTableId: string,
+  delegationIds: readonly string[],
+): Promise<void> {
   const poll = await tx.findOneBy(StrawPoll, { roundTableId, closedAt: IsNull() });
   if (!poll) return;
-  const key = { strawPollId: poll.id, delegationId };
-  const { affected } = await tx.delete(StrawPollAnswer, key);
-  if (affected) tx.publish(StrawPollAnswerWithdrawnEvent, roundTableId, { ...key, agendaItemId: poll.agendaItemId });
+  const { id: strawPollId, agendaItemId } = poll;
+  const [deleted]: [{ delegationId: string }[], number] = await tx.query(
+    'DELETE FROM straw_poll_answer WHERE straw_poll_id = $1 AND delegation_id = ANY($2) RETURNING delegation_id AS "delegationId"',
+    [strawPollId, delegationIds],
+  );
+  for (const { delegationId } of deleted)
+    tx.publish(StrawPollAnswerWithdrawnEvent, roundTableId, { strawPollId, delegationId, agendaItemId });
 }
 
 function requireWords({

@@ -188,8 +188,14 @@ async function saveDelegations(
     );
     for (const { id } of added) tx.auditNew(content, id);
   }
-  for (const { id, regionId, countryNames, organisation, bureau } of returning)
-    await tx.update(Delegation, { id }, { regionId, countryNames, organisation, bureau, withdrawnAt: null });
+  if (returning.length > 0)
+    await tx.query(
+      `UPDATE delegation d SET region_id = n."regionId", country_names = n."countryNames", organisation = n.organisation,
+         bureau = n.bureau, withdrawn_at = NULL
+       FROM jsonb_to_recordset($1) AS n(id uuid, "regionId" uuid, "countryNames" jsonb, organisation text, bureau text)
+       WHERE d.id = n.id`,
+      [JSON.stringify(returning)],
+    );
   await insertDelegations(
     tx,
     conference.id,

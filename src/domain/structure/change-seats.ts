@@ -1,5 +1,4 @@
 import { In } from "typeorm";
-import { insertInBatches } from "../../platform/database/batch-insert.js";
 import { joinKey } from "../../platform/graphql/context.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
@@ -12,12 +11,11 @@ import { newSeat } from "../round-table/insert-round-tables.js";
 import { quorumStatusesOf } from "../round-table/quorum-status.js";
 import { insertPresenceRecords, type NewPresenceRecord } from "../round-table/record-presence.js";
 import { ROUND_TABLE_CONTENT } from "../round-table/round-table.audit.js";
-import { publishQuorumChange } from "../round-table/round-table.events.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { addRoundTableConsequences, admittedAt, requireBallotsDeclared } from "./affected-round-tables.js";
 import { endWithSeats } from "./end-with-seats.js";
+import { publishSeatSteps, stepsOfLeaving } from "./seat-steps.js";
 import type { StructureChange } from "./structure-change.js";
-import { SeatsChangedEvent } from "./structure.events.js";
 import { requireTokenAdmitsNobody, requireTokenRemovesNoStaff } from "./token-limits.js";
 
 /** A seat that is to begin or to end. */
@@ -26,14 +24,16 @@ export interface SeatRequest {
   readonly delegation: Delegation;
 }
 
+/** With `inTurn`, events and results are as if the delegations left one after the other. */
+type WantedSeats =
+  | { readonly begin?: readonly SeatRequest[]; readonly end?: readonly SeatRequest[]; readonly inTurn?: never }
+  | { readonly begin?: never; readonly end: readonly SeatRequest[]; readonly inTurn: boolean };
+
 /**
  * Begins and ends seats, with all that follows: presence, admission, quorum and events. The caller has checked that the
  * delegations may sit there. Seats that exist already, or do not exist, are skipped. Returns whether one has changed.
  */
-export async function beginAndEndSeats(
-  change: StructureChange,
-  wanted: { readonly begin?: readonly SeatRequest[]; readonly end?: readonly SeatRequest[] },
-): Promise<boolean> {
+export async function beginAndEndSeats(change: StructureChange, wanted: WantedSeats): Promise<boolean> {
   const { tx, conference } = change;
   const { begin, end, seatOf } = await planSeats(change, wanted.begin ?? [], wanted.end ?? []);
   const ids = [...new Set([...begin, ...end].map(({ roundTableId }) => roundTableId))];
@@ -46,6 +46,7 @@ export async function beginAndEndSeats(
   await tx.auditChange(ROUND_TABLE_CONTENT, ids);
   await endGroupChairs(change, end);
   const [before, admittedBefore] = [await quorumStatusesOf(tx, ids), await admittedAt(tx, ids)];
+  const turns = wanted.inTurn ? await stepsOfLeaving(change, before, end) : null;
   await endSeats(change, end.map(seatOf));
   await beginSeats(change, begin);
   const admitted = await admittedAt(tx, ids);
@@ -56,13 +57,9 @@ export async function beginAndEndSeats(
     entry.seatedDelegations = here(begin);
     entry.unseatedDelegations = here(end);
     const [seatedIds, unseatedIds] = [here(begin).map((one) => one.id), here(end).map((one) => one.id)];
-    const concerned = new Set<string | null>([...seatedIds, ...unseatedIds]);
-    const revokes = [...admittedBefore.get(id)!.keys()].filter((accountId) => !admitted.get(id)!.has(accountId));
-    // People who are also appointed here stay, perhaps in another role.
-    const rechecks = [...admitted.get(id)!].flatMap(([accountId, own]) => (concerned.has(own) ? accountId : []));
-    tx.publish(SeatsChangedEvent, id, { seatedIds, unseatedIds, quorum }, { revokes, rechecks });
-    publishQuorumChange(tx, id, before.get(id)!.quorum, quorum);
-    await endWithSeats(tx, entry.roundTable, unseatedIds);
+    const steps = turns?.get(id) ?? [{ seatedIds, unseatedIds, quorumBefore: before.get(id)!.quorum, quorum }];
+    publishSeatSteps(tx, id, steps, admittedBefore.get(id)!, admitted.get(id)!);
+    await endWithSeats(tx, entry.roundTable, unseatedIds, wanted.inTurn);
   }
   await change.onProgrammeChange(tx, conference.id);
   return true;
@@ -89,14 +86,14 @@ async function planSeats({ tx, groups }: StructureChange, begin: readonly SeatRe
 /** A delegate chairs a drafting group as one of its members, unless also an officer of the round table that formed it. */
 async function endGroupChairs(change: StructureChange, ending: readonly SeatRequest[]): Promise<void> {
   const { tx, viewer, groups, codes, consequences } = change;
-  for (const { roundTableId, delegation } of ending) {
+  for (const [roundTableId, own] of groupBy(ending, (request) => request.roundTableId)) {
     const group = groups.find(({ id }) => id === roundTableId);
     if (!group) continue;
     const rows: { id: string }[] = await tx.query(
       `SELECT a.id FROM appointment a JOIN delegate d USING (participation_id)
-       WHERE a.round_table_id = $1 AND a.ended_at IS NULL AND d.delegation_id = $2 AND d.withdrawn_at IS NULL
+       WHERE a.round_table_id = $1 AND a.ended_at IS NULL AND d.delegation_id = ANY($2) AND d.withdrawn_at IS NULL
          AND NOT EXISTS (SELECT FROM appointment WHERE round_table_id = $3 AND participation_id = a.participation_id AND ended_at IS NULL)`,
-      [group.id, delegation.id, group.parentId],
+      [group.id, own.map(({ delegation }) => delegation.id), group.parentId],
     );
     for (const { id } of rows) {
       const access = await lockRoundTable(tx, viewer, group.id, "write");
@@ -115,10 +112,10 @@ async function beginSeats({ tx, roundTables }: StructureChange, requests: readon
     const message = "A round table can have {quota} seats, with those that have ended.";
     requireRoom("QUOTA_REACHED", count + own.length - 1, QUOTAS.seatsOfRoundTable, message);
     const rows = own.map(({ delegation }) => ({
-      path: [],
-      row: { ...newSeat(byId.get(roundTableId)!, delegation), beganAt: () => "clock_timestamp()" },
+      ...newSeat(byId.get(roundTableId)!, delegation),
+      beganAt: () => "clock_timestamp()",
     }));
-    await insertInBatches(tx, Seat, rows);
+    await tx.insert(Seat, rows);
   }
 }
 

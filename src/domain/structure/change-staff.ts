@@ -3,7 +3,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
-import { changeParticipation, insertPeople } from "../conference/write-participations.js";
+import { changeParticipations, insertPeople } from "../conference/write-participations.js";
 import { Participation } from "../conference/participation.entity.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import { LENGTHS, MOST } from "../conference/structure.rules.js";
@@ -82,7 +82,7 @@ export async function removeStaff(change: StructureChange, input: RemoveStaffInp
   const { tx, consequences } = change;
   const person = await findPerson(change, input.participationId);
   if (person.isSecretariat) await setSecretariat(change, person, false);
-  const hadFunction = (await endFunctions(change, person)) || person.isSecretariat;
+  const hadFunction = (await endFunctions(change, [person])) || person.isSecretariat;
   if (!(await tx.existsBy(Delegate, { participationId: person.id, withdrawnAt: IsNull() }))) {
     await endAccess(change, [person]);
     // Otherwise the next invitation to everybody without access would let the person in again.
@@ -106,11 +106,11 @@ async function setSecretariat(change: StructureChange, person: Participation, is
   const { id: participationId, accountId } = person;
   if (participationId === actor.id)
     refuseViewer("SECOND_PERSON_NEEDED", "Another member of the secretariat must take you out of it.", [person]);
-  await changeParticipation(tx, participationId, { isSecretariat });
+  await changeParticipations(tx, [participationId], { isSecretariat });
   const ids = roundTables.map(({ id }) => id);
   if (isSecretariat) return tx.publish(AdmissionGrantedEvent, ids, { participationId }, { rechecks: [accountId] });
   tx.publish(AdmissionEndedEvent, ids, { participationId }, { revokes: [accountId] });
-  await codes.revokeProgramAccess(tx, accountId);
+  await codes.revokeProgramAccess(tx, [accountId]);
   for (const roundTable of roundTables)
     if (!(await isChairOf(tx, roundTable.id, participationId)))
       await revokeHallScreens(tx, codes, roundTable, participationId);

@@ -1,27 +1,29 @@
-import { IsNull } from "typeorm";
+import { In, IsNull } from "typeorm";
 import { CredentialsOfficerDismissedEvent } from "../accreditation/accreditation.events.js";
 import { AccessCodesRevokedEvent } from "../conference/conference.events.js";
 import type { Participation } from "../conference/participation.entity.js";
-import { changeParticipation } from "../conference/write-participations.js";
+import { changeParticipations } from "../conference/write-participations.js";
 import { lockAccounts } from "../identity/lock-accounts.js";
 import { lockRoundTable } from "../round-table/access.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { endAppointment } from "../round-table/appointment.service.js";
-import { dismissTranslator } from "../translation-desk/translators.js";
+import { dismissTranslators } from "../translation-desk/translators.js";
 import type { StructureChange } from "./structure-change.js";
 
-/** Ends the appointments of a person, and the functions of a translator and a credentials officer. Returns whether there was one. */
-export async function endFunctions(change: StructureChange, person: Participation): Promise<boolean> {
+/** Ends the appointments of people, and their functions as translators and credentials officers. Returns whether there was one. */
+export async function endFunctions(change: StructureChange, people: readonly Participation[]): Promise<boolean> {
   const { tx, viewer, conference, roundTables, consequences, codes } = change;
-  const appointments = await tx.findBy(Appointment, { participationId: person.id, endedAt: IsNull() });
+  const participationId = In(people.map(({ id }) => id));
+  const appointments = await tx.findBy(Appointment, { participationId, endedAt: IsNull() });
   for (const appointment of appointments)
     await endAppointment(tx, codes, await lockRoundTable(tx, viewer, appointment.roundTableId, "write"), appointment);
   consequences.endedAppointmentCount += appointments.length;
-  const wasTranslator = await dismissTranslator(tx, conference.id, { participationId: person.id });
-  if (!person.isCredentialsOfficer) return appointments.length > 0 || wasTranslator;
-  await changeParticipation(tx, person.id, { isCredentialsOfficer: false });
+  const wasTranslator = await dismissTranslators(tx, conference.id, { participationId });
+  const officerIds = people.flatMap(({ id, isCredentialsOfficer }) => (isCredentialsOfficer ? id : []));
+  if (officerIds.length === 0) return appointments.length > 0 || wasTranslator;
+  await changeParticipations(tx, officerIds, { isCredentialsOfficer: false });
   const topicIds = [conference.id, ...roundTables.map(({ id }) => id)];
-  tx.publish(CredentialsOfficerDismissedEvent, topicIds, { participationId: person.id });
+  for (const id of officerIds) tx.publish(CredentialsOfficerDismissedEvent, topicIds, { participationId: id });
   return true;
 }
 
@@ -32,9 +34,8 @@ export async function endAccess(
 ): Promise<void> {
   const accountIds = people.map(({ accountId }) => accountId);
   await lockAccounts(tx, accountIds);
-  for (const accountId of accountIds) {
-    if ((await codes.revokeAll(tx, accountId)) === 0) continue;
-    consequences.signedOutPersonCount += 1;
-    tx.publish(AccessCodesRevokedEvent, conference.id, { accountId });
-  }
+  const signedOut = new Set((await codes.revokeAll(tx, accountIds)).map(({ accountId }) => accountId));
+  consequences.signedOutPersonCount += signedOut.size;
+  for (const accountId of accountIds)
+    if (signedOut.has(accountId)) tx.publish(AccessCodesRevokedEvent, conference.id, { accountId });
 }

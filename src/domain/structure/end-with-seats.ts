@@ -7,8 +7,8 @@ import { isVotable } from "../recommendation/recommendation.rules.js";
 import { leaveSponsors, sponsorsOf } from "../recommendation/sponsorship.service.js";
 import { type RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
-import { clearFloorOfDelegation } from "../speakers-list/clear-floor.js";
-import { withdrawOpenAnswer } from "../straw-polls/straw-poll.service.js";
+import { clearFloorOfDelegations } from "../speakers-list/clear-floor.js";
+import { withdrawOpenAnswers } from "../straw-polls/straw-poll.service.js";
 import { lapseProposals } from "../recommendation/end-proposals.js";
 import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
 
@@ -20,15 +20,14 @@ export async function endWithSeats(
   tx: Transaction,
   { id: roundTableId, state }: Pick<RoundTable, "id" | "state">,
   delegationIds: readonly string[],
+  inTurn = false,
 ): Promise<void> {
-  if (state === RoundTableState.CLOSED || state === RoundTableState.CANCELLED) return;
-  for (const delegationId of delegationIds) {
-    await clearFloorOfDelegation(tx, roundTableId, delegationId);
-    await withdrawOpenAnswer(tx, roundTableId, delegationId);
-    await endPositions(tx, roundTableId, delegationId);
-    await endSponsorships(tx, roundTableId, delegationId);
-    await lapseProposals(tx, { roundTableId, proposedById: delegationId }, ProposalLapseCause.SEAT_ENDED);
-  }
+  if (delegationIds.length === 0 || state === RoundTableState.CLOSED || state === RoundTableState.CANCELLED) return;
+  await clearFloorOfDelegations(tx, roundTableId, delegationIds);
+  await withdrawOpenAnswers(tx, roundTableId, delegationIds);
+  await endPositions(tx, roundTableId, delegationIds);
+  await endSponsorships(tx, roundTableId, delegationIds, inTurn);
+  await lapseProposals(tx, { roundTableId, proposedById: In(delegationIds) }, ProposalLapseCause.SEAT_ENDED);
 }
 
 /** The same for the seats that ended while a round table was closed, when it is reopened. */
@@ -42,48 +41,59 @@ export async function endWithFormerSeats(tx: Transaction, id: string): Promise<v
 }
 
 /**
- * Deletes the bilateral requests of a delegation that leaves, with their meetings and notices. Call it before trying to remove
- * the delegation: if a request prevented that, the secretariat would learn that somebody has asked for a meeting.
+ * Deletes the bilateral requests of delegations that leave, with their meetings and notices. Call it before trying to remove
+ * a delegation: if a request prevented that, the secretariat would learn that somebody has asked for a meeting.
  */
-export async function endWithDelegation(tx: EntityManager, id: string): Promise<void> {
-  await tx.delete(BilateralRequest, { firstDelegationId: id });
-  await tx.delete(BilateralRequest, { secondDelegationId: id });
+export async function endWithDelegations(tx: EntityManager, ids: readonly string[]): Promise<void> {
+  await tx.delete(BilateralRequest, { firstDelegationId: In(ids) });
+  await tx.delete(BilateralRequest, { secondDelegationId: In(ids) });
 }
 
-async function endPositions(tx: Transaction, roundTableId: string, delegationId: string): Promise<void> {
-  const texts: { recommendationId: string; amendmentIds: string[] }[] = await tx.query(
+async function endPositions(tx: Transaction, roundTableId: string, delegationIds: readonly string[]): Promise<void> {
+  const ended: { delegationId: string; recommendationId: string; amendmentIds: string[] }[] = await tx.query(
     `WITH deleted AS (
        DELETE FROM amendment_position p USING amendment a
-       WHERE a.id = p.amendment_id AND a.round_table_id = $1 AND a.settled_at IS NULL AND p.delegation_id = $2
-       RETURNING a.id, a.recommendation_id)
-     SELECT recommendation_id AS "recommendationId", array_agg(DISTINCT id) AS "amendmentIds" FROM deleted GROUP BY 1 ORDER BY 1`,
-    [roundTableId, delegationId],
+       WHERE a.id = p.amendment_id AND a.round_table_id = $1 AND a.settled_at IS NULL AND p.delegation_id = ANY($2)
+       RETURNING a.id, a.recommendation_id, p.delegation_id)
+     SELECT delegation_id AS "delegationId", recommendation_id AS "recommendationId", array_agg(DISTINCT id) AS "amendmentIds"
+     FROM deleted GROUP BY 1, 2 ORDER BY 1, 2`,
+    [roundTableId, delegationIds],
   );
-  if (texts.length === 0 || !(await willStay(tx, roundTableId, delegationId))) return;
-  for (const text of texts)
-    tx.publish(PositionTakenEvent, roundTableId, { ...text, delegationId, stance: null, isNotedByStaff: false });
+  if (ended.length === 0) return;
+  const staying = await thoseThatStay(tx, roundTableId, [...new Set(ended.map(({ delegationId }) => delegationId))]);
+  for (const positions of ended)
+    if (staying.has(positions.delegationId))
+      tx.publish(PositionTakenEvent, roundTableId, { ...positions, stance: null, isNotedByStaff: false });
 }
 
 /**
  * An event must not name a delegation that is removed. That can happen to one without people whose positions staff have
  * noted, once the events of those positions are pruned.
  */
-async function willStay(tx: EntityManager, roundTableId: string, delegationId: string): Promise<boolean> {
-  const rows: unknown[] = await tx.query(
-    `SELECT FROM delegate WHERE delegation_id = $2::uuid
-     UNION ALL SELECT FROM amendment WHERE round_table_id = $1 AND proposed_by_id = $2::uuid
-     UNION ALL SELECT FROM live_event WHERE topic_id = $1 AND body ->> 'delegationId' = $2::text LIMIT 1`,
-    [roundTableId, delegationId],
+async function thoseThatStay(tx: EntityManager, roundTableId: string, ids: readonly string[]): Promise<Set<string>> {
+  const rows: { id: string }[] = await tx.query(
+    `SELECT d.id FROM unnest($2::uuid[]) AS d(id) WHERE EXISTS (SELECT FROM delegate WHERE delegation_id = d.id)
+       OR EXISTS (SELECT FROM amendment WHERE round_table_id = $1 AND proposed_by_id = d.id)
+       OR EXISTS (SELECT FROM live_event WHERE topic_id = $1 AND body ->> 'delegationId' = d.id::text)`,
+    [roundTableId, ids],
   );
-  return rows.length > 0;
+  return new Set(rows.map(({ id }) => id));
 }
 
-/** Another sponsor with a seat takes over an undecided text. Without one, the text stays as it is, and can be decided. */
-async function endSponsorships(tx: Transaction, roundTableId: string, delegationId: string): Promise<void> {
+/**
+ * Another sponsor with a seat takes over an undecided text. Without one, the text stays as it is, and can be decided. If all
+ * its sponsors leave `inTurn`, it therefore stays with the last.
+ */
+async function endSponsorships(
+  tx: Transaction,
+  roundTableId: string,
+  delegationIds: readonly string[],
+  inTurn: boolean,
+): Promise<void> {
   const sponsored: { id: string }[] = await tx.query(
-    `SELECT r.id FROM sponsorship s JOIN recommendation r ON r.id = s.recommendation_id
-     WHERE r.round_table_id = $1 AND s.delegation_id = $2 AND s.withdrawn_at IS NULL`,
-    [roundTableId, delegationId],
+    `SELECT DISTINCT r.id FROM sponsorship s JOIN recommendation r ON r.id = s.recommendation_id
+     WHERE r.round_table_id = $1 AND s.delegation_id = ANY($2) AND s.withdrawn_at IS NULL`,
+    [roundTableId, delegationIds],
   );
   if (sponsored.length === 0) return;
   const seated = new Set((await tx.findBy(Seat, { roundTableId })).map((seat) => seat.delegationId));
@@ -92,7 +102,9 @@ async function endSponsorships(tx: Transaction, roundTableId: string, delegation
     if (text.state !== RecommendationState.DRAFT && !isVotable(text.state)) continue;
     const sponsors = await sponsorsOf(tx, text.id);
     const others = sponsors.filter((one) => seated.has(one.delegationId));
-    const own = sponsors.find((one) => one.delegationId === delegationId)!;
-    if (others.length > 0) await leaveSponsors(tx, text, own, others);
+    const byDelegation = new Map(sponsors.map((sponsor) => [sponsor.delegationId, sponsor]));
+    const leaving = delegationIds.flatMap((id) => byDelegation.get(id) ?? []);
+    if (inTurn && others.length === 0) others.push(leaving.pop()!);
+    if (leaving.length > 0 && others.length > 0) await leaveSponsors(tx, text, leaving, others);
   }
 }

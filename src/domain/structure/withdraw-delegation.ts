@@ -1,4 +1,4 @@
-import { type EntityManager, In, IsNull, Not } from "typeorm";
+import { type EntityManager, In, Not } from "typeorm";
 import { requireId } from "../../platform/graphql/input.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
@@ -6,11 +6,11 @@ import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
 import { Participation } from "../conference/participation.entity.js";
 import { recordBureaus } from "../consultation/record-bureaus.js";
-import { withdrawDelegate } from "../round-table/appointment.service.js";
+import { withdrawDelegates } from "../round-table/withdraw-delegates.js";
 import { beginAndEndSeats } from "./change-seats.js";
 import type { WithdrawDelegationInput } from "./delegations.inputs.js";
 import { endAccess, endFunctions } from "./end-access.js";
-import { endWithDelegation } from "./end-with-seats.js";
+import { endWithDelegations } from "./end-with-seats.js";
 import {
   claimKey,
   deleteIfUnused,
@@ -27,51 +27,66 @@ export async function withdrawDelegation(
   change: StructureChange,
   input: WithdrawDelegationInput,
 ): Promise<Delegation | null> {
-  const { tx, conference, roundTables } = change;
+  const { tx } = change;
   const id = requireId(input.delegationId);
   if (await claimKey(change, "withdrawDelegation", input, id)) return tx.findOneBy(Delegation, { id });
   const delegation = await findOwn(change, Delegation, id, { position: Not(CHAIR_POSITION) });
   if (delegation.withdrawnAt) return delegation;
   requireConferenceNotClosed(change);
+  await withdrawDelegations(change, [delegation]);
+  return tx.findOneBy(Delegation, { id });
+}
+
+/** Withdraws or removes delegations that take part. Each has its own events. */
+export async function withdrawDelegations(change: StructureChange, delegations: readonly Delegation[]): Promise<void> {
+  if (delegations.length === 0) return;
+  const { tx, conference, roundTables } = change;
+  const ids = delegations.map(({ id }) => id);
   await recordBureaus(tx, conference.id);
-  for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, id);
-  const people = await peopleOf(tx, id);
+  for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, ids);
+  const people = await peopleOf(tx, ids);
   await requireTokenRemovesNoStaff(
     change,
     people.map((person) => person.id),
   );
   // First, so that the end of the seats ends the subscriptions of these people too.
-  for (const person of people) await endFunctions(change, person);
-  await beginAndEndSeats(change, {
-    end: roundTables.map((roundTable) => ({ roundTableId: roundTable.id, delegation })),
-  });
-  for (const delegate of await tx.findBy(Delegate, { delegationId: id, withdrawnAt: IsNull() }))
-    await withdrawDelegate(tx, change.viewer, delegate);
+  await endFunctions(change, people);
+  const end = roundTables.flatMap(({ id }) => delegations.map((delegation) => ({ roundTableId: id, delegation })));
+  await beginAndEndSeats(change, { end, inTurn: delegations.length > 1 });
+  const delegates = await tx.find(Delegate, { where: { delegationId: In(ids) }, order: { id: "ASC" } });
+  await withdrawDelegates(
+    tx,
+    delegates.map(({ id }) => id),
+  );
   await endAccess(change, people);
-  await endWithDelegation(tx, id);
-  const isRemoved = !(await isNamed(tx, delegation)) && (await deleteIfUnused(tx, () => tx.delete(Delegation, { id })));
-  if (isRemoved) await reorderDelegations(tx, conference.id);
-  else await tx.update(Delegation, { id }, { withdrawnAt: () => "clock_timestamp()" });
-  publishToAll(change, DelegationWithdrawnEvent, { delegationIds: [id] });
-  return tx.findOneBy(Delegation, { id });
+  await endWithDelegations(tx, ids);
+  const hadPeople = new Set(delegates.map(({ delegationId }) => delegationId));
+  for (const delegation of delegations) if (!hadPeople.has(delegation.id)) await removeIfUnused(tx, delegation);
+  await tx.update(Delegation, { id: In(ids) }, { withdrawnAt: () => "clock_timestamp()" });
+  for (const id of ids) publishToAll(change, DelegationWithdrawnEvent, { delegationIds: [id] });
 }
 
-/** Its members, and former ones without another place or function. Members of the secretariat stay. */
-async function peopleOf(tx: EntityManager, delegationId: string): Promise<Participation[]> {
+/** Their members, and former ones without another place or function. Members of the secretariat stay. */
+async function peopleOf(tx: EntityManager, delegationIds: readonly string[]): Promise<Participation[]> {
   const rows: { id: string }[] = await tx.query(
     `SELECT p.id FROM delegate d JOIN participation p ON p.id = d.participation_id
-     WHERE d.delegation_id = $1 AND NOT p.is_secretariat AND (d.withdrawn_at IS NULL OR NOT p.is_credentials_officer
+     WHERE d.delegation_id = ANY($1) AND NOT p.is_secretariat AND (d.withdrawn_at IS NULL OR NOT p.is_credentials_officer
        AND NOT EXISTS (SELECT FROM delegate WHERE participation_id = p.id AND withdrawn_at IS NULL)
        AND NOT EXISTS (SELECT FROM translator WHERE participation_id = p.id)
        AND NOT EXISTS (SELECT FROM appointment WHERE participation_id = p.id AND ended_at IS NULL))`,
-    [delegationId],
+    [delegationIds],
   );
   return tx.find(Participation, { where: { id: In(rows.map(({ id }) => id)) }, order: { id: "ASC" } });
 }
 
-/** Whether it had people, or something without a foreign key refers to it: a mention, a notice or an event. */
+async function removeIfUnused(tx: EntityManager, delegation: Delegation): Promise<void> {
+  const { id, conferenceId } = delegation;
+  if (await isNamed(tx, delegation)) return;
+  if (await deleteIfUnused(tx, () => tx.delete(Delegation, { id }))) await reorderDelegations(tx, conferenceId);
+}
+
+/** Whether something without a foreign key refers to it: a mention, a notice or an event. */
 async function isNamed(tx: EntityManager, { id, conferenceId }: Delegation): Promise<boolean> {
-  if (await tx.existsBy(Delegate, { delegationId: id })) return true;
   const rows: unknown[] = await tx.query(
     `SELECT FROM round_table t WHERE t.conference_id = $2 AND (
        EXISTS (SELECT FROM comment WHERE round_table_id = t.id AND mentions @> jsonb_build_array(jsonb_build_object('delegationId', $1::text)))

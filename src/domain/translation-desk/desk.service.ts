@@ -26,7 +26,7 @@ import type {
 import { fileTranslation, lockOwner } from "./file-translation.js";
 import { findPassage } from "./read-passages.js";
 import { type DeskPassage, type Task, targetsOf, taskOf, wordingHashOf } from "./tasks.rules.js";
-import { assignTranslator, dismissTranslator } from "./translators.js";
+import { assignTranslator, dismissTranslators } from "./translators.js";
 import { requireRetry } from "./word-proposal.js";
 import { Proposal } from "../recommendation/proposals/proposal.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
@@ -144,7 +144,7 @@ export class DeskService {
         await requirePerson(tx, participationId);
         requireNotOver(roundTable);
         await assignTranslator(tx, conferenceId, { roundTableId, participationId });
-      } else await dismissTranslator(tx, conferenceId, { roundTableId, participationId });
+      } else await dismissTranslators(tx, conferenceId, { roundTableId, participationId });
       return person;
     });
   }

@@ -1,3 +1,4 @@
+import type { FindOperator } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import { TranslationClaim, Translator } from "./desk.entity.js";
@@ -16,11 +17,11 @@ export async function assignTranslator(
   if (added.length > 0) tx.publish(TranslatorAssignedEvent, conferenceId, { roundTableId, participationId });
 }
 
-/** Ends the assignments of a person, at one round table or at all. Returns whether there was one. */
-export async function dismissTranslator(
+/** Ends the assignments of people, at one round table or at all. Returns whether there was one. */
+export async function dismissTranslators(
   tx: Transaction,
   conferenceId: string,
-  where: Pick<Translator, "participationId"> & Partial<Translator>,
+  where: { readonly participationId: string | FindOperator<string>; readonly roundTableId?: string },
 ): Promise<boolean> {
   const assignments = await tx.find(Translator, { where, order: { roundTableId: "ASC" } });
   for (const { roundTableId, participationId } of assignments) {

@@ -1,3 +1,4 @@
+import { In } from "typeorm";
 import { isTrailClosed } from "../../audit-trail/is-trail-closed.js";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
@@ -129,8 +130,9 @@ async function requireBelowMaximum(tx: Transaction, conferenceId: string): Promi
   refuseState("TOO_MANY_WEBHOOKS", "FULL", message);
 }
 
-/** Deletes the webhooks that an account has created. */
-export async function deleteWebhooksOf(tx: Transaction, creatorId: string): Promise<void> {
+/** Deletes the webhooks that these accounts have created. */
+export async function deleteWebhooksOf(tx: Transaction, creatorIds: readonly string[]): Promise<void> {
+  const creatorId = In(creatorIds);
   for (const webhook of await tx.find(Webhook, { where: { creatorId }, lock: { mode: "pessimistic_write" } })) {
     await tx.delete(Webhook, { id: webhook.id });
     await record(tx, WebhookDeletedEvent, webhook);

@@ -17,11 +17,13 @@ export const VOTING_RIGHT_ROWS: AuditedTable = {
 export const DELEGATION_CONTENT: AuditedContent = {
   kind: "delegation",
   table: "delegation",
+  batchSize: 1_000,
   values: "x.kind, x.country_code, x.country_names, x.organisation",
 };
 
 export const MEMBERSHIP_CONTENT: AuditedContent = {
   kind: "membership",
   table: "delegation",
+  batchSize: 1_000,
   values: `x.conference_id, x.region_id, x.bureau, ${microseconds("x.withdrawn_at")}`,
 };

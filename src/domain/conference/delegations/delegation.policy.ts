@@ -16,9 +16,12 @@ export const ENTITLED_DELEGATION = `(${ACCREDITED_DELEGATION} AND NOT d.voting_s
  * Returns whether a delegation may vote. This is checked when a ballot opens; later changes apply to the next ballot.
  */
 export function mayVote(delegation: Pick<Delegation, "kind" | "credentials" | "votingSuspended">): boolean {
-  const { kind, credentials, votingSuspended } = delegation;
-  const isAccredited = credentials === Credentials.ACCEPTED || credentials === Credentials.PROVISIONAL;
-  return kind === DelegationKind.MEMBER && isAccredited && !votingSuspended;
+  return isAccredited(delegation) && !delegation.votingSuspended;
+}
+
+/** `ACCREDITED_DELEGATION` as a function. */
+export function isAccredited({ kind, credentials }: Pick<Delegation, "kind" | "credentials">): boolean {
+  return kind === DelegationKind.MEMBER && [Credentials.ACCEPTED, Credentials.PROVISIONAL].includes(credentials);
 }
 
 /**
