@@ -5,7 +5,7 @@ import { isTemporary } from "../../platform/database/errors.js";
 import { anyOf, KEEP_PLANS, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
-import { refuse, Refusal } from "../../platform/kernel/refusal.js";
+import { outcomeOf, refuse } from "../../platform/kernel/refusal.js";
 import { type Claiming, runEachOnce } from "../identity/key-claim.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { acquireRoundTableLock, type RoundTableAccess } from "./access.js";
@@ -112,15 +112,6 @@ export class RoomQueue<Item, Result> {
     const outcomes = requests.map((request) => outcomeOf(() => decide(request ?? refuse(new NotFound()))));
     if (outcomes.some((outcome) => "value" in outcome)) await write();
     return outcomes;
-  }
-}
-
-function outcomeOf<Result>(decide: () => Result): Outcome<Result> {
-  try {
-    return { value: decide() };
-  } catch (error) {
-    if (error instanceof Refusal) return { error };
-    throw error;
   }
 }
 
