@@ -1,7 +1,6 @@
 import { expect, it } from "@jest/globals";
-import { COUNTRY_CODES } from "../../src/domain/conference/country-names.rules.js";
 import { participationOf } from "../support/delegations.js";
-import { newSecret, startRoundTable } from "../support/joining.js";
+import { invitationOf, newSecret, startRoundTable } from "../support/joining.js";
 import { LOG_STATEMENTS } from "../support/log-statements.mjs";
 import { inTurnAtRoundTable } from "../support/round-table-lock.js";
 import { useServer } from "../support/server.js";
@@ -18,7 +17,8 @@ async function arrange(count: number) {
   const table = await startRoundTable(server);
   const { chair, conferenceId, phone, code } = table;
   const [voter] = await table.join("ZM");
-  const countries = COUNTRY_CODES.filter((country) => country !== "ZM").slice(0, count);
+  const offered: string[] = (await invitationOf(phone, code)).countries.map((country: any) => country.code);
+  const countries = offered.filter((country) => country !== "ZM").slice(0, count);
   const listed = countries.filter((_, index) => index % 2 === 0);
   await change(chair, "addDelegations", { conferenceId, delegations: listed.map((countryCode) => ({ countryCode })) });
   const idOf = await idsByCode(server, conferenceId);

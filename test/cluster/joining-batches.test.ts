@@ -1,3 +1,4 @@
+// Covers: src/domain/joining/ src/platform/auth/address-limit.ts
 /** Calls the service directly, because only requests from one turn of the event loop are sure to share a batch. */
 import "reflect-metadata";
 import { afterEach, beforeEach, expect, it } from "@jest/globals";
