@@ -1,6 +1,7 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { WebSocket } from "ws";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { DemoClient, openRoundTables, QUERIED_REGION } from "../demo-client.js";
@@ -56,10 +57,12 @@ async function measureRound(client: DemoClient, plan: Plan, round: number): Prom
   const token = await client.token(`demo-facilitator-${QUERIED_REGION}`);
   const room = contractRequest("Room", { roundTableId: (await client.roundTable(QUERIED_REGION)).id });
   const flood = JSON.stringify({ headers: { authorization: `Bearer ${token}` }, body: JSON.stringify(room) });
-  const vote = async (): Promise<number> => {
+  const vote = async (pause = 0): Promise<number> => {
     const ballotId = await client.openBallot(chairCode, recommendationId);
-    const time = await medianTime(plan, (index) =>
-      client.mutate(headCodes[index]!, "CastVote", { ballotId, choice: "FOR" }),
+    const time = await medianTime(
+      plan,
+      (index) => client.mutate(headCodes[index]!, "CastVote", { ballotId, choice: "FOR" }),
+      pause,
     );
     await client.cancelBallot(chairCode, ballotId);
     return time;
@@ -76,6 +79,11 @@ async function measureRound(client: DemoClient, plan: Plan, round: number): Prom
     );
   return [
     ["a vote", await vote(), await during("flood.mjs", [client.url, `${plan.requests}`, flood], vote)],
+    [
+      "a vote, five a second",
+      await vote(200),
+      await during("flood.mjs", [client.url, `${plan.requests}`, flood], () => vote(200)),
+    ],
     ["a field, once and 240 times", await repeatField(1), await repeatField(240)],
     [
       "a new socket",
@@ -85,12 +93,13 @@ async function measureRound(client: DemoClient, plan: Plan, round: number): Prom
   ];
 }
 
-async function medianTime({ repeats }: Plan, work: (index: number) => Promise<unknown>): Promise<number> {
+async function medianTime({ repeats }: Plan, work: (index: number) => Promise<unknown>, pause = 0): Promise<number> {
   const times: number[] = [];
   for (let index = 0; index < repeats; index += 1) {
     const startedAt = performance.now();
     await work(index);
     times.push(performance.now() - startedAt);
+    if (pause > 0) await sleep(Math.max(0, pause - times.at(-1)!));
   }
   return median(times);
 }

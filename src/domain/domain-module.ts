@@ -52,7 +52,7 @@ export interface ModuleParts {
   readonly jobs?: readonly Job[];
   /** Runs once, before the server accepts requests. */
   readonly prepare?: () => Promise<void>;
-  /** While this is true, expensive queries wait. */
+  /** While this is true, people and addresses that send many operations at once are slowed. */
   readonly hasPriorityWork?: () => boolean;
 }
 

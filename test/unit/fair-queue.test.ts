@@ -1,9 +1,15 @@
 import { EventEmitter } from "node:events";
-import { describe, expect, it } from "@jest/globals";
+import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { FairQueue } from "../../src/platform/kernel/fair-queue.js";
 
 describe("FairQueue", () => {
   let hasPriorityWork = false;
+  beforeEach(() => {
+    jest.useFakeTimers();
+    hasPriorityWork = false;
+  });
+  afterEach(() => void jest.useRealTimers());
+
   /** Starts pieces of work that end only when the test finishes them. */
   function start(
     queue: FairQueue,
@@ -24,7 +30,7 @@ describe("FairQueue", () => {
     return { started, finish: (name) => ends.get(name)!() };
   }
   const newQueue = (): FairQueue => new FairQueue({ limitFor: () => 2, hasPriorityWork: () => hasPriorityWork });
-  const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+  const settle = (milliseconds = 0): Promise<void> => jest.advanceTimersByTimeAsync(milliseconds);
 
   it("runs a limited number of one key at the same time and the others in order, without delaying other keys", async () => {
     const queue = newQueue();
@@ -63,18 +69,30 @@ describe("FairQueue", () => {
     const queue = newQueue();
     const a = start(queue, "a", 4);
     hasPriorityWork = true;
-    try {
-      a.finish("a1");
-      await settle();
-      a.finish("a2");
-      await settle();
-      expect(a.started).toEqual(["a1", "a2"]);
-      expect(start(queue, "b", 1).started).toEqual(["b1"]);
-      while (a.started.length < 3) await settle();
-      await settle();
-      expect(a.started).toEqual(["a1", "a2", "a3"]);
-    } finally {
-      hasPriorityWork = false;
-    }
+    await settle(10);
+    a.finish("a1");
+    a.finish("a2");
+    await settle(79);
+    expect(a.started).toEqual(["a1", "a2"]);
+    expect(start(queue, "b", 1).started).toEqual(["b1"]);
+    await settle(1);
+    expect(a.started).toEqual(["a1", "a2", "a3"]);
+  });
+
+  it("ends a pause soon after the priority work, and does not add its rest to the next one", async () => {
+    const a = start(newQueue(), "a", 5);
+    hasPriorityWork = true;
+    await settle(500);
+    a.finish("a1");
+    a.finish("a2");
+    await settle();
+    hasPriorityWork = false;
+    await settle(50);
+    expect(a.started).toHaveLength(4);
+    hasPriorityWork = true;
+    a.finish("a3");
+    a.finish("a4");
+    await settle();
+    expect(a.started).toHaveLength(5);
   });
 });

@@ -1,3 +1,4 @@
+import { Congestion } from "../../platform/kernel/congestion.js";
 import type { DomainModule } from "../domain-module.js";
 import { BallotClosingService } from "./ballot-closing.service.js";
 import { BallotOpeningService } from "./ballot-opening.service.js";
@@ -70,8 +71,10 @@ export const ballotModule: DomainModule = {
     const sealing = new SealingService(transactions, keyStore, log, isDurable, isUnencrypted);
     const opening = new BallotOpeningService(transactions, sealing);
     const closing = new BallotClosingService(transactions, sealing);
-    const voting = new VotingService(transactions);
-    const secretVoting = new SecretVotingService(transactions, keys, sealing);
+    const congestion = new Congestion();
+    const onVote = (): void => congestion.noteArrival();
+    const voting = new VotingService(transactions, onVote);
+    const secretVoting = new SecretVotingService(transactions, keys, sealing, onVote);
     const keyCleanup = new KeyCleanupService(transactions, keyStore, log);
     const checkKeys = (): Promise<void> => sealing.missingKeys.check().then(() => keyCleanup.cleanUp());
     return {
@@ -118,7 +121,7 @@ export const ballotModule: DomainModule = {
         const problem = await transactions.read((tx) => sealing.findProblem(tx));
         if (problem) log(`secret ballots are not possible on this server: ${problem}`);
       },
-      hasPriorityWork: () => voting.isBusy || secretVoting.isBusy,
+      hasPriorityWork: () => congestion.isDelaying,
     };
   },
 };

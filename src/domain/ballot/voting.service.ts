@@ -21,13 +21,11 @@ import { requireMayVote, requireMayVoteNow } from "./voting-checks.js";
 export class VotingService {
   private readonly queue: BatchQueue<VoteRequest, VoteReceipt>;
 
-  constructor(transactions: Transactions) {
+  constructor(
+    transactions: Transactions,
+    private readonly onVote?: () => void,
+  ) {
     this.queue = voteQueue(transactions, recordVotes);
-  }
-
-  /** Whether votes are being recorded, or were a moment ago. */
-  get isBusy(): boolean {
-    return this.queue.isBusy;
   }
 
   /** Casts the delegation's vote. Never replaces one. A retry with the same key and choice returns the first result. */
@@ -44,6 +42,7 @@ export class VotingService {
     const ballotId = requireId(input.ballotId);
     const { choice, expectedMode = null } = input;
     const key = requireIdempotencyKey(input.idempotencyKey);
+    this.onVote?.();
     return this.queue.run(ballotId, { accountId: viewer.accountId, key, choice, expectedMode, check });
   }
 }

@@ -19,8 +19,6 @@ export interface BatchQueueOptions {
   readonly timeoutMilliseconds?: number;
 }
 
-const BUSY_AFTER_MS = 250;
-
 /** The result of one item, or the error that concerns only this item. */
 export type Outcome<Result> = { readonly value: Result } | { readonly error: unknown };
 
@@ -35,18 +33,12 @@ export class BatchQueue<Item, Result> {
   /** Keys whose next batch can start, in the order in which they take turns. */
   private readonly readyKeys: string[] = [];
   private runningBatches = 0;
-  private lastBatchEndedAt = -Infinity;
 
   constructor(
     /** Returns an outcome for each item, in the same order. An exception applies to all items. */
     private readonly work: (key: string, items: readonly Item[]) => Promise<Outcome<Result>[]>,
     private readonly options: BatchQueueOptions,
   ) {}
-
-  /** Whether items are waiting or being processed, or were a moment ago, so that more will probably follow. */
-  get isBusy(): boolean {
-    return this.queues.size > 0 || performance.now() - this.lastBatchEndedAt < BUSY_AFTER_MS;
-  }
 
   /** Whether a new item of this key would wait for a batch that is being processed. */
   isProcessing(key: string): boolean {
@@ -103,7 +95,6 @@ export class BatchQueue<Item, Result> {
       for (const { reject } of batch) reject(error);
     }
     this.runningBatches -= 1;
-    this.lastBatchEndedAt = performance.now();
     if (waiting.length === 0) this.queues.delete(key);
     else if (this.options.delayMilliseconds) this.schedule(key);
     else this.readyKeys.push(key);

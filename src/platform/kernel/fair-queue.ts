@@ -18,6 +18,8 @@ interface Line {
 
 const PAUSE_FACTOR = 4;
 const MAX_PAUSE_MS = 1_000;
+/** A pause ends at most so long after the priority work. */
+const RECHECK_MS = 50;
 
 /**
  * Shares the server between keys, which are people or client addresses. Of each key, only a few pieces of work run at
@@ -56,12 +58,16 @@ export class FairQueue {
     const isPaused = this.options.hasPriorityWork();
     const now = performance.now();
     if (isPaused) line.resumeAt = Math.max(line.resumeAt, now) + Math.min(lastDuration * PAUSE_FACTOR, MAX_PAUSE_MS);
+    else line.resumeAt = 0;
     if (line.timer) return;
     if (isPaused && line.resumeAt > now) {
-      line.timer = setTimeout(() => {
-        line.timer = null;
-        this.startNext(key, line, 0);
-      }, line.resumeAt - now);
+      line.timer = setTimeout(
+        () => {
+          line.timer = null;
+          this.startNext(key, line, 0);
+        },
+        Math.min(line.resumeAt - now, RECHECK_MS),
+      );
       return;
     }
     const limit = isPaused ? 1 : this.options.limitFor(key);

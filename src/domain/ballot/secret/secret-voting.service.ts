@@ -63,13 +63,9 @@ export class SecretVotingService {
     transactions: Transactions,
     private readonly keys: Keys,
     private readonly sealing: SealingService,
+    private readonly onVote?: () => void,
   ) {
     this.queue = voteQueue(transactions, (tx, ballotId, papers) => this.storeBatch(tx, ballotId, papers));
-  }
-
-  /** Whether votes are being recorded, or were a moment ago. */
-  get isBusy(): boolean {
-    return this.queue.isBusy;
   }
 
   /** Casts the delegation's vote. A retry with the same key returns the same receipt, even if the option differs. */
@@ -78,6 +74,7 @@ export class SecretVotingService {
     const optionId = requireId(input.optionId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const paper = { accountId: viewer.accountId, key, optionId };
+    this.onVote?.();
     const { ballot, delegationId } = await this.queue.run(ballotId, paper);
     return { ballot, receipt: await signReceipt(this.keys, ballot, delegationId) };
   }
