@@ -131,7 +131,7 @@ export class Transactions implements Reader {
   async run<T>(
     actor: Actor | null,
     work: (tx: Transaction) => Promise<T>,
-    kind: TransactionKind = actor ? "request" : "plain",
+    kind: TransactionKind = actor ? "request" : "ahead",
   ): Promise<T> {
     const { value, callbacks } = await this.database.transaction(async (manager) => {
       const collected = nothingCollected();

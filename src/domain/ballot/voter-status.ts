@@ -122,7 +122,14 @@ export async function lockBallotForVoting(
     values,
   );
   if (!row) {
-    leaveReserve(tx);
+    try {
+      leaveReserve(tx);
+    } catch (mustWait) {
+      // Asked only now, because otherwise the ballot could be closed before the votes have their place in its queue.
+      const admitted: unknown[] = await tx.query(`${ADMISSIONS_OF_VOTERS} LIMIT 1`, values);
+      if (admitted.length === 0) return null;
+      throw mustWait;
+    }
     [row] = await queryPrepared<{ rules: StoredRules }>(
       tx,
       "lock_ballot_for_voting",

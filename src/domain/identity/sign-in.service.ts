@@ -72,14 +72,14 @@ export class SignInService {
     );
     this.apiTokens = new BatchQueue(
       async (_hash, sent) => {
-        const viewers = await database.transaction((tx) => authenticateApiToken(tx, sent));
+        const viewers = await database.transaction((tx) => authenticateApiToken(tx, sent), "lockless");
         return viewers.map((value) => ({ value }));
       },
       { maximumBatchSize: MAX_BATCH },
     );
     this.signIns = new BatchQueue(
       async (_key, requests) => {
-        const opened = await database.transaction((tx) => openSessions(tx, requests, "skip"));
+        const opened = await database.transaction((tx) => openSessions(tx, requests, "skip"), "lockless");
         return opened.map((value) => ({ value }));
       },
       { maximumBatchSize: MAX_BATCH },
@@ -139,6 +139,7 @@ export class SignInService {
       async (tx) =>
         (await renewSession(tx, request)) ??
         refuse(new RefreshTokenRejected(await endReasonOf(tx, request.secretHash))),
+      "lockless",
     );
     return this.issue(renewed, refreshToken, renewed.exchangedTokenId);
   }

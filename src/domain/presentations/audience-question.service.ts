@@ -56,32 +56,36 @@ export class AudienceQuestionService {
     const text = requireText("text", input.text, 500);
     const { isNamed } = input;
     const locale = input.locale ?? null;
-    return this.transactions.run(isNamed ? viewer : null, async (tx) => {
-      const presentation = await tx.findOneBy(Presentation, { id: presentationId });
-      if (!presentation) return refuse(new NotFound());
-      const { roundTable, admission } = await lockRoundTable(tx, viewer, presentation.roundTableId);
-      const id = uuidv7();
-      const earlierId = await claimIdempotencyKey(
-        tx,
-        viewer,
-        "askQuestion",
-        key,
-        { presentationId, text, isNamed, ...(locale && { locale }) },
-        id,
-      );
-      if (earlierId) return tx.findOneByOrFail(AudienceQuestion, { id: earlierId });
-      requireNotOver(roundTable);
-      await requireMayAsk(tx, admission, presentationId);
+    return this.transactions.run(
+      isNamed ? viewer : null,
+      async (tx) => {
+        const presentation = await tx.findOneBy(Presentation, { id: presentationId });
+        if (!presentation) return refuse(new NotFound());
+        const { roundTable, admission } = await lockRoundTable(tx, viewer, presentation.roundTableId);
+        const id = uuidv7();
+        const earlierId = await claimIdempotencyKey(
+          tx,
+          viewer,
+          "askQuestion",
+          key,
+          { presentationId, text, isNamed, ...(locale && { locale }) },
+          id,
+        );
+        if (earlierId) return tx.findOneByOrFail(AudienceQuestion, { id: earlierId });
+        requireNotOver(roundTable);
+        await requireMayAsk(tx, admission, presentationId);
 
-      const { participationId: authorId } = admission;
-      const state = OPEN;
-      const row = { id, presentationId, roundTableId: roundTable.id, authorId, isNamed, text, locale, state };
-      await tx.insert(AudienceQuestion, row);
-      await tx.insert(QuestionSupport, { questionId: id, participationId: authorId });
-      await tx.audit(AUDIENCE_QUESTION_ROWS, { id });
-      publishQuestion(tx, row, AudienceQuestionAskedEvent);
-      return tx.findOneByOrFail(AudienceQuestion, { id });
-    });
+        const { participationId: authorId } = admission;
+        const state = OPEN;
+        const row = { id, presentationId, roundTableId: roundTable.id, authorId, isNamed, text, locale, state };
+        await tx.insert(AudienceQuestion, row);
+        await tx.insert(QuestionSupport, { questionId: id, participationId: authorId });
+        await tx.audit(AUDIENCE_QUESTION_ROWS, { id });
+        publishQuestion(tx, row, AudienceQuestionAskedEvent);
+        return tx.findOneByOrFail(AudienceQuestion, { id });
+      },
+      "request",
+    );
   }
 
   /** Adds or takes back the viewer's support. Repeating it changes nothing. */
@@ -93,19 +97,23 @@ export class AudienceQuestionService {
   async withdraw(viewer: Viewer, questionId: string): Promise<AudienceQuestion> {
     const id = requireId(questionId);
     // Without an account, because the event and the audit trail must not reveal an author who is not named.
-    return this.transactions.run(null, async (tx) => {
-      const { row: question, admission } = await lockRow(tx, viewer, AudienceQuestion, id, "write");
-      if (question.authorId !== admission.participationId) {
-        if (question.state === SET_ASIDE || question.state === WITHDRAWN) refuse(new NotFound());
-        refuseViewer("OWN_QUESTIONS_ONLY", "Only the author can withdraw a question.");
-      }
-      if (question.state === WITHDRAWN) return question;
-      if (question.state !== OPEN && question.state !== MERGED) refuse(questionState(question), [question]);
-      await withdrawQuestion(tx, question);
-      if (question.mergedIntoId)
-        await this.counts.noteSupportChange(tx, question.presentationId, question.mergedIntoId);
-      return tx.findOneByOrFail(AudienceQuestion, { id });
-    });
+    return this.transactions.run(
+      null,
+      async (tx) => {
+        const { row: question, admission } = await lockRow(tx, viewer, AudienceQuestion, id, "write");
+        if (question.authorId !== admission.participationId) {
+          if (question.state === SET_ASIDE || question.state === WITHDRAWN) refuse(new NotFound());
+          refuseViewer("OWN_QUESTIONS_ONLY", "Only the author can withdraw a question.");
+        }
+        if (question.state === WITHDRAWN) return question;
+        if (question.state !== OPEN && question.state !== MERGED) refuse(questionState(question), [question]);
+        await withdrawQuestion(tx, question);
+        if (question.mergedIntoId)
+          await this.counts.noteSupportChange(tx, question.presentationId, question.mergedIntoId);
+        return tx.findOneByOrFail(AudienceQuestion, { id });
+      },
+      "request",
+    );
   }
 }
 

@@ -1,8 +1,8 @@
 import type { EntityManager } from "typeorm";
+import { transactionQueue } from "../../event-log/transaction-queue.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { LOCKING_BATCHES } from "../../platform/database/connection-shares.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { BatchQueue } from "../../platform/kernel/batch-queue.js";
+import type { BatchQueue } from "../../platform/kernel/batch-queue.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { type Claiming, runEachOnce } from "../identity/key-claim.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -17,10 +17,8 @@ export class PresenceService {
   private readonly queue: BatchQueue<PresenceRequest & Claiming, Seat>;
 
   constructor(transactions: Transactions) {
-    this.queue = new BatchQueue(
-      (roundTableId, requests) =>
-        transactions.run(null, (tx) => runEachOnce(tx, requests, (fresh) => recordPresence(tx, roundTableId, fresh))),
-      LOCKING_BATCHES,
+    this.queue = transactionQueue(transactions, (tx, roundTableId, requests) =>
+      runEachOnce(tx, requests, (fresh) => recordPresence(tx, roundTableId, fresh)),
     );
   }
 

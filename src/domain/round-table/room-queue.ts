@@ -1,10 +1,9 @@
 import type { EntityManager } from "typeorm";
+import { transactionQueue } from "../../event-log/transaction-queue.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { LOCKING_BATCHES } from "../../platform/database/connection-shares.js";
-import { isTemporary } from "../../platform/database/errors.js";
 import { anyOf, KEEP_PLANS, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
+import type { BatchQueue, Outcome } from "../../platform/kernel/batch-queue.js";
 import { outcomeOf, refuse } from "../../platform/kernel/refusal.js";
 import { type Claiming, runEachOnce } from "../identity/key-claim.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -58,36 +57,19 @@ export class RoomQueue<Item, Result> {
   private readonly queue: BatchQueue<Queued<Item>, Result>;
 
   constructor(
-    private readonly transactions: Transactions,
+    transactions: Transactions,
     private readonly action: RoomAction<Item, Result>,
   ) {
-    this.queue = new BatchQueue((subjectId, queued) => this.runBatch(subjectId, queued), {
-      ...LOCKING_BATCHES,
-      delayMilliseconds: action.delayMilliseconds ?? 0,
-    });
+    this.queue = transactionQueue(
+      transactions,
+      (tx, subjectId, queued) => runEachOnce(tx, queued, (fresh) => this.record(tx, subjectId, fresh)),
+      { delayMilliseconds: action.delayMilliseconds },
+    );
   }
 
   /** Returns after the commit. Throws `NotFound` if there is no such subject, or if the viewer is not admitted. */
   run({ accountId, keyClaim }: Viewer, subjectId: string, item: Item): Promise<Result> {
     return this.queue.run(subjectId, { accountId, keyClaim, item });
-  }
-
-  /** If the transaction fails, as it does for an event of a closed audit trail, each request is tried alone. */
-  private async runBatch(subjectId: string, queued: readonly Queued<Item>[]): Promise<Outcome<Result>[]> {
-    try {
-      // A room can have many subjects, such as amendments, so its batches wait in its line like single requests.
-      return await this.transactions.run(
-        null,
-        (tx) => runEachOnce(tx, queued, (fresh) => this.record(tx, subjectId, fresh)),
-        "request",
-      );
-    } catch (error) {
-      // After a fault such as a lost connection, it is unknown whether the batch was committed.
-      if (queued.length === 1 || isTemporary(error)) return queued.map(() => ({ error }));
-    }
-    const outcomes: Outcome<Result>[] = [];
-    for (const request of queued) outcomes.push(...(await this.runBatch(subjectId, [request])));
-    return outcomes;
   }
 
   private async record(

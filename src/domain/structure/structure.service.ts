@@ -19,6 +19,7 @@ import { RoundTable } from "../round-table/round-table.entity.js";
 import { Consequences } from "./consequences.types.js";
 import type { FormedGroup, StructureChange } from "./structure-change.js";
 import { StructureRecordedEvent } from "./structure.events.js";
+import { waitForCountdowns } from "./wait-for-countdowns.js";
 
 /** The object that a mutation names: its type and its id. */
 type Subject = readonly [
@@ -35,13 +36,14 @@ export class StructureService {
   ) {}
 
   /** `work` must find its subject with `findOwn()`, because a retry can name one that was removed. */
-  change<Result>(
+  async change<Result>(
     viewer: Viewer,
     subject: Subject,
     work: (change: StructureChange) => Promise<Result>,
     dryRun = false,
   ): Promise<Result> {
     const { codes, onProgrammeChange } = this;
+    await waitForCountdowns(this.transactions, viewer);
     return this.transactions[dryRun ? "dryRun" : "run"](viewer, async (tx) => {
       const { conferenceId } = await requireSecretariatFor(tx, viewer, subject);
       await holdStructure(tx, conferenceId, "write");

@@ -22,10 +22,12 @@ export const LOCKING_BATCHES = {
 
 /**
  * - "urgent": votes. They go first and may use the reserve, but must call `leaveReserve()` before they wait for a lock.
- * - "request": a single request, which `joinLine()` can make wait.
- * - "plain": batches and the server's own work. Their callers run only one for each subject, so they need no line.
+ * - "lockless": signing in, which waits for no round table and may therefore use the reserve as snapshots do.
+ * - "request": a single request, which joins a line at its end.
+ * - "ahead": batches and the server's own work, which join a line at its front. The requests for the next batch have no
+ *   place in the line yet, so the close of their poll would overtake them if a batch waited long.
  */
-export type TransactionKind = "urgent" | "request" | "plain";
+export type TransactionKind = "urgent" | "lockless" | "request" | "ahead";
 
 /**
  * Decides who gets a connection (reasons: docs/decisions/0051-waiting-for-locks.md). A third of them is a reserve for
@@ -42,7 +44,10 @@ export class ConnectionShares {
   constructor(connections: number) {
     const unreserved = connections - Math.round(connections / 3);
     this.all = new Semaphore(connections, WAITING_LIMITS.connectionMilliseconds);
-    this.notUrgent = new Semaphore(connections - Math.round(connections / 8), WAITING_LIMITS.connectionMilliseconds);
+    this.notUrgent = new Semaphore(
+      Math.max(1, connections - Math.ceil(connections / 8)),
+      WAITING_LIMITS.connectionMilliseconds,
+    );
     this.unreserved = new Semaphore(unreserved, WAITING_LIMITS.connectionMilliseconds);
     this.runningInLine = Math.min(WAITING_LIMITS.runningInLine, Math.ceil(unreserved / 2));
   }
@@ -50,7 +55,7 @@ export class ConnectionShares {
   /** Calls `attempt` when it may use a connection, and again after it has given the connection up to wait. */
   run<T>(kind: TransactionKind, attempt: Attempt<T>): Promise<T> {
     if (kind === "urgent") return this.runUrgently(attempt);
-    return kind === "request" ? this.runRequest(attempt) : this.runUnreserved(attempt, {});
+    return kind === "lockless" ? this.runConnected(attempt, {}) : this.runInLine(attempt, kind === "ahead");
   }
 
   /** Waits for a connection, for work that takes no lock. Returns the function that gives it back. */
@@ -66,14 +71,13 @@ export class ConnectionShares {
     };
   }
 
-  private runUnreserved<T>(attempt: Attempt<T>, turn: Turn): Promise<T> {
-    return this.unreserved.run(async () => {
-      const release = await this.acquire();
-      return attempt(turn).finally(release);
-    });
+  private async runConnected<T>(attempt: Attempt<T>, turn: Turn): Promise<T> {
+    const release = await this.acquire();
+    return attempt(turn).finally(release);
   }
 
-  private async runRequest<T>(attempt: Attempt<T>): Promise<T> {
+  private async runInLine<T>(attempt: Attempt<T>, isAhead: boolean): Promise<T> {
+    const run = (turn: Turn): Promise<T> => this.unreserved.run(() => this.runConnected(attempt, turn));
     let key: string | undefined;
     let release: Release | null | undefined;
     const joinLine = (given: string): void => {
@@ -82,12 +86,12 @@ export class ConnectionShares {
       if (!release) throw new MustWait();
     };
     try {
-      return await this.runUnreserved(attempt, { joinLine });
+      return await run({ joinLine });
     } catch (error) {
       if (!(error instanceof MustWait)) throw error;
       const line = this.lineOf(key!);
-      if (line.waitingCount >= WAITING_LIMITS.lineLength) throw new Overloaded();
-      return await line.run(() => this.runUnreserved(attempt, {}));
+      if (!isAhead && line.waitingCount >= WAITING_LIMITS.lineLength) throw new Overloaded();
+      return await line.run(() => run({}), isAhead);
     } finally {
       release?.();
       if (key && this.lines.get(key)?.isIdle) this.lines.delete(key);
@@ -102,23 +106,30 @@ export class ConnectionShares {
 
   private async runUrgently<T>(attempt: Attempt<T>): Promise<T> {
     const giveUpAt = performance.now() + WAITING_LIMITS.connectionMilliseconds;
-    let release: Release | null | undefined;
+    // To wait for a lock, it needs what other transactions have.
+    const shares = [this.unreserved, this.notUrgent];
+    const held: Release[] = [];
     const leaveReserve = (): void => {
-      release ??= this.unreserved.tryAcquire();
-      if (!release) throw new MustWait();
+      for (const share of shares.slice(held.length)) {
+        const release = share.tryAcquire();
+        if (!release) throw new MustWait();
+        held.push(release);
+      }
     };
     try {
       while (performance.now() < giveUpAt)
         try {
           return await this.all.run(() => attempt({ leaveReserve }), true);
         } catch (error) {
+          if (held.length === shares.length && sqlState(error) === LOCK_TIMEOUT) continue;
+          if (!(error instanceof MustWait)) throw error;
           // Its own lock may become free long before another connection does, so it soon tries again in any case.
-          if (error instanceof MustWait) release = await this.unreserved.acquire(true, RETRY_MS).catch(() => null);
-          else if (!release || sqlState(error) !== LOCK_TIMEOUT) throw error;
+          const release = await shares[held.length]!.acquire(true, RETRY_MS).catch(() => null);
+          if (release) held.push(release);
         }
       throw new Overloaded();
     } finally {
-      release?.();
+      for (const release of held) release();
     }
   }
 }

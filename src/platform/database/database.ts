@@ -49,7 +49,7 @@ export class Database implements Reader {
    * `tx` and await each query, because a connection cannot run queries in parallel.
    * Mutations use `Transactions.run` instead, which also stores and publishes their events.
    */
-  async transaction<T>(work: (tx: EntityManager) => Promise<T>, kind: TransactionKind = "plain"): Promise<T> {
+  async transaction<T>(work: (tx: EntityManager) => Promise<T>, kind: TransactionKind = "ahead"): Promise<T> {
     for (let attempt = 1; ; attempt += 1) {
       try {
         return await this.transactions.run(kind, (turn) => this.source.transaction((tx) => work(withTurn(tx, turn))));
