@@ -176,3 +176,16 @@ it("records a vote that waits behind an undo", async () => {
   const vote = () => outcomeOf(voter, "castVote", { ballotId, choice: "FOR" });
   expect(await inTurnAtRoundTable(server, panelId, [undo, vote])).toEqual(["OK", "OK"]);
 });
+
+it("takes no lock in the last seconds of a countdown, when a vote that waited would be too late", async () => {
+  const { admitAll, chair, conferenceId, ballotId } = await arrange(4);
+  await change(chair, "lockBallot", { ballotId, seconds: 10 });
+  await server.advanceClock(7.5);
+  expect(await admitAll()).toHaveLength(4);
+  const admittedAfterwards = await server.sql(
+    `SELECT FROM live_event e, ballot b
+     WHERE e.topic_id = $1 AND e.kind = 'JOIN_REQUEST_ADMITTED' AND b.id = $2 AND e.at >= b.closes_at`,
+    [conferenceId, ballotId],
+  );
+  expect(admittedAfterwards).toHaveLength(4);
+});

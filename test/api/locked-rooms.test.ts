@@ -13,8 +13,9 @@ const server = useServer({ NODE_OPTIONS: `--import ${SHORT_LINES.href}`, DATABAS
 const rooms = [];
 beforeAll(async () => {
   for (const africanDelegations of [7, 3, 3, 3, 3]) {
-    const room = await openRoundTable(await buildConference(server, { africanDelegations }));
-    rooms.push({ ...room, ballotId: await openBallot(room), heads: [...room.heads.values()] });
+    const conference = await buildConference(server, { africanDelegations });
+    const room = await openRoundTable(conference);
+    rooms.push({ ...room, conference, ballotId: await openBallot(room), heads: [...room.heads.values()] });
   }
 });
 
@@ -62,6 +63,8 @@ it.each([
     await Promise.all(locked.map(({ heads }) => heads[voter].run("Me"))); // queries work too, and let these votes arrive first
 
     expect(await vote(free, voter)).toBe("CastVoteSuccess");
+    const newcomer = await free.conference.as(["head-ca", "facilitator-americas"][voter - 1]); // signs in
+    expect(await vote({ ballotId: randomUUID(), heads: [newcomer] }, 0)).toBe("NotFound");
     expect(await server.sql(waiting)).toHaveLength(10);
   });
   expect(await Promise.all(votes)).toEqual(Array(4).fill("CastVoteSuccess"));

@@ -58,11 +58,12 @@ describe("a line", () => {
     expect([...running.keys()]).toEqual(["a1", "a2", "a3"]);
   });
 
-  it("does not stop a batch, nor a request that is in another line already", async () => {
+  it("takes a batch at its front, and does not stop a request that is in another line already", async () => {
     await start("request", names("a", 9), inLine("a"));
-    await start("plain", "batch", inLine("a"));
+    await start("ahead", "batch", inLine("a"));
     await start("request", "both", (turn) => ["b", "a"].forEach(turn.joinLine));
-    expect([...running.keys()].slice(4)).toEqual(["batch", "both"]);
+    await end("a0");
+    expect([...running.keys()]).toEqual(["a1", "a2", "a3", "both", "batch"]);
   });
 
   it("works with a single connection", async () => {
@@ -76,7 +77,7 @@ describe("a line", () => {
 
 describe("an urgent transaction", () => {
   it("finds the reserve free, however many others wait for locks", async () => {
-    await start("plain", names("other", 30));
+    await start("request", names("other", 30));
     await start("urgent", names("blocked", 30), waitsForLock);
     await start("urgent", names("vote", 5));
     expect([...running.keys()]).toEqual([...names("other", 10), ...names("vote", 5)]);
@@ -85,7 +86,8 @@ describe("an urgent transaction", () => {
   });
 
   it("shares the reserve with snapshots, which leave it two connections", async () => {
-    await start("plain", names("other", 30));
+    await start("urgent", names("blocked", 2), waitsForLock);
+    await start("request", names("other", 30));
     let snapshots = 0;
     for (let count = 0; count < 7; count += 1) void shares.acquire().then(() => (snapshots += 1));
     await pass();
@@ -95,7 +97,7 @@ describe("an urgent transaction", () => {
 
   it("goes on when its own lock is free, although no other connection is", async () => {
     let isLocked = true;
-    await start("plain", names("other", 10));
+    await start("request", names("other", 10));
     await start("urgent", "vote", (turn) => isLocked && turn.leaveReserve());
     await pass(500);
     expect(running.has("vote")).toBe(false);
@@ -111,7 +113,7 @@ describe("an urgent transaction", () => {
       await end("vote", "55P03");
     }
     expect(outcomes.get("vote")).toBe("Overloaded");
-    await start("plain", names("other", 15));
+    await start("request", names("other", 15));
     expect(running.size).toBe(10);
   });
 

@@ -1,3 +1,4 @@
+import { transactionQueue } from "../../event-log/transaction-queue.js";
 import type { Transactions } from "../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { IdempotencyConflict } from "../../platform/graphql/domain-errors.js";
@@ -14,18 +15,18 @@ import { BallotMode, type VoteChoice } from "./ballot.enums.js";
 import type { VoteInput } from "./ballot.inputs.js";
 import type { BallotForVoting, DatedChoice, VoterStatus } from "./voter-status.js";
 import { recordVotes, type VoteReceipt, type VoteRequest } from "./record-votes.js";
-import { voteQueue } from "./vote-queue.js";
 import { requireMayVote, requireMayVoteNow } from "./voting-checks.js";
 
 /** Casts and changes recorded votes. A vote that was confirmed to the voter is committed and counted. */
 export class VotingService {
+  /** Votes on one ballot must wait for the lock of its row anyway. Those that wait share a commit. */
   private readonly queue: BatchQueue<VoteRequest, VoteReceipt>;
 
   constructor(
     transactions: Transactions,
     private readonly onVote?: () => void,
   ) {
-    this.queue = voteQueue(transactions, recordVotes);
+    this.queue = transactionQueue(transactions, recordVotes, { kind: "urgent" });
   }
 
   /** Casts the delegation's vote. Never replaces one. A retry with the same key and choice returns the first result. */

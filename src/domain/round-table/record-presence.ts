@@ -5,7 +5,7 @@ import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prep
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import type { Outcome } from "../../platform/kernel/batch-queue.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import { Refusal, refuse } from "../../platform/kernel/refusal.js";
+import { outcomeOf, refuse } from "../../platform/kernel/refusal.js";
 import { DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
 import { RATE_MINUTES, RATES } from "../quotas.rules.js";
@@ -49,7 +49,9 @@ export async function recordPresence(
     requests.map(({ accountId }) => accountId),
   );
   const changes: PresenceChange[] = [];
-  const outcomes = requests.map((request) => checkRequest(people.get(request.accountId), request, changes));
+  const outcomes = requests.map((request) =>
+    outcomeOf(() => checkRequest(people.get(request.accountId), request, changes)),
+  );
   if (changes.length === 0) return outcomes;
   let status = await quorumStatusOf(tx, roundTableId);
   for (const { accountId: by, isCheckIn, delegate, wasPresent, isPresent } of changes) {
@@ -93,30 +95,21 @@ export async function checkOutEverybody(tx: Transaction, roundTableId: string): 
 }
 
 /** Checks one request. If it changes the state of the delegate, adds the change to `changes`. */
-function checkRequest(
-  person: AdmittedPerson | undefined,
-  request: PresenceRequest,
-  changes: PresenceChange[],
-): Outcome<Seat> {
-  try {
-    const delegate = requireDelegate(person);
-    const { seat, delegateId, newestNumbers } = delegate;
-    const newest = newestNumbers.get(delegateId) ?? 0;
-    const wasPresent = [...newestNumbers.values()].some(isCheckedIn);
-    let isPresent = wasPresent;
-    if (isCheckedIn(newest) !== request.isCheckIn) {
-      const message = `A person can check in {quota} times in ${RATE_MINUTES} minutes. Try again later.`;
-      if (request.isCheckIn) requireRoom("TOO_FREQUENT", delegate.recentCheckIns, RATES.checkIns, message);
-      const number = newest + 1;
-      newestNumbers.set(delegateId, number);
-      isPresent = [...newestNumbers.values()].some(isCheckedIn);
-      changes.push({ ...request, delegate, number, wasPresent, isPresent });
-    }
-    return { value: Object.assign(new Seat(), seat, { isPresentAfterMutation: isPresent }) };
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
-    return { error };
+function checkRequest(person: AdmittedPerson | undefined, request: PresenceRequest, changes: PresenceChange[]): Seat {
+  const delegate = requireDelegate(person);
+  const { seat, delegateId, newestNumbers } = delegate;
+  const newest = newestNumbers.get(delegateId) ?? 0;
+  const wasPresent = [...newestNumbers.values()].some(isCheckedIn);
+  let isPresent = wasPresent;
+  if (isCheckedIn(newest) !== request.isCheckIn) {
+    const message = `A person can check in {quota} times in ${RATE_MINUTES} minutes. Try again later.`;
+    if (request.isCheckIn) requireRoom("TOO_FREQUENT", delegate.recentCheckIns, RATES.checkIns, message);
+    const number = newest + 1;
+    newestNumbers.set(delegateId, number);
+    isPresent = [...newestNumbers.values()].some(isCheckedIn);
+    changes.push({ ...request, delegate, number, wasPresent, isPresent });
   }
+  return Object.assign(new Seat(), seat, { isPresentAfterMutation: isPresent });
 }
 
 function requireDelegate(person: AdmittedPerson | undefined): SeatedDelegate {

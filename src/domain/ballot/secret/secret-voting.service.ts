@@ -1,3 +1,4 @@
+import { transactionQueue } from "../../../event-log/transaction-queue.js";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import type { Keys } from "../../../platform/auth/keys.js";
 import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
@@ -15,7 +16,6 @@ import {
   type Voter,
   type VoterStatus,
 } from "../voter-status.js";
-import { voteQueue } from "../vote-queue.js";
 import { countBallot } from "../ballot-counts.js";
 import { coarseTurnout } from "../turnout.rules.js";
 import { requireMayVote, requireMayVoteNow } from "../voting-checks.js";
@@ -65,7 +65,9 @@ export class SecretVotingService {
     private readonly sealing: SealingService,
     private readonly onVote?: () => void,
   ) {
-    this.queue = voteQueue(transactions, (tx, ballotId, papers) => this.storeBatch(tx, ballotId, papers));
+    this.queue = transactionQueue(transactions, (tx, ballotId, papers) => this.storeBatch(tx, ballotId, papers), {
+      kind: "urgent",
+    });
   }
 
   /** Casts the delegation's vote. A retry with the same key returns the same receipt, even if the option differs. */

@@ -58,8 +58,8 @@ async function preparePositions(
   const namedIds = requests.flatMap(({ item }) => item.onBehalfOfId ?? []);
   const ownIds = requests.flatMap(({ admission }) => admission.seat?.delegationId ?? []);
   const seatedIds = await readSeatedMembers(tx, roundTable.id, namedIds);
-  const positions = await lockPositions(tx, wordings, [...ownIds, ...seatedIds]);
   const rates = await lockRates(tx, requests, "positions", RATES.positions);
+  const positions = await lockPositions(tx, wordings, [...ownIds, ...seatedIds]);
   const taken: (NewPosition & { by: string })[] = [];
   return {
     decide({ accountId, admission, item: { onBehalfOfId, stance, wordingHash } }) {
