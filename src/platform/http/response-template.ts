@@ -47,7 +47,7 @@ export class ResponseTemplate {
 
   /** Returns the complete response in the format gzip. */
   async fillCompressed(personal: unknown): Promise<Buffer> {
-    this.compressed ??= Promise.all(this.texts.map((text) => promisify(deflateRaw)(text, PIECE)));
+    this.compressed ??= Promise.all(this.texts.map(compressShared));
     const pieces: Buffer[] = [GZIP_HEADER];
     let checksum = 0;
     let length = 0;
@@ -74,6 +74,12 @@ export class ResponseTemplate {
     if (value === undefined) throw new Error(`The personal part has no ${path.join(".")}`);
     return Buffer.from(`${JSON.stringify(path.at(-1))}:${JSON.stringify(value)}`);
   }
+}
+
+/** Many texts between gaps are only a few brackets, and most others take less time than a trip to the thread pool. */
+async function compressShared(text: Buffer): Promise<Buffer> {
+  if (text.length < 64) return storedBlock(text);
+  return text.length < 16_384 ? deflateRawSync(text, PIECE) : promisify(deflateRaw)(text, PIECE);
 }
 
 /** Returns a block that is not compressed (RFC 1951, 3.2.4): its length, the complement of the length, and the bytes. */
