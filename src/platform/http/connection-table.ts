@@ -65,6 +65,12 @@ export class ConnectionTable<Connection> {
     return group.size > limit ? [...group].slice(0, -limit) : [];
   }
 
+  /** Whether the connection belongs to an account that keeps to its limit. */
+  protected isWithinLimit(connection: Connection): boolean {
+    const place = this.places.get(connection);
+    return place?.groups === this.accounts && this.accounts.get(place.key)!.size <= this.limitPerAccount;
+  }
+
   remove(connection: Connection): void {
     const place = this.places.get(connection);
     if (!place) return;

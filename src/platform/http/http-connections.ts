@@ -12,13 +12,21 @@ import { networkOf } from "./network.js";
 export class HttpConnections extends ConnectionTable<Duplex> {
   /** Connections whose current request may take longer than the server's `requestTimeout`. */
   private readonly slow = new WeakSet<Duplex>();
+  /** The connections of signed-in people that have no request, the longest unused first. */
+  private readonly idle = new Set<Duplex>();
 
   constructor(server: Server, maximum: number) {
     super(maximum, CONNECTION_LIMITS.httpPerIdentity, (one) => one.destroy());
     server.on("connection", (connection: Socket) => {
-      if (!this.makeRoom()) server.closeIdleConnections();
+      // A browser keeps up to six. If these fill the table, the anonymous ones are no flood, but the newest requests.
+      if (this.size >= maximum && this.idle.size > maximum / 2) this.closeLongestIdle();
+      else if (!this.makeRoom()) server.closeIdleConnections();
       this.addAnonymous(connection, networkOf(connection.remoteAddress ?? "unknown"));
       connection.once("close", () => this.remove(connection));
+    });
+    server.on("request", ({ socket }, response) => {
+      this.idle.delete(socket);
+      response.once("finish", () => void (this.isWithinLimit(socket) && this.idle.add(socket)));
     });
     server.on("upgrade", (_request, connection) => this.remove(connection));
     server.on("clientError", (error: NodeJS.ErrnoException, connection) => {
@@ -38,6 +46,17 @@ export class HttpConnections extends ConnectionTable<Duplex> {
       clearTimeout(timer);
       this.slow.delete(socket);
     });
+  }
+
+  override remove(connection: Duplex): void {
+    super.remove(connection);
+    this.idle.delete(connection);
+  }
+
+  private closeLongestIdle(): void {
+    const [connection] = this.idle;
+    this.remove(connection!);
+    connection!.destroy();
   }
 }
 
