@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageRoot } from "../src/platform/package-root.js";
 import type { MachineFacts } from "./machine.js";
@@ -27,5 +27,11 @@ export function printResults({ tables }: Outcome, { minutes, loadBefore, loadAft
 export function saveResults(scenario: string, { plan, tables }: Outcome, conditions: RunConditions): void {
   const json = JSON.stringify({ scenario, ...conditions, plan, tables }, null, 2);
   const compact = json.replaceAll(/\{[^{}[\]]*\}/g, (object) => object.replaceAll(/\n */g, " "));
-  writeFileSync(join(packageRoot(), "bench/results", `${scenario}.json`), `${compact}\n`);
+  writeFileSync(fileOf(scenario), `${compact}\n`);
 }
+
+export function readResults(scenario: string): RunConditions & Pick<Outcome, "tables"> {
+  return JSON.parse(readFileSync(fileOf(scenario), "utf8")) as RunConditions & Pick<Outcome, "tables">;
+}
+
+const fileOf = (scenario: string): string => join(packageRoot(), "bench/results", `${scenario}.json`);

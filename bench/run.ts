@@ -2,6 +2,7 @@ import "reflect-metadata";
 import { parseArgs } from "node:util";
 import { buildCommit } from "./builds.js";
 import { conference, PART_NAMES } from "./conference/conference.js";
+import { writePages } from "./figures/pages.js";
 import { listenForInterrupts } from "./interrupt.js";
 import { checkOpenFiles, loadAverage, machineFacts } from "./machine.js";
 import { installPackages } from "./packages.js";
@@ -69,7 +70,9 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   --delays A,B      conference: milliseconds each way to PostgreSQL, such as 0,2
   --nodes A,B       conference: numbers of nodes, such as 1,2
   --profile FOLDER  conference: writes a CPU profile of each part and node, except those of --against
-  --no-write        changes neither bench/results nor the documentation. The four options above imply it
+  --no-write        changes neither bench/results nor the documentation.
+                    --servers, --parts, --delays, --nodes and --profile imply it
+  --docs            measures nothing, and writes the figures of bench/results into the documentation
   --help            prints this text
 
 Set BENCH_POSTGRES_URL to a PostgreSQL server on which the benchmarks may create and drop databases. The default is
@@ -86,6 +89,7 @@ const options = {
   nodes: { type: "string" },
   profile: { type: "string" },
   "no-write": { type: "boolean", default: false },
+  docs: { type: "boolean", default: false },
   help: { type: "boolean", default: false },
 } as const;
 
@@ -104,6 +108,10 @@ function readNumber(option: string, value: string | undefined, least = 1): numbe
 
 async function main(): Promise<number> {
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
+  if (values.docs) {
+    writePages();
+    return 0;
+  }
   const requested = positionals.length === 0 && values.short ? ["all"] : positionals;
   if (values.help || requested.length === 0) {
     console.log(USAGE);
@@ -124,7 +132,14 @@ async function main(): Promise<number> {
     profile: values.profile ?? null,
     against: values.against === undefined ? null : buildCommit(values.against),
   };
-  const isComplete = !(values.short || values.parts || values.delays || values.nodes || values.profile);
+  const isComplete = !(
+    values.short ||
+    values.servers ||
+    values.parts ||
+    values.delays ||
+    values.nodes ||
+    values.profile
+  );
   checkOpenFiles();
   installPackages();
   let failures = 0;
@@ -156,6 +171,7 @@ async function runScenario(scenario: Scenario, settings: Settings, write: boolea
   const plan = settings.rounds === null ? outcome.plan : { ...outcome.plan, rounds: settings.rounds };
   if (write) saveResults(scenario.name, { ...outcome, plan }, conditions);
   for (const failure of outcome.failures) console.error(`FAILED ${scenario.name}: ${failure}`);
+  if (write) writePages();
   return outcome.failures.length;
 }
 

@@ -150,11 +150,6 @@ describe("README.md", () => {
     expect(named.length).toBeGreaterThan(4);
     expect(named.filter((name) => !banner.includes(name))).toEqual([]);
   });
-
-  it("quotes the headline figures of docs/reference/performance.md", () => {
-    const figuresOf = (doc: string): string[] => read(doc).match(/\*\*\d[^*]*\*\*/g)!;
-    expect(figuresOf("README.md")).toEqual(figuresOf("docs/reference/performance.md"));
-  });
 });
 
 describe("docs/api/playground.md", () => {

@@ -1,0 +1,80 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { packageRoot } from "../../src/platform/package-root.js";
+import { readResults } from "../results.js";
+import type { Row } from "../statistics.js";
+import { type Table, TABLES } from "./tables.js";
+
+/** The pages that have figures from bench/results. */
+export const PAGES = ["README.md", "docs/reference/performance.md"];
+
+export function writePages(): void {
+  for (const path of PAGES.map((page) => join(packageRoot(), page)))
+    writeFileSync(path, withFigures(readFileSync(path, "utf8")));
+}
+
+/** Replaces what stands between `<!-- bench: NAME -->` and `<!-- /bench -->`. */
+export function withFigures(page: string): string {
+  return page.replaceAll(/<!-- bench: ([\w-]+) -->.*?<!-- \/bench -->/gs, (_, name: string) => {
+    const table = TABLES[name];
+    if (!table && name !== "headline") throw new Error(`bench/figures/tables.ts has no table "${name}".`);
+    return `<!-- bench: ${name} -->\n\n${table ? markdownOf(table) : headline()}\n\n<!-- /bench -->`;
+  });
+}
+
+function markdownOf(table: Table): string {
+  const rows = rowsOf(table);
+  const fields = Object.keys(table.columns).filter((field) => rows.some((row) => (row[field] ?? null) !== null));
+  const lines = [
+    fields.map((field) => table.columns[field]),
+    fields.map((field) => (rows.some((row) => typeof row[field] === "number") ? "---:" : "---")),
+    ...rows.map((row) => fields.map((field) => format(row[field]))),
+  ];
+  const { at, machine } = readResults(table.scenario);
+  const source = `\`npm run bench -- ${table.scenario}\`, ${at.slice(0, 10)}: ${machineOf(table.scenario)}, ${machine.memoryGiB} GiB, Node ${machine.node}.`;
+  return [...lines.map((cells) => `| ${cells.join(" | ")} |`), "", source].join("\n");
+}
+
+function headline(): string {
+  const find = (name: string, labels: Row): Record<string, string> => {
+    const found = rowsOf(TABLES[name]!).find((row) =>
+      Object.entries(labels).every(([field, value]) => row[field] === value),
+    );
+    if (!found) throw new Error(`The results for "${name}" have no row with ${JSON.stringify(labels)}.`);
+    return Object.fromEntries(Object.entries(found).map(([field, value]) => [field, format(value)]));
+  };
+  const setup = { delay: 2, nodes: 1, version: "current" };
+  const { seconds } = find("arrival", setup);
+  const { busyP50, busyP99 } = find("taps", { ...setup, taps: "all" });
+  const { cpu, rssMiB } = find("busy-minute", setup);
+  const { medianVote, slowestVote, quietVote } = find("bursts", { ...setup, burst: "150 ideas" });
+  const { cpu: delivery, ratioToRaw } = find("fan-out", { sockets: 1_000, eventsPerTick: 1, server: "Rotunda" });
+  return `A conference has 315 phones at five round tables, on one node with 2 ms each way to PostgreSQL. Server, database and all
+clients share ${machineOf("conference")}.
+
+- If everybody arrives at once, the last has signed in, loaded the page and checked in after **${seconds} s**.
+- With five busy rooms, a tap reaches the chair in **${busyP50} ms** (p99: ${busyP99} ms).
+- A busy minute costs **${cpu} s** of CPU with PostgreSQL, and the node has ${rssMiB} MiB of memory.
+- During 150 ideas at once in another room, a vote takes **${medianVote} ms** (slowest: ${slowestVote} ms; on a quiet server: ${quietVote} ms).
+
+Sending an event to one of 1,000 subscribers costs **${delivery} µs** of CPU, ${ratioToRaw} times as much as a plain \`ws.send\`, on
+${machineOf("fan-out")}.`;
+}
+
+function rowsOf({ scenario, title = "", where = () => true }: Table): Row[] {
+  const rows = Object.entries(readResults(scenario).tables).find(([name]) => name.startsWith(title))?.[1];
+  if (!rows?.length)
+    throw new Error(`bench/results/${scenario}.json lacks the table "${title}…". Run ${scenario} again.`);
+  return rows.filter(where);
+}
+
+function machineOf(scenario: string): string {
+  const { cores, processor } = readResults(scenario).machine;
+  return `${cores} cores (${processor.replaceAll(/\((R|TM)\)| Processor/g, "")})`;
+}
+
+function format(value: Row[string] | undefined): string {
+  if (typeof value === "boolean") return value ? "yes" : "no";
+  if (typeof value !== "number") return value ?? "";
+  return value.toLocaleString("en", { maximumFractionDigits: value < 10 ? 2 : 0 });
+}

@@ -1,0 +1,24 @@
+import { expect, it } from "@jest/globals";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { PAGES, withFigures } from "../../bench/figures/pages.js";
+import { TABLES } from "../../bench/figures/tables.js";
+import { packageRoot } from "../../src/platform/package-root.js";
+
+const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
+
+it.each(PAGES)("%s has the figures of bench/results; `npm run bench -- --docs` writes them", (path) => {
+  expect(read(path)).toBe(withFigures(read(path)));
+});
+
+it.each(PAGES)("an edited figure in %s is replaced", (path) => {
+  const edited = read(path).replace(/\*\*\d/, "$&0");
+  expect(withFigures(edited)).not.toBe(edited);
+});
+
+it("shows every table, and one for each result", () => {
+  const page = read("docs/reference/performance.md");
+  expect(Object.keys(TABLES).filter((name) => !page.includes(`<!-- bench: ${name} -->`))).toEqual([]);
+  const shown = new Set(Object.values(TABLES).map(({ scenario }) => `${scenario}.json`));
+  expect(shown).toEqual(new Set(readdirSync(join(packageRoot(), "bench/results"))));
+});
