@@ -12,28 +12,32 @@ interface Burst {
 
 /** Measures the votes of the second region during bursts in other rooms. */
 export async function measureBursts(venue: Venue): Promise<void> {
-  const { bursts, joining } = venue.plan;
+  const { bursts } = venue.plan;
   const [region, voting] = (await venue.regions()) as [Room, Room];
   const plenary = await venue.room("plenary");
   const topicIds = await createTopics(plenary);
-  const desk = await Joining.open(venue, await venue.room("joinable"));
-  const { rounds } = bursts;
   const inRegion = (length: number, post: "postIdea" | "postComment"): Burst => ({
     send: () => Array.from({ length }, (_, index) => region[post](region.phone(index))),
   });
   await withRunningBallot(venue, voting, async (ballot) => {
-    const measure = (name: string, count: number, prepare: () => Burst | Promise<Burst>): Promise<void> =>
-      venue.cluster.profiled(name, () => measureBurst(venue, ballot, name, count, prepare));
-    await measure(`${bursts.ideas} ideas`, rounds, () => inRegion(bursts.ideas, "postIdea"));
-    await measure(`${bursts.comments} comments`, rounds, () => inRegion(bursts.comments, "postComment"));
-    await measure(`${bursts.delegations} poll answers`, rounds, () => openStrawPoll(plenary));
-    await measure(`${bursts.delegations} rankings`, rounds, () => openRanking(plenary, topicIds));
-    // Once, because an address may ask only so often in a minute.
-    await measure(`${joining.people} requests to join`, 1, () => ({
-      send: () => desk.ask(),
-      end: () => desk.refuseAll(),
-    }));
+    const measure = (name: string, prepare: () => Burst | Promise<Burst>): Promise<void> =>
+      venue.cluster.profiled(name, () => measureBurst(venue, ballot, name, bursts.rounds, prepare));
+    await measure(`${bursts.ideas} ideas`, () => inRegion(bursts.ideas, "postIdea"));
+    await measure(`${bursts.comments} comments`, () => inRegion(bursts.comments, "postComment"));
+    await measure(`${bursts.delegations} poll answers`, () => openStrawPoll(plenary));
+    await measure(`${bursts.delegations} rankings`, () => openRanking(plenary, topicIds));
   });
+}
+
+/** The same during requests to join. It has one round, because an address may ask only so often in a minute. */
+export async function measureJoinRequests(venue: Venue): Promise<void> {
+  const [, voting] = await venue.regions();
+  const desk = await Joining.open(venue, await venue.room("joinable"));
+  const name = `${venue.plan.joining.people} requests to join`;
+  const burst: Burst = { send: () => desk.ask(), end: () => desk.refuseAll() };
+  await withRunningBallot(venue, voting!, (ballot) =>
+    venue.cluster.profiled(name, () => measureBurst(venue, ballot, name, 1, () => burst)),
+  );
 }
 
 async function measureBurst(

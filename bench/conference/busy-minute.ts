@@ -12,12 +12,16 @@ const VOTING = 1 / 4;
 const READING = 1 / 30;
 const POLLING = 1 / 6;
 
-/** Measures taps in one room while the others do nothing, and then a busy minute of all rooms. */
+/** Measures taps in the largest room while the others do nothing. The busy minute reports them. */
+export async function measureQuietRoom(venue: Venue): Promise<void> {
+  const taps = new Taps(venue, (await venue.regions())[0]!);
+  await playQuietly(venue, taps);
+  await taps.finish();
+  venue.quietTaps = taps.delays;
+}
+
 export async function measureBusyMinute(venue: Venue): Promise<void> {
   const rooms = await venue.regions();
-  const quiet = new Taps(venue, rooms[0]!);
-  await playQuietly(venue, quiet);
-  await quiet.finish();
   const busy = rooms.map((room) => new Taps(venue, room));
   const textIds = await Promise.all(rooms.map((room) => room.proposeText()));
   const cost = await venue.cluster.costOf("busy", () =>
@@ -29,9 +33,9 @@ export async function measureBusyMinute(venue: Venue): Promise<void> {
     values: { ...cost, mainThreadPercent: (100 * cost.mainThread) / cost.seconds, failed: venue.failedRequests.length },
   });
   for (const taps of ["all", "votes"]) {
-    const timesOf = ({ delays }: Taps): number[] =>
+    const timesOf = (delays: Venue["quietTaps"]): number[] =>
       delays.filter(({ kind }) => taps === "all" || kind === "vote").map(({ milliseconds }) => milliseconds);
-    const values = compare(timesOf(quiet), busy.flatMap(timesOf));
+    const values = compare(timesOf(venue.quietTaps), timesOf(busy.flatMap(({ delays }) => delays)));
     venue.measurements.push({ table: "Taps: until the chair's socket, in ms", labels: { taps }, values });
   }
 }

@@ -3,8 +3,8 @@ import { Failures } from "../failures.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
 import { alternateOrder, medianRows, ratio, type Row } from "../statistics.js";
-import { measureBursts } from "./bursts.js";
-import { measureBusyMinute } from "./busy-minute.js";
+import { measureBursts, measureJoinRequests } from "./bursts.js";
+import { measureBusyMinute, measureQuietRoom } from "./busy-minute.js";
 import { Cluster, secondsOf } from "./cluster.js";
 import { measureAdmissions, measureLatecomers } from "./joining.js";
 import { FULL, SHORT } from "./plan.js";
@@ -21,9 +21,11 @@ export const conference: Scenario = {
 /** In the order in which they run. */
 const PARTS: Readonly<Record<string, (venue: Venue) => Promise<unknown>>> = {
   arrival: (venue) => venue.regions(),
+  quiet: measureQuietRoom,
   busy: measureBusyMinute,
   "sign-ins": measureSignIns,
   bursts: measureBursts,
+  joining: measureJoinRequests,
   admissions: measureAdmissions,
   latecomers: measureLatecomers,
 };
@@ -40,8 +42,8 @@ interface Setup {
 
 /** Waiting shows best with a distant database, so only that setup has all parts. Round trips are the same in all. */
 const SETUPS: readonly Setup[] = [
-  { delay: 0, nodes: 1, parts: ["arrival", "busy", "admissions"], compared: ["arrival", "admissions"] },
-  { delay: 2, nodes: 1, parts: PART_NAMES, compared: PART_NAMES.filter((part) => part !== "admissions") },
+  { delay: 0, nodes: 1, parts: ["arrival", "busy", "admissions"], compared: ["admissions"] },
+  { delay: 2, nodes: 1, parts: PART_NAMES, compared: ["arrival", "sign-ins", "bursts", "latecomers"] },
   { delay: 2, nodes: 2, parts: ["arrival", "busy", "bursts"], compared: [] },
 ];
 

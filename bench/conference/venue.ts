@@ -17,6 +17,7 @@ export class Venue {
   readonly measurements: Measurement[] = [];
   /** The errors of requests that may fail without ending their part. */
   readonly failedRequests: string[] = [];
+  quietTaps: readonly { readonly kind: string; readonly milliseconds: number }[] = [];
   private readonly seatings: Seatings;
   private regionRooms: Promise<Room[]> | undefined;
   private readonly otherRooms = new Map<string, Room>();
