@@ -8,8 +8,8 @@ import type { Attributes, CohortDefinition, EventFilter } from "./subscription.t
 
 /** Most events that are rendered and written together. */
 const MAX_BATCH = 32;
-/** Subscribers that get bytes before the event loop continues with other work. */
-const SUBSCRIBERS_PER_TURN = 256;
+/** Subscribers that get bytes before the event loop continues with other work. A vote elsewhere needs ten turns. */
+const SUBSCRIBERS_PER_TURN = 32;
 
 export interface CohortOptions {
   readonly topic: WatchedTopic;

@@ -229,6 +229,7 @@ interface CommonOptions {
   readonly authenticate: (token: string) => Promise<Principal | null>;
   readonly accountOf: (token: string) => Promise<string | null>;
   readonly queue: FairQueue;
+  readonly isUrgent: (query: string) => boolean;
   readonly observers: readonly RequestObserver[];
   readonly makeContext: (principal: Principal | null, clientAddress: string, record: RequestRecord | null) => Context;
   readonly clientAddressOf: (request: IncomingMessage) => string;
@@ -258,6 +259,7 @@ function commonOptions(
         isUuid(key.replace("expired ", "")) ? LIMITS.parallelOperations : LIMITS.parallelOperationsPerAddress,
       hasPriorityWork: services.hasPriorityWork,
     }),
+    isUrgent: (query) => /\b(castVote|changeVote|castSecretVote)\b/.test(query),
     makeContext: (principal, clientAddress, record) => new Context(serverContext, principal, clientAddress, record),
     clientAddressOf: clientAddressReader(config.trustProxy),
     mask: (formatted, thrown) => maskError(formatted, thrown, { revealSchema: introspection, log: report }),

@@ -8,6 +8,7 @@ import type { Context, Principal } from "../graphql/context.js";
 import { invalidToken } from "../graphql/errors.js";
 import { LIMITS } from "../graphql/limits.js";
 import type { FairQueue } from "../kernel/fair-queue.js";
+import { TimeSlices } from "../kernel/time-slices.js";
 import type { RequestRecord } from "../monitoring/request-record.js";
 import { endCompressed } from "./compression.js";
 import { EVENT_STREAM_HEADERS, lastEvents } from "./event-stream.js";
@@ -27,6 +28,8 @@ export interface GraphQLRequestOptions {
   readonly accountOf: (token: string) => Promise<string | null>;
   /** Runs operations by account; those of people who are not signed in by client address. */
   readonly queue: FairQueue;
+  /** Whether a document, which is not validated yet, may start before those that arrived earlier. */
+  readonly isUrgent: (query: string) => boolean;
   readonly makeContext: (principal: Principal | null, clientAddress: string, record: RequestRecord) => Context;
   readonly connections: HttpConnections;
   readonly clientAddressOf: (request: IncomingMessage) => string;
@@ -55,6 +58,8 @@ export async function handleGraphQL(
   const principal = principalOf(options, request);
   const isSignedIn = await principal.then(Boolean, () => false); // `execute` responds with the error
   if (accountId && isSignedIn) options.connections.assign(socket, accountId);
+  const query = (body as { query?: unknown } | null | undefined)?.query;
+  if (isSignedIn && !(typeof query === "string" && options.isUrgent(query))) await starts.waitForTurn();
   if (socket.destroyed) return; // the queue notices only clients that disconnect later
   // With an expired token, a person waits neither with the crowd at the same address nor in the line of those who are
   // signed in, because somebody else could have the token of an ended session.
@@ -69,6 +74,12 @@ export async function handleGraphQL(
       : execute(options, request, response, body, authenticate);
   });
 }
+
+/**
+ * One read checks the sessions of a whole room. If its requests then started together, they would block the event loop, and
+ * each would validate the same new document.
+ */
+const starts = new TimeSlices();
 
 async function execute(
   options: GraphQLRequestOptions,
