@@ -1,54 +1,56 @@
-import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
+import { afterEach, beforeEach, expect, it, jest } from "@jest/globals";
 import { Congestion } from "../../src/platform/kernel/congestion.js";
 
-describe("Congestion", () => {
-  let idleTime = 0;
-  let congestion: Congestion;
-  beforeEach(() => {
-    jest.useFakeTimers();
-    congestion = new Congestion(() => idleTime);
-    congestion.noteArrival();
-  });
-  afterEach(() => void jest.useRealTimers());
+let congestion, idle;
+beforeEach(() => {
+  jest.useFakeTimers();
+  idle = 0;
+  congestion = new Congestion(() => idle);
+});
+afterEach(() => void jest.useRealTimers());
 
-  /** Lets votes arrive at a node that is busy for this share of the time. Returns after how many it reports a delay. */
-  function vote(count: number, busyShare: number, interval = 200): number {
-    let reports = 0;
-    for (let index = 0; index < count; index += 1) {
-      jest.advanceTimersByTime(interval);
-      idleTime += interval * (1 - busyShare);
-      congestion.noteArrival();
-      if (congestion.isDelaying) reports += 1;
-    }
-    return reports;
+/** Sends five votes a second. Returns a "D" for each after which other work is slowed, and otherwise a dot. */
+async function vote(count, { busy, milliseconds, outcome = () => Promise.resolve() }) {
+  let marks = "";
+  while (marks.length < count) {
+    idle += 200 * (1 - busy);
+    congestion.watch(new Promise((resolve) => setTimeout(resolve, milliseconds)).then(outcome)).catch(() => undefined);
+    await jest.advanceTimersByTimeAsync(200);
+    marks += congestion.isDelaying ? "D" : ".";
   }
+  return marks;
+}
 
-  it("reports nothing on a mostly idle node, also if votes arrive in the same moment", () => {
-    expect([vote(100, 0.4), vote(100, 0.4, 10), vote(20, 1, 1)]).toEqual([0, 0, 0]);
-  });
+const QUIET = { busy: 0.1, milliseconds: 40 };
+const FLOOD = { busy: 1, milliseconds: 150 };
 
-  it("lets short bursts pass", () => {
-    expect([vote(4, 1), vote(1, 0), vote(4, 1)]).toEqual([0, 0, 0]);
-  });
+it.each([
+  ["a busy node whose votes stay quick", { busy: 0.9, milliseconds: 70 }],
+  ["votes that wait for a lock on an idle node", { busy: 0.1, milliseconds: 190 }],
+  ["refused votes", { ...FLOOD, outcome: () => Promise.reject(new Error("refused")) }],
+])("slows nobody for %s", async (_, load) => {
+  await vote(3, QUIET);
+  expect(await vote(20, load)).not.toContain("D");
+});
 
-  it("reports a delay for a second after five votes have found the node busy", () => {
-    expect([vote(4, 1), vote(1, 1), vote(20, 0.2)]).toEqual([0, 1, 4]);
-  });
+it("slows nobody for short bursts", async () => {
+  for (let burst = 0; burst < 3; burst += 1) expect((await vote(4, QUIET)) + (await vote(4, FLOOD))).toBe("........");
+});
 
-  it("ends the report when no more votes arrive, however long the last ones wait", () => {
-    expect(vote(5, 1)).toBe(1);
-    jest.advanceTimersByTime(250);
-    expect(congestion.isDelaying).toBe(false);
-  });
+it("slows others from the fifth delayed vote, for longer while the load returns", async () => {
+  await vote(3, QUIET);
+  const periods = [];
+  for (const count of [5, 10, 20, 40, 40]) {
+    expect(await vote(5, FLOOD)).toBe("....D");
+    periods.push((await vote(count, QUIET)).indexOf(".") + 1);
+  }
+  expect(periods).toEqual([5, 10, 20, 40, 40]);
+  await vote(10, QUIET);
+  expect((await vote(5, FLOOD)) + (await vote(5, QUIET))).toBe("....DDDDD.");
+});
 
-  it("doubles the period up to eight seconds while the load returns, and begins anew after it", () => {
-    const secondsOfPeriod = (): number => {
-      let reports = vote(5, 1);
-      while (vote(1, 0.2) > 0) reports += 1;
-      return reports / 5;
-    };
-    expect(Array.from({ length: 5 }, secondsOfPeriod)).toEqual([1, 2, 4, 8, 8]);
-    vote(1, 0);
-    expect(secondsOfPeriod()).toBe(1);
-  });
+it("notices a flood that began before the first vote, and ends soon after the last", async () => {
+  expect(await vote(6, FLOOD)).toBe(".....D");
+  await jest.advanceTimersByTimeAsync(50);
+  expect(congestion.isDelaying).toBe(false);
 });

@@ -72,9 +72,8 @@ export const ballotModule: DomainModule = {
     const opening = new BallotOpeningService(transactions, sealing);
     const closing = new BallotClosingService(transactions, sealing);
     const congestion = new Congestion();
-    const onVote = (): void => congestion.noteArrival();
-    const voting = new VotingService(transactions, onVote);
-    const secretVoting = new SecretVotingService(transactions, keys, sealing, onVote);
+    const voting = new VotingService(transactions, congestion);
+    const secretVoting = new SecretVotingService(transactions, keys, sealing, congestion);
     const keyCleanup = new KeyCleanupService(transactions, keyStore, log);
     const checkKeys = (): Promise<void> => sealing.missingKeys.check().then(() => keyCleanup.cleanUp());
     return {

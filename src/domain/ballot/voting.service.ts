@@ -3,6 +3,7 @@ import type { Transactions } from "../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { IdempotencyConflict } from "../../platform/graphql/domain-errors.js";
 import type { BatchQueue } from "../../platform/kernel/batch-queue.js";
+import { Congestion } from "../../platform/kernel/congestion.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -24,7 +25,7 @@ export class VotingService {
 
   constructor(
     transactions: Transactions,
-    private readonly onVote?: () => void,
+    private readonly congestion: Congestion = new Congestion(),
   ) {
     this.queue = transactionQueue(transactions, recordVotes, { kind: "urgent" });
   }
@@ -43,8 +44,9 @@ export class VotingService {
     const ballotId = requireId(input.ballotId);
     const { choice, expectedMode = null } = input;
     const key = requireIdempotencyKey(input.idempotencyKey);
-    this.onVote?.();
-    return this.queue.run(ballotId, { accountId: viewer.accountId, key, choice, expectedMode, check });
+    return this.congestion.watch(
+      this.queue.run(ballotId, { accountId: viewer.accountId, key, choice, expectedMode, check }),
+    );
   }
 }
 

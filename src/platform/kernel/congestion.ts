@@ -2,46 +2,62 @@
 const BUSY_SHARE = 0.5;
 /** Arrivals within this time count as one, because a shorter sample shows only their own work. */
 const MIN_SAMPLE_MS = 10;
-/** So many arrivals in a row must find the node busy. A short burst, such as a room that signs in, is over before that. */
-const BUSY_ARRIVALS = 5;
+/** A request is slow if it takes this many times as long as the fastest. */
+const SLOW_FACTOR = 2;
+/** The fastest duration grows with each sample, in case the database has moved further away. */
+const AGEING = 1.01;
+/** Delayed requests must outnumber the others by so many. A short burst, such as a room that signs in, is over before that. */
+const DELAYED_LEAD = 5;
 const FIRST_PERIOD_MS = 1_000;
 const LONGEST_PERIOD_MS = 8_000;
+/** A finding so soon after a period has the same cause. */
+const RETURN_MS = 2_000;
 /** For how long after an arrival more are expected. */
 const EXPECTED_MS = 250;
 
 /**
- * Tells whether urgent requests, such as votes, are delayed by the load of this node. It looks at the event loop between their
- * arrivals, and not at how long they take, which also depends on locks and on the distance to the database.
+ * Tells whether urgent requests, such as votes, are delayed by the load of this node: they are slow, and its event loop is
+ * busy. Either alone is no sign. A request can be slow because of a lock, and a busy node can still be quick.
  *
- * Slowing other work hides the load, so a finding holds for a period without samples. It doubles while the load returns.
+ * Slowing other work hides the load, so a finding holds for a period. It doubles while the load returns.
  */
 export class Congestion {
   private sample: { readonly at: number; readonly idle: number } | null = null;
-  private busyArrivals = 0;
+  /** Unknown until a request has run without load. Until then all count as slow. */
+  private fastest: number | null = null;
+  private lead = 0;
   private period = FIRST_PERIOD_MS;
   private periodEndsAt = -Infinity;
-  private lastArrivalAt = -Infinity;
 
   /** `idleTime` returns the milliseconds for which the event loop has been idle so far. */
   constructor(private readonly idleTime: () => number = () => performance.eventLoopUtilization().idle) {}
 
   get isDelaying(): boolean {
-    return performance.now() < Math.min(this.periodEndsAt, this.lastArrivalAt + EXPECTED_MS);
+    return this.sample !== null && performance.now() < Math.min(this.periodEndsAt, this.sample.at + EXPECTED_MS);
   }
 
-  noteArrival(): void {
-    const [at, previous] = [performance.now(), this.sample];
-    this.lastArrivalAt = at;
-    if (at < this.periodEndsAt || (previous && at - previous.at < MIN_SAMPLE_MS)) return;
-    this.sample = { at, idle: this.idleTime() };
-    if (!previous) return;
-    const isBusy = 1 - (this.sample.idle - previous.idle) / (at - previous.at) > BUSY_SHARE;
-    this.busyArrivals = isBusy ? this.busyArrivals + 1 : 0;
-    if (!isBusy) this.period = FIRST_PERIOD_MS;
-    if (this.busyArrivals < BUSY_ARRIVALS) return;
-    this.periodEndsAt = at + this.period;
-    this.period = Math.min(2 * this.period, LONGEST_PERIOD_MS);
-    this.busyArrivals = 0;
-    this.sample = null;
+  /** Measures a request that has just begun. One that fails says nothing, because it may have done little. */
+  async watch<T>(request: Promise<T>): Promise<T> {
+    const [at, idle, previous] = [performance.now(), this.idleTime(), this.sample];
+    if (previous && at - previous.at < MIN_SAMPLE_MS) return request;
+    this.sample = { at, idle };
+    const result = await request;
+    if (previous) this.judge(at, 1 - (idle - previous.idle) / (at - previous.at) > BUSY_SHARE);
+    return result;
+  }
+
+  private judge(startedAt: number, wasBusy: boolean): void {
+    const now = performance.now();
+    const duration = now - startedAt;
+    const wasProtected = startedAt < this.periodEndsAt;
+    if (wasProtected || !wasBusy) this.fastest = Math.min(duration, (this.fastest ?? duration) * AGEING);
+    if (wasProtected) return;
+    const isDelayed = wasBusy && duration > SLOW_FACTOR * (this.fastest ?? 0);
+    this.lead = Math.max(0, this.lead + (isDelayed ? 1 : -1));
+    if (this.lead < DELAYED_LEAD) return;
+    const hasReturned = now - this.periodEndsAt < RETURN_MS;
+    this.period = hasReturned ? Math.min(2 * this.period, LONGEST_PERIOD_MS) : FIRST_PERIOD_MS;
+    this.periodEndsAt = now + this.period;
+    this.lead = 0;
   }
 }

@@ -4,6 +4,7 @@ import type { Keys } from "../../../platform/auth/keys.js";
 import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import type { BatchQueue, Outcome } from "../../../platform/kernel/batch-queue.js";
+import { Congestion } from "../../../platform/kernel/congestion.js";
 import { Refusal, refuse } from "../../../platform/kernel/refusal.js";
 import { refuseInput } from "../../refusals.js";
 import type { Ballot } from "../ballot.entity.js";
@@ -63,7 +64,7 @@ export class SecretVotingService {
     transactions: Transactions,
     private readonly keys: Keys,
     private readonly sealing: SealingService,
-    private readonly onVote?: () => void,
+    private readonly congestion: Congestion = new Congestion(),
   ) {
     this.queue = transactionQueue(transactions, (tx, ballotId, papers) => this.storeBatch(tx, ballotId, papers), {
       kind: "urgent",
@@ -76,8 +77,7 @@ export class SecretVotingService {
     const optionId = requireId(input.optionId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const paper = { accountId: viewer.accountId, key, optionId };
-    this.onVote?.();
-    const { ballot, delegationId } = await this.queue.run(ballotId, paper);
+    const { ballot, delegationId } = await this.congestion.watch(this.queue.run(ballotId, paper));
     return { ballot, receipt: await signReceipt(this.keys, ballot, delegationId) };
   }
 
