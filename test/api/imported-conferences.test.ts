@@ -14,7 +14,7 @@ async function rowCounts(server: TestServer): Promise<Record<string, number>> {
     "SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public'",
   );
   const counts = tables.map(({ name }) => `SELECT '${name}' AS name, count(*)::int AS rows FROM "${name}"`);
-  const found = await server.sql<{ name: string; rows: number }>(counts.join(" UNION ALL "));
+  const found = await server.sql<{ name: string; rows: number }>(`${counts.join(" UNION ALL ")} ORDER BY name`);
   return Object.fromEntries(found.map(({ name, rows }) => [name, rows]));
 }
 
