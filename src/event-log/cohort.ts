@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { TimeSlices } from "../platform/kernel/time-slices.js";
 import { encodeCursor } from "./cursor.js";
 import type { LiveCounters } from "./counters.js";
 import type { EventPosition, LiveEvent } from "./live-event.js";
@@ -8,8 +9,13 @@ import type { Attributes, CohortDefinition, EventFilter } from "./subscription.t
 
 /** Most events that are rendered and written together. */
 const MAX_BATCH = 32;
-/** Subscribers that get bytes before the event loop continues with other work. A vote elsewhere needs ten turns. */
-const SUBSCRIBERS_PER_TURN = 32;
+/** Subscribers that get bytes before the event loop continues with other work. */
+const SUBSCRIBERS_PER_TURN = 64;
+/**
+ * More events at once mean that a whole room has acted. All cohorts with such a batch take short turns, because a vote
+ * elsewhere waits for the event loop at each of its round trips.
+ */
+const CROWD = { events: 16, subscribersPerTurn: 8, slices: new TimeSlices() };
 
 export interface CohortOptions {
   readonly topic: WatchedTopic;
@@ -113,6 +119,8 @@ export class Cohort implements CohortLike {
 
   private async offer(events: readonly LiveEvent[]): Promise<void> {
     const { seq } = events.at(-1)!;
+    const isCrowd = events.length > CROWD.events;
+    if (isCrowd) await CROWD.slices.waitForTurn();
     let batch: Batch;
     try {
       batch = await this.prepare(events, this.position);
@@ -125,7 +133,8 @@ export class Cohort implements CohortLike {
     for (const subscriber of this.subscribers) {
       subscriber.offer(batch);
       count += 1;
-      if (count % SUBSCRIBERS_PER_TURN === 0) await nextTurn();
+      if (isCrowd && count % CROWD.subscribersPerTurn === 0) await CROWD.slices.waitForTurn();
+      else if (count % SUBSCRIBERS_PER_TURN === 0) await nextTurn();
     }
   }
 
