@@ -91,10 +91,15 @@ function storedBlock(bytes: Buffer): Buffer {
 }
 
 /** Adds the paths of all gaps in the order of the JSON text. */
-function findGaps(value: unknown, path: Path, gaps: Path[]): void {
+function findGaps(value: unknown, path: string[], gaps: Path[]): void {
   if (typeof value !== "object" || value === null) return;
-  for (const [key, child] of Object.entries(value)) {
+  for (const key of Object.keys(value)) {
+    const child = (value as Record<string, unknown>)[key];
     if (key.startsWith(GAP_PREFIX)) gaps.push([...path, key.slice(GAP_PREFIX.length)]);
-    else if (typeof child === "object") findGaps(child, [...path, key], gaps);
+    else if (typeof child === "object") {
+      path.push(key);
+      findGaps(child, path, gaps);
+      path.pop();
+    }
   }
 }
