@@ -16,10 +16,10 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
 import { findAdmission, lockAllRoundTables } from "../round-table/access.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
+import { afterCountdowns } from "./after-countdowns.js";
 import { Consequences } from "./consequences.types.js";
 import type { FormedGroup, StructureChange } from "./structure-change.js";
 import { StructureRecordedEvent } from "./structure.events.js";
-import { waitForCountdowns } from "./wait-for-countdowns.js";
 
 /** The object that a mutation names: its type and its id. */
 type Subject = readonly [
@@ -36,26 +36,28 @@ export class StructureService {
   ) {}
 
   /** `work` must find its subject with `findOwn()`, because a retry can name one that was removed. */
-  async change<Result>(
+  change<Result>(
     viewer: Viewer,
     subject: Subject,
     work: (change: StructureChange) => Promise<Result>,
     dryRun = false,
   ): Promise<Result> {
     const { codes, onProgrammeChange } = this;
-    await waitForCountdowns(this.transactions, viewer);
-    return this.transactions[dryRun ? "dryRun" : "run"](viewer, async (tx) => {
-      const { conferenceId } = await requireSecretariatFor(tx, viewer, subject);
-      await holdStructure(tx, conferenceId, "write");
-      const roundTables = await lockAllRoundTables(tx, conferenceId);
-      const conference = await lockConference(tx, viewer, conferenceId, ACTION); // also checks the viewer again
-      if (await isTrailClosed(tx, conferenceId)) refuseViewer("TRAIL_CLOSED");
-      if (!conference.isStructureAudited && !dryRun) await recordStructure(tx, conferenceId);
-      const actor = await tx.findOneByOrFail(Participation, { accountId: viewer.accountId });
-      const groups = await groupsOf(tx, conferenceId);
-      const consequences = new Consequences();
-      return work({ tx, viewer, actor, conference, roundTables, groups, consequences, codes, onProgrammeChange });
-    });
+    return afterCountdowns((giveWay) =>
+      this.transactions[dryRun ? "dryRun" : "run"](viewer, async (tx) => {
+        const { conferenceId } = await requireSecretariatFor(tx, viewer, subject);
+        await holdStructure(tx, conferenceId, "write");
+        await giveWay(tx, conferenceId);
+        const roundTables = await lockAllRoundTables(tx, conferenceId);
+        const conference = await lockConference(tx, viewer, conferenceId, ACTION); // also checks the viewer again
+        if (await isTrailClosed(tx, conferenceId)) refuseViewer("TRAIL_CLOSED");
+        if (!conference.isStructureAudited && !dryRun) await recordStructure(tx, conferenceId);
+        const actor = await tx.findOneByOrFail(Participation, { accountId: viewer.accountId });
+        const groups = await groupsOf(tx, conferenceId);
+        const consequences = new Consequences();
+        return work({ tx, viewer, actor, conference, roundTables, groups, consequences, codes, onProgrammeChange });
+      }),
+    );
   }
 }
 
