@@ -19,6 +19,7 @@ beforeAll(async () => {
   }
 });
 
+const waiting = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
 const outcomeOf = ({ data, errors }) => errors?.[0].extensions.code ?? Object.values(data)[0].__typename;
 const vote = ({ heads, ballotId }, voter) =>
   heads[voter].run("CastVote", { input: { ballotId, choice: "FOR" } }).then(outcomeOf);
@@ -30,7 +31,8 @@ const comment = ({ heads, recommendationId }, count) =>
 
 it("a locked room with a full line holds up neither a vote nor a comment elsewhere, and loses nothing", async () => {
   const [locked, other] = rooms;
-  let comments, ownVote;
+  let comments;
+  let ownVote: Promise<string>;
   await withRoundTableLocked(server, locked.id, async (waits) => {
     comments = comment(locked, 4 + 20 + 1);
     expect(await Promise.race(comments)).toBe("UNAVAILABLE");
@@ -38,7 +40,7 @@ it("a locked room with a full line holds up neither a vote nor a comment elsewhe
     expect(await waits(5)).toHaveLength(5);
 
     expect(await vote(other, 0)).toBe("CastVoteSuccess");
-    expect(await comment(other, 1)[0]).toBe("PostCommentSuccess");
+    expect(await Promise.all(comment(other, 1))).toEqual(["PostCommentSuccess"]);
   });
   expect(await ownVote).toBe("CastVoteSuccess");
   expect((await Promise.all(comments)).sort()).toEqual([...Array(24).fill("PostCommentSuccess"), "UNAVAILABLE"]);
@@ -54,7 +56,6 @@ it.each([
   ],
 ])("a vote succeeds while the comments and votes of four other rooms wait for their %s", async (_, lock, voter) => {
   const [free, ...locked] = rooms;
-  const waiting = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
   let comments, votes;
   await withLock(server, lock, [locked.map(({ id }) => id)], async () => {
     comments = locked.flatMap((room) => comment(room, 6));
@@ -69,4 +70,24 @@ it.each([
   });
   expect(await Promise.all(votes)).toEqual(Array(4).fill("CastVoteSuccess"));
   expect(await Promise.all(comments)).toEqual(Array(24).fill("PostCommentSuccess"));
+});
+
+it("ideas get their breakout in the order in which they waited for it, so that none is passed over", async () => {
+  const { chair, heads, agendaItemId } = rooms[0];
+  const { breakout } = await chair.mutate("openBreakout", { agendaItemId }, "breakout { id }");
+  const input = { breakoutId: breakout.id, kind: "CHALLENGE", body: "Our posts are offline", locale: "EN" };
+  const sent = [];
+  for (let round = 0; round < 3; round += 1) {
+    await withLock(server, "SELECT FROM breakout WHERE id = $1 FOR UPDATE", [breakout.id], async () => {
+      for (const [index, head] of heads.slice(0, 4).entries()) {
+        sent.push(head.mutate("postIdea", input, "idea { id }").then(({ idea }) => idea));
+        await eventually(async () => (await server.sql(waiting)).length > index, 30_000);
+      }
+    });
+    await Promise.all(sent);
+  }
+  const posted = await server.sql(
+    "SELECT body->>'ideaId' AS id FROM live_event WHERE kind = 'IDEA_POSTED' ORDER BY seq",
+  );
+  expect(posted).toEqual(await Promise.all(sent));
 });

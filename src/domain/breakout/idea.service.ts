@@ -15,7 +15,7 @@ import { notifyDelegations } from "../notices/notify-about-corrections.js";
 import { QUOTAS, RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { type Admission, mayPreside } from "../round-table/admission.policy.js";
-import { requireNotOver } from "../round-table/access.js";
+import { lockRoundTable, requireNotOver } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { copyTranslationsTo, forgetTranslations } from "../translation/stored-translations.js";
 import { IDEA_ROWS, IDEA_WORDING_ROWS } from "./breakout.audit.js";
@@ -27,11 +27,11 @@ import {
   IdeaSupportChangedEvent,
   IdeaWithdrawnEvent,
 } from "./breakout.events.js";
-import { shownIdeaById, supportsOf, wordingOf } from "./breakout.loaders.js";
+import { breakoutById, shownIdeaById, supportsOf, wordingOf } from "./breakout.loaders.js";
 import { isStaff, memberDelegationOf, requireStaff } from "./breakout.policy.js";
 import { Idea, IdeaSupport, type IdeaWording } from "./idea.entity.js";
 import type { EditIdeaInput, PostIdeaInput } from "./idea.inputs.js";
-import { keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
+import { keysOf, lockBreakoutRow, lockPart, requireOpenBreakout } from "./lock-breakout.js";
 import { show } from "./screens.js";
 
 const MAX_BODY_LENGTH = 500;
@@ -52,31 +52,32 @@ export class IdeaService {
     const forId = input.delegationId == null ? null : requireId(input.delegationId);
     const answerPartId = input.answerPartId == null ? null : requireId(input.answerPartId);
     return this.transactions.run(viewer, async (tx) => {
-      const { breakout, roundTable, admission } = await lockBreakout(tx, viewer, input.breakoutId);
+      const seen = (await findIn(tx, breakoutById, requireId(input.breakoutId))) ?? refuse(new NotFound());
+      const { roundTable, admission } = await lockRoundTable(tx, viewer, seen.roundTableId);
       const id = uuidv7();
-      const values = { breakoutId: breakout.id, ...wording, forId, answerPartId };
+      const values = { breakoutId: seen.id, ...wording, forId, answerPartId };
       const earlierId = await claimIdempotencyKey(tx, viewer, "postIdea", key, values, id);
       if (earlierId) return (await findIn(tx, shownIdeaById, earlierId)) ?? refuse(new NotFound()); // withdrawn since
       const ownId = memberDelegationOf(admission);
       const delegationId = await requireAuthor(tx, admission, forId ?? ownId);
+      // As late as possible, because the ideas of a room follow each other from here on.
+      const breakout = await lockBreakoutRow(tx, seen.id);
       requireOpenBreakout(breakout);
       requireNotOver(roundTable);
       requireNamesAsShown(breakout, input.namesHidden);
       if (answerPartId) await requireOwnAnswer(tx, answerPartId, delegationId === ownId ? ownId : null);
-      await takeRoom(tx, breakout, delegationId);
-      await limitRate(tx, admission, "ideas", RATES.ideas);
 
-      const [row] = await queryPrepared<object>(
-        tx,
-        "insert_idea",
-        `INSERT INTO idea (id, round_table_id, breakout_id, delegation_id, is_entered_by_staff, answer_part_id)
-         VALUES ($1, $2, $3, $4, $5, $6) RETURNING ${columnsOf(tx, Idea, "idea")}`,
-        [id, breakout.roundTableId, breakout.id, delegationId, delegationId !== ownId, answerPartId],
-      );
+      const idea = await insertIdea(tx, breakout, {
+        id,
+        delegationId,
+        isEnteredByStaff: delegationId !== ownId,
+        answerPartId,
+      });
+      await limitRate(tx, admission, "ideas", RATES.ideas);
       await tx.audit(IDEA_ROWS, { id });
       await writeWording(tx, id, 1, wording, admission);
       tx.publish(IdeaPostedEvent, breakout.roundTableId, { ...keysOf(breakout), ideaId: id });
-      return toEntity(tx, Idea, row!);
+      return idea;
     });
   }
 
@@ -139,12 +140,11 @@ export async function idsOfIdea(tx: Transaction, { id, originalId }: Idea): Prom
 
 /** The audit trail proves the delegation of a row, so another delegation needs a new one. The caller writes its wording. */
 async function replaceIdea(tx: Transaction, breakout: Breakout, idea: Idea, delegationId: string): Promise<Idea> {
-  const { roundTableId, breakoutId, topicId } = idea;
+  const { roundTableId, topicId } = idea;
   const [id, originalId] = [uuidv7(), idea.originalId ?? idea.id];
-  await takeRoom(tx, breakout, delegationId);
   await copyTranslationsTo(tx, { ...idea, agendaItemId: breakout.agendaItemId }, id);
   await withdrawIdea(tx, breakout, idea.id);
-  await tx.insert(Idea, { id, roundTableId, breakoutId, delegationId, isEnteredByStaff: true, topicId, originalId });
+  await insertIdea(tx, breakout, { id, delegationId, isEnteredByStaff: true, topicId, originalId });
   await tx.audit(IDEA_ROWS, { id });
   const supports = (await findIn(tx, supportsOf, idea.id))!
     .filter((support) => support.delegationId !== delegationId)
@@ -238,17 +238,32 @@ async function requireOwnAnswer(tx: Transaction, partId: string, ownId: string |
     refuseInput("VALUE_UNKNOWN", "answerPartId", "This is not a part of an answer of your delegation.");
 }
 
-/** Counts a new idea. Withdrawn ideas count, too. */
-async function takeRoom(tx: Transaction, breakout: Breakout, delegationId: string): Promise<void> {
-  const [row] = await queryPrepared<{ count: number }>(
+/** Refuses if a quota is reached. Withdrawn ideas count, too. */
+async function insertIdea(
+  tx: Transaction,
+  breakout: Breakout,
+  idea: Pick<Idea, "id" | "delegationId" | "isEnteredByStaff"> &
+    Partial<Pick<Idea, "answerPartId" | "topicId" | "originalId">>,
+): Promise<Idea> {
+  const { id, delegationId, isEnteredByStaff, answerPartId, topicId, originalId } = idea;
+  const [row] = await queryPrepared<{ earlier_count: number }>(
     tx,
-    "count_new_idea",
-    `UPDATE breakout SET posted_count = posted_count + 1 WHERE id = $1
-     RETURNING (SELECT count(*)::int FROM idea WHERE breakout_id = $1 AND delegation_id = $2) AS count`,
-    [breakout.id, delegationId],
+    "insert_idea",
+    `WITH counted AS (UPDATE breakout SET posted_count = posted_count + 1 WHERE id = $3)
+     INSERT INTO idea (id, round_table_id, breakout_id, delegation_id, is_entered_by_staff, answer_part_id, topic_id, original_id)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
+     RETURNING ${columnsOf(tx, Idea, "idea")},
+       (SELECT count(*)::int FROM idea WHERE breakout_id = $3 AND delegation_id = $4) AS earlier_count`,
+    [id, breakout.roundTableId, breakout.id, delegationId, isEnteredByStaff, answerPartId, topicId, originalId],
   );
-  requireRoom("QUOTA_REACHED", row!.count, QUOTAS.ideasOfDelegation, "A delegation can post {quota} ideas on an item.");
+  requireRoom(
+    "QUOTA_REACHED",
+    row!.earlier_count,
+    QUOTAS.ideasOfDelegation,
+    "A delegation can post {quota} ideas on an item.",
+  );
   requireRoom("QUOTA_REACHED", breakout.postedCount, QUOTAS.ideasOfBreakout, "An item can have {quota} ideas.");
+  return toEntity(tx, Idea, row!);
 }
 
 async function writeWording(

@@ -38,9 +38,13 @@ export async function lockPart<Row extends { readonly breakoutId: string; readon
   return { ...access, breakout: await lockBreakoutRow(tx, seen.breakoutId), row: await find() };
 }
 
-/** The caller must have locked the round table. */
+/**
+ * The caller must have locked the round table. An advisory lock comes first, because its queue is fair. Each idea updates
+ * the row, and all who waited for the row would then race for it again, until some of them time out.
+ */
 export async function lockBreakoutRow(tx: EntityManager, id: string): Promise<Breakout> {
-  const sql = `SELECT ${columnsOf(tx, Breakout, "b")} FROM breakout b WHERE id = $1 FOR NO KEY UPDATE`;
+  const sql = `SELECT ${columnsOf(tx, Breakout, "b")} FROM breakout b
+    WHERE id = $1 AND (SELECT count(pg_advisory_xact_lock(hashtextextended('breakout ' || $1::uuid, 0)))) > 0 FOR NO KEY UPDATE`;
   const [row] = await queryPrepared<object>(tx, "lock_breakout", sql, [id]);
   return toEntity(tx, Breakout, row!);
 }
