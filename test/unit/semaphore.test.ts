@@ -12,3 +12,10 @@ it("a semaphore starts urgent work before other work, and both in order of arriv
   await Promise.all(all);
   expect(order).toEqual(["check 1", "check 2", "read 1", "read 2"]);
 });
+
+it("a semaphore gives every fourth turn to other work while urgent work keeps coming", async () => {
+  const semaphore = new Semaphore(1, 10_000);
+  let order = "";
+  await Promise.all([..."abc12345678"].map((name) => semaphore.run(async () => (order += name), /\d/.test(name))));
+  expect(order).toBe("a123b456c78");
+});

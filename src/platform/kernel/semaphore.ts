@@ -7,6 +7,9 @@ export class Overloaded extends Error {
   }
 }
 
+/** After so much urgent work in a row, other work gets a turn, so that it cannot starve. */
+const URGENT_IN_A_ROW = 3;
+
 /**
  * Limits how much work runs at the same time. Further work waits in order of arrival, for a limited time. Waiting work
  * uses no connection and no lock.
@@ -15,6 +18,7 @@ export class Semaphore {
   private readonly waiting: (() => void)[] = [];
   private readonly waitingUrgently: (() => void)[] = [];
   private acquired = 0;
+  private overtakings = 0;
 
   constructor(
     private readonly limit: number,
@@ -59,10 +63,17 @@ export class Semaphore {
       if (isReleased) return;
       isReleased = true;
       // Starts the next waiting work directly, so that later work cannot overtake it.
-      const next = this.waitingUrgently.shift() ?? this.waiting.shift();
+      const next = this.takeNext();
       if (next) next();
       else this.acquired -= 1;
     };
+  }
+
+  private takeNext(): (() => void) | undefined {
+    const { waiting, waitingUrgently } = this;
+    const overtakes = waiting.length > 0 && waitingUrgently.length > 0 && this.overtakings < URGENT_IN_A_ROW;
+    this.overtakings = overtakes ? this.overtakings + 1 : 0;
+    return overtakes ? waitingUrgently.shift() : (waiting.shift() ?? waitingUrgently.shift());
   }
 
   private waitForTurn(isUrgent: boolean, timeoutMilliseconds: number): Promise<void> {
