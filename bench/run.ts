@@ -169,9 +169,11 @@ async function runScenario(scenario: Scenario, settings: Settings, write: boolea
   };
   printResults(outcome, conditions);
   const plan = settings.rounds === null ? outcome.plan : { ...outcome.plan, rounds: settings.rounds };
-  if (write) saveResults(scenario.name, { ...outcome, plan }, conditions);
   for (const failure of outcome.failures) console.error(`FAILED ${scenario.name}: ${failure}`);
-  if (write) writePages();
+  if (write && outcome.failures.length === 0) {
+    saveResults(scenario.name, { ...outcome, plan }, conditions);
+    writePages();
+  }
   return outcome.failures.length;
 }
 

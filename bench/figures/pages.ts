@@ -52,7 +52,7 @@ function headline(): string {
   return `A conference has 315 phones at five round tables, on one node with 2 ms each way to PostgreSQL. Server, database and all
 clients share ${machineOf("conference")}.
 
-- If everybody arrives at once, the last has signed in, loaded the page and checked in after **${seconds} s**.
+- If they arrive 60 at a time, the last has signed in, loaded its round table and checked in after **${seconds} s**.
 - With five busy rooms, a tap reaches the chair in **${busyP50} ms** (p99: ${busyP99} ms).
 - A busy minute costs **${cpu} s** of CPU with PostgreSQL, and the node has ${rssMiB} MiB of memory.
 - During 150 ideas at once in another room, a vote takes **${medianVote} ms** (slowest: ${slowestVote} ms; on a quiet server: ${quietVote} ms).
