@@ -1,3 +1,4 @@
+// Covers: domain/joining/ domain/structure/ domain/personal-data/ domain/round-table/withdraw-delegates.ts
 import { expect, it } from "@jest/globals";
 import { participationOf } from "../support/delegations.js";
 import { invitationOf, newSecret, startRoundTable } from "../support/joining.js";

@@ -1,3 +1,4 @@
+// Covers: domain/round-table/ domain/straw-polls/ domain/breakout/ domain/recommendation/amendments/positions/
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
 import { createTopic, openBreakout, openRanking } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
