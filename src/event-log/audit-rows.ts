@@ -14,6 +14,11 @@ export interface AuditedTable {
   readonly hidden?: readonly string[];
 }
 
+/** Returns SQL for RETURNING, whose value `toAuditRow` takes. It saves frequent mutations the read of `Transaction.audit`. */
+export function auditRowOf({ columns }: AuditedTable): string {
+  return `jsonb_build_object(${columns.map((column) => `'${column}', ${column}`).join(", ")})`;
+}
+
 /** Converts a row that PostgreSQL's `to_jsonb` returned. */
 export function toAuditRow(row: { readonly [column: string]: Json }, hidden: readonly string[] = []): AuditRow {
   const columns = Object.entries(row);

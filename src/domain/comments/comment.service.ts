@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { type AuditRow, auditRowOf, toAuditRow } from "../../event-log/audit-rows.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
@@ -66,7 +67,7 @@ export class CommentService {
       const quoteLocale = anchor && (await checkAnchor(tx, recommendationId, anchor, locale));
       await limitRate(tx, admission, "comments", this.rate);
 
-      const comment = await insertComment(tx, {
+      const { comment, auditRow } = await insertComment(tx, {
         id,
         roundTableId: roundTable.id,
         recommendationId,
@@ -79,10 +80,9 @@ export class CommentService {
         quoteLocale,
         mentions: await readMentions(tx, roundTable.id, body),
       });
-      await tx.audit(COMMENT_ROWS, { id });
       const repliedToIds = comment.parentId ? await authorsInThread(tx, recommendationId, comment.parentId) : [];
       await notify(tx, comment, comment.notifiedDelegationIds, repliedToIds);
-      tx.publish(CommentPostedEvent, roundTable.id, aboutComment(comment));
+      tx.publish(CommentPostedEvent, roundTable.id, aboutComment(comment), { record: { comment: [auditRow] } });
       return comment;
     });
   }
@@ -166,13 +166,14 @@ function notify(
 async function insertComment(
   tx: EntityManager,
   comment: Partial<Comment> & Pick<Comment, "mentions">,
-): Promise<Comment> {
-  const [row] = await queryPrepared<object>(
+): Promise<{ comment: Comment; auditRow: AuditRow }> {
+  const [row] = await queryPrepared<{ audit_row: AuditRow }>(
     tx,
     "insert_comment",
     `INSERT INTO comment (id, round_table_id, recommendation_id, parent_id, author_id, body, audience, locale,
        paragraph_id, quote, quote_locale, quote_start, mentions, notified_delegation_ids)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14) RETURNING ${columnsOf(tx, Comment, "comment")}`,
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)
+     RETURNING ${columnsOf(tx, Comment, "comment")}, ${auditRowOf(COMMENT_ROWS)} AS audit_row`,
     [
       comment.id,
       comment.roundTableId,
@@ -190,5 +191,5 @@ async function insertComment(
       delegationIdsIn(comment.mentions),
     ],
   );
-  return toEntity(tx, Comment, row!);
+  return { comment: toEntity(tx, Comment, row!), auditRow: toAuditRow(row!.audit_row, COMMENT_ROWS.hidden) };
 }
