@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { beforeAll, expect, it } from "@jest/globals";
+import { openBreakout, postIdea } from "../support/breakout.js";
 import { buildConference } from "../support/conference.js";
 import { eventually } from "../support/eventually.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
@@ -72,22 +73,22 @@ it.each([
   expect(await Promise.all(comments)).toEqual(Array(24).fill("PostCommentSuccess"));
 });
 
-it("ideas get their breakout in the order in which they waited for it, so that none is passed over", async () => {
+it("the changes of a breakout keep the order in which they waited for it, so that none is passed over", async () => {
   const { chair, heads, agendaItemId } = rooms[0];
-  const { breakout } = await chair.mutate("openBreakout", { agendaItemId }, "breakout { id }");
-  const input = { breakoutId: breakout.id, kind: "CHALLENGE", body: "Our posts are offline", locale: "EN" };
-  const sent = [];
+  const breakoutId = await openBreakout(chair, agendaItemId);
+  const ideaIds = await Promise.all(heads.slice(0, 4).map((head) => postIdea(head, breakoutId, "We are offline")));
   for (let round = 0; round < 3; round += 1) {
-    await withLock(server, "SELECT FROM breakout WHERE id = $1 FOR UPDATE", [breakout.id], async () => {
-      for (const [index, head] of heads.slice(0, 4).entries()) {
-        sent.push(head.mutate("postIdea", input, "idea { id }").then(({ idea }) => idea));
-        await eventually(async () => (await server.sql(waiting)).length > index, 30_000);
+    const sent = [];
+    await withLock(server, "SELECT FROM breakout WHERE id = $1 FOR UPDATE", [breakoutId], async () => {
+      for (const ideaId of ideaIds) {
+        sent.push(chair.mutate("showInBreakout", { breakoutId, ideaId }));
+        await eventually(async () => (await server.sql(waiting)).length >= sent.length, 30_000);
       }
     });
     await Promise.all(sent);
   }
-  const posted = await server.sql(
-    "SELECT body->>'ideaId' AS id FROM live_event WHERE kind = 'IDEA_POSTED' ORDER BY seq",
+  const shown = await server.sql(
+    "SELECT body->>'shownIdeaId' AS id FROM live_event WHERE kind = 'SHOWN_IN_BREAKOUT' ORDER BY seq",
   );
-  expect(posted).toEqual(await Promise.all(sent));
+  expect(shown.map(({ id }) => id)).toEqual([...ideaIds, ...ideaIds, ...ideaIds]);
 });

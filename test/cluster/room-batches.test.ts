@@ -7,7 +7,7 @@ import { amendmentOf, delegationIdOf, replaceWords } from "../support/drafting.j
 import { LOG_STATEMENTS } from "../support/log-statements.mjs";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
-import { inTurnAtRoundTable, withRoundTableLocked } from "../support/round-table-lock.js";
+import { inTurnAtRoundTable, withLock, withRoundTableLocked } from "../support/round-table-lock.js";
 import { type OpenServer, openServer } from "../support/server.js";
 import { PARAGRAPHS, proposeText } from "../support/texts.js";
 
@@ -191,6 +191,84 @@ describe.each(ACTIONS)("a batch of $name", ({ name, event, rate, invalid, fields
     const results = await together(request(heads[1]!, 0), request(zambia, 0));
     await server.sql("UPDATE live_topic SET is_trail_closed = false WHERE topic_id = $1", [africa.id]);
     expect(outcomesOf(results)).toEqual(["TRAIL_CLOSED", "OK"]);
+  });
+});
+
+describe("a batch of postIdea", () => {
+  beforeEach(() => server.sql("DELETE FROM rate_counter"));
+  const post =
+    (client: Client, body: string, more = {}): Send =>
+    () =>
+      client.mutate("postIdea", { breakoutId, kind: "CHALLENGE", locale: "EN", body, ...more }, "idea { id body }");
+  const together = (...requests: Send[]) => behind(post(observer, "Refused"), requests);
+  const bodiesOf = (results) => results.map(({ idea, reason }) => reason ?? idea.body);
+
+  it("takes as many statements for ten as for two", async () => {
+    const statementsOf = async (clients: Client[]) => {
+      const from = server.logged.length;
+      const results = await together(...clients.map((client) => post(client, "Slow", { idempotencyKey: "slow" })));
+      expect(bodiesOf(results)).toEqual(clients.map(() => "Slow"));
+      const own = /"statement":.*(idea|client_mutation|rate_counter|live_append)/;
+      return server.logged.slice(from).filter((line) => own.test(line)).length;
+    };
+    expect(await statementsOf(heads.slice(2))).toBe(await statementsOf(heads.slice(0, 2)));
+  });
+
+  it("gives each idea its words, its actor and its own entry in the audit trail", async () => {
+    const [words, delegationId] = [String.raw`{"a", \b}`, delegationIds.get(zambia.token)];
+    const results = await together(
+      post(zambia, words),
+      post(africa.chair, "NULL", { delegationId }),
+      post(africa.chair, "Unseated", { delegationId: breakoutId }),
+      post(zambia, "Hidden", { namesHidden: true }),
+    );
+    expect(bodiesOf(results)).toEqual([words, "NULL", "VALUE_UNKNOWN", "NAMES_SETTING_CHANGED"]);
+    for (const [index, client] of [zambia, africa.chair].entries()) {
+      const { id } = results[index].idea;
+      const record = { idea: [{ id, is_entered_by_staff: index === 1 }], idea_wording: [{ idea_id: id }] };
+      expect(await server.sql("SELECT by, record FROM live_event WHERE body->>'ideaId' = $1", [id])).toMatchObject([
+        { by: accountOf(client), record },
+      ]);
+    }
+  });
+
+  it("records a repeat once, also on another node, and frees the key of a refused request", async () => {
+    const results = await together(
+      post(zambia, "First", { idempotencyKey: "a", namesHidden: true }),
+      post(zambia, "Second", { idempotencyKey: "a" }),
+      post(zambia, "Second", { idempotencyKey: "a" }),
+      post(zambia, "Third", { idempotencyKey: "a" }),
+      post(alternate, "Fourth", { idempotencyKey: "a" }),
+    );
+    expect(bodiesOf(results)).toEqual(["NAMES_SETTING_CHANGED", "Second", "Second", "IDEMPOTENCY_CONFLICT", "Fourth"]);
+    expect(results[2]).toEqual(results[1]);
+    const twice = [zambia, otherNode.client(zambia.token)].map((one) => post(one, "Fifth", { idempotencyKey: "b" }));
+    const [here, there] = await inTurnAtRoundTable(server, africa.id, twice);
+    expect([here.idea.body, there]).toEqual(["Fifth", here]);
+  });
+
+  it("refuses an idea whose key another mutation takes while it waits", async () => {
+    await post(zambia, "Counted")();
+    let sent;
+    await withLock(server, "SELECT FROM rate_counter FOR UPDATE", [], async (waits) => {
+      sent = post(zambia, "Late", { idempotencyKey: "c" })();
+      await waits();
+      const comment = { recommendationId: africa.recommendationId, body: "Agreed.", idempotencyKey: "c" };
+      await expectSuccess(zambia.mutate("postComment", comment));
+    });
+    expect(await sent).toMatchObject({ reason: "IDEMPOTENCY_CONFLICT" });
+    expect(await server.sql("SELECT FROM idea_wording WHERE body = 'Late'")).toEqual([]);
+  });
+
+  it("refuses only what is above a quota or the rate", async () => {
+    for (let round = 0; round < 9; round += 1) await Promise.all(Array.from({ length: 11 }, post(proposer, "Again")));
+    await post(zambia, "Counted")();
+    await server.sql("UPDATE rate_counter SET count = 299 WHERE count = 1");
+    await server.sql("UPDATE breakout SET posted_count = 4997 WHERE id = $1", [breakoutId]);
+    const senders = [proposer, proposer, zambia, alternate, heads[1]!, heads[2]!];
+    const results = await together(...senders.map((client) => post(client, "More")));
+    expect(outcomesOf(results)).toEqual(["OK", "QUOTA_REACHED", "OK", "TOO_FREQUENT", "OK", "QUOTA_REACHED"]);
+    expect(await post(heads[3]!, "More")()).toMatchObject({ reason: "QUOTA_REACHED" });
   });
 });
 

@@ -1,4 +1,5 @@
-import { ID, Resolver } from "type-graphql";
+import { Ctx, ID, Resolver } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -41,8 +42,10 @@ export class IdeaMutations {
     PostIdea,
     "Posts an idea. Every person of a member delegation with a seat may do this, and staff may enter an idea that such a delegation said aloud.",
   )
-  async postIdea(@input(PostIdeaInput) input: PostIdeaInput, @currentViewer viewer: Viewer) {
-    return PostIdea.success({ idea: await this.ideas.post(viewer, input) });
+  async postIdea(@input(PostIdeaInput) input: PostIdeaInput, @currentViewer viewer: Viewer, @Ctx() context: Context) {
+    const { id, batch } = await this.ideas.post(viewer, input);
+    await context.shareLoaders(batch);
+    return PostIdea.success({ idea: batch.get(id)! });
   }
 
   @mutation(

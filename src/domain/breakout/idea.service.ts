@@ -1,25 +1,23 @@
 import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { findIn, rowBy } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
-import { answerById, partById } from "../consultation/consultation.loaders.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { NoticeKind } from "../notices/notice.entity.js";
 import { notifyDelegations } from "../notices/notify-about-corrections.js";
-import { QUOTAS, RATES } from "../quotas.rules.js";
-import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
+import { RATES } from "../quotas.rules.js";
+import { refuseViewer } from "../refusals.js";
 import { type Admission, mayPreside } from "../round-table/admission.policy.js";
-import { lockRoundTable, requireNotOver } from "../round-table/access.js";
+import { requireNotOver } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
+import { RoomQueue } from "../round-table/room-queue.js";
 import { copyTranslationsTo, forgetTranslations } from "../translation/stored-translations.js";
 import { IDEA_ROWS, IDEA_WORDING_ROWS } from "./breakout.audit.js";
-import type { Breakout } from "./breakout.entity.js";
+import { Breakout } from "./breakout.entity.js";
 import {
   IdeaEditedEvent,
   IdeaMovedEvent,
@@ -27,58 +25,39 @@ import {
   IdeaSupportChangedEvent,
   IdeaWithdrawnEvent,
 } from "./breakout.events.js";
-import { breakoutById, shownIdeaById, supportsOf, wordingOf } from "./breakout.loaders.js";
+import { supportsOf, wordingOf } from "./breakout.loaders.js";
 import { isStaff, memberDelegationOf, requireStaff } from "./breakout.policy.js";
-import { Idea, IdeaSupport, type IdeaWording } from "./idea.entity.js";
+import { IdeaAuthors } from "./idea-authors.js";
+import { Idea, IdeaSupport } from "./idea.entity.js";
 import type { EditIdeaInput, PostIdeaInput } from "./idea.inputs.js";
-import { keysOf, lockBreakoutRow, lockPart, requireOpenBreakout } from "./lock-breakout.js";
+import { insertIdeas, insertWordings, type Wording } from "./insert-ideas.js";
+import { type BreakoutAccess, keysOf, lockPart, requireOpenBreakout } from "./lock-breakout.js";
+import { type PostedIdea, prepareIdeas, type SentIdea } from "./prepare-ideas.js";
 import { show } from "./screens.js";
 
 const MAX_BODY_LENGTH = 500;
-
-type Wording = Pick<IdeaWording, "kind" | "body" | "locale">;
 
 /** Also finds ideas that are withdrawn. */
 const ideaById = rowBy(Idea, "id");
 
 /** Posts, edits and withdraws ideas. */
 export class IdeaService {
-  constructor(private readonly transactions: Transactions) {}
+  private readonly newIdeas: RoomQueue<SentIdea, PostedIdea>;
+
+  constructor(private readonly transactions: Transactions) {
+    this.newIdeas = new RoomQueue(transactions, { subject: Breakout, prepare: prepareIdeas });
+  }
 
   /** Returns the earlier idea if this is a retry with the same idempotency key. */
-  post(viewer: Viewer, input: PostIdeaInput): Promise<Idea> {
+  post(viewer: Viewer, input: PostIdeaInput): Promise<PostedIdea> {
     const key = requireIdempotencyKey(input.idempotencyKey);
     const wording = requireWording(input);
     const forId = input.delegationId == null ? null : requireId(input.delegationId);
     const answerPartId = input.answerPartId == null ? null : requireId(input.answerPartId);
-    return this.transactions.run(viewer, async (tx) => {
-      const seen = (await findIn(tx, breakoutById, requireId(input.breakoutId))) ?? refuse(new NotFound());
-      const { roundTable, admission } = await lockRoundTable(tx, viewer, seen.roundTableId);
-      const id = uuidv7();
-      const values = { breakoutId: seen.id, ...wording, forId, answerPartId };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "postIdea", key, values, id);
-      if (earlierId) return (await findIn(tx, shownIdeaById, earlierId)) ?? refuse(new NotFound()); // withdrawn since
-      const ownId = memberDelegationOf(admission);
-      const delegationId = await requireAuthor(tx, admission, forId ?? ownId);
-      // As late as possible, because the ideas of a room follow each other from here on.
-      const breakout = await lockBreakoutRow(tx, seen.id);
-      requireOpenBreakout(breakout);
-      requireNotOver(roundTable);
-      requireNamesAsShown(breakout, input.namesHidden);
-      if (answerPartId) await requireOwnAnswer(tx, answerPartId, delegationId === ownId ? ownId : null);
-
-      const idea = await insertIdea(tx, breakout, {
-        id,
-        delegationId,
-        isEnteredByStaff: delegationId !== ownId,
-        answerPartId,
-      });
-      await limitRate(tx, admission, "ideas", RATES.ideas);
-      await tx.audit(IDEA_ROWS, { id });
-      await writeWording(tx, id, 1, wording, admission);
-      tx.publish(IdeaPostedEvent, breakout.roundTableId, { ...keysOf(breakout), ideaId: id });
-      return idea;
-    });
+    const breakoutId = requireId(input.breakoutId);
+    const values = { breakoutId, ...wording, forId, answerPartId };
+    const namesHidden = input.namesHidden ?? null;
+    return this.newIdeas.run(viewer, breakoutId, { viewer, key, values, wording, forId, answerPartId, namesHidden });
   }
 
   /** The idea keeps its topic and its support, and its supporters are told. Safe to repeat. */
@@ -96,7 +75,7 @@ export class IdeaService {
       const isReworded = !isSameWording(before, wording);
       const newOwnerId = forId === idea.delegationId ? null : forId;
       if (!isReworded && !newOwnerId) return idea;
-      if (newOwnerId) await requireNewOwner(tx, admission, idea, newOwnerId);
+      if (newOwnerId) await requireNewOwner(tx, access, idea, newOwnerId);
       requireOpenBreakout(breakout);
       requireNotOver(roundTable);
       await limitRate(tx, admission, "ideas", RATES.ideas);
@@ -142,9 +121,10 @@ export async function idsOfIdea(tx: Transaction, { id, originalId }: Idea): Prom
 async function replaceIdea(tx: Transaction, breakout: Breakout, idea: Idea, delegationId: string): Promise<Idea> {
   const { roundTableId, topicId } = idea;
   const [id, originalId] = [uuidv7(), idea.originalId ?? idea.id];
+  (await IdeaAuthors.read(tx, breakout, [delegationId])).requireRoom(delegationId);
   await copyTranslationsTo(tx, { ...idea, agendaItemId: breakout.agendaItemId }, id);
   await withdrawIdea(tx, breakout, idea.id);
-  await insertIdea(tx, breakout, { id, delegationId, isEnteredByStaff: true, topicId, originalId });
+  await insertIdeas(tx, breakout, [{ id, delegationId, isEnteredByStaff: true, topicId, originalId }]);
   await tx.audit(IDEA_ROWS, { id });
   const supports = (await findIn(tx, supportsOf, idea.id))!
     .filter((support) => support.delegationId !== delegationId)
@@ -198,87 +178,26 @@ async function mayCorrect(tx: Transaction, admission: Admission, idea: Idea): Pr
   return !(await tx.existsBy(Delegate, { participationId: authorId, delegationId: idea.delegationId }));
 }
 
-async function requireNewOwner(tx: Transaction, admission: Admission, idea: Idea, delegationId: string): Promise<void> {
+async function requireNewOwner(
+  tx: Transaction,
+  { admission, breakout }: BreakoutAccess,
+  idea: Idea,
+  delegationId: string,
+): Promise<void> {
   requireStaff(admission, "Changing the delegation of an idea");
   if (!(await mayCorrect(tx, admission, idea)))
     refuseViewer("PROPOSER_ONLY", "These are the delegation's own words, so the idea stays its own.");
-  await requireAuthor(tx, admission, delegationId);
-}
-
-/** Returns the delegation if the viewer may post for it. */
-async function requireAuthor(tx: Transaction, admission: Admission, delegationId: string | null): Promise<string> {
-  if (delegationId === null)
-    return isStaff(admission)
-      ? refuseInput("VALUE_MISSING", "delegationId", "Name the delegation that said this.")
-      : refuseViewer("DELEGATIONS_ONLY", "Only member delegations with a seat at this round table can post ideas.");
-  if (delegationId === memberDelegationOf(admission)) return delegationId;
-  requireStaff(admission, "Entering an idea for another delegation");
-  const seats: unknown[] = await tx.query(
-    `SELECT FROM seat s JOIN delegation d ON d.id = s.delegation_id
-     WHERE s.round_table_id = $1 AND d.id = $2 AND s.ended_at IS NULL AND d.kind = 'MEMBER'`,
-    [admission.roundTableId, delegationId],
-  );
-  if (seats.length === 0)
-    refuseInput("VALUE_UNKNOWN", "delegationId", "This is not a member delegation with a seat at this round table.");
-  return delegationId;
-}
-
-/** Nobody's name may appear because the chair changed the setting while they were typing. */
-function requireNamesAsShown(breakout: Breakout, namesHidden: boolean | null | undefined): void {
-  if (namesHidden == null || namesHidden === breakout.hidesNames) return;
-  const state = breakout.hidesNames ? "hidden" : "shown";
-  const message = `Names are ${state} now. Send the idea again if you still want to post it.`;
-  refuseState("NAMES_SETTING_CHANGED", state.toUpperCase(), message, [breakout]);
-}
-
-async function requireOwnAnswer(tx: Transaction, partId: string, ownId: string | null): Promise<void> {
-  const part = await findIn(tx, partById, partId);
-  const answer = part && (await findIn(tx, answerById, part.answerId));
-  if (answer?.delegationId !== ownId)
-    refuseInput("VALUE_UNKNOWN", "answerPartId", "This is not a part of an answer of your delegation.");
-}
-
-/** Refuses if a quota is reached. Withdrawn ideas count, too. */
-async function insertIdea(
-  tx: Transaction,
-  breakout: Breakout,
-  idea: Pick<Idea, "id" | "delegationId" | "isEnteredByStaff"> &
-    Partial<Pick<Idea, "answerPartId" | "topicId" | "originalId">>,
-): Promise<Idea> {
-  const { id, delegationId, isEnteredByStaff, answerPartId, topicId, originalId } = idea;
-  const [row] = await queryPrepared<{ earlier_count: number }>(
-    tx,
-    "insert_idea",
-    `WITH counted AS (UPDATE breakout SET posted_count = posted_count + 1 WHERE id = $3)
-     INSERT INTO idea (id, round_table_id, breakout_id, delegation_id, is_entered_by_staff, answer_part_id, topic_id, original_id)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
-     RETURNING ${columnsOf(tx, Idea, "idea")},
-       (SELECT count(*)::int FROM idea WHERE breakout_id = $3 AND delegation_id = $4) AS earlier_count`,
-    [id, breakout.roundTableId, breakout.id, delegationId, isEnteredByStaff, answerPartId, topicId, originalId],
-  );
-  requireRoom(
-    "QUOTA_REACHED",
-    row!.earlier_count,
-    QUOTAS.ideasOfDelegation,
-    "A delegation can post {quota} ideas on an item.",
-  );
-  requireRoom("QUOTA_REACHED", breakout.postedCount, QUOTAS.ideasOfBreakout, "An item can have {quota} ideas.");
-  return toEntity(tx, Idea, row!);
+  (await IdeaAuthors.read(tx, breakout, [delegationId])).requireAuthor(admission, delegationId);
 }
 
 async function writeWording(
   tx: Transaction,
   ideaId: string,
   number: number,
-  { kind, body, locale }: Wording,
+  wording: Wording,
   { participationId }: Admission,
 ): Promise<void> {
   const id = uuidv7();
-  await queryPrepared(
-    tx,
-    "insert_idea_wording",
-    "INSERT INTO idea_wording (id, idea_id, number, kind, body, locale, author_id) VALUES ($1, $2, $3, $4, $5, $6, $7)",
-    [id, ideaId, number, kind, body, locale, participationId],
-  );
+  await insertWordings(tx, [{ id, ideaId, number, ...wording, authorId: participationId }]);
   await tx.audit(IDEA_WORDING_ROWS, { id });
 }

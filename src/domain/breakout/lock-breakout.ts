@@ -39,7 +39,7 @@ export async function lockPart<Row extends { readonly breakoutId: string; readon
 }
 
 /**
- * The caller must have locked the round table. An advisory lock comes first, because its queue is fair. Each idea updates
+ * The caller must have locked the round table. An advisory lock comes first, because its queue is fair. New ideas update
  * the row, and all who waited for the row would then race for it again, until some of them time out.
  */
 export async function lockBreakoutRow(tx: EntityManager, id: string): Promise<Breakout> {

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { EntityManager } from "typeorm";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import { IdempotencyConflict } from "../../platform/graphql/domain-errors.js";
 import { canonicalJson, type Json } from "../../platform/kernel/json.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -26,14 +26,7 @@ export async function claimIdempotencyKey(
   resultId: string,
 ): Promise<string | null> {
   if (key === null) return null;
-  const inserted: unknown[] = await queryPrepared(
-    tx,
-    "claim_idempotency_key",
-    `INSERT INTO client_mutation (account_id, key, deed, input_hash, sent_hash, result_id) VALUES ($1, $2, $3, $4, $5, $6)
-     ON CONFLICT (account_id, key) DO NOTHING RETURNING key`,
-    [viewer.accountId, key, mutation, hashOf(values), viewer.sentInput ? hashOf(viewer.sentInput()) : null, resultId],
-  );
-  if (inserted.length > 0) return null;
+  if (await insertKeys(tx, [usedKeyOf(viewer, mutation, key, values, resultId)])) return null;
   return (await findEarlierResult(tx, viewer, mutation, key, values)) ?? refuse(new IdempotencyConflict());
 }
 
@@ -46,14 +39,99 @@ export async function findEarlierResult(
   values: Json,
 ): Promise<string | null> {
   const used = key === null ? null : await tx.findOneBy(ClientMutation, { accountId: viewer.accountId, key });
-  if (!used || currentMutation(used.deed) !== mutation) return null;
-  if (used.inputHash.equals(hashOf(values))) return used.resultId;
-  if (!viewer.sentInput) return null;
+  return used && isRepeat(used, viewer, mutation, values) ? used.resultId : null;
+}
+
+/** The arguments of `claimIdempotencyKey` that differ between the requests of a batch. */
+export interface KeyedRequest {
+  readonly viewer: Viewer;
+  readonly key: string | null;
+  readonly values: Json;
+}
+
+/** Keys that are claimed in memory until `write`. */
+interface BatchKeys {
+  /** The results of the keys that were used before this batch. */
+  readonly resultIds: readonly string[];
+  /** Returns the id of the earlier result, or null if the key is new or absent. Refuses if it was used for something else. */
+  findResult(request: KeyedRequest): string | null;
+  claim(request: KeyedRequest, resultId: string): void;
+  /** Fails the transaction with `IdempotencyConflict` if a different request has taken one of the keys meanwhile. */
+  write(): Promise<void>;
+}
+
+/** Like `claimIdempotencyKey`, for requests that share a transaction. Call it with a lock that their repeats need too. */
+export async function readKeys(
+  tx: EntityManager,
+  mutation: string,
+  requests: readonly KeyedRequest[],
+): Promise<BatchKeys> {
+  const stored = await findKeys(
+    tx,
+    requests.filter(({ key }) => key !== null),
+  );
+  const used = new Map<string, UsedKey>(stored.map((row) => [row.accountId + row.key, row]));
+  const claimed: UsedKey[] = [];
+  return {
+    resultIds: stored.map(({ resultId }) => resultId),
+    findResult({ viewer, key, values }) {
+      const earlier = key === null ? null : used.get(viewer.accountId + key);
+      if (!earlier) return null;
+      return isRepeat(earlier, viewer, mutation, values) ? earlier.resultId : refuse(new IdempotencyConflict());
+    },
+    claim({ viewer, key, values }, resultId) {
+      if (key === null) return;
+      const row = usedKeyOf(viewer, mutation, key, values, resultId);
+      used.set(viewer.accountId + key, row);
+      claimed.push(row);
+    },
+    async write() {
+      if (claimed.length > 0 && !(await insertKeys(tx, claimed))) refuse(new IdempotencyConflict());
+    },
+  };
+}
+
+type UsedKey = Omit<ClientMutation, "createdAt">;
+
+function usedKeyOf(viewer: Viewer, deed: string, key: string, values: Json, resultId: string): UsedKey {
+  const sentHash = viewer.sentInput ? hashOf(viewer.sentInput()) : null;
+  return { accountId: viewer.accountId, key, deed, inputHash: hashOf(values), sentHash, resultId };
+}
+
+async function findKeys(tx: EntityManager, requests: readonly KeyedRequest[]): Promise<ClientMutation[]> {
+  if (requests.length === 0) return [];
+  const rows = await queryPrepared<object>(
+    tx,
+    "find_idempotency_keys",
+    `SELECT ${columnsOf(tx, ClientMutation, "m")} FROM unnest($1::uuid[], $2::text[]) k(account_id, key),
+     LATERAL (SELECT * FROM client_mutation WHERE account_id = k.account_id AND key = k.key OFFSET 0) m`,
+    [requests.map(({ viewer }) => viewer.accountId), requests.map(({ key }) => key)],
+  );
+  return rows.map((row) => toEntity(tx, ClientMutation, row));
+}
+
+/** Returns whether all were new. */
+async function insertKeys(tx: EntityManager, keys: readonly UsedKey[]): Promise<boolean> {
+  const columns = ["accountId", "key", "deed", "inputHash", "sentHash", "resultId"] as const;
+  const inserted: unknown[] = await queryPrepared(
+    tx,
+    "claim_idempotency_keys",
+    `INSERT INTO client_mutation (account_id, key, deed, input_hash, sent_hash, result_id)
+     SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::bytea[], $5::bytea[], $6::uuid[])
+     ON CONFLICT (account_id, key) DO NOTHING RETURNING key`,
+    columns.map((column) => keys.map((key) => key[column])),
+  );
+  return inserted.length === keys.length;
+}
+
+function isRepeat(used: UsedKey, viewer: Viewer, mutation: string, values: Json): boolean {
+  if (currentMutation(used.deed) !== mutation) return false;
+  if (used.inputHash.equals(hashOf(values))) return true;
+  if (!viewer.sentInput) return false;
   const sent = viewer.sentInput();
-  const isSame = used.sentHash
+  return used.sentHash
     ? used.sentHash.equals(hashOf(sent))
     : formerValues(mutation, values, sent).some((former) => used.inputHash.equals(hashOf(former)));
-  return isSame ? used.resultId : null;
 }
 
 function hashOf(value: Json): Buffer {

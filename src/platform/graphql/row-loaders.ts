@@ -45,6 +45,16 @@ export async function findIn<Row>(
   return row ?? null;
 }
 
+/** Like `findIn`, for several keys. Returns the rows that exist by key, and costs no statement without a key. */
+export async function findAllIn<Row>(
+  tx: EntityManager,
+  rowsByKey: (reader: Reader, keys: readonly string[]) => Promise<(Row | null)[]>,
+  keys: readonly string[],
+): Promise<Map<string, Row>> {
+  const rows = keys.length > 0 ? await rowsByKey({ read: (work) => work(tx) }, keys) : [];
+  return new Map(rows.flatMap((row, index) => (row ? [[keys[index]!, row]] : [])));
+}
+
 let statements = 0;
 
 function selectionBy<Row extends object>(type: new () => Row, columns: KeyColumns<Row>, clauses: Clauses) {
