@@ -35,7 +35,7 @@ export function Contributions({ roundTableId }: { readonly roundTableId: string 
     { changedBy: ({ __typename }) => /^(Idea|Position|Comment|Amendment|Recommendation|RoundTable)/.test(__typename) },
   );
   const all = data?.roundTable?.agendaItems.flatMap(contributionsTo) ?? [];
-  const shown = all.sort((a, b) => b.at.localeCompare(a.at)).slice(0, SHOWN_COUNT);
+  const shown = all.sort((a, b) => b.at.localeCompare(a.at) || b.id.localeCompare(a.id)).slice(0, SHOWN_COUNT);
   return (
     <aside className="watch-side" aria-labelledby="watch-said" tabIndex={0}>
       {data?.roundTable?.state === "CLOSED" ? (
