@@ -249,7 +249,7 @@ describe("a batch of postIdea", () => {
 
   it("refuses an idea whose key another mutation takes while it waits", async () => {
     await post(zambia, "Counted")();
-    let sent;
+    let sent: Promise<unknown>;
     await withLock(server, "SELECT FROM rate_counter FOR UPDATE", [], async (waits) => {
       sent = post(zambia, "Late", { idempotencyKey: "c" })();
       await waits();
@@ -270,6 +270,26 @@ describe("a batch of postIdea", () => {
     expect(outcomesOf(results)).toEqual(["OK", "QUOTA_REACHED", "OK", "TOO_FREQUENT", "OK", "QUOTA_REACHED"]);
     expect(await post(heads[3]!, "More")()).toMatchObject({ reason: "QUOTA_REACHED" });
   });
+});
+
+it("stores read marks together, and gives each reader an own outcome and count", async () => {
+  const input = { recommendationId: await newText(), body: "Agreed." };
+  const commentId = (await proposer.mutate("postComment", input, "comment { id }")).comment.id;
+  await expectSuccess(zambia.mutate("postComment", input));
+  const mark = (client) => client.mutate("markCommentsRead", { commentId }, "recommendation { unreadCommentCount }");
+  const readers = [zambia, zambia, observer, await conference.as("head-ca"), heads[1]];
+  const sent = [];
+  await withLock(server, "LOCK read_mark IN SHARE MODE", [], async (waits) => {
+    await waits(sent.push(mark(heads[2])));
+    for (const reader of readers) {
+      sent.push(mark(reader));
+      await reader.send("{ viewer { facilitates { id } } }"); // takes longer than the way into the queue
+    }
+  });
+  const results = (await Promise.all(sent)).map((one) => one.reason ?? one.recommendation.unreadCommentCount);
+  expect(results).toEqual([1, 0, 0, "NOT_FOUND", "NOT_FOUND", 1]);
+  const transactions = "SELECT count(*)::int FROM read_mark WHERE last_read_id = $1 GROUP BY xmin::text ORDER BY 1";
+  expect(await server.sql(transactions, [commentId])).toEqual([{ count: 1 }, { count: 2 }]);
 });
 
 const take =

@@ -17,6 +17,8 @@ export const breakoutById = rowBy(Breakout, "id");
 export const breakoutOfItem = rowBy(Breakout, "agendaItemId");
 
 export const shownIdeaById = rowBy(Idea, "id", { where: "withdrawn_at IS NULL" });
+/** Also finds ideas that are withdrawn. */
+export const ideaById = rowBy(Idea, "id");
 export const ideasFromAnswer = rowsBy(Idea, "answerPartId", { where: "withdrawn_at IS NULL", orderBy: "id" });
 export const wordingOf = rowBy(IdeaWording, "ideaId", {
   where: "number = (SELECT max(number) FROM idea_wording other WHERE other.idea_id = idea_wording.idea_id)",

@@ -1,4 +1,5 @@
-import { Resolver } from "type-graphql";
+import { Ctx, Resolver } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
 import { input, mutation, mutationResult, safeToRepeat } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Breakout } from "./breakout.entity.js";
@@ -18,7 +19,13 @@ export class IdeaReadingMutations {
     MarkIdeasRead,
     "Marks an idea and all earlier ones of its breakout as read by the viewer. The mark only moves forward. It is private and causes no event.",
   )
-  async markIdeasRead(@input(MarkIdeasReadInput) { ideaId }: MarkIdeasReadInput, @currentViewer viewer: Viewer) {
-    return MarkIdeasRead.success({ breakout: await this.reading.markRead(viewer, ideaId) });
+  async markIdeasRead(
+    @input(MarkIdeasReadInput) { ideaId }: MarkIdeasReadInput,
+    @currentViewer viewer: Viewer,
+    @Ctx() context: Context,
+  ) {
+    const breakout = await this.reading.markRead(viewer, ideaId);
+    await context.shareLoaders(breakout);
+    return MarkIdeasRead.success({ breakout });
   }
 }

@@ -2,7 +2,7 @@ import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
-import { findIn, rowBy } from "../../platform/graphql/row-loaders.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
@@ -25,7 +25,7 @@ import {
   IdeaSupportChangedEvent,
   IdeaWithdrawnEvent,
 } from "./breakout.events.js";
-import { supportsOf, wordingOf } from "./breakout.loaders.js";
+import { ideaById, supportsOf, wordingOf } from "./breakout.loaders.js";
 import { isStaff, memberDelegationOf, requireStaff } from "./breakout.policy.js";
 import { IdeaAuthors } from "./idea-authors.js";
 import { Idea, IdeaSupport } from "./idea.entity.js";
@@ -36,9 +36,6 @@ import { type PostedIdea, prepareIdeas, type SentIdea } from "./prepare-ideas.js
 import { show } from "./screens.js";
 
 const MAX_BODY_LENGTH = 500;
-
-/** Also finds ideas that are withdrawn. */
-const ideaById = rowBy(Idea, "id");
 
 /** Posts, edits and withdraws ideas. */
 export class IdeaService {

@@ -1,4 +1,5 @@
-import { Resolver } from "type-graphql";
+import { Ctx, Resolver } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult, safeToRepeat } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -70,7 +71,10 @@ export class CommentReactionMutations {
   async markCommentsRead(
     @input(MarkCommentsReadInput) { commentId }: MarkCommentsReadInput,
     @currentViewer viewer: Viewer,
+    @Ctx() context: Context,
   ) {
-    return MarkCommentsRead.success({ recommendation: await this.reactions.markRead(viewer, commentId) });
+    const recommendation = await this.reactions.markRead(viewer, commentId);
+    await context.shareLoaders(recommendation);
+    return MarkCommentsRead.success({ recommendation });
   }
 }

@@ -1,16 +1,14 @@
 import type { Transactions } from "../../event-log/transactions.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
-import { refuse } from "../../platform/kernel/refusal.js";
 import { delegateByParticipation } from "../conference/delegations/delegation.loaders.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
-import { findAdmission, requireNotOver } from "../round-table/access.js";
+import { requireNotOver } from "../round-table/access.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
 import { limitRate } from "../round-table/limit-rate.js";
-import { moveReadMark } from "../round-table/read-marks.js";
+import { ReadMarkQueue } from "../round-table/read-mark-queue.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
 import type { SupportCommentInput } from "./comment-reaction.inputs.js";
@@ -27,7 +25,15 @@ import { lockComment, requireNotWithdrawn } from "./lock-comment.js";
 
 /** What readers do with a comment. All methods are safe to repeat. */
 export class CommentReactionService {
-  constructor(private readonly transactions: Transactions) {}
+  private readonly readMarks: ReadMarkQueue<Recommendation>;
+
+  constructor(private readonly transactions: Transactions) {
+    this.readMarks = new ReadMarkQueue(transactions, async (tx, id) => {
+      const comment = await findIn(tx, commentById, id);
+      const subject = comment && (await findIn(tx, shownRecommendationById, comment.recommendationId));
+      return subject && { subject, mayRead: (admission) => mayReadComment(viewerRoleOf(admission), comment) };
+    });
+  }
 
   /** Adds or takes back the support of the viewer's delegation. */
   async support(viewer: Viewer, { commentId, isSupported, seenWordingAt }: SupportCommentInput): Promise<Comment> {
@@ -71,18 +77,8 @@ export class CommentReactionService {
     });
   }
 
-  /** Remembers that the viewer has read up to a comment. Nobody else is affected, so it takes no lock. */
-  async markRead(viewer: Viewer, commentId: string): Promise<Recommendation> {
-    const id = requireId(commentId);
-    return this.transactions.run(viewer, async (tx) => {
-      const comment = await findIn(tx, commentById, id);
-      const admission = comment && (await findAdmission(tx, viewer, comment.roundTableId));
-      if (!comment || !admission || !mayReadComment(viewerRoleOf(admission), comment)) return refuse(new NotFound());
-      const recommendation = await findIn(tx, shownRecommendationById, comment.recommendationId);
-      if (!recommendation) return refuse(new NotFound());
-      const { participationId } = admission;
-      await moveReadMark(tx, { participationId, subjectId: recommendation.id, lastReadId: id });
-      return recommendation;
-    });
+  /** Remembers that the viewer has read up to a comment. */
+  markRead(viewer: Viewer, commentId: string): Promise<Recommendation> {
+    return this.readMarks.mark(viewer, commentId);
   }
 }

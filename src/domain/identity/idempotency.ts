@@ -110,14 +110,14 @@ async function findKeys(tx: EntityManager, requests: readonly KeyedRequest[]): P
   return rows.map((row) => toEntity(tx, ClientMutation, row));
 }
 
-/** Returns whether all were new. */
+/** Returns whether all were new. Inserts in one order, so that two batches cannot block each other. */
 async function insertKeys(tx: EntityManager, keys: readonly UsedKey[]): Promise<boolean> {
   const columns = ["accountId", "key", "deed", "inputHash", "sentHash", "resultId"] as const;
   const inserted: unknown[] = await queryPrepared(
     tx,
     "claim_idempotency_keys",
     `INSERT INTO client_mutation (account_id, key, deed, input_hash, sent_hash, result_id)
-     SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::bytea[], $5::bytea[], $6::uuid[])
+     SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::bytea[], $5::bytea[], $6::uuid[]) ORDER BY 1, 2
      ON CONFLICT (account_id, key) DO NOTHING RETURNING key`,
     columns.map((column) => keys.map((key) => key[column])),
   );

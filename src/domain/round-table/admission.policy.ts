@@ -92,7 +92,7 @@ const ADMISSIONS_BY_ACCOUNT = forEachKey(
 );
 
 /** The admission of each account to each round table; null where it is not admitted. A key contains both ids. */
-async function admissionByAccount(reader: Reader, keys: readonly string[]): Promise<(Admission | null)[]> {
+export async function admissionByAccount(reader: Reader, keys: readonly string[]): Promise<(Admission | null)[]> {
   const rows: (AdmissionRow & { account_id: string })[] = await reader.read((tx) =>
     queryPrepared(tx, "admissions", ADMISSIONS_BY_ACCOUNT, splitKeys(keys)),
   );

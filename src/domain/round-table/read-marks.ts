@@ -1,7 +1,3 @@
-import type { EntityManager } from "typeorm";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
-import type { ReadMark } from "./read-mark.entity.js";
-
 /** How many ids of unread things a list gives. */
 export const MAX_UNREAD_IDS = 100;
 
@@ -23,15 +19,4 @@ export function lastReadId(participationId: string, subjectId: string): string {
   return `coalesce(
     (SELECT m.last_read_id FROM read_mark m WHERE m.participation_id = ${participationId} AND m.subject_id = ${subjectId}),
     '00000000-0000-0000-0000-000000000000')`;
-}
-
-/** Stores a read mark. It only moves forward, so a late request of another device does no harm. */
-export async function moveReadMark(tx: EntityManager, mark: ReadMark): Promise<void> {
-  await queryPrepared(
-    tx,
-    "move_read_mark",
-    `INSERT INTO read_mark AS m (participation_id, subject_id, last_read_id) VALUES ($1, $2, $3)
-     ON CONFLICT (participation_id, subject_id) DO UPDATE SET last_read_id = $3 WHERE m.last_read_id < $3`,
-    [mark.participationId, mark.subjectId, mark.lastReadId],
-  );
 }
