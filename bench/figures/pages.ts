@@ -31,7 +31,8 @@ function markdownOf(table: Table): string {
     ...rows.map((row) => fields.map((field) => format(row[field]))),
   ];
   const { at, machine } = readResults(table.scenario);
-  const source = `\`npm run bench -- ${table.scenario}\`, ${at.slice(0, 10)}: ${machineOf(table.scenario)}, ${machine.memoryGiB} GiB, Node ${machine.node}.`;
+  const commit = rows.map((row) => String(row["version"])).find((version) => /^[0-9a-f]{7,}$/.test(version));
+  const source = `\`npm run bench -- ${table.scenario}${commit ? ` --against ${commit}` : ""}\`, ${at.slice(0, 10)}: ${machineOf(table.scenario)}, ${machine.memoryGiB} GiB, Node ${machine.node}.`;
   return [...lines.map((cells) => `| ${cells.join(" | ")} |`), "", source].join("\n");
 }
 
