@@ -26,7 +26,7 @@ export async function claimIdempotencyKey(
   resultId: string,
 ): Promise<string | null> {
   if (key === null) return null;
-  if (await insertKeys(tx, [usedKeyOf(viewer, mutation, key, values, resultId)])) return null;
+  if (await insertKeys(tx, [keyRowOf(viewer, mutation, key, values, resultId)])) return null;
   return (await findEarlierResult(tx, viewer, mutation, key, values)) ?? refuse(new IdempotencyConflict());
 }
 
@@ -70,8 +70,8 @@ export async function readKeys(
     tx,
     requests.filter(({ key }) => key !== null),
   );
-  const used = new Map<string, UsedKey>(stored.map((row) => [row.accountId + row.key, row]));
-  const claimed: UsedKey[] = [];
+  const used = new Map<string, KeyRow>(stored.map((row) => [row.accountId + row.key, row]));
+  const claimed: KeyRow[] = [];
   return {
     resultIds: stored.map(({ resultId }) => resultId),
     findResult({ viewer, key, values }) {
@@ -81,7 +81,7 @@ export async function readKeys(
     },
     claim({ viewer, key, values }, resultId) {
       if (key === null) return;
-      const row = usedKeyOf(viewer, mutation, key, values, resultId);
+      const row = keyRowOf(viewer, mutation, key, values, resultId);
       used.set(viewer.accountId + key, row);
       claimed.push(row);
     },
@@ -91,9 +91,9 @@ export async function readKeys(
   };
 }
 
-type UsedKey = Omit<ClientMutation, "createdAt">;
+type KeyRow = Omit<ClientMutation, "createdAt">;
 
-function usedKeyOf(viewer: Viewer, deed: string, key: string, values: Json, resultId: string): UsedKey {
+function keyRowOf(viewer: Viewer, deed: string, key: string, values: Json, resultId: string): KeyRow {
   const sentHash = viewer.sentInput ? hashOf(viewer.sentInput()) : null;
   return { accountId: viewer.accountId, key, deed, inputHash: hashOf(values), sentHash, resultId };
 }
@@ -111,7 +111,7 @@ async function findKeys(tx: EntityManager, requests: readonly KeyedRequest[]): P
 }
 
 /** Returns whether all were new. Inserts in one order, so that two batches cannot block each other. */
-async function insertKeys(tx: EntityManager, keys: readonly UsedKey[]): Promise<boolean> {
+async function insertKeys(tx: EntityManager, keys: readonly KeyRow[]): Promise<boolean> {
   const columns = ["accountId", "key", "deed", "inputHash", "sentHash", "resultId"] as const;
   const inserted: unknown[] = await queryPrepared(
     tx,
@@ -124,7 +124,7 @@ async function insertKeys(tx: EntityManager, keys: readonly UsedKey[]): Promise<
   return inserted.length === keys.length;
 }
 
-function isRepeat(used: UsedKey, viewer: Viewer, mutation: string, values: Json): boolean {
+function isRepeat(used: KeyRow, viewer: Viewer, mutation: string, values: Json): boolean {
   if (currentMutation(used.deed) !== mutation) return false;
   if (used.inputHash.equals(hashOf(values))) return true;
   if (!viewer.sentInput) return false;
