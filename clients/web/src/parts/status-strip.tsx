@@ -4,6 +4,7 @@ import { tryToStore } from "../api/try-to-store.js";
 import type { FeedState } from "../live/round-table-feed.js";
 import { t } from "../messages/messages.js";
 import { useApp, useFeed, useFeedState, useTimes } from "./app-context.js";
+import { type Guide, guideAddress } from "./guides.js";
 import { Languages } from "./languages.js";
 import { Menu } from "./menu.js";
 import { Strip } from "./strip.js";
@@ -12,31 +13,60 @@ interface StatusStripProps {
   readonly title: string;
   /** The role or the delegation of the user. */
   readonly who: string;
+  /** Stand before the person's menu. They must lead to the guide, because the menu then does not. */
+  readonly tools?: ReactNode;
+  /** The first entries of the person's menu. */
+  readonly menuEntries?: ReactNode;
+  /** For a page that has no bell. */
+  readonly notices?: MenuNotices;
   readonly children?: ReactNode;
+}
+
+/** The notices as a part of the person's menu, from `useMenuNotices()`. */
+export interface MenuNotices {
+  readonly count: ReactNode;
+  readonly entry: ReactNode;
+  /** Stands outside of the menu, which hides its content when it closes. */
+  readonly dialog: ReactNode;
 }
 
 /**
  * The bar at the top: which page this is, whether the data is up to date and who is signed in. Its height never changes, so
  * nothing below it moves.
  */
-export function StatusStrip({ title, who, children }: StatusStripProps) {
+export function StatusStrip({ title, who, tools, menuEntries, notices, children }: StatusStripProps) {
+  const label = (
+    <>
+      {who}
+      {notices?.count}
+    </>
+  );
   return (
     <Strip title={title}>
       <ConnectionState />
       {children}
-      <AccountMenu who={who} />
+      {tools}
+      <AccountMenu who={label} guide={tools ? null : "delegate"} foldsLanguages={Boolean(tools)}>
+        {menuEntries}
+        {notices?.entry}
+      </AccountMenu>
+      {notices?.dialog}
     </Strip>
   );
 }
 
 interface AccountMenuProps {
   readonly who: ReactNode;
+  /** Null if the page has its own link to a guide. */
+  readonly guide?: Guide | null;
+  /** Whether the four languages stand behind one entry. */
+  readonly foldsLanguages?: boolean;
   /** Stands above the choices. */
   readonly children?: ReactNode;
 }
 
-/** The language, the colours, the other meetings, and signing out. */
-export function AccountMenu({ who, children }: AccountMenuProps) {
+/** The guide, the language, the colours, the other meetings, and signing out. */
+export function AccountMenu({ who, guide = "delegate", foldsLanguages, children }: AccountMenuProps) {
   const { session } = useApp();
   const [, navigate] = useLocation();
   const signOut = (): void => {
@@ -47,10 +77,23 @@ export function AccountMenu({ who, children }: AccountMenuProps) {
   return (
     <Menu label={who}>
       {children}
+      {guide && (
+        // In another tab, so that the meeting stays open.
+        <a className="button" href={guideAddress(guide)} target="_blank" rel="noreferrer">
+          {t("page.guide")}
+        </a>
+      )}
       <Link className="button" href="/search">
         {t("page.search")}
       </Link>
-      <Languages />
+      {foldsLanguages ? (
+        <details>
+          <summary className="button is-wide">{t("page.languages")}</summary>
+          <Languages />
+        </details>
+      ) : (
+        <Languages />
+      )}
       <ThemeButton />
       <Link className="button" href="/">
         {t("page.toLobby")}

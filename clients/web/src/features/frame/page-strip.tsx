@@ -5,6 +5,7 @@ import { locale } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { type DeskNavigationProps, GroupLinks, PageLinks } from "./desk-navigation.js";
 import { deskGroups, findDeskPage } from "./desk-pages.js";
+import type { Guide } from "../../parts/guides.js";
 import { Icon } from "../../parts/icon.js";
 import { AccountMenu } from "../../parts/status-strip.js";
 import { Strip } from "../../parts/strip.js";
@@ -40,7 +41,7 @@ export function PageStrip({ title }: PageStripProps) {
             <Bell conferenceId={ownConference.id} />
           </TimesProvider>
         )}
-        <PersonMenu name={person?.viewer.displayName ?? "…"} />
+        <PersonMenu name={person?.viewer.displayName ?? "…"} guide={navigation ? "secretariat" : "manual"} />
       </Strip>
       {navigation && <PageLinks {...navigation} />}
     </>
@@ -48,7 +49,7 @@ export function PageStrip({ title }: PageStripProps) {
 }
 
 /** A phone has no room for a name beside the title, so it shows a symbol there, and the name in the open menu. */
-function PersonMenu({ name }: { readonly name: string }) {
+function PersonMenu({ name, guide }: { readonly name: string; readonly guide: Guide }) {
   const label = (
     <span className="menu-person">
       <Icon name="person" />
@@ -56,7 +57,7 @@ function PersonMenu({ name }: { readonly name: string }) {
     </span>
   );
   return (
-    <AccountMenu who={label}>
+    <AccountMenu who={label} guide={guide}>
       <strong className="menu-name" dir="auto">
         {name}
       </strong>

@@ -1,5 +1,5 @@
 import "./notices.css";
-import { useEffect, useState } from "react";
+import { type MouseEvent, useEffect, useState } from "react";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
@@ -7,6 +7,7 @@ import { Dialog } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
+import type { MenuNotices } from "../../parts/status-strip.js";
 import { Empty } from "../../parts/empty.js";
 import { useNoticeFeed } from "./notice-feed.js";
 import { type Notice, rowsOf } from "./notice-list.js";
@@ -38,6 +39,31 @@ export function Bell({ conferenceId, ballotId }: BellProps) {
       {isOpen && <NoticesDialog conferenceId={conferenceId} onClose={() => setOpen(false)} />}
     </div>
   );
+}
+
+/** The same as the bell, for the person's menu of `StatusStrip`. */
+export function useMenuNotices(conferenceId: string): MenuNotices {
+  const [{ unreadCount }] = useNoticeFeed();
+  const [isOpen, setOpen] = useState(false);
+  const label = unreadCount ? t("notices.button", { count: unreadCount }) : t("notices.title");
+  const open = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
+    // The dialog gives the focus back when it closes, and this entry is hidden by then.
+    currentTarget.closest("details")?.querySelector("summary")?.focus();
+    setOpen(true);
+  };
+  return {
+    count: Boolean(unreadCount) && (
+      <span className="notice-count number" role="img" aria-label={label}>
+        {number(unreadCount!)}
+      </span>
+    ),
+    entry: (
+      <button type="button" className="button" aria-haspopup="dialog" onClick={open}>
+        {label}
+      </button>
+    ),
+    dialog: isOpen && <NoticesDialog conferenceId={conferenceId} onClose={() => setOpen(false)} />,
+  };
 }
 
 function NoticesDialog({ conferenceId, onClose }: { readonly conferenceId: string; readonly onClose: () => void }) {

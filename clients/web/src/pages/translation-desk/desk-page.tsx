@@ -41,7 +41,7 @@ export default function DeskPage({ id }: { readonly id: string }) {
           <i aria-hidden="true" />
           {t(`connection.${phase}`)}
         </p>
-        <AccountMenu who={person?.viewer.displayName ?? "…"} />
+        <AccountMenu who={person?.viewer.displayName ?? "…"} guide="translator" />
       </Strip>
       <Workplace id={id} desk={desk} into={into}>
         <RoundTableMenu id={id} desk={desk} />
