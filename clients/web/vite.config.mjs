@@ -37,6 +37,7 @@ const server = {
   strictPort: true,
   proxy: {
     "/graphql": { target: API, ws: true, changeOrigin: true, headers: { origin: API } },
+    "/docs/": API,
     "/files/": API,
     "/emblems/": API,
     "/slides/": API,

@@ -8,6 +8,7 @@ import { OPTIONS as REHEARSE_OPTIONS } from "../../clients/rehearsal/options.js"
 import { Environment } from "../../src/config.js";
 import { FORMER_VARIABLES } from "../../src/former-names/table.js";
 import { DEMO_PATH } from "../../src/platform/http/playground.js";
+import { MANUAL_PATH } from "../../src/platform/http/manual/contents.js";
 import { REFERENCE_PATH } from "../../src/platform/http/reference.js";
 import { FIXED_PATHS } from "../../src/platform/http/request-handler.js";
 import { packageRoot } from "../../src/platform/package-root.js";
@@ -38,6 +39,7 @@ export function currentInterface(): Version {
     routes: [
       ...FIXED_PATHS,
       DEMO_PATH,
+      MANUAL_PATH,
       REFERENCE_PATH,
       ...routes.map(({ method, template }) => `${method} ${template}`),
       ...pages(),

@@ -26,6 +26,7 @@ import { originCheck } from "../platform/http/cors.js";
 import { clientAddressReader } from "../platform/http/network.js";
 import { loadWebApp } from "../platform/http/web-app.js";
 import { loadPlayground } from "../platform/http/playground.js";
+import { Manual } from "../platform/http/manual/manual.js";
 import { loadReference } from "../platform/http/reference.js";
 import type { HttpRoute } from "../platform/http/routes.js";
 import { SharedReads } from "../platform/http/shared-reads.js";
@@ -139,14 +140,14 @@ export async function createApp(
   };
 }
 
-/** Loads the web app and the playground, if the configuration enables them, and adds the addresses of the domain. */
+/** Loads the web app, the manual and the playground, if the configuration enables them, and adds the addresses of the domain. */
 function pagesAndFiles(
   config: Config,
   { database }: Infrastructure,
   { routes }: ServerServices,
   { schema, makeContext }: CommonOptions,
   demo: HttpRoute | null,
-): Pick<RequestHandlerOptions, "webApp" | "playground" | "routes"> {
+): Pick<RequestHandlerOptions, "webApp" | "manual" | "playground" | "routes"> {
   const built = join(packageRoot(), "dist/clients");
   const reference = loadReference(join(built, "reference"), config.introspection);
   return {
@@ -155,6 +156,7 @@ function pagesAndFiles(
       ...(demo ? [demo] : []),
     ],
     webApp: config.web ? loadWebApp(join(built, "web"), demo !== null) : null,
+    manual: config.web || config.playground ? new Manual(packageRoot(), config.introspection) : null,
     playground: config.playground
       ? loadPlayground(join(built, "playground"), () => hasDemo(database), reference)
       : null,

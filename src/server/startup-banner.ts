@@ -1,6 +1,7 @@
 import type { Config } from "../config.js";
 import { isEmpty } from "../domain/rehearsal/demo/demo-data.js";
 import { PDF_FONTS, PDF_MISSING } from "../domain/documents/available-files.js";
+import { MANUAL_PATH } from "../platform/http/manual/contents.js";
 import { REFERENCE_PATH } from "../platform/http/reference.js";
 import { commandLine, packageFile } from "../platform/package-root.js";
 import { quote } from "../platform/shell.js";
@@ -32,6 +33,7 @@ export async function startupBanner(options: BannerOptions): Promise<string> {
   if (!PDF_FONTS) lines.push(`  ${PDF_MISSING} See ${packageFile("docs/reference/formats.md")}.`, "");
   const entrance = demo ? "watch a round table live, or enter with one click" : "sign in with an access code";
   if (config.web) lines.push(`  Web app     ${address}/   (${entrance})`, "");
+  if (config.web || config.playground) lines.push(`  Manual      ${address}${MANUAL_PATH}`, "");
   if (config.playground && config.introspection)
     lines.push(`  Reference   ${address}${REFERENCE_PATH}   (all operations of the API, with examples)`, "");
   if (!demo) {

@@ -123,6 +123,8 @@ async function followBanner(terminal: Terminal, demo: Demo): Promise<void> {
   expect(readFileSync(resolve(terminal.cwd, codes!), "utf8")).toContain("demo-rehearsal-");
   expect((await fetch(`http://127.0.0.1:${demo.port}/`)).status).toBe(200);
   expect((await fetch(`http://127.0.0.1:${demo.port}/sdk.tgz`, { method: "HEAD" })).status).toBe(200);
+  const [, manual] = /Manual +(\S+)/.exec(demo.banner)!;
+  expect(await (await fetch(`${manual}using/take-part`)).text()).toContain('<img src="/docs/pictures/');
   const [, reference] = /Reference +(\S+)/.exec(demo.banner)!;
   expect(await (await fetch(reference!)).text()).toContain("Ballots and votes");
   expect(await demo.stop()).toContain("All confirmed changes are saved.");

@@ -65,6 +65,10 @@ describe("a meeting without a certificate", () => {
     await continues(administrator);
   });
 
+  it("serves the manual", async () => {
+    expect((await fetch(`http://127.0.0.1:${meeting.port}/docs/using/take-part`)).status).toBe(200);
+  });
+
   it("has no demo and no tools, admits no other page, and does not send browsers to https", async () => {
     const base = `http://127.0.0.1:${meeting.port}`;
     expect(await isRejected(meeting, "demo-admin")).toBe(true);

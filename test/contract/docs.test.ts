@@ -26,6 +26,7 @@ const PAGES = FILES.filter((path) => path.endsWith(".md"));
 const DOCS = FILES.filter((path) =>
   /^([A-Z]+\.md|(docs|src)\/.*\.md|clients\/web\/README\.md|data\/demo\/README\.md)$/.test(path),
 );
+const TRANSLATION = /\.(ar|es|fr)\.md$/;
 /** Created at run time, or examples of files that do not exist here. */
 const NOT_IN_THE_TREE = /^(dist|\.data|node_modules|traces)\b|^(watch\.mjs|\.env)$/;
 /** Shell variables in examples. */
@@ -84,8 +85,14 @@ it("hints, descriptions and comments name only pages that the npm package has", 
 
 it("docs/README.md links to every page of the manual", () => {
   const linked = linksOf(root, "docs/README.md");
-  const pages = PAGES.filter((path) => /^docs\/(?!decisions\/|README)/.test(path));
+  const pages = PAGES.filter((path) => /^docs\/(?!decisions\/|README)/.test(path) && !TRANSLATION.test(path));
   expect(pages.filter((path) => !linked.includes(path))).toEqual([]);
+});
+
+it("a translated page has the headings, links and pictures of the English one", () => {
+  const outlineOf = (doc: string) => [proseOf(doc).match(/^#+ /gm), linksOf(root, doc).toSorted()];
+  for (const doc of PAGES.filter((path) => TRANSLATION.test(path)))
+    expect([doc, outlineOf(doc)]).toEqual([doc, outlineOf(doc.replace(TRANSLATION, ".md"))]);
 });
 
 const config = [...read("src/config.ts").matchAll(/^ {2}([A-Z][A-Z_]+): (?:z|flag|wholeNumber)\b/gm)].map(

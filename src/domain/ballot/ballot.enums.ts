@@ -21,7 +21,7 @@ registerEnumType(BallotMode, {
     },
     SECRET: {
       description:
-        "Delegations vote with castSecretVote, and each vote is stored as a sealed paper. Nobody can link a delegation to its choice, not even with access to the database. docs/trust/secrecy.md describes the guarantees and their limits.",
+        "Delegations vote with castSecretVote, and each vote is stored as a sealed paper. Nobody can link a delegation to its choice, not even with access to the database. The page /docs/trust/secrecy of this server describes the guarantees and their limits.",
     },
   },
 });

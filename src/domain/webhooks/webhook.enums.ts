@@ -26,7 +26,8 @@ export const WebhookEventType: Record<string, string> = Object.fromEntries(
 );
 registerEnumType(WebhookEventType, {
   name: "WebhookEventType",
-  description: "The events that a webhook can receive. docs/api/webhooks.md describes their payloads.",
+  description:
+    "The events that a webhook can receive. The page /docs/api/webhooks of this server describes their payloads.",
   valuesConfig: EVENT_TYPES,
 });
 

@@ -6,6 +6,7 @@ import type { RequestObserver } from "../monitoring/request-record.js";
 import { endCompressed } from "./compression.js";
 import { applyCors, type OriginCheck } from "./cors.js";
 import { type GraphQLRequestOptions, handleGraphQL } from "./graphql-request.js";
+import { isManualPath, type Manual } from "./manual/manual.js";
 import type { WebApp } from "./web-app.js";
 import type { Playground } from "./playground.js";
 import { finishWithResponse, recordOf, startRecord } from "./request-records.js";
@@ -26,6 +27,7 @@ export interface RequestHandlerOptions extends GraphQLRequestOptions {
   readonly introspection: boolean;
   readonly playground: Playground | null;
   readonly webApp: WebApp | null;
+  readonly manual: Manual | null;
   /** Further addresses, which the modules of the domain declare. */
   readonly routes: readonly HttpRoute[];
   readonly readiness: () => Promise<Readiness>;
@@ -44,7 +46,7 @@ const UNFINISHED_PER_CONNECTION = 2;
 
 export const FIXED_PATHS = new Set(["/", "/graphql", "/healthz", "/readyz", "/metrics", "/schema.graphql", "/sdk.tgz"]);
 
-/** Returns the handler for all HTTP requests: health checks, metrics, schema, SDK, playground, web app, files and GraphQL. */
+/** Returns the handler for all HTTP requests: health checks, metrics, schema, SDK, manual, playground, web app, files and GraphQL. */
 export function requestHandler(
   options: RequestHandlerOptions,
 ): (request: IncomingMessage, response: ServerResponse) => void {
@@ -99,6 +101,10 @@ async function handle(
   if (path === "/schema.graphql" && isRead && options.introspection)
     return sendSchema(options.schema, request, response);
   if (path === "/sdk.tgz" && isRead) return sendSdk(options.introspection, request, response);
+  if (options.manual && isRead && isManualPath(path)) {
+    record.route = "/docs/*";
+    return options.manual.send(request, response);
+  }
   if (await handleRoute(request, response)) return;
   if (options.playground?.handle(request, response) || options.webApp?.handle(request, response)) {
     // The files of the playground and the web app, or a page below a language.
