@@ -11,7 +11,8 @@ export const PDF_MISSING =
 export function formatsOf(kind: FileKind): FileFormat[] {
   if (kind === FileKind.FOLLOW_UP || kind === FileKind.CONSULTATION) return [FileFormat.CSV];
   if (kind === FileKind.CLEAN_TEXT) return [FileFormat.DOCX];
-  const formats = kind === FileKind.NEGOTIATING_TEXT ? [FileFormat.PDF, FileFormat.DOCX] : Object.values(FileFormat);
+  const hasOnlyPages = kind === FileKind.NEGOTIATING_TEXT || kind === FileKind.REPORT;
+  const formats = hasOnlyPages ? [FileFormat.PDF, FileFormat.DOCX] : Object.values(FileFormat);
   return formats.filter((format) => format !== FileFormat.PDF || PDF_FONTS);
 }
 

@@ -12,6 +12,7 @@ export enum FileKind {
   BREAKOUT_REPORT = "BREAKOUT_REPORT",
   COMMENTS = "COMMENTS",
   CLEAN_TEXT = "CLEAN_TEXT",
+  REPORT = "REPORT",
 }
 registerEnumType(FileKind, {
   name: "FileKind",
@@ -35,6 +36,10 @@ registerEnumType(FileKind, {
     CLEAN_TEXT: {
       description:
         "A text in its original language and without open amendments, to be edited and uploaded again. Only as DOCX.",
+    },
+    REPORT: {
+      description:
+        "What a round table agreed: its priorities, its adopted texts with their results, and what is not decided. Not as CSV.",
     },
   },
 });

@@ -82,6 +82,15 @@ export class RoundTableFilesResolver {
       locale,
     );
   }
+
+  @shareable
+  @FieldResolver(() => [DocumentFile], {
+    description:
+      "The report with priorities and adopted texts as files. Until the close, it says that it is provisional.",
+  })
+  reportFiles(@Root() { id }: RoundTable, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
+    return filesOf([FileKind.REPORT], id, locale);
+  }
 }
 
 @Resolver(() => Ballot)

@@ -22,6 +22,7 @@ import { readFollowUp } from "./contents/follow-up.js";
 import { readNegotiatingText } from "./contents/negotiating-text.js";
 import { readPriorities } from "./contents/priorities.js";
 import type { Query } from "./contents/query.js";
+import { readReport } from "./contents/report.js";
 import { readSummaryRecord } from "./contents/summary-record.js";
 import { withEmblem } from "./contents/with-emblem.js";
 import type { Document } from "./document.js";
@@ -40,6 +41,7 @@ const CONTENTS: Record<FileKind, (query: Query, locale: Locale) => Promise<Docum
   BREAKOUT_REPORT: readBreakoutReport,
   COMMENTS: readComments,
   CLEAN_TEXT: readCleanText,
+  REPORT: readReport,
 };
 
 const MEDIA_TYPES: Record<FileFormat, string> = {

@@ -14,6 +14,7 @@ import { Emblem } from "./masthead/emblem.entity.js";
 import { ConferenceMastheadResolver, EmblemResolver } from "./masthead/masthead.fields.js";
 import { MastheadMutations } from "./masthead/masthead.mutations.js";
 import { MastheadService } from "./masthead/masthead.service.js";
+import { RecommendationAdoptedTextResolver } from "./summary-record/adopted-text.fields.js";
 import { SummaryNote } from "./summary-record/summary-note.entity.js";
 import { SummaryNoteMutations } from "./summary-record/summary-note.mutations.js";
 import { SummaryNoteService } from "./summary-record/summary-note.service.js";
@@ -47,6 +48,7 @@ export const documentsModule: DomainModule = {
         new SummaryRecordResolver(),
         new SummarySectionResolver(),
         new SummarySentenceResolver(),
+        new RecommendationAdoptedTextResolver(),
         new ConferenceMastheadResolver(),
         new EmblemResolver(),
         new MastheadMutations(mastheads),

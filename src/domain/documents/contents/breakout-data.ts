@@ -47,11 +47,13 @@ export async function readBreakout(query: Query): Promise<BreakoutData> {
 
 const TOPIC = "id title(locale: $locale)";
 
+export const RANKING = `ranking { isReported priorityCount answerCount expectedCount result { rank count topic { ${TOPIC} } } }`;
+
 const BREAKOUT = parse(`query ($id: ID!, $locale: Locale!) {
   breakout(id: $id) {
     question(locale: $locale) isOpen hidesNames topics { ${TOPIC} } report { reportedAt }
     agendaItem { position title(locale: $locale) roundTable { ${ROUND_TABLE} } }
-    ranking { isReported priorityCount answerCount expectedCount result { rank count topic { ${TOPIC} } } }
+    ${RANKING}
   }
 }`);
 

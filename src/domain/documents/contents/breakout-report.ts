@@ -22,6 +22,7 @@ export async function readBreakoutReport(query: Query, locale: Locale): Promise<
   const supporters = await Supporters.read(query, wording, supporterIds);
   const blocks = [
     ...introduction(breakout, wording),
+    ...optionalBlock("heading", ranking && wording.text("breakout.ranking")),
     ...(ranking ? rankingBlocks(ranking, breakout, wording) : []),
     ...groups.flatMap((group) => groupBlocks(group, breakout, supporters, wording)),
   ];
@@ -65,15 +66,12 @@ function introduction(breakout: BreakoutData, wording: Wording): Block[] {
   ];
 }
 
-function rankingBlocks(
+export function rankingBlocks(
   { result, isReported, ...counts }: RankingData,
-  { report }: BreakoutData,
+  { report }: Pick<BreakoutData, "report">,
   wording: Wording,
 ): Block[] {
-  const blocks: Block[] = [
-    { kind: "heading", text: wording.text("breakout.ranking") },
-    { kind: "paragraph", text: wording.text("record.ranking", counts) },
-  ];
+  const blocks: Block[] = [{ kind: "paragraph", text: wording.text("record.ranking", counts) }];
   if (!result) return [...blocks, { kind: "paragraph", text: wording.text("breakout.rankingOpen") }];
   return [
     ...blocks,

@@ -4,7 +4,7 @@ import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import type { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
-import { Wording } from "../wording.js";
+import { type MessageKey, Wording } from "../wording.js";
 import { CORRIGENDA, type CorrigendumData, marksOf, notesOn } from "./corrigenda.js";
 import { paragraphBlock } from "./paragraph-block.rules.js";
 import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf } from "./query.js";
@@ -26,7 +26,6 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
     preambles,
     items,
   } = conference.conclusionsDocument ?? conference.provisionalConclusions ?? refuse(new NotFound());
-  const unpublished = conference.conclusionsDocument ? "conclusions.draft" : "conclusions.provisional";
   const wording = new Wording(locale, conference.timeZone);
   const preamble = translated ?? (preambles.find((one) => one.locale === "EN") ?? preambles[0])?.text;
   const rows = items.flatMap((item) => rowsOf(item, wording));
@@ -39,7 +38,7 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
   return {
     reference: referenceOf(conference),
     pages: pagesOf(wording, { title: wording.text("conclusions.title"), symbol }, { conference: titled }, [
-      ...optionalBlock("strong", !publishedAt && wording.text(unpublished)),
+      ...optionalBlock("strong", !publishedAt && wording.text(unpublishedNote(conference))),
       ...optionalBlock("title", !isIntact && wording.text("conclusions.altered")),
       ...optionalBlock("small", preamble && !translated && wording.text("conclusions.original")),
       ...optionalBlock("paragraph", preamble),
@@ -69,6 +68,12 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
       rows: rows.map((row) => ({ ...row, published_at: publishedAt })),
     },
   };
+}
+
+function unpublishedNote({ conclusionsDocument, roundTables = [] }: Conference): MessageKey {
+  if (conclusionsDocument) return "conclusions.draft";
+  const hasEnded = roundTables.some(({ kind, state }) => kind === "PLENARY" && state === "CLOSED");
+  return hasEnded ? "conclusions.ended" : "conclusions.provisional";
 }
 
 /** The hash covers the original title, but none of its translations. */
@@ -112,6 +117,7 @@ const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!, $isProvisional: Bo
     ${CONFERENCE}
     conclusionsDocument { ...Document }
     titleOfConclusions(locale: $locale)
+    roundTables @include(if: $isProvisional) { kind state }
     provisionalConclusions @include(if: $isProvisional) { ...Document }
   }
 }
@@ -136,6 +142,7 @@ interface Conference extends ConferenceData {
     preambles: { locale: string; text: string }[];
     items: Item[];
   } | null;
+  roundTables?: { kind: string; state: string }[];
   provisionalConclusions?: Conference["conclusionsDocument"];
 }
 

@@ -14,15 +14,12 @@ export async function readPriorities(query: Query, locale: Locale): Promise<Docu
   const plenary = await query<RoundTable>(PRIORITIES);
   const table = plenary.priorityTable ?? refuse(new NotFound());
   const { reports } = table;
-  const rows = table.rows.filter(({ cells }) => cells.some((cell) => cell !== null));
+  const rows = filledRows(table);
   const wording = new Wording(locale, plenary.conference.timeZone);
   const blocks: Block[] = [
     ...optionalBlock("small", plenary.state !== "CLOSED" && wording.text("record.provisional")),
-    ...reports.map((report): Block => ({ kind: "paragraph", text: wording.text("priorities.report", report) })),
-    { kind: "small", text: wording.text(reports.length > 0 ? "priorities.legend" : "priorities.none") },
+    ...priorityTableBlocks(table, wording),
   ];
-  for (let first = 0; first < reports.length; first += REGIONS_IN_TABLE)
-    blocks.push(tableOf(wording, { reports, rows }, first));
   const symbol = `${roundTableReferenceOf(plenary)}/PRI`;
   return {
     reference: referenceOf(plenary.conference),
@@ -39,6 +36,20 @@ export async function readPriorities(query: Query, locale: Locale): Promise<Docu
   };
 }
 
+export function priorityTableBlocks(table: PriorityTable, wording: Wording): Block[] {
+  const { reports } = table;
+  const blocks: Block[] = [
+    ...reports.map((report): Block => ({ kind: "paragraph", text: wording.text("priorities.report", report) })),
+    { kind: "small", text: wording.text(reports.length > 0 ? "priorities.legend" : "priorities.none") },
+  ];
+  for (let first = 0; first < reports.length; first += REGIONS_IN_TABLE)
+    blocks.push(tableOf(wording, { reports, rows: filledRows(table) }, first));
+  return blocks;
+}
+
+const filledRows = ({ rows }: PriorityTable): PriorityTable["rows"] =>
+  rows.filter(({ cells }) => cells.some((cell) => cell !== null));
+
 function tableOf(wording: Wording, { reports, rows }: PriorityTable, first: number): Block {
   const shown = reports.slice(first, first + REGIONS_IN_TABLE);
   return {
@@ -53,21 +64,20 @@ function tableOf(wording: Wording, { reports, rows }: PriorityTable, first: numb
   };
 }
 
+export const PRIORITY_TABLE = `priorityTable {
+  reports { name(locale: $locale) question(locale: $locale) answerCount }
+  rows { title(locale: $locale) total cells { topic: title(locale: $locale) rank count } }
+}`;
+
 const PRIORITIES = parse(`query ($id: ID!, $locale: Locale!) {
-  roundTable(id: $id) {
-    ${ROUND_TABLE}
-    priorityTable {
-      reports { name(locale: $locale) question(locale: $locale) answerCount }
-      rows { title(locale: $locale) total cells { topic: title(locale: $locale) rank count } }
-    }
-  }
+  roundTable(id: $id) { ${ROUND_TABLE} ${PRIORITY_TABLE} }
 }`);
 
 interface RoundTable extends RoundTableData {
   priorityTable: PriorityTable | null;
 }
 
-interface PriorityTable {
+export interface PriorityTable {
   reports: { name: string; question: string; answerCount: number }[];
   rows: { title: string; total: number; cells: ({ topic: string; rank: number; count: number } | null)[] }[];
 }

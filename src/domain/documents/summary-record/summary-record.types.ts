@@ -67,7 +67,7 @@ class AdoptedParagraph {
 @ObjectType({ description: "The wording of a recommendation as it was adopted, with its adopted amendments." })
 export class AdoptedText {
   @Field(() => Locale, {
-    description: "The language of the record, or the original language if there is no checked translation.",
+    description: "The language that was asked for, or the original language if there is no checked translation.",
   })
   locale!: Locale;
 

@@ -44,6 +44,7 @@ export function FilesPage({ id }: { readonly id: string }) {
             <h2 id={roundTable.id}>
               <bdi>{roundTable.title}</bdi>
             </h2>
+            <Downloads kind="REPORT" files={roundTable.reportFiles} />
             <Downloads kind="SUMMARY_RECORD" files={roundTable.files} />
             <Downloads kind="ATTENDANCE" files={roundTable.files} />
             <Downloads kind="PRIORITIES" files={roundTable.files} />

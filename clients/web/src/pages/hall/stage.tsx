@@ -14,6 +14,7 @@ import { PresentationScene } from "./presentation-scene.js";
 import { BreakoutScene } from "./breakout-scene.js";
 import { DraftingScene } from "../../features/drafting/scene.js";
 import { PauseScene, TakingPartLine } from "./taking-part.js";
+import { EndingScene } from "./ending-scene.js";
 import { RegionsScene } from "./regions-scene.js";
 
 /** A scene with all data that it needs. */
@@ -72,6 +73,8 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
       return <DraftingScene id={scene.textId} roundTable={roundTable} key={scene.textId} />;
     case "regions":
       return <RegionsScene roundTable={roundTable} />;
+    case "closed":
+      return <EndingScene roundTable={roundTable} />;
     case "text":
       return text && <TextScene text={text} key={text.id} />;
     case "ballot":

@@ -1,0 +1,73 @@
+import type { EndingQuery } from "../../api/generated/types.js";
+import { t } from "../../messages/messages.js";
+
+type RoundTable = NonNullable<EndingQuery["roundTable"]>;
+export type Text = RoundTable["recommendations"][number];
+
+/** What the screens of a closed round table show. */
+export interface Agreed {
+  readonly attendedCount: number;
+  readonly rankings: readonly Ranking[];
+  readonly adopted: readonly Text[];
+  readonly notAdopted: readonly Titled[];
+  readonly undecided: readonly Titled[];
+}
+
+export interface Titled {
+  readonly id: string;
+  readonly title: string;
+}
+
+export interface Ranking extends Titled {
+  readonly answerCount: number;
+  readonly topics: readonly (Titled & { readonly rank: number; readonly count: number })[];
+}
+
+/** The report has the lower ranks too. */
+const LAST_RANK = 5;
+
+export function agreedAt(roundTable: RoundTable): Agreed {
+  const { attendanceRecord, agendaItems, recommendations } = roundTable;
+  const textsIn = (...states: Text["state"][]): Text[] => recommendations.filter(({ state }) => states.includes(state));
+  const postponed = agendaItems
+    .filter(({ state }) => state === "DEFERRED")
+    .map(({ id, position, title }) => ({ id, title: t("ending.postponed", { position, title }) }));
+  return {
+    // `attendedCount` of the API leaves out those who joined after the first ballot.
+    attendedCount: attendanceRecord.seats.filter((seat) => seat.firstCheckedInAt && !seat.endedAt).length,
+    rankings: rankingsOf(roundTable).filter(({ topics }) => topics.length > 0),
+    adopted: textsIn("ADOPTED", "FORWARDED", "ENDORSED"),
+    notAdopted: textsIn("NOT_ADOPTED", "DEFERRED"),
+    undecided: [...textsIn("PROPOSED", "UNDER_CONSIDERATION"), ...postponed],
+  };
+}
+
+/** Returns how a text was adopted, and what has happened to it since. */
+export function resultOf({ decision, state, corrigenda }: Text): string {
+  const counts = decision?.tally ? t("ending.tally", decision.tally) : t("ending.secret");
+  return [
+    decision && (decision.majority === "CONSENSUS" ? t("ending.consensus") : counts),
+    state === "FORWARDED" && t("textState.FORWARDED"),
+    corrigenda.length > 0 && t("ending.corrected"),
+  ]
+    .filter(Boolean)
+    .join(" · ");
+}
+
+function rankingsOf({ id, agendaItems, priorityTable }: RoundTable): Ranking[] {
+  const own = agendaItems.flatMap(({ id, title, breakout }) => {
+    if (!breakout?.ranking?.result) return [];
+    const { answerCount, result } = breakout.ranking;
+    return { id, title, answerCount, topics: highest(result.map(({ topic, count }) => ({ ...topic, count }))) };
+  });
+  if (!priorityTable) return own;
+  const topics = highest(priorityTable.rows.map((row) => ({ ...row, count: row.total })));
+  return [...own, { id, title: t("priorities.title"), answerCount: priorityTable.answerCount, topics }];
+}
+
+/** Equal counts share a rank. A topic that nobody named is no priority. */
+function highest(sorted: readonly (Titled & { readonly count: number })[]): Ranking["topics"] {
+  return sorted
+    .map((topic) => ({ ...topic, rank: sorted.findIndex(({ count }) => count === topic.count) + 1 }))
+    .filter(({ rank, count }) => rank <= LAST_RANK && count > 0);
+}

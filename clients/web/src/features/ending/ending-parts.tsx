@@ -1,0 +1,86 @@
+import "./ending.css";
+import type { AdoptedWordingFragment } from "../../api/generated/types.js";
+import { number } from "../../messages/formats.js";
+import { locale, t } from "../../messages/messages.js";
+import { ParagraphLine } from "../../parts/text/paragraph-line.js";
+import type { Agreed, Ranking, Titled } from "./agreed.js";
+
+/** The first priorities of an item, or of all regions. */
+export function RankedTopics({ ranking: { title, topics, answerCount } }: { readonly ranking: Ranking }) {
+  return (
+    <div className="ending-ranking">
+      <h3>
+        <bdi>{title}</bdi>
+      </h3>
+      <ol>
+        {topics.map(({ id, rank, title, count }) => (
+          <li key={id}>
+            <span className="ending-rank" data-rank={rank}>
+              {number(rank)}
+            </span>
+            <span>
+              <bdi>{title}</bdi>
+            </span>
+            <b aria-hidden="true">{number(count)}</b>
+            <span className="ending-meter" role="img" aria-label={t("ending.namedBy", { count, total: answerCount })}>
+              <i style={{ inlineSize: `${(100 * count) / answerCount}%` }} />
+            </span>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+export function AdoptedWording({ wording }: { readonly wording: AdoptedWordingFragment }) {
+  return (
+    <div className="ending-wording">
+      {wording.locale !== locale() && <p className="ending-note">{t("record.adoptedOriginal")}</p>}
+      {wording.paragraphs.map(({ level, label, text }, index) => (
+        <ParagraphLine key={index} level={level} label={label} lang={wording.locale.toLowerCase()} headingLevel={4}>
+          {text}
+        </ParagraphLine>
+      ))}
+    </div>
+  );
+}
+
+/** What follows the adopted texts: those that failed, and what is left open. */
+export function NotAgreed({ agreed }: { readonly agreed: Agreed }) {
+  return (
+    <>
+      {agreed.adopted.length === 0 && <p>{t("ending.noneAdopted")}</p>}
+      <Titles heading={t("ending.notAdopted")} entries={agreed.notAdopted} />
+      <Titles heading={t("ending.undecided")} entries={agreed.undecided} />
+    </>
+  );
+}
+
+function Titles({ heading, entries }: { readonly heading: string; readonly entries: readonly Titled[] }) {
+  if (entries.length === 0) return null;
+  return (
+    <div className="ending-titles">
+      <h2>{heading}</h2>
+      <ul>
+        {entries.map(({ id, title }) => (
+          <li key={id}>
+            <bdi>{title}</bdi>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** The ring of the logo around a tick. */
+export function Seal() {
+  return (
+    <svg className="ending-seal" viewBox="-50 -50 100 100" aria-hidden="true" focusable="false">
+      <circle r="26" className="ending-seal-ring" />
+      <path d="M-10 1l7 7L11-8" />
+      {Array.from({ length: 8 }, (_, index) => (
+        <circle key={index} cy="-41" r="6.5" transform={`rotate(${index * 45})`} />
+      ))}
+    </svg>
+  );
+}

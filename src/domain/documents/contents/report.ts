@@ -1,0 +1,113 @@
+import { parse } from "graphql";
+import type { Locale } from "../../../platform/graphql/locale.js";
+import { BallotMode } from "../../ballot/ballot.enums.js";
+import { type Block, type Document, optionalBlock } from "../document.js";
+import { type Result, Wording } from "../wording.js";
+import { type BreakoutData, RANKING } from "./breakout-data.js";
+import { rankingBlocks } from "./breakout-report.js";
+import { CORRIGENDA, type CorrigendumData, notesOn } from "./corrigenda.js";
+import { type LabelledParagraph, paragraphBlock } from "./paragraph-block.rules.js";
+import { PRIORITY_TABLE, type PriorityTable, priorityTableBlocks } from "./priorities.js";
+import { pagesOf, type Query, ROUND_TABLE, type RoundTableData, roundTableReferenceOf } from "./query.js";
+
+/** What a round table agreed. It names no delegation and no person. */
+export async function readReport(query: Query, locale: Locale): Promise<Document> {
+  const roundTable = await query<RoundTable>(PRIORITIES);
+  // Not in one query: together they could pass the limit of rows.
+  const { recommendations: texts } = await query<{ recommendations: Text[] }>(TEXTS);
+  const { state, conference, agendaItems, priorityTable } = roundTable;
+  const wording = new Wording(locale, conference.timeZone);
+  const rankings = agendaItems.flatMap((item) => itemBlocks(item, wording));
+  const regions = priorityTable?.reports.length ? priorityTableBlocks(priorityTable, wording) : [];
+  const adopted = texts.flatMap((text) => adoptedBlocks(text, wording));
+  const titlesOf = (...states: string[]): Block[] =>
+    texts
+      .filter((text) => states.includes(text.state))
+      .map(({ title, symbol }) => ({ kind: "paragraph", text: wording.list([title, symbol]) }));
+  const deferred = agendaItems
+    .filter((item) => item.state === "DEFERRED")
+    .map((item): Block => ({ kind: "paragraph", text: `${titleOf(item, wording)}\n${wording.text("item.DEFERRED")}` }));
+  const reference = roundTableReferenceOf(roundTable);
+  return {
+    reference,
+    pages: pagesOf(wording, { title: wording.text("report.title"), symbol: `${reference}/REP` }, roundTable, [
+      ...optionalBlock("small", state !== "CLOSED" && wording.text("record.provisional")),
+      ...section(wording.text("breakout.ranking"), rankings),
+      ...section(wording.text("priorities.title"), regions),
+      { kind: "heading", text: wording.text("report.adopted") },
+      ...optionalBlock("paragraph", adopted.length === 0 && wording.text("report.noneAdopted")),
+      ...adopted,
+      ...section(wording.text("report.notAdopted"), titlesOf("NOT_ADOPTED", "DEFERRED")),
+      ...section(wording.text("report.undecided"), [...titlesOf("PROPOSED", "UNDER_CONSIDERATION"), ...deferred]),
+    ]),
+  };
+}
+
+const section = (heading: string, blocks: readonly Block[]): Block[] =>
+  blocks.length > 0 ? [{ kind: "heading", text: heading }, ...blocks] : [];
+
+const titleOf = ({ position, title }: Item, wording: Wording): string =>
+  wording.text("record.item", { number: position, title });
+
+function itemBlocks(item: Item, wording: Wording): Block[] {
+  const { breakout } = item;
+  if (!breakout?.ranking?.result) return [];
+  return [{ kind: "subheading", text: titleOf(item, wording) }, ...rankingBlocks(breakout.ranking, breakout, wording)];
+}
+
+function adoptedBlocks({ symbol, state, decision, correctedText, corrigenda }: Text, wording: Wording): Block[] {
+  if (!correctedText) return [];
+  const mode = decision?.majority === "CONSENSUS" ? BallotMode.CONSENSUS : BallotMode.RECORDED;
+  return [
+    { kind: "subheading", text: wording.list([correctedText.title]) },
+    {
+      kind: "small",
+      text: state === "FORWARDED" ? wording.text("record.FORWARDED", { symbol }) : wording.list([symbol]),
+    },
+    ...optionalBlock("strong", decision?.proof?.isIntact === false && wording.text("ballot.altered")),
+    ...optionalBlock("small", decision && wording.result(mode, decision)),
+    ...optionalBlock("small", correctedText.locale !== wording.locale && wording.text("conclusions.original")),
+    ...correctedText.paragraphs.map((paragraph) => paragraphBlock(paragraph)),
+    ...corrigenda
+      .flatMap((corrigendum) => notesOn(corrigendum, wording))
+      .map((text): Block => ({ kind: "note", text })),
+  ];
+}
+
+const PRIORITIES = parse(`query ($id: ID!, $locale: Locale!) {
+  roundTable(id: $id) {
+    ${ROUND_TABLE} ${PRIORITY_TABLE}
+    agendaItems { position state title(locale: $locale) breakout { report { reportedAt } ${RANKING} } }
+  }
+}`);
+
+const TEXTS = parse(`query ($id: ID!, $locale: Locale!) {
+  roundTable(id: $id) {
+    recommendations {
+      symbol state title(locale: $locale) ${CORRIGENDA}
+      decision { outcome majority objectionCount tally { for against abstain } proof { isIntact } }
+      correctedText(locale: $locale) { locale title paragraphs { level label text } }
+    }
+  }
+}`);
+
+interface RoundTable extends RoundTableData {
+  priorityTable: PriorityTable | null;
+  agendaItems: Item[];
+}
+
+interface Item {
+  position: number;
+  state: string;
+  title: string;
+  breakout: Pick<BreakoutData, "ranking" | "report"> | null;
+}
+
+interface Text {
+  symbol: string;
+  state: string;
+  title: string;
+  corrigenda: CorrigendumData[];
+  decision: (Result & { majority: string; proof: { isIntact: boolean } | null }) | null;
+  correctedText: { locale: Locale; title: string; paragraphs: LabelledParagraph[] } | null;
+}
