@@ -199,7 +199,7 @@ describeInBrowser("texts on the secretariat page", () => {
     await plenary.mutateAsChair("closeBallot", { ballotId });
     await plenary.mutateAsChair("declareDecision", { ballotId });
     await eventually("the page shows the decision", async () =>
-      (await textAt("Plenary").innerText()).includes("Endorsed by the plenary"),
+      (await textAt("Plenary").innerText()).includes("Adopted"),
     );
   }
 
