@@ -267,6 +267,12 @@ it("reopens a round table and a conference that were closed by mistake", async (
   expect(await outcomeOf(secretariat, "createRegion", { conferenceId, name: "Europe" })).toBe("CONFERENCE_STATE");
 
   await change(secretariat, "reopenConference", { conferenceId, reason });
+  const reasonsFor = async (ref: string) => {
+    const fields = "lastReopening { reason } conference { lastReopening { reason } }";
+    const found = await read(await conference.as(ref), "roundTable", roundTableId, fields);
+    return [found, found.conference].map(({ lastReopening }) => lastReopening?.reason ?? null);
+  };
+  expect(await reasonsFor("secretariat")).toEqual([null, reason]);
   const reopened = await change(
     secretariat,
     "reopenRoundTable",
@@ -274,6 +280,8 @@ it("reopens a round table and a conference that were closed by mistake", async (
     "roundTable { state agendaItems { id } }",
   );
   expect(reopened.roundTable.state).toBe("SUSPENDED");
+  expect(await reasonsFor("facilitator-africa")).toEqual([reason, null]);
+  expect(await reasonsFor("head-zm")).toEqual([null, null]);
   await watch.until(4);
   expect(watch.messages.slice(2, 4).map(({ data }) => data.roundTableEvents.reason)).toEqual([reason, reason]);
   await change(chair, "resumeRoundTable", { roundTableId });

@@ -9,6 +9,7 @@ import { RecommendationVersion } from "../recommendation/recommendation-version.
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById, versionById } from "../recommendation/recommendation.loaders.js";
 import { admissionOf, mayPreside, viewerRoleIn } from "../round-table/admission.policy.js";
+import { mayConfirm, officeOf, staffOf } from "../round-table/second-person.js";
 import { CorrigendumState } from "./corrigendum.enums.js";
 import { corrigendaOf, loadCorrectedParagraphs, loadCorrectedTitle, loadCorrigenda } from "./corrigendum.loaders.js";
 import { correctedWords, isAdopted } from "./corrigendum.rules.js";
@@ -64,6 +65,17 @@ export class RecommendationCorrigendaResolver {
   async mayProposeCorrigendum(@Root() text: Recommendation, @Ctx() context: Context): Promise<boolean> {
     const admission = isAdopted(text) && (await admissionOf(context, text.roundTableId));
     return !!admission && mayPreside(admission) && !(await context.load(groupAt, text.roundTableId));
+  }
+
+  @FieldResolver(() => Boolean, {
+    description:
+      "Whether nobody could confirm a corrigendum that the viewer proposes; false unless `mayProposeCorrigendum`. The secretariat can add a person with `addStaff`.",
+  })
+  async lacksSecondPerson(@Root() text: Recommendation, @Ctx() context: Context): Promise<boolean> {
+    if (!(await this.mayProposeCorrigendum(text, context))) return false;
+    const admission = (await admissionOf(context, text.roundTableId))!;
+    const proposal = { proposedById: admission.participationId, proposedAs: officeOf(admission) };
+    return !(await context.load(staffOf, text.roundTableId)).some((person) => mayConfirm(person, proposal));
   }
 }
 

@@ -6,6 +6,7 @@ import { CreateConferenceService } from "./create-conference.service.js";
 import { DelegationMutations } from "./delegations.mutations.js";
 import { notifySecondPeople } from "./notify-second-people.js";
 import { RegionMutations } from "./regions.mutations.js";
+import { ConferenceReopeningResolver, RoundTableReopeningResolver } from "./reopening.fields.js";
 import { RoundTableStructureMutations } from "./round-tables.mutations.js";
 import { StaffMutations } from "./staff.mutations.js";
 import { publishConferenceChange } from "./publish-conference-change.js";
@@ -34,6 +35,8 @@ export const structureModule: DomainModule = {
         new StaffMutations(structure),
         new ConferenceStructureResolver(),
         new RegionStructureResolver(),
+        new ConferenceReopeningResolver(),
+        new RoundTableReopeningResolver(),
       ],
     };
   },
