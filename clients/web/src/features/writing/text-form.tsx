@@ -1,4 +1,5 @@
 import { type FormEvent, useState } from "react";
+import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
 import { WritingCreateDraftDocument, WritingProposeTextDocument } from "../../api/generated/writing.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
@@ -7,6 +8,9 @@ import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft, useIsWriting } from "../../parts/use-draft.js";
 import { StepButton } from "../../parts/step-button.js";
 import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
+import { usePolledQuery } from "../../parts/use-polled-query.js";
+import { countTexts } from "../limits/limits.js";
+import { QuotaWarning } from "../limits/warnings.js";
 import { useCorrectedText } from "../reading/use-corrected-text.js";
 import { ColleaguesEdits } from "./colleagues-edits.js";
 import { DraftEditor } from "./draft-editor.js";
@@ -46,6 +50,8 @@ function FirstWording(props: NewTextProps) {
   const { title, text, language, source, remove } = useNewText(item, props.topic);
   const propose = useAction(WritingProposeTextDocument);
   const save = useAction(WritingCreateDraftDocument);
+  const { data } = usePolledQuery(PrivateDraftsDocument, { id: props.roundTable.id }, 0);
+  const draftCount = data?.privateDrafts.filter((draft) => !draft.isChairsText).length ?? 0;
   /** Does not change while the form is open, so that nobody proposes a text who wants to save it. */
   const [isOpen] = useState(props.roundTable.state === "OPEN");
   const send = async (isPrivate: boolean): Promise<void> => {
@@ -68,6 +74,7 @@ function FirstWording(props: NewTextProps) {
   return (
     <form className="stack amendment-form writing" onSubmit={submit}>
       <Head back={item.title} heading={t("delegate.write.new")} onClose={props.onClose} />
+      <QuotaWarning textsOfRoundTable={countTexts(props.roundTable)} privateDrafts={draftCount} />
       <LanguageChoice language={language} />
       {source && <p className="small quiet">{t("writing.topic", { title: source.title })}</p>}
       <TextFields title={title} text={text} locale={language.locale} topicId={source?.id ?? null} />
@@ -105,6 +112,7 @@ function OwnDraft({ id, roundTable, item, onClose, onSent }: NewTextProps & { re
         <>
           <Head back={item.title} heading={t("writing.privateDraft")} onClose={onClose} />
           <p className="small quiet">{t("writing.delegationOnly")}</p>
+          <QuotaWarning textsOfRoundTable={countTexts(roundTable)} />
         </>
       )}
       action={(work) => (
