@@ -96,6 +96,8 @@ describeInBrowser("a room that shares no language", () => {
     await expectText(fr.locator(".translation-label"), "En anglais · traduction en attente");
     await translateAll(desk, QUESTION, "en");
     await expectOnPhones("h2", QUESTION);
+    await desk.getByText("In languages that nobody reads now").waitFor();
+    await expectCount(desk.getByRole("button", { name: /Into Spanish/ }), 0);
     await ar.locator(".breakout-bottom textarea").fill(OFFLINE.ar);
     await button(ar, "نشر هذا التحدي").click();
     await fr.locator(".breakout-bottom textarea").fill(LABORATORY.fr);
@@ -175,7 +177,7 @@ describeInBrowser("a room that shares no language", () => {
     await desk.getByLabel("Into English").fill(AMENDED.en);
     await button(desk, /^Save and next/).click();
     await expectText(desk.locator(".notice"), "only the chair can correct it");
-    await button(desk, /^Save anyway/).click();
+    await button(desk, /^Save as the amendment/).click();
     await translateAtDesk(desk, AMENDED.en, "fr", AMENDED.fr);
     await expectOnPhones(".brackets", { en: "three", fr: "trois", ar: "ثلاثة" });
     await agreeAloud(chair, "“three”");

@@ -64,7 +64,9 @@ for (const { name, programs, command, capabilities } of BROWSERS) {
 
     it("pastes a list without its struck words, and undoes that", async () => {
       const untranslated = { agendaItemId: roundTable.itemId, title: "Boats", text: "Decides to act." };
-      await expectSuccess((await server.signIn("demo-delegate-ke")).mutate("proposeRecommendation", untranslated));
+      const kenya = await server.signIn("demo-delegate-ke");
+      await expectSuccess(kenya.mutate("proposeRecommendation", untranslated));
+      await expectSuccess(kenya.mutate("setReadingLanguage", { roundTableId: roundTable.id, locale: "FR" }));
       await browser.visit(`data:text/html,<p>The Meeting,</p><ol>${"<li>Decides <s>not</s> to act;".repeat(12)}</ol>`);
       await browser.click("p");
       for (const letter of "ac") await browser.pressControl(letter);

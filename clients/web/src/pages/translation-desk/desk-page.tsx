@@ -14,7 +14,7 @@ import { Strip } from "../../parts/strip.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Editor } from "./editor.js";
 import { Queue } from "./queue.js";
-import { type Desk, keyOf, nameOfTask } from "./tasks.js";
+import { type Desk, keyOf, nameOfTask, unreadTasks } from "./tasks.js";
 import { useDesk, useLanguages, useWork } from "./use-desk.js";
 
 /** The translation desk of a round table: its live queue, and one task at a time. */
@@ -62,7 +62,10 @@ function Workplace({
   readonly into: readonly Locale[] | null;
   readonly children: React.ReactNode;
 }) {
-  const work = useWork(id, desk);
+  // Who has chosen languages gets all their tasks.
+  const unread = into ? [] : unreadTasks(desk);
+  const work = useWork(id, desk, unread);
+  const empty = unread.length > 0 ? "queue.emptyForReaders" : "queue.empty";
   const { task, saved } = work;
   const note = (
     <p className="translating-saved" role="status">
@@ -87,7 +90,9 @@ function Workplace({
           <div className="translating-task">
             <h1 className="unseen">{t("queue.desk")}</h1>
             {!work.isChoosing && (
-              <Empty title={t(desk.isOver ? "queue.over" : desk.open.length > 0 ? "queue.allTaken" : "queue.empty")}>
+              <Empty
+                title={t(desk.isOver ? "queue.over" : desk.open.length > unread.length ? "queue.allTaken" : empty)}
+              >
                 {t(desk.isOver ? "queue.overWords" : "queue.emptyWords")}
               </Empty>
             )}
@@ -95,7 +100,7 @@ function Workplace({
           </div>
         )}
       </main>
-      <Queue desk={desk} into={into} current={task} onOpen={work.open}>
+      <Queue desk={desk} into={into} unread={unread} current={task} onOpen={work.open}>
         {children}
       </Queue>
     </div>

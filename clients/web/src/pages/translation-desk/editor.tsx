@@ -32,7 +32,7 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
     (live.wordingHash !== opened.wordingHash || (live.text !== null && live.text !== opened.text));
   const task = live && !isChanged && live.text === opened.text ? live : opened;
   const isGone = work.isGone || (!live && opened.text === null && desk.open.length < LISTED_TASKS);
-  const { draft, warning, isAsking, problem, isBusy, submit } = useSaving(task, work);
+  const { draft, warning, isAsking, label, problem, isBusy, submit } = useSaving(task, work);
   const paste = useFormattedPaste(draft.text, draft.write);
   const field = useRef<HTMLTextAreaElement>(null);
   const warnings = useRef<HTMLDivElement>(null);
@@ -103,7 +103,7 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
           className="button is-main"
           disabled={isBusy || isChanged || task.isBlocked || draft.text.trim() === ""}
         >
-          {t(isAsking ? "queue.saveAnyway" : "queue.save")} <kbd>{t("queue.keys")}</kbd>
+          {label} <kbd>{t("queue.keys")}</kbd>
         </button>
       </div>
     </form>
@@ -139,6 +139,7 @@ function useSaving(task: Task, work: Work) {
   const doubts = text === "" ? [] : doubtsAbout(task, text);
   const all = doubts.map((doubt) => wordsFor(doubt, task)).join(" ");
   const isAsking = all !== "" && asked === all;
+  const confirmation = doubts.every(({ kind }) => kind === "final") ? "queue.saveAsAmendment" : "queue.saveAnyway";
   const submit = (event: FormEvent | KeyboardEvent): void => {
     event.preventDefault();
     if (text === "" || task.isBlocked) return;
@@ -156,6 +157,7 @@ function useSaving(task: Task, work: Work) {
     draft,
     warning: isAsking ? all : doubts[0]?.kind === "figures" && wordsFor(doubts[0], task),
     isAsking,
+    label: t(isAsking ? confirmation : "queue.save"),
     problem: save.problem,
     isBusy: save.isBusy,
     submit,

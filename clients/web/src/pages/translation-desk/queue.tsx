@@ -15,13 +15,15 @@ interface QueueProps {
   readonly desk: Desk;
   /** Null for all languages. */
   readonly into: readonly Task["locale"][] | null;
+  /** Open tasks that are folded away, and do not count as waiting. */
+  readonly unread: readonly Task[];
   readonly current: Task | null;
   readonly onOpen: (task: Task) => void;
   /** The choice of the round table and the languages. */
   readonly children: ReactNode;
 }
 
-export function Queue({ desk, into, children, ...props }: QueueProps) {
+export function Queue({ desk, into, unread, children, ...props }: QueueProps) {
   const heading = useId();
   const chosen = desk.languages.filter(({ locale }) => into?.includes(locale) ?? true);
   const count = chosen.reduce((sum, { openCount }) => sum + openCount, 0);
@@ -30,17 +32,32 @@ export function Queue({ desk, into, children, ...props }: QueueProps) {
       <div className="translating-choices">{children}</div>
       <div className="translating-head">
         <h2 id={heading}>{t("queue.title")}</h2>
-        <span className="small quiet">{t("queue.waiting", { count })}</span>
+        <span className="small quiet">{t("queue.waiting", { count: count - unread.length })}</span>
       </div>
       {GROUPS.map((group) => (
         <Group
           key={group}
           title={t(`queue.group.${group}`)}
-          tasks={desk.open.filter(({ urgency }) => urgency === group)}
+          tasks={desk.open.filter((task) => task.urgency === group && !unread.includes(task))}
           {...props}
         />
       ))}
       {count > desk.open.length && <p className="small quiet">{t("queue.more")}</p>}
+      {unread.length > 0 && (
+        <details className="translating-unread">
+          <summary>
+            {t("queue.unread")} ({number(unread.length)})
+          </summary>
+          {desk.languages.map(({ locale }) => (
+            <Group
+              key={locale}
+              title={t("queue.into", { names: t(`language.${locale}`) })}
+              tasks={unread.filter((task) => task.locale === locale)}
+              {...props}
+            />
+          ))}
+        </details>
+      )}
       <Group title={t("queue.group.DONE")} tasks={desk.done} {...props} />
     </nav>
   );

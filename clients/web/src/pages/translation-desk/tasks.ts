@@ -15,6 +15,22 @@ export function findTask({ open, done }: Desk, task: Task): Task | undefined {
   return [...open, ...done].find((one) => keyOf(one) === keyOf(task));
 }
 
+/**
+ * Returns the open tasks for which nobody waits. The server counts only delegations as readers, so a language in which
+ * somebody writes, such as the chair, is taken as read too.
+ */
+export function unreadTasks({ languages, open, done }: Desk): Task[] {
+  const read = new Set(languages.flatMap(({ locale, readerCount }) => (readerCount > 0 ? locale : [])));
+  // Before the room has arrived, any language may be needed.
+  if (read.size === 0) return [];
+  for (const task of [...open, ...done]) read.add(task.originalLocale);
+  const unread = open.filter(
+    ({ locale, kind, requestCount }) => !read.has(locale) && kind !== "PROPOSAL" && requestCount === 0,
+  );
+  // If they fill the list, tasks with readers may stand behind them.
+  return unread.length < LISTED_TASKS ? unread : [];
+}
+
 /** Returns the most urgent task that nobody else works on. What the user has skipped comes again when nothing else is left. */
 export function nextTask({ open }: Desk, skipped: readonly string[]): Task | undefined {
   const free = open.filter(({ takenBy, isBlocked }) => takenBy === null && !isBlocked);

@@ -58,8 +58,8 @@ export interface Work {
   readonly finish: (saved: Task) => void;
 }
 
-/** Chooses the task to work on, and tells colleagues of it. */
-export function useWork(roundTableId: string, desk: Desk): Work {
+/** Chooses the task to work on, and tells colleagues of it. The `unread` tasks open only on request. */
+export function useWork(roundTableId: string, desk: Desk, unread: readonly Task[]): Work {
   const { drafts } = useApp().session;
   // After a reload, the user goes on with what was begun.
   const [task, open] = useState([...desk.open, ...desk.done].find((one) => drafts.get(draftOf(one))) ?? null);
@@ -70,7 +70,9 @@ export function useWork(roundTableId: string, desk: Desk): Work {
     saved !== null && keyOf(one) === keyOf(saved) && one.wordingHash === saved.wordingHash;
   const isSettled = hasWaited || !desk.open.some(isSaved);
   const next =
-    task === null && isSettled && nextTask({ ...desk, open: desk.open.filter((one) => !isSaved(one)) }, skipped);
+    task === null &&
+    isSettled &&
+    nextTask({ ...desk, open: desk.open.filter((one) => !isSaved(one) && !unread.includes(one)) }, skipped);
   if (next) open(next);
   useEffect(() => {
     const timer = setTimeout(() => setWaited(true), QUEUE_WAIT_MS);
