@@ -1,4 +1,4 @@
-// Covers: parts/file-drop parts/use-upload.ts features/pasting/ features/text-file/
+// Covers: features/limits/ parts/file-drop parts/use-upload.ts features/pasting/ features/text-file/
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
@@ -225,6 +225,9 @@ describeInBrowser("formatted text", () => {
     await press("أدرج عند المؤشر");
     await expectText(page.locator(".file-report .problem"), "ضع المؤشر");
     expect(await title().inputValue()).toBe("عنواني");
+    await press("استخدام هذا العنوان");
+    await expectCount(page.getByText("عنوان الملف هو"), 0);
+    expect(await page.locator("input:focus").inputValue()).not.toBe("عنواني");
   });
 
   it("adds a PDF to the text in a dialog of the chair", async () => {
@@ -297,7 +300,7 @@ describeInBrowser("formatted text", () => {
   it("offers a translator the paragraph of a file that has the number of the task", async () => {
     await propose(ORIGINAL.map((one) => one.replace("step", "act")));
     await visit("demo-secretariat", `/desk/${roundTable.id}`);
-    await page.locator(".translating-queue summary").last().click();
+    await page.locator(".translating-choices summary").last().click();
     for (const name of ["Arabic", "Spanish"]) await page.getByRole("checkbox", { name }).uncheck();
     await page.keyboard.press("Escape");
     await press(/Urges act 2;.*French/);
@@ -315,5 +318,13 @@ describeInBrowser("formatted text", () => {
     await press(/Urges act 5;.*French/);
     await press("Use these words");
     expect(await field().inputValue()).toMatch(/^Décide/);
+  });
+
+  it("says before anything is typed that no further draft can be saved", async () => {
+    const zambia = await environment.client("demo-delegate-zm");
+    for (let count = 0; count < 20; count++)
+      await expectSuccess(zambia.mutate("createPrivateDraft", { agendaItemId: itemId, title: "Boats", locale: "EN" }));
+    await openForm(PHONE);
+    await page.getByText("You have reached the limit of private drafts (20).").waitFor();
   });
 });

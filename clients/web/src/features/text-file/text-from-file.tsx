@@ -79,9 +79,29 @@ export function TextFromFile({ title, text, locale, isLocked, children }: TextFr
         onRead={(file) => (isEmpty && !isLocked ? fill(file) : store({ ...stored, waiting: file }))}
       />
       {waiting && <Question name={waiting.name} isLocked={isLocked} onAnswer={answer} />}
+      {report?.title && !isEmpty && <TitleOffer offered={report.title} title={title} isLocked={isLocked} />}
       {children}
       {report && !isEmpty && <FileReport report={report} actions={actions} />}
     </div>
+  );
+}
+
+/** Stands above a title that the form had before the file, such as that of the agenda item. */
+function TitleOffer({
+  offered,
+  title,
+  isLocked,
+}: Pick<TextFromFileProps, "title" | "isLocked"> & { readonly offered: string }) {
+  if (title.text.trim() === offered) return null;
+  const take = (): void => {
+    title.write(offered);
+    document.getElementsByName(title.name)[0]?.focus();
+  };
+  return (
+    <p className="notice">
+      {t("textFile.ownTitle", { title: offered })}{" "}
+      <SmallButton message="textFile.useTitle" isOff={isLocked} onPress={take} />
+    </p>
   );
 }
 
