@@ -131,6 +131,8 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await desk.field("Reason").fill("The assembly has not met.");
       await desk.confirm("Reopen");
       await expectCount(main.getByText("The conference has ended"), 0);
+      await desk.page.goBack();
+      await expectText(main, "Reason: The assembly has not met.");
     });
   }, 300_000);
 
@@ -284,6 +286,13 @@ describeInBrowser("the secretariat's page for the structure", () => {
         await desk.confirm("Add the delegation");
         await expectText(desk.row(name), /Americas · Assembly\s+0/);
       }
+    });
+
+    await step("a region that arrives while the dialog is open can get a round table", async () => {
+      await desk.press("Add a round table");
+      await change(await conference.as("secretariat"), "createRegion", { conferenceId: conference.id, name: "Arctic" });
+      await expectCount(desk.dialog.getByRole("option", { name: /Arctic/ }), 1);
+      await desk.press("Cancel");
     });
 
     await step("a sitting is reopened at its round table", async () => {

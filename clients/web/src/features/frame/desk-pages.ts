@@ -3,6 +3,7 @@ import type { Key } from "../../messages/messages.js";
 /** What decides which pages of the secretariat somebody has. Credentials officers and administrators have some of them. */
 export interface DeskAccess {
   readonly isSecretariat: boolean;
+  readonly hasSeveralRoundTables: boolean;
   readonly isDemo: boolean;
   readonly allowsWebhooks: boolean;
 }
@@ -57,7 +58,7 @@ const GROUPS: readonly DeskGroup[] = [
     pages: [
       { path: "texts", label: "desk.texts", needs: ["isSecretariat"] },
       { path: "translation", label: "desk.translation", needs: ["isSecretariat"] },
-      { path: "priorities", label: "desk.priorities", needs: ["isSecretariat"] },
+      { path: "priorities", label: "desk.priorities", needs: ["isSecretariat", "hasSeveralRoundTables"] },
       { path: "texts/conclusions", label: "lobby.conclusions", aliases: ["conclusions"], needs: ["isSecretariat"] },
       { path: "follow-up", label: "desk.followUp", needs: ["isSecretariat"] },
       { path: "files", label: "desk.files", aliases: ["record"] },

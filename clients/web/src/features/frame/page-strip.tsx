@@ -69,10 +69,10 @@ function PersonMenu({ name, guide }: { readonly name: string; readonly guide: Gu
 function navigationIn({ viewer, conference }: FrameConferenceQuery, address: string): DeskNavigationProps | null {
   const { isSecretariat = false, isCredentialsOfficer } = conference?.myParticipation ?? {};
   if (!conference || !(isSecretariat || isCredentialsOfficer || viewer.isAdmin)) return null;
-  const { id, isDemo, allowsWebhooks } = conference;
+  const { id, isDemo, allowsWebhooks, roundTables } = conference;
   return {
     conferenceId: id,
-    groups: deskGroups({ isSecretariat, isDemo, allowsWebhooks }),
+    groups: deskGroups({ isSecretariat, isDemo, allowsWebhooks, hasSeveralRoundTables: roundTables.length > 1 }),
     current: findDeskPage(address),
   };
 }

@@ -11,6 +11,7 @@ import { OpenConference } from "../parts/open-conference.js";
 import type { Conference } from "../parts/types.js";
 import { DialogButton } from "./dialog-button.js";
 import { shortNameOf, titleOf, useStructure } from "./structure.js";
+import { ReopeningNote } from "../../../features/structure/reopening-note.js";
 import { ReopenButton } from "../../../features/structure/reopen-button.js";
 
 /** The state of the conference. The secretariat can open it, close it and reopen it. */
@@ -31,6 +32,7 @@ export function ConferenceState({ conference }: { readonly conference: Conferenc
           <DialogButton dialog={(close) => <CloseDialog onClose={close} />}>{t("desk.closeConference")} …</DialogButton>
         )}
         {isSecretariat && state === "CLOSED" && <ReopenButton kind="conference" id={id} name={titleOf(full)} />}
+        <ReopeningNote id={id} state={state} />
       </div>
     </section>
   );

@@ -13,6 +13,7 @@ import { RegionDialog, RemoveRegionDialog } from "./region-dialogs.js";
 import { NewRoundTableDialog, RemoveRoundTableDialog, RenameRoundTableDialog } from "./round-table-dialogs.js";
 import { RoundTableSeatsDialog } from "./seat-dialogs.js";
 import { nameOfRegion, type Region, type RoundTable, titleOf, useStructure } from "./structure.js";
+import { ReopeningNote } from "../../../features/structure/reopening-note.js";
 import { ReopenButton } from "../../../features/structure/reopen-button.js";
 
 interface PlaceDialogProps extends Closable {
@@ -29,6 +30,7 @@ export function PlaceDialog({ roundTableId, regionId, onClose }: PlaceDialogProp
   return (
     <ViewDialog title={title} onClose={onClose}>
       {roundTable && <Facts roundTable={roundTable} />}
+      {roundTable && <ReopeningNote id={roundTable.id} state={roundTable.state} />}
       {roundTable && <RoundTableSteps roundTable={roundTable} />}
       {roundTable && <Agenda roundTable={roundTable} />}
       {region && <RegionSteps region={region} hasRoundTable={roundTable !== undefined} />}
@@ -41,10 +43,11 @@ interface OfRoundTable {
 }
 
 function Facts({ roundTable: { id, kind, state, startsAt, quorum } }: OfRoundTable) {
-  const { seats } = useStructure();
+  const { conference, seats } = useStructure();
   const times = useTimes();
   const size = t("place.size", { count: seats.get(id)?.size ?? 0, quorum: quorum.requiredCount });
-  const facts = [enumLabel("tableKind", kind), size, startsAt && times.moment(startsAt)];
+  const isAlone = conference.roundTables.length === 1 && conference.regions.length === 0;
+  const facts = [!isAlone && enumLabel("tableKind", kind), size, startsAt && times.moment(startsAt)];
   return (
     <p>
       <span className="state-mark" data-state={state}>

@@ -29,7 +29,7 @@ import { changedTranslations, type Titles, toInput, TranslationFields, translati
 export function NewRoundTableDialog({ region, onClose }: Closable & { readonly region?: Region }) {
   const { conference, delegations, onChanged } = useStructure();
   const mutate = useSend();
-  const [options] = useState(() => kindOptions(conference));
+  const options = useKindOptions(conference);
   const [choice, setChoice] = useState(region?.id ?? options[0]![0]);
   const [titles, setTitles] = useState<Titles>({ title: region ? nameOfRegion(region) : "", translations: {} });
   const [ticked, setTicked] = useState<ReadonlySet<string> | null>(null);
@@ -75,6 +75,13 @@ export function NewRoundTableDialog({ region, onClose }: Closable & { readonly r
 }
 
 type Place = Pick<RoundTable, "kind" | "region">;
+
+/** New regions join the list. No option leaves it, because a retry after a lost answer must send the same choice. */
+function useKindOptions(conference: SetUpConference): Option[] {
+  const [labels] = useState(() => new Map<string, string>());
+  for (const [value, label] of kindOptions(conference)) labels.set(value, label);
+  return [...labels];
+}
 
 /** The kinds that the conference can still get. The value of a regional round table is the id of its region. */
 function kindOptions({ roundTables, regions }: SetUpConference): Option[] {
