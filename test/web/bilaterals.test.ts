@@ -17,12 +17,15 @@ describeInBrowser("bilateral meetings", () => {
   beforeAll(async () => {
     environment = await openEnvironment();
     programme = await DemoProgramme.open(environment);
-    const times = { startsAt: programme.at(40), endsAt: programme.at(41) };
-    await programme.change({ title: "Bilateral meetings", room: "Gallery", ...times, bilateralTables: 8 });
   });
   afterAll(() => environment?.close());
 
   it("are agreed by two heads of delegation and arranged by the secretariat, who does not learn who meets", async () => {
+    const { page: secretariat } = await environment.visit("demo-secretariat", programme.path);
+    await secretariat.locator("#arrangement").waitFor();
+    const times = { startsAt: programme.at(40), endsAt: programme.at(41) };
+    await programme.change({ title: "Bilateral meetings", room: "Gallery", ...times, bilateralTables: 8 });
+
     const { page: zambia } = await environment.visit("demo-delegate-zm", programme.path, { width: 360, height: 640 });
     await zambia.getByLabel("Find a delegation").fill("zambia");
     await zambia.getByText("No other delegation has this name.").waitFor();
@@ -37,7 +40,6 @@ describeInBrowser("bilateral meetings", () => {
     await kenya.getByRole("button", { name: /^قبول/ }).click();
     await kenya.getByText("تم الاتفاق.", { exact: false }).waitFor();
 
-    const { page: secretariat } = await environment.visit("demo-secretariat", programme.path);
     await secretariat.getByRole("button", { name: "Arrange the meetings" }).click();
     await secretariat.getByText("There are fewer than 10", { exact: false }).waitFor();
     await secretariat.getByText("More are not possible.").waitFor();

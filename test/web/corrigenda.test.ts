@@ -138,4 +138,25 @@ describeInBrowser("corrigenda", () => {
     await expectCount(button(desk, "Annul the vote"), 0);
     expect(await wordsOf(secretariat, room.textId, "EN")).toEqual(ENGLISH);
   });
+
+  it("reach an open record, and warn before anything is typed if nobody could confirm them", async () => {
+    await adopt();
+    const record = await visit("demo-delegate-ke", `/conference/${conferenceId}/record/${room.table.demo.id}`);
+    await record.getByRole("button", { name: "Print" }).waitFor();
+    await issueCorrigendum(secretariat, room.table.demo.chair, room.textId, { title: "Prompt replies" });
+    await record.getByText("Prompt replies").first().waitFor();
+
+    const desk = await visit("demo-secretariat", `/conference/${conferenceId}/texts/${room.textId}/fr`);
+    expect(await readNode(secretariat, room.textId, "Recommendation", "lacksSecondPerson")).toMatchObject({
+      lacksSecondPerson: false,
+    });
+    const chairs = "SELECT id FROM appointment WHERE round_table_id = $1 AND role IN ('FACILITATOR', 'VICE_CHAIR')";
+    for (const { id: appointmentId } of await environment.server.sql(chairs, [room.table.demo.id]))
+      await expectSuccess(secretariat.mutate("endAppointment", { appointmentId }));
+    await desk.locator(".corrigendum-offer button").click();
+    await expectText(desk.getByRole("dialog"), "Nobody could confirm yours yet.");
+    await expectUsable(desk, "the form without a second person");
+    await desk.getByRole("link", { name: "Add a second person …" }).click();
+    await desk.waitForURL(/add-staff/);
+  });
 });

@@ -73,7 +73,7 @@ export async function playTranslations(sitting: Sitting): Promise<void> {
     await chair.locator(".bell").click();
     await chair.getByRole("link", { name: "A corrigendum waits for your confirmation" }).click();
     await button(chair, "Issue the corrigendum").click();
-    await chair.getByRole("group", { name: "Corr.1" }).waitFor();
+    for (const page of [chair, conclusions]) await page.getByRole("group", { name: "Corr.1" }).waitFor();
   });
   await step("delegates read the corrected words, and the hash is the same", async () => {
     const page = await visitConclusions("demo-delegate-sn");

@@ -1,4 +1,5 @@
 import "./bilaterals.css";
+import { useEffect } from "react";
 import { ArrangementDocument, ArrangeMeetingsDocument } from "../../api/generated/bilaterals.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
@@ -6,14 +7,21 @@ import { useTimes } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
 import { useQuery } from "../../parts/use-query.js";
 
+interface ArrangementProps {
+  readonly conferenceId: string;
+  /** The times and tables are loaded again when it changes. */
+  readonly programmeVersion: number | null;
+}
+
 /** Arranges the bilateral meetings. The secretariat sees about how many tables are in use, and never by whom. */
-export function Arrangement({ conferenceId: id }: { readonly conferenceId: string }) {
+export function Arrangement({ conferenceId: id, programmeVersion }: ArrangementProps) {
   const times = useTimes();
   const [{ data }, reload] = useQuery({
     query: ArrangementDocument,
     variables: { id },
     requestPolicy: "cache-and-network",
   });
+  useEffect(() => reload({ requestPolicy: "network-only" }), [programmeVersion, reload]);
   const action = useAction(ArrangeMeetingsDocument);
   const conference = data?.conference;
   if (!conference) return null;

@@ -1,10 +1,10 @@
-import { Link } from "wouter";
 import { CorrigendumConfirmDocument, CorrigendumWithdrawDocument } from "../../api/generated/corrigendum-desk.js";
 import type { CorrigendumDeskFieldsFragment, Locale } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
+import { AddPersonLink } from "./add-person-link.js";
 import { Corrigendum } from "./corrigenda.js";
 import { CorrigendumDialog } from "./corrigendum-dialog.js";
 
@@ -32,7 +32,14 @@ export function CorrigendumDesk({ text, language = locale(), title, ...props }: 
             type="button"
             className="button is-small"
             onClick={() =>
-              openDialog((close) => <CorrigendumDialog textId={text.id} language={language} onClose={close} />)
+              openDialog((close) => (
+                <CorrigendumDialog
+                  textId={text.id}
+                  conferenceId={props.conferenceId}
+                  language={language}
+                  onClose={close}
+                />
+              ))
             }
           >
             {t("corrigenda.propose")}
@@ -69,11 +76,7 @@ function Proposal({ proposal, mayAct, conferenceId, onAnswer }: ProposalProps) {
           <button type="button" className="button is-small" disabled={withdraw.isBusy} onClick={run(withdraw)}>
             {t(isOwn ? "corrigenda.withdraw" : "corrigenda.decline")}
           </button>
-          {lacksSecondPerson && (
-            <Link className="button is-small is-plain" href={`/conference/${conferenceId}/set-up/add-staff`}>
-              {t("corrigenda.addPerson")}
-            </Link>
-          )}
+          {lacksSecondPerson && <AddPersonLink conferenceId={conferenceId} />}
         </p>
       )}
       <Problem message={confirm.problem ?? withdraw.problem} />

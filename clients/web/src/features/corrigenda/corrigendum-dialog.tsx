@@ -13,6 +13,7 @@ import { useDraft } from "../../parts/use-draft.js";
 import { useQuery } from "../../parts/use-query.js";
 import { writtenIn } from "../../parts/written-in.js";
 import { aroundChanges } from "../../parts/text/around-changes.js";
+import { AddPersonLink } from "./add-person-link.js";
 import { nameOfPlace } from "./corrigenda.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
@@ -27,11 +28,12 @@ interface Place {
 
 interface CorrigendumDialogProps extends Closable {
   readonly textId: string;
+  readonly conferenceId: string;
   readonly language: Locale;
 }
 
 /** Proposes a corrigendum: the user changes the words of one language in place, and gives a reason. */
-export function CorrigendumDialog({ textId, language, onClose }: CorrigendumDialogProps) {
+export function CorrigendumDialog({ textId, conferenceId, language, onClose }: CorrigendumDialogProps) {
   const [{ data, error }, execute] = useQuery({
     query: CorrigendumWordsDocument,
     variables: { id: textId },
@@ -74,7 +76,13 @@ export function CorrigendumDialog({ textId, language, onClose }: CorrigendumDial
       onSend={send}
       onClose={onClose}
     >
-      <p>{t("corrigenda.words")}</p>
+      {data?.recommendation?.lacksSecondPerson ? (
+        <p className="notice is-warning" role="alert">
+          {t("corrigenda.needsSecond")} <AddPersonLink conferenceId={conferenceId} onFollow={onClose} />
+        </p>
+      ) : (
+        <p>{t("corrigenda.words")}</p>
+      )}
       <label>
         {t("corrigenda.reason")}
         <LimitedTextarea

@@ -43,7 +43,10 @@ export function ConclusionCard({ conferenceId, conclusion, forms, reload }: Conc
           {t("followUp.details")}
           <span className="unseen"> {title}</span>
         </summary>
-        {isOpen && <ConclusionDetails conferenceId={conferenceId} conclusion={conclusion} />}
+        {/* With the key, a new corrigendum loads the words again. */}
+        {isOpen && (
+          <ConclusionDetails key={conclusion.corrigenda.length} conferenceId={conferenceId} conclusion={conclusion} />
+        )}
       </details>
     </article>
   );

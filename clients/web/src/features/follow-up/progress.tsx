@@ -10,14 +10,15 @@ interface ProgressProps {
 export function Progress({ editions, isSecretariat }: ProgressProps) {
   const regions = new Map(editions.flatMap(({ progress }) => progress).map(({ region }) => [region?.id, region?.name]));
   if (regions.size === 0) return null;
+  const hasRegions = [...regions.keys()].some(Boolean);
   return (
     <section className="panel follow-up" aria-labelledby="progress">
-      <h2 id="progress">{t("followUp.progress")}</h2>
+      <h2 id="progress">{t(hasRegions ? "followUp.progress" : "followUp.progressOfAll")}</h2>
       {!isSecretariat && <p className="quiet">{t("followUp.onlyVisible")}</p>}
       <div className="follow-up-regions">
         {[...regions].map(([id, name]) => (
           <section key={id ?? ""}>
-            <h3>{name ?? t("followUp.noRegion")}</h3>
+            {hasRegions && <h3>{name ?? t("followUp.noRegion")}</h3>}
             <dl>
               {editions.map((edition) => (
                 <EditionProgress

@@ -8,6 +8,7 @@ import { TimesProvider, useTimes } from "../../parts/app-context.js";
 import { Languages } from "../../parts/languages.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { Paragraphs } from "../../parts/text/paragraphs.js";
+import { useCorrigendumChanges } from "../../features/corrigenda/use-corrigendum-changes.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "../../features/files/downloads.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
@@ -25,6 +26,8 @@ export function Conclusions({ id }: { readonly id: string }) {
     variables: { id, locale: locale() },
     requestPolicy: "network-only",
   });
+  const reload = (): void => execute({ requestPolicy: "network-only" });
+  useCorrigendumChanges(data?.conference, fetching, reload);
   const document = data?.conference?.conclusionsDocument;
   if (!document)
     return (
@@ -40,11 +43,7 @@ export function Conclusions({ id }: { readonly id: string }) {
       <div>
         <PageStrip />
         <Dialogs>
-          <Sheet
-            conference={data.conference!}
-            document={document}
-            reload={() => execute({ requestPolicy: "network-only" })}
-          />
+          <Sheet conference={data.conference!} document={document} reload={reload} />
         </Dialogs>
       </div>
     </TimesProvider>

@@ -6,6 +6,7 @@ import { locale, t } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
+import { useCorrigendumChanges } from "../../features/corrigenda/use-corrigendum-changes.js";
 import { useQuery } from "../../parts/use-query.js";
 import { AdoptedText } from "./adopted-text.js";
 import { Downloads } from "../../features/files/downloads.js";
@@ -21,6 +22,8 @@ export function RecordPage({ id }: { readonly id: string }) {
     requestPolicy: "cache-and-network",
   });
   const roundTable = data?.roundTable;
+  const reload = (): void => execute({ requestPolicy: "network-only" });
+  useCorrigendumChanges(roundTable?.conference, fetching, reload);
   if (!roundTable) return <MissingPage isLoading={fetching} error={error} reason="refusal.NOT_FOUND" />;
   return (
     <TimesProvider conference={roundTable.conference}>
@@ -40,7 +43,7 @@ export function RecordPage({ id }: { readonly id: string }) {
           </h1>
           <Downloads kind="SUMMARY_RECORD" files={roundTable.files} />
           {roundTable.state !== "CLOSED" && <p className="quiet">{t("record.provisional")}</p>}
-          <Sections roundTable={roundTable} reload={() => execute({ requestPolicy: "network-only" })} />
+          <Sections roundTable={roundTable} reload={reload} />
         </main>
       </div>
     </TimesProvider>

@@ -4,6 +4,7 @@ import { locale } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
+import { useCorrigendumChanges } from "../../features/corrigenda/use-corrigendum-changes.js";
 import { useQuery } from "../../parts/use-query.js";
 import { FollowUp } from "../../features/follow-up/follow-up.js";
 
@@ -16,6 +17,8 @@ export function FollowUpPage({ id }: { readonly id: string }) {
     variables: { id, locale: locale() },
     requestPolicy: "cache-and-network",
   });
+  const reload = (): void => execute({ requestPolicy: "network-only" });
+  useCorrigendumChanges(data?.conference, fetching, reload);
   const conference = data?.conference;
   if (!conference) return <MissingPage isLoading={fetching} error={error} reason="refusal.NOT_FOUND" />;
   if (conference.myParticipation?.isSecretariat) return <Secretariat id={id} page="follow-up" />;
@@ -24,7 +27,7 @@ export function FollowUpPage({ id }: { readonly id: string }) {
       <div>
         <PageStrip />
         <main className="page">
-          <FollowUp conference={conference} reload={() => execute({ requestPolicy: "network-only" })} />
+          <FollowUp conference={conference} reload={reload} />
         </main>
       </div>
     </TimesProvider>

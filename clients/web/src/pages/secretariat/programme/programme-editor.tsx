@@ -88,7 +88,7 @@ function Editor({ plan, reload }: { readonly plan: Plan; readonly reload: () => 
         </Programme>
       </fieldset>
       <ErrorBoundary>
-        <Arrangement conferenceId={plan.id} />
+        <Arrangement conferenceId={plan.id} programmeVersion={plan.programmeVersion} />
       </ErrorBoundary>
       <SaveBar
         plan={plan}
