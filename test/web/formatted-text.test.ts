@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { recommendationOf } from "../support/texts.js";
+import { expectSuccess } from "../support/presentation.js";
 import { dropOn, pasteFromPage, pasteFromProgram } from "./clipboard.js";
 import { DemoRoundTable } from "./demo-round-table.js";
 import {
