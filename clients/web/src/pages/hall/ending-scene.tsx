@@ -72,13 +72,14 @@ interface ColumnProps {
   readonly children: ReactNode;
 }
 
+/** The heading turns with the first page, because later ones can list what was not adopted. */
 function Column({ heading, content, children }: ColumnProps) {
   const { box, page, pages } = usePagination(JSON.stringify(content), SIZES);
   return (
     <section>
-      <h2>{heading}</h2>
       <div className="hall-paged">
         <div ref={box} className="hall-text-columns">
+          <h2>{heading}</h2>
           {children}
         </div>
       </div>
