@@ -49,6 +49,21 @@ describe("the own delegation in a ballot", () => {
     resumed.stop();
   });
 
+  it("tells only the delegation whether its head cast the vote", async () => {
+    ballotId = await openBallot(roundTable);
+    const isByHead = async (client: Client): Promise<boolean | null> =>
+      (await client.send(`{ ballot(id: "${ballotId}") { isMyVoteByHead } }`)).data.ballot.isMyVoteByHead;
+    const { alternate } = viewers.as;
+    expect(await isByHead(alternate)).toBeNull();
+    await alternate.mutate("checkIn", { roundTableId: roundTable.id });
+    const cast = await alternate.mutate("castVote", { ballotId, choice: "FOR" }, "ballot { isMyVoteByHead }");
+    expect(cast.ballot.isMyVoteByHead).toBe(false);
+    await vote("zm", "AGAINST", "changeVote");
+    const readers = [alternate, roundTable.chair, roundTable.heads.get("head-ke")!];
+    expect(await Promise.all(readers.map(isByHead))).toEqual([true, null, null]);
+    await alternate.mutate("checkOut", { roundTableId: roundTable.id });
+  });
+
   it("has no event for a secret vote, and one for an objection", async () => {
     const watch = await follow(viewers.as.alternate);
     ballotId = await openBallot(roundTable, { mode: "SECRET" });

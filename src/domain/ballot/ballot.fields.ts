@@ -10,7 +10,8 @@ import { amendmentById } from "../recommendation/amendments/amendment.loaders.js
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { QuorumMeasure } from "../conference/rule-set.enums.js";
-import { delegationById } from "../conference/delegations/delegation.loaders.js";
+import { DelegateFunction } from "../conference/delegations/delegate.enums.js";
+import { delegateById, delegationById } from "../conference/delegations/delegation.loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById } from "../recommendation/recommendation.loaders.js";
 import { admissionOf, attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
@@ -194,6 +195,17 @@ export class BallotResolver {
   })
   async myVote(@Root() ballot: Ballot, @Ctx() context: Context): Promise<Vote | null> {
     return voteJustCast(ballot) ?? ownVote(context, ballot);
+  }
+
+  @guard(ofOwnDelegation)
+  @FieldResolver(() => Boolean, {
+    nullable: true,
+    description:
+      "Whether the present head of the delegation cast `myVote`, so that nobody else can change it; null if `myVote` is null.",
+  })
+  async isMyVoteByHead(@Root() ballot: Ballot, @Ctx() context: Context): Promise<boolean | null> {
+    const vote = await this.myVote(ballot, context);
+    return vote && (await context.load(delegateById, vote.delegateId))?.function === DelegateFunction.HEAD;
   }
 }
 

@@ -1,7 +1,8 @@
-import { Arg, Ctx, FieldResolver, Resolver, Root } from "type-graphql";
+import { Arg, Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
+import { rejectArgument } from "../../platform/graphql/input.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
 import { Paragraph, VersionLanguage } from "../recommendation/paragraph.types.js";
@@ -86,11 +87,19 @@ export class CorrectedVersionResolver {
   async correctedParagraphs(
     @Root() { id, recommendationId, originalLocale }: RecommendationVersion,
     @Arg("locale", () => Locale, LANGUAGE) wanted: Locale | null,
+    @Arg("paragraphLimit", () => Int, {
+      nullable: true,
+      description: "Returns only so many paragraphs from the beginning; all if omitted.",
+    })
+    paragraphLimit: number | null,
     @Ctx() context: Context,
   ): Promise<Paragraph[]> {
+    const limit = paragraphLimit ?? Infinity;
+    if (limit < 1) rejectArgument("paragraphLimit", "this must be at least 1.");
     const locale = wanted ?? originalLocale;
     const text = (await context.load(recommendationById, recommendationId))!;
-    return (await loadCorrectedParagraphs(context, id, await loadCorrigenda(context, text))).map((one) => ({
+    const paragraphs = await loadCorrectedParagraphs(context, id, await loadCorrigenda(context, text));
+    return paragraphs.slice(0, limit).map((one) => ({
       ...one,
       locale,
       text: one.texts.find((words) => words.locale === locale)?.text ?? null,

@@ -13,7 +13,7 @@ const fieldsOf = (type: string, names: string): string[] => names.split(" ").map
 export const REFUSED_FIELDS: readonly { readonly advice: string; readonly fields: readonly string[] }[] = [
   {
     advice: "depends on the viewer. Use the query `ballot`, and `myBallotEvents` for later changes.",
-    fields: fieldsOf("Ballot", "myVote isEligible"),
+    fields: fieldsOf("Ballot", "myVote isMyVoteByHead isEligible"),
   },
   {
     advice: "depends on the viewer. Load it with the query `roundTable`.",
