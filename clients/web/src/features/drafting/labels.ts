@@ -10,15 +10,19 @@ const FITS_BUTTON = 24;
 const FITS_ROW = 80;
 
 /** Returns what follows the word "paragraph": its number, its place in the preamble, or its first words. */
-export function numberIn({ own, index }: Passage, say: (key: Key, values: Values) => string = t): string {
+export function numberIn(
+  { own, index }: Pick<Passage, "own" | "index">,
+  say: (key: Key, values: Values) => string = t,
+): string {
   if (own.paragraph?.number) return own.paragraph.number;
   if (own.paragraph?.kind === "PREAMBULAR") return say("drafting.ofPreamble", { number: index + 1 });
   return say("drafting.quoted", { words: shortened(wordingOf(own), FITS_BUTTON) });
 }
 
 /** Returns the name of a change in a sentence: its words if they are short, or else who proposed it. */
-export function nameOfChange({ amendment, edits, goesFurther }: Change): string {
-  const words = edits.length === 1 && !goesFurther && edits[0]!.kind === "words" ? edits[0]!.after.trim() : "";
+export function nameOfChange({ amendment, edits, elsewhere }: Change): string {
+  const words =
+    edits.length === 1 && elsewhere.length === 0 && edits[0]!.kind === "words" ? edits[0]!.after.trim() : "";
   return words !== "" && words.length <= FITS_BUTTON
     ? t("drafting.quoted", { words })
     : t(amendment.proposedBy.isChair ? "drafting.chairsChange" : "drafting.changeOf", {
@@ -27,14 +31,18 @@ export function nameOfChange({ amendment, edits, goesFurther }: Change): string 
 }
 
 /** Returns the two lines that head the positions on a change. */
-export function headingOf({ amendment, edits, goesFurther }: Change): { words: string; note: string } {
+export function headingOf({ amendment, edits, elsewhere }: Change): { words: string; note: string } {
   const described = edits.map(describe);
   const joined = (part: 0 | 1, separator: string): string =>
     [...new Set(described.map((one) => one[part]))].filter(Boolean).join(separator);
   const notes = [
     shortened(joined(1, " · "), FITS_ROW),
     amendment.parent && t("drafting.edit.subAmendment"),
-    goesFurther && t("drafting.edit.further"),
+    elsewhere.length > 0 &&
+      t("drafting.edit.elsewhere", {
+        count: elsewhere.length,
+        numbers: list(elsewhere.map((place) => numberIn(place))),
+      }),
     amendment.isReworded && t("drafting.edit.reworded"),
   ];
   return {

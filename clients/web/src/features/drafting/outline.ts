@@ -30,8 +30,8 @@ export interface Change {
   /** Its place in the voting order. */
   readonly rank: number;
   readonly edits: readonly Edit[];
-  /** Whether it also changes other passages. */
-  readonly goesFurther: boolean;
+  /** The other passages that it changes. */
+  readonly elsewhere: readonly Pick<Passage, "own" | "index">[];
 }
 
 export interface Edit {
@@ -53,9 +53,12 @@ export function outlineOf({ text, amendments: open, agreedIds, focusId }: Drafti
   const linesOf = groupBy([...(hasProposals(title) ? [title] : []), ...paragraphs], (line) => line.anchorId);
   const current = paragraphs.filter(({ kind }) => kind === "CURRENT");
   const found = current.map(({ anchorId }) => withSubAmendments(linesOf.get(anchorId)!.flatMap(editsOf), amendments));
-  const editsById = groupBy(found.flat(), ([id]) => id);
+  const places = current.flatMap((own, index) =>
+    [...new Set(found[index]!.map(([id]) => id))].map((id) => ({ id, own, index })),
+  );
+  const placesOf = groupBy(places, ({ id }) => id);
   // An amendment without brackets must be decided, too.
-  const unplaced = open.filter(({ id }) => !editsById.has(id));
+  const unplaced = open.filter(({ id }) => !placesOf.has(id));
   const sameAs = groupBy(open, (one) => one.sameAs?.id ?? one.id);
   const ranks = new Map(open.map(({ id }, rank) => [id, rank]));
   const agreed = new Set(agreedIds);
@@ -67,13 +70,12 @@ export function outlineOf({ text, amendments: open, agreedIds, focusId }: Drafti
       .sort()
       .map((id): Change => {
         const edits = here.get(id)?.map(([, edit]) => edit) ?? [];
-        const goesFurther = edits.length < (editsById.get(id)?.length ?? 0);
         return {
           amendment: amendments.get(id)!,
           amendments: sameAs.get(id)!,
           rank: ranks.get(id)!,
           edits,
-          goesFurther,
+          elsewhere: placesOf.get(id)?.filter((place) => place.index !== index) ?? [],
         };
       });
     const id = own.anchorId;

@@ -9,19 +9,30 @@ interface Amendment {
   readonly changes: readonly ChangeFieldsFragment[];
 }
 
-/** More changes are only counted. */
-const MAX_NAMED = 4;
+/** More changes of paragraphs without a number are only counted. */
+const MAX_UNNUMBERED = 4;
 
-/** Says what an amendment does, such as "changes paragraph 1". */
+/** Says what an amendment does, such as "changes paragraphs 1 and 3 and deletes paragraph 4". */
 export function changeOf({ parent, changes }: Amendment): string {
   if (parent) return t("change.ofAmendment", { symbol: numberOf(parent) });
-  return changes.length > MAX_NAMED ? t("change.many", { count: changes.length }) : list(changes.map(wordsFor));
+  const numbered = changes.filter(placeOf);
+  const unnumbered = changes
+    .filter((change) => !placeOf(change))
+    .map((change) => t(change.isOfTitle ? "change.title" : `change.${kindOf(change)}`));
+  return list([
+    ...(unnumbered.length > MAX_UNNUMBERED ? [t("change.many", { count: unnumbered.length })] : unnumbered),
+    ...[...new Set(numbered.map(kindOf))].map((kind) => {
+      const numbers = [...new Set(numbered.filter((change) => kindOf(change) === kind).map(placeOf))];
+      return numbers.length > 1
+        ? t(`change.${kind}.atSeveral`, { numbers: list(numbers) })
+        : t(`change.${kind}.at`, { number: numbers[0]! });
+    }),
+  ]);
 }
 
-function wordsFor({ kind, isOfTitle, levels, paragraph, afterParagraph }: ChangeFieldsFragment): string {
-  if (isOfTitle) return t("change.title");
-  const what = kind === "REPLACE" && levels.length > 0 ? "SPLIT" : kind;
-  // Paragraphs of the preamble have no numbers.
-  const number = (kind === "ADD" ? afterParagraph : paragraph)?.number;
-  return number ? t(`change.${what}.at`, { number }) : t(`change.${what}`);
-}
+const kindOf = ({ kind, levels }: ChangeFieldsFragment): ChangeFieldsFragment["kind"] | "SPLIT" =>
+  kind === "REPLACE" && levels.length > 0 ? "SPLIT" : kind;
+
+/** Empty for the title and the preamble, which have no numbers. */
+const placeOf = ({ kind, paragraph, afterParagraph }: ChangeFieldsFragment): string =>
+  (kind === "ADD" ? afterParagraph : paragraph)?.number ?? "";
