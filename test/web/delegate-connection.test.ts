@@ -87,6 +87,9 @@ describeInBrowser("the delegate page: voting when the connection fails", () => {
     await expectText(page.locator("[data-press=lost]"), /^Not recorded\. At \d\d:\d\d:\d\d the server/);
     expect(await voteOf(roundTable, id)).toBeNull();
     await expectValue(() => page.locator(".choice[data-mark=AGAINST] input").isChecked(), true);
+    await roundTable.castVote("zm", id, "AGAINST");
+    await waitForRecordedVote(page, "AGAINST");
+    await expectCount(page.locator("[data-press]"), 0);
   });
 
   it("finds a recorded vote when only the response was lost, and counts it once", async () => {

@@ -53,6 +53,10 @@ export function useAction<Data, Variables extends AnyVariables>(
         await loadRefusals();
         outcome = outcomeOf<Data>(data, errorCode, times);
       }
+      // A form keeps its own key for as long as its input stays the same.
+      const hasOwnKey = Boolean((variables?.["input"] as { idempotencyKey?: string } | undefined)?.idempotencyKey);
+      if (outcome.kind === "unanswered" && !errorCode && hasOwnKey)
+        outcome = { ...outcome, message: t("page.sendAgain") };
       if (outcome.kind !== "unanswered") key.current = null;
       if (outcome.kind !== "done") setProblem(outcome.message);
       return outcome;

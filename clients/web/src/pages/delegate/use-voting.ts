@@ -17,8 +17,10 @@ export function useVoting(target: VoteTarget): Voting {
   const sender = voteSenderOf(session);
   const state = useSyncExternalStore(sender.subscribe, () => sender.formOf(target.ballotId));
   // When the delegation is called again, the result of the last call no longer matters.
-  const isObsolete = state.calls < target.calls && !isSubmitting(state);
-  const form = isObsolete ? { ...state, submission: null } : state;
+  const isOfEarlierCall = state.calls < target.calls && !isSubmitting(state);
+  // A vote that did not arrive can be recorded later: said aloud, or sent by a colleague.
+  const isMadeUpFor = target.isChange && !state.isChanging && asksToSendAgain(state);
+  const form = isOfEarlierCall || isMadeUpFor ? { ...state, submission: null } : state;
   const isReachable = navigator.onLine && phase !== "behind" && ended === null;
   return {
     form,
@@ -28,3 +30,8 @@ export function useVoting(target: VoteTarget): Voting {
     retry: () => void sender.retry(target.ballotId),
   };
 }
+
+const asksToSendAgain = ({ submission }: VotingFormState): boolean =>
+  submission?.kind === "refused"
+    ? submission.rejection.code === "NOT_PRESENT"
+    : submission?.kind === "notSent" || submission?.kind === "lost";
