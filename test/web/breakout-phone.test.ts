@@ -46,6 +46,7 @@ describeInBrowser("a breakout on the delegate page", () => {
     await button(page, "Post this challenge").tap();
     await expectText(idea(page, "Nobody answers"), /Zambia\s+Challenge\s+Our idea/);
     await expectValue(() => field(page).inputValue(), "");
+    await expectCount(button(page, "Post this challenge"), 0);
 
     const ideaId = await table.post("sd", "I-24/7 ينقطع", { locale: "AR" });
     await expectValue(() => words(page).first().getAttribute("dir"), "rtl");
@@ -87,7 +88,7 @@ describeInBrowser("a breakout on the delegate page", () => {
     await page.unroute("**/graphql");
     await page.reload();
     await button(page, "Post this request").tap();
-    await page.locator("legend", { hasText: "Posted." }).waitFor();
+    await page.getByPlaceholder("Posted.").waitFor();
     expect(await table.readIdeas("kind body locale")).toEqual([
       { kind: "REQUEST", body: "Un laboratoire", locale: "FR" },
     ]);

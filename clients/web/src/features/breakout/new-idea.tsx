@@ -9,21 +9,26 @@ import { ideaDraft } from "./draft-names.js";
 import { IdeaFields, useIdeaDraft } from "./idea-form.js";
 import type { Participant } from "./participant.js";
 
-/** The form for a new idea: one touch into the field, and one on the button. On a phone it is one line until it is touched. */
+/** The form for a new idea: one touch into the field, and one on the button. On a phone it is one line until it is touched, and after posting. */
 export function NewIdea({ participant, isWide }: { readonly participant: Participant; readonly isWide: boolean }) {
   const { breakout, name, change } = participant;
   const draft = useIdeaDraft(ideaDraft(breakout.id));
   const post = useAction(BreakoutPostIdeaDocument);
   const [isPosted, setPosted] = useState(false);
-  const { form, isTouched, touch } = useTouched(!isWide && draft.length === 0);
+  const { form, isTouched, setTouched } = useTouched(!isWide && draft.length === 0);
   const { id: breakoutId, hidesNames } = breakout;
   const send = async (): Promise<boolean> => {
-    touch();
+    setTouched(true);
     const input = { breakoutId, ...draft.input, namesHidden: hidesNames, idempotencyKey: draft.key };
     const outcome = await post.run({ input });
     if (outcome?.kind !== "done") return false;
     change(withOwnIdea(outcome.success.idea.id));
     setPosted(true);
+    // The button goes, and the focus in the field would keep the phone's keyboard open.
+    if (!isWide && form.current?.querySelector("textarea")?.value === draft.words.text) {
+      if (form.current.contains(document.activeElement)) form.current.focus({ preventScroll: true });
+      setTouched(false);
+    }
     announceNow(t("breakout.form.posted"));
     return true;
   };
@@ -31,7 +36,13 @@ export function NewIdea({ participant, isWide }: { readonly participant: Partici
   const legend = t(isPosted && draft.length === 0 ? "breakout.form.posted" : "breakout.form.title");
   const shownAs = hidesNames ? t("breakout.form.shownWithout") : t("breakout.form.shownAs", { name });
   return (
-    <form className="idea-form breakout-bottom" ref={form} onFocus={touch} onSubmit={draft.submit(send)}>
+    <form
+      className="idea-form breakout-bottom"
+      ref={form}
+      tabIndex={-1}
+      onFocus={({ target }) => target !== form.current && setTouched(true)}
+      onSubmit={draft.submit(send)}
+    >
       <IdeaFields draft={draft} legend={legend} shownAs={shownAs} isFolded={isFolded}>
         {hidesNames && <p className="small quiet">{t("breakout.form.warning")}</p>}
       </IdeaFields>
@@ -62,5 +73,5 @@ function useTouched(mayFold: boolean) {
     for (const type of ELSEWHERE) addEventListener(type, leave, { capture: true, passive: true });
     return () => ELSEWHERE.forEach((type) => removeEventListener(type, leave, { capture: true }));
   }, [isTouched, mayFold]);
-  return { form, isTouched, touch: () => setTouched(true) };
+  return { form, isTouched, setTouched };
 }
