@@ -13,7 +13,6 @@ import {
   describeInBrowser,
   eventually,
   expectCount,
-  expectText,
   expectValue,
   openEnvironment,
   type TestEnvironment,
@@ -157,18 +156,18 @@ describeInBrowser("the delegate page: voting", () => {
     await waitForRecordedVote(page, "ABSTAIN");
   });
 
-  it("shows the vote of another delegate of the same delegation", async () => {
+  it("shows the vote of a colleague, and offers an alternate no change of the head's vote", async () => {
     const id = await openBallot();
     const alternate = await environment.visit("demo-alternate-zm", roundTable.path, PHONE);
     await alternate.page.locator(".choice").first().waitFor();
-    await roundTable.castVote("zm", id, "FOR");
-    await waitForRecordedVote(alternate.page, "FOR");
     const client = await environment.client("demo-alternate-zm");
     await client.mutate("checkIn", { roundTableId: roundTable.id });
-    await alternate.page.getByRole("button", { name: "Change my vote" }).click();
-    await choose(alternate.page, "AGAINST");
-    await alternate.page.getByRole("button", { name: "Change vote to: NO" }).click();
-    await expectText(alternate.page.locator("[data-press=refused]"), "Only the head can change it.");
+    await client.mutate("castVote", { ballotId: id, choice: "AGAINST" });
+    const change = alternate.page.getByRole("button", { name: "Change my vote" });
+    await change.waitFor();
+    await (await environment.client("demo-delegate-zm")).mutate("changeVote", { ballotId: id, choice: "FOR" });
+    await waitForRecordedVote(alternate.page, "FOR");
+    await expectCount(change, 0);
     await client.mutate("checkOut", { roundTableId: roundTable.id });
     await alternate.context.close();
   });

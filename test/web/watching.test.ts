@@ -78,7 +78,7 @@ describeInBrowser("pages that only watch", () => {
     await page.context().close();
   });
 
-  it("show a vote from the opening to the announcement with one query, also with a hidden tally", async () => {
+  it("show a vote from the opening to the announcement with one query and one for a phone's text, also with a hidden tally", async () => {
     const phone = await watch("demo-alternate-zm", 360);
     const laptop = await watch("demo-delegate-ke", 1280);
     const chair = await watch("demo-facilitator-africa", 1280);
@@ -95,7 +95,11 @@ describeInBrowser("pages that only watch", () => {
     // Otherwise the laptop goes on to the next text after the announcement.
     await laptop.page.getByRole("button", { name: "Read the text" }).click();
     const atOpening = await requestsOf(phone, laptop, hall, chair);
-    expect(atOpening.slice(0, 3)).toEqual([["DelegateBallot"], ["DelegateBallot"], ["HallBallot"]]);
+    expect(atOpening.slice(0, 3)).toEqual([
+      ["DelegateBallot", "DelegateVotedText"],
+      ["DelegateBallot"],
+      ["HallBallot"],
+    ]);
     await roundTable.castVote("zm", ballotId, "FOR");
     await waitForRecordedVote(phone.page, "FOR");
     for (const country of ["ng", "gh"]) await roundTable.castVote(country, ballotId, "FOR");

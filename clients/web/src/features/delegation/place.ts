@@ -53,9 +53,12 @@ export function placesAt(roundTableId: string): Places {
   return all.get(roundTableId)!;
 }
 
+const linkOf = ({ tab, text, views }: Place): string | undefined =>
+  (tab === "text" ? text : views?.["breakout"]) ?? undefined;
+
 class Places {
   current: Place = { tab: "now", text: null };
-  /** The text in the address when the page was last drawn. Null before the first time. */
+  /** The text or breakout in the address. Null before the page is drawn for the first time. */
   private link: string | undefined | null = null;
   /** Set until the browser has gone back: how the current place is then written. */
   private waiting: "pushState" | "replaceState" | null = null;
@@ -98,12 +101,12 @@ class Places {
   push(place: Place): void {
     // The new entry has no `#comment-ID`, which would scroll to the comment again.
     if (this.waiting) this.waiting = "pushState";
-    else history.pushState({ [this.id]: place }, "", location.pathname);
+    else history.pushState({ [this.id]: place }, "", this.pathOf(place));
     this.show(place);
   }
 
   replace(place: Place): void {
-    if (!this.waiting) history.replaceState({ [this.id]: place }, "");
+    if (!this.waiting) history.replaceState({ [this.id]: place }, "", this.pathOf(place) + location.hash);
     this.show(place);
   }
 
@@ -114,12 +117,19 @@ class Places {
     this.waiting = "replaceState";
   }
 
+  /** The address follows the place, so that a reload or a copied address shows the same text. */
+  private pathOf(place: Place): string {
+    const link = linkOf(place);
+    return location.pathname.replace(new RegExp(`(/table/${this.id})(/text/[^/]+)?$`), link ? `$1/text/${link}` : "$1");
+  }
+
   private stored(): Place | undefined {
     return (history.state as Record<string, Place> | null)?.[this.id];
   }
 
   private show(place: Place): void {
     this.current = place;
+    this.link = linkOf(place);
     this.listeners.forEach((listener) => listener());
   }
 }

@@ -69,6 +69,9 @@ export function whyNotVotingNow(viewer: Viewer, ballot: Ballot): Key | null {
 /** Returns whether the sitting has ended, so that nobody can check in, vote or speak. */
 export const isOver = ({ state }: RoundTable): boolean => state === "CLOSED" || state === "CANCELLED";
 
+/** Returns whether "Now" shows what was agreed. A drafting group adopts nothing: it gives its text back. */
+export const hasEnding = ({ state, kind }: RoundTable): boolean => state === "CLOSED" && kind !== "DRAFTING_GROUP";
+
 export const isTakingVotes = ({ state }: Pick<Ballot, "state">): boolean => state === "OPEN" || state === "LOCKING";
 
 /** Returns whether a delegation may vote now: always, except in a roll-call vote, where the chair calls one at a time. */
@@ -76,16 +79,17 @@ export const isItsTurn = ({ mode, calledDelegations }: Ballot, delegationId: str
   mode !== "ROLL_CALL" || calledDelegations.at(-1)?.delegation.id === delegationId;
 
 /**
- * Returns whether the recorded vote may be changed now, either by everybody or only by the head of the delegation. A countdown
- * to the close counts even if the chair has stopped it.
+ * Returns whether the recorded vote may be changed now by this person. Only the head changes a vote of the head. A
+ * countdown to the close counts even if the chair has stopped it.
  */
 export function mayChangeVote(viewer: Viewer, ballot: Ballot): boolean {
   const { allowsVoteChange, changeUntil, headMayOverride } = ballot.ruleSet;
   if (ballot.mode === "SECRET" || ballot.mode === "CONSENSUS" || !isTakingVotes(ballot)) return false;
   if (!isItsTurn(ballot, viewer.delegation.id)) return false;
+  if (ballot.isMyVoteByHead && viewer.function !== "HEAD") return false;
   const isLocked = ballot.lockingAt !== null;
   if (allowsVoteChange && !(isLocked && changeUntil === "LOCK")) return true;
-  return headMayOverride && viewer.function === "HEAD" && !isLocked;
+  return headMayOverride && viewer.function === "HEAD" && ballot.isMyVoteByHead === false && !isLocked;
 }
 
 /** Returns the message that says, before the vote, whether it can be changed later. */

@@ -12,7 +12,6 @@ import { PassageState } from "./brackets.js";
 import { QuotedBrackets } from "./commented-text.js";
 import { stanceOf } from "./drafting-state.js";
 import { CommentBar, Margin, Paragraphs } from "./laptop-sides.js";
-import { LatestCorrection } from "./latest-correction.js";
 import { type Outline, type Passage, wordingOf } from "./outline.js";
 import { ChangeRow } from "./phone-change.js";
 import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
@@ -145,7 +144,6 @@ function Row({ passage, outline, isShown, choose, viewer, children }: RowProps) 
       <div onPointerUp={() => choose(passage.id)}>
         <QuotedBrackets passage={passage} outline={outline} />
         <Corrected text={outline.text} paragraphId={passage.id} />
-        {isInFocus && <LatestCorrection outline={outline} shown={passage} />}
       </div>
       {(passage.isAgreed || isInFocus) && <PassageState passage={passage} />}
       {(isInFocus || isShown) && passage.changes.length > 0 && children}

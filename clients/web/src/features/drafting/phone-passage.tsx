@@ -17,10 +17,10 @@ import { QuotedBrackets } from "./commented-text.js";
 import type { TextStore } from "./use-drafting.js";
 import { stanceOf } from "./drafting-state.js";
 import { numberIn } from "./labels.js";
-import { LatestCorrection } from "./latest-correction.js";
 import { LeadIn } from "./lead-in.js";
 import type { Outline, Passage } from "./outline.js";
 import { ChangeRow } from "./phone-change.js";
+import { Brackets } from "./reading.js";
 import { WaitingProposals } from "../amendments/waiting-proposals.js";
 import { proposalsAt } from "../amendments/proposals-at.js";
 
@@ -30,42 +30,58 @@ interface PassageViewProps {
   readonly store: TextStore;
   readonly viewer: Viewer;
   readonly amend: (paragraphId: string) => void;
+  /** Goes to another paragraph. Null if the others are not shown. */
+  readonly choose: ((paragraphId: string) => void) | null;
   /** The button that leads to the paragraph in focus, if this is another one. */
   readonly back: ReactNode;
 }
 
-/** One paragraph with its brackets, the position of the delegation on each change, and the comments. */
-export function PassageView({ passage, outline, store, viewer, amend, back }: PassageViewProps) {
-  const { id, changes } = passage;
+/** One paragraph, alone or among the others, and the buttons that comment on it and change it. */
+export function PassageView({ passage, outline, store, viewer, amend, choose, back }: PassageViewProps) {
+  const { id, index, changes } = passage;
   const maySpeak = maySpeakForDelegation(viewer);
-  const { form, button } = useComment(outline, passage);
+  const { form, button, leave } = useComment(outline, passage);
   const count = changes.filter(({ amendment }) => stanceOf(amendment, viewer.delegation.id)).length;
   const isAsked = maySpeak && changes.length > 0;
+  const isInFocus = passage === outline.focus;
+  const number = numberIn(passage);
+  const Heading = choose ? "h3" : "h2";
+  const others = (from: number, to?: number): ReactNode =>
+    choose &&
+    outline.passages
+      .slice(from, to)
+      .map((other) => (
+        <OtherPassage
+          key={other.id}
+          passage={other}
+          outline={outline}
+          viewer={viewer}
+          onChoose={() => (leave(), choose(other.id))}
+        />
+      ));
   return (
     <>
-      <h2 tabIndex={-1}>
-        {t(isAsked ? "drafting.yourPosition" : "drafting.paragraph", { number: numberIn(passage) })}
-      </h2>
-      <LeadIn outline={outline} passage={passage} />
-      <div className="drafting-passage commented">
-        <QuotedBrackets passage={passage} outline={outline} hasLabel={false} />
+      {others(0, index)}
+      <div className="drafting-shown" data-in-focus={isInFocus || undefined}>
+        <header>
+          <Heading className="drafting-number" tabIndex={-1}>
+            {t(isAsked ? "drafting.yourPosition" : "drafting.paragraph", { number })}
+          </Heading>
+          {choose && isInFocus && <b className="drafting-on-screens">{t("drafting.onAllScreens")}</b>}
+        </header>
+        {!choose && <LeadIn outline={outline} passage={passage} />}
+        <Details passage={passage} outline={outline} store={store} viewer={viewer} />
+        {form}
       </div>
-      <Corrected text={outline.text} paragraphId={id} />
-      <LatestCorrection outline={outline} shown={passage} />
-      {passage.isAgreed && <PassageState passage={passage} />}
-      <ul className="drafting-changes">
-        {changes.map((change) => (
-          <ChangeRow key={change.amendment.id} change={change} textId={outline.text.id} store={store} viewer={viewer} />
-        ))}
-      </ul>
-      <WaitingProposals proposals={proposalsAt(outline.text, id)} viewer={viewer} />
-      <Comments paragraphId={id} key={id} />
-      {form}
+      {others(index + 1)}
       <div className="drafting-foot" hidden={form !== null}>
         {isAsked && (
           <p className="drafting-recorded" role="status">
             {count > 0 && <Icon name="check" />} {t("drafting.recorded", { count })}
           </p>
+        )}
+        {!isAsked && choose && outline.passages.length > 1 && (
+          <p className="drafting-recorded">{t("drafting.chosen", { number })}</p>
         )}
         {back}
         <p className="pair">
@@ -81,8 +97,59 @@ export function PassageView({ passage, outline, store, viewer, amend, back }: Pa
   );
 }
 
+type PassageProps = Pick<PassageViewProps, "passage" | "outline" | "viewer">;
+
+/** The words with their brackets, the position of the delegation on each change, and the comments. */
+function Details({ passage, outline, store, viewer }: PassageProps & { readonly store: TextStore }) {
+  const { id, changes } = passage;
+  return (
+    <>
+      <div className="drafting-passage commented">
+        <QuotedBrackets passage={passage} outline={outline} hasLabel={false} />
+      </div>
+      <Corrected text={outline.text} paragraphId={id} />
+      {passage.isAgreed && <PassageState passage={passage} />}
+      <ul className="drafting-changes">
+        {changes.map((change) => (
+          <ChangeRow key={change.amendment.id} change={change} textId={outline.text.id} store={store} viewer={viewer} />
+        ))}
+      </ul>
+      <WaitingProposals proposals={proposalsAt(outline.text, id)} viewer={viewer} />
+      <Comments paragraphId={id} key={id} />
+    </>
+  );
+}
+
+/** A tap on its words chooses it, as its button does. */
+function OtherPassage({ passage, outline, viewer, onChoose }: PassageProps & { readonly onChoose: () => void }) {
+  const count = useDiscussion().threads.get(passage.id)?.flatMap(commentsIn).length ?? 0;
+  return (
+    <div className="drafting-other" aria-current={passage === outline.focus && "step"}>
+      <header>
+        <button type="button" className="drafting-link" onClick={onChoose}>
+          {t("drafting.paragraph", { number: numberIn(passage) })}{" "}
+          {(passage.isAgreed || passage.changes.length > 0) && <PassageState passage={passage} />}
+        </button>
+        {count > 0 && <span className="small quiet">{t("comments.count", { count })}</span>}
+      </header>
+      <div role="presentation" onClick={({ target }) => !(target as Element).closest("button, summary") && onChoose()}>
+        <Brackets passage={passage} outline={outline} hasLabel={false} />
+      </div>
+      <Corrected text={outline.text} paragraphId={passage.id} />
+      <WaitingProposals proposals={proposalsAt(outline.text, passage.id)} viewer={viewer} />
+    </div>
+  );
+}
+
+interface Commenting {
+  readonly form: ReactNode;
+  readonly button: ReactNode;
+  /** Closes the form and keeps its words. */
+  readonly leave: () => void;
+}
+
 /** Returns the button that begins a comment, and its form. The form stays with its paragraph when the chair goes on. */
-function useComment({ passages }: Outline, shown: Passage): { readonly form: ReactNode; readonly button: ReactNode } {
+function useComment({ passages }: Outline, shown: Passage): Commenting {
   const { textId } = useDiscussion();
   const { value: begunId, ...view } = useView(`comment ${textId}`);
   const draft = useDraft(paragraphDraft(textId, shown.id));
@@ -102,6 +169,7 @@ function useComment({ passages }: Outline, shown: Passage): { readonly form: Rea
     requestAnimationFrame(() => element.current?.focus());
   };
   return {
+    leave: () => view.replace(null),
     form: begunId && <ParagraphForm paragraphId={begunId} label={commentLabel(passages, begunId)} onClose={close} />,
     button: (
       <button

@@ -6,18 +6,20 @@ import { useFeed } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { Loading } from "../../parts/loading.js";
 import { Corrected } from "../../parts/text/corrected.js";
+import { isShortText } from "../../parts/text/short-text.js";
 import { useFreshResult } from "../delegation/use-fresh-result.js";
 import { useView } from "../delegation/place.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
-import { PassageState, progressOf } from "./brackets.js";
+import { progressOf } from "./brackets.js";
 import { TextDiscussion } from "./commented-text.js";
 import { numberIn } from "./labels.js";
+import { LatestCorrection } from "./latest-correction.js";
 import { Laptop } from "./laptop.js";
 import { type Outline, wordingOf } from "./outline.js";
 import { HasCurrentWords } from "./phone-change.js";
 import { PassageView } from "./phone-passage.js";
 import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
-import { Brackets, TitleNote } from "./reading.js";
+import { TitleNote } from "./reading.js";
 import { type TextStore, useDrafting } from "./use-drafting.js";
 import { AmendInWord } from "../amend-in-word/amend-in-word.js";
 import { WaitingProposals } from "../amendments/waiting-proposals.js";
@@ -38,7 +40,7 @@ interface PhoneProps {
 export function PhoneDrafting({ id, viewer, ballotId, isWide, cardOf, read }: PhoneProps) {
   const { outline, error, isCurrent, store } = useDrafting(id, useFeed());
   const [showsResult, leaveResult] = useFreshResult(ballotId);
-  const said = outline?.focus && t("drafting.isTakenUp", { number: numberIn(outline.focus) });
+  const said = outline?.focus && t("drafting.takenUp", { number: numberIn(outline.focus) });
   useEffect(() => void (said && announce("say-politely", said)), [said]);
   if (showsResult)
     return (
@@ -70,79 +72,70 @@ export function PhoneDrafting({ id, viewer, ballotId, isWide, cardOf, read }: Ph
 
 const WHOLE_TEXT = "whole text";
 
-/** Follows the chair, unless the user reads elsewhere or writes an amendment. */
+/**
+ * Follows the chair, unless the user reads elsewhere or writes an amendment. The buttons are always about one paragraph. It
+ * stands alone only if it is the one in focus and the text is long.
+ */
 function Reading({ outline, store, viewer }: { outline: Outline; store: TextStore; viewer: Viewer }) {
   const { text, passages, focus } = outline;
   /** The id of a paragraph, or `WHOLE_TEXT`. */
   const { value: chosen, open: choose } = useChosenParagraph(outline);
   const { value: amendedId, open: amend, close } = useView(`amendment ${text.id}`);
+  const shown = passages.find(({ id }) => id === chosen) ?? focus ?? passages[0]!;
+  const isShort = isShortText(text.currentVersion.original.map((paragraph) => paragraph.text ?? ""));
+  const isWhole = isShort || !focus || chosen !== null;
   const section = useRef<HTMLElement>(null);
   const go = (to: string | null): void => {
     choose(to === focus?.id ? null : to);
-    requestAnimationFrame(() => section.current?.querySelector("h2")?.focus({ preventScroll: true }));
+    const heading = to === WHOLE_TEXT ? "h2" : ".drafting-number";
+    requestAnimationFrame(() => section.current?.querySelector<HTMLElement>(heading)?.focus({ preventScroll: true }));
   };
-  const shownId = chosen ?? focus?.id;
+  /** The paragraph that is kept in sight. Without one, the page begins at its top. */
+  const followedId = chosen === WHOLE_TEXT || amendedId ? null : shown.id;
+  /** Positions need the room below the paragraph. */
+  const block = shown.index > 0 && shown.changes.length > 0 ? "start" : "nearest";
   useEffect(() => {
     // Somebody who is typing stays where they are.
-    if (!document.activeElement?.matches("input, textarea")) scrollTo(0, 0);
-  }, [shownId, amendedId]);
+    if (document.activeElement?.matches("input, textarea")) return;
+    if (followedId && isWhole) section.current?.querySelector(".drafting-shown")?.scrollIntoView({ block });
+    else scrollTo(0, 0);
+  }, [followedId, isWhole, block, amendedId]);
   if (amendedId) return <Proposal textId={text.id} paragraphId={amendedId} onClose={close} />;
-  const shown = chosen === WHOLE_TEXT ? undefined : (passages.find(({ id }) => id === chosen) ?? focus);
-  const back = focus && shown !== focus && <Back outline={outline} onClick={() => go(null)} />;
   return (
-    <section
-      className="drafting-phone"
-      ref={section}
-      data-in-focus={shown === focus || undefined}
-      aria-label={wordingOf(text.negotiatingText.title)}
-    >
-      <p className="drafting-above">
-        {shown && (
+    <section className="drafting-phone" ref={section} aria-label={wordingOf(text.negotiatingText.title)}>
+      <div className="drafting-above">
+        {!isWhole && (
           <button type="button" className="drafting-link" onClick={() => go(WHOLE_TEXT)}>
             {t("drafting.readAll")}
           </button>
         )}
         <span>{progressOf(outline)}</span>
-      </p>
-      {shown ? (
-        <PassageView passage={shown} outline={outline} store={store} viewer={viewer} amend={amend} back={back} />
-      ) : (
-        <>
-          <WholeText outline={outline} viewer={viewer} open={go} />
-          {maySpeakForDelegation(viewer) && (
-            <p>
-              <AmendInWord textId={text.id} />
-            </p>
-          )}
-          {back && <div className="drafting-foot">{back}</div>}
-        </>
-      )}
+        {isWhole && maySpeakForDelegation(viewer) && <AmendInWord textId={text.id} className="drafting-link" />}
+      </div>
+      {isWhole ? <Title outline={outline} viewer={viewer} /> : <LatestCorrection outline={outline} shown={shown} />}
+      <PassageView
+        passage={shown}
+        outline={outline}
+        store={store}
+        viewer={viewer}
+        amend={amend}
+        choose={isWhole ? go : null}
+        back={focus && chosen !== null && <Back outline={outline} onClick={() => go(null)} />}
+      />
     </section>
   );
 }
 
-function WholeText({ outline, viewer, open }: { outline: Outline; viewer: Viewer; open: (id: string) => void }) {
+function Title({ outline, viewer }: { readonly outline: Outline; readonly viewer: Viewer }) {
   const { text } = outline;
   return (
     <>
       <h2 tabIndex={-1} dir="auto">
-        {wordingOf(outline.text.negotiatingText.title)}
+        {wordingOf(text.negotiatingText.title)}
       </h2>
       <TitleNote outline={outline} />
-      <Corrected text={outline.text} paragraphId={null} />
+      <Corrected text={text} paragraphId={null} />
       <WaitingProposals proposals={proposalsAt(text, text.id)} viewer={viewer} textId={text.id} />
-      <ol className="whole-text">
-        {outline.passages.map((passage) => (
-          <li key={passage.id} aria-current={passage === outline.focus && "step"}>
-            <Brackets passage={passage} outline={outline} />
-            <Corrected text={outline.text} paragraphId={passage.id} />
-            <WaitingProposals proposals={proposalsAt(text, passage.id)} viewer={viewer} />
-            <button type="button" className="button is-small is-plain" onClick={() => open(passage.id)}>
-              {t("drafting.paragraph", { number: numberIn(passage) })} <PassageState passage={passage} />
-            </button>
-          </li>
-        ))}
-      </ol>
     </>
   );
 }

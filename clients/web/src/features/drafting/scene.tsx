@@ -30,6 +30,7 @@ export function DraftingScene({ id, roundTable }: { readonly id: string; readonl
   const titles = roundTable.agendaItems.flatMap((item) => item.recommendations).find((one) => one.id === id);
   return (
     <>
+      {focus && <LatestCorrection outline={outline} shown={focus} />}
       <div className="hall-head drafting-head">
         <h2 className="hall-headline">
           {focus ? (
@@ -96,7 +97,6 @@ function InFocus({ passage, texts }: { readonly passage: Passage; readonly texts
         <div ref={box} className="hall-text-columns">
           <PassageInLanguages texts={texts} index={passage.index} isAlone />
           <Corrected text={outline.text} paragraphId={passage.id} />
-          <LatestCorrection outline={outline} shown={passage} />
         </div>
       </div>
       {(!hasRoom || texts.length > 1) && <PageNumber page={page} pages={pages} />}

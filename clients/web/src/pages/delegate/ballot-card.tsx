@@ -15,6 +15,7 @@ import { RecordedVote } from "./recorded-vote.js";
 import { Result } from "./result.js";
 import { voteSenderOf } from "./vote-sender.js";
 import { Vote } from "./vote.js";
+import { VotedText } from "./voted-text.js";
 import { separatedLines } from "../../parts/ballot/separated-lines.js";
 
 interface CardProps {
@@ -62,6 +63,7 @@ export function BallotCard({ id, viewer, besideId, isBelowOther, read }: CardPro
               {separatedLines(ballot) ?? ballot.recommendation.title}
             </p>
           )}
+          {!isOver && !besideId && !ballot.amendment && !ballot.motion && <VotedText ballot={ballot} />}
           {ballot.motion && <p>{ballot.meaningOfYes}</p>}
           <ReadAndVote ballot={ballot} viewer={viewer} besideId={besideId} read={read} />
         </>

@@ -15,6 +15,7 @@ import {
   currentBallots,
   currentItem,
   draftedText,
+  hasEnding,
   type Viewer,
   whyNotVotingNow,
 } from "../../features/delegation/viewer.js";
@@ -43,7 +44,12 @@ export function DelegatePage({
 }) {
   const { roundTable } = viewer;
   const isWide = useSyncExternalStore(watchWide, () => WIDE.matches);
-  const layout: Layout = !isWide ? "phone" : draftedText(roundTable) || breakoutItem(roundTable) ? "whole" : "split";
+  const hasEnded = hasEnding(roundTable);
+  const layout: Layout = !isWide
+    ? "phone"
+    : hasEnded || draftedText(roundTable) || breakoutItem(roundTable)
+      ? "whole"
+      : "split";
   const { tab, chosenText, hasView, readingDuring, go, stay } = useReading(roundTable, linkedText, layout);
   const hasFloor = roundTable.speaker?.delegation.id === viewer.delegation.id;
   const showsNow = layout === "split" || tab === "now";
@@ -76,11 +82,11 @@ export function DelegatePage({
       )}
       {showsFloor && <FloorScreen viewer={viewer} />}
       <main className="room" data-layout={layout} hidden={showsFloor && !isWide}>
-        <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>
+        {!(hasEnded && showsNow) && <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>}
         <LatestNotice conferenceId={roundTable.conference.id} canVote={canVote} ballot={newest} />
         {showsNow && (
           <section className="room-now" ref={now} tabIndex={-1}>
-            <StrawPoll id={strawPollId} viewer={viewer} />
+            {!hasEnded && <StrawPoll id={strawPollId} viewer={viewer} />}
             <ErrorBoundary>
               <NowPanel
                 viewer={viewer}
@@ -89,7 +95,7 @@ export function DelegatePage({
                 read={read}
                 onSent={showSent}
               />
-              {layout !== "whole" && <RoomLines viewer={viewer} go={go} />}
+              {layout !== "whole" && !hasEnded && <RoomLines viewer={viewer} go={go} />}
             </ErrorBoundary>
           </section>
         )}
@@ -128,7 +134,9 @@ function useFocusOnOpening(now: React.RefObject<HTMLElement | null>, opened: str
     seen.current = opened;
     if (!opened || !isShown) return;
     const active = document.activeElement;
-    if (!active || active === document.body)
-      now.current?.querySelector<HTMLElement>(".ballot h2")?.focus({ preventScroll: true });
+    if (active && active !== document.body) return;
+    const heading = now.current?.querySelector<HTMLElement>(".ballot h2");
+    heading?.focus({ preventScroll: true });
+    heading?.scrollIntoView({ block: "nearest" });
   }, [now, opened, isShown]);
 }

@@ -32,14 +32,15 @@ export function useNotifications({ roundTable }: Viewer): {
   useAwake(opened !== null);
   useVoteAnnouncements();
   const before = useRef(opened);
+  const isCancelled = ballots.some(({ id, state }) => id === before.current && state === "CANCELLED");
   useEffect(() => {
     if (opened === before.current) return;
     if (opened) {
       announceNow(t("delegate.say.opened"));
       vibrate();
-    } else announce("say-politely", t("delegate.say.locked"));
+    } else announce("say-politely", t(isCancelled ? "delegate.result.cancelled" : "delegate.say.locked"));
     before.current = opened;
-  }, [opened]);
+  }, [opened, isCancelled]);
   const seconds = useSecondsUntil(opened && newest?.id === opened ? newest.closesAt : null);
   useEffect(() => {
     if (seconds !== null && ANNOUNCED_SECONDS.includes(seconds))

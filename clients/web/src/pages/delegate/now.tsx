@@ -1,4 +1,6 @@
-import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
+import { useEffect, useState } from "react";
+import { RESULT_WHILE_DRAFTING } from "../../parts/text/focus.js";
+import { useApp, useFeed, useFeedState, useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { enumLabel } from "../../parts/action.js";
 import { useIsWriting } from "../../parts/use-draft.js";
@@ -8,6 +10,7 @@ import { useFreshResult } from "../../features/delegation/use-fresh-result.js";
 import { BallotCard } from "./ballot-card.js";
 import { objectionDraft } from "./consensus.js";
 import { Breakout, UnsentOfBreakouts } from "./breakout.js";
+import { Ended } from "./ended.js";
 import { CheckIn } from "./presence.js";
 import {
   breakoutItem,
@@ -15,6 +18,7 @@ import {
   currentItem,
   currentText,
   draftedText,
+  hasEnding,
   isOver,
   type RoundTable,
   type Viewer,
@@ -44,6 +48,7 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
   const drafted = draftedText(roundTable);
   const asking = breakoutItem(roundTable);
   const { ids, leave } = useBallotCards(roundTable);
+  if (hasEnding(roundTable)) return <Ended roundTable={roundTable} read={read} />;
   const mustCheckIn = !seat?.isPresent && !isOver(roundTable);
   const cardOf = (id: string, index = 0) => (
     <ErrorBoundary key={id}>
@@ -59,6 +64,7 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
       )}
       {mustCheckIn && <CheckIn viewer={viewer} />}
       {ids.map(cardOf)}
+      <Cancellation hasCard={ids.length > 0} />
       {leave && (
         <button type="button" className="button" onClick={leave}>
           {t("page.close")}
@@ -114,6 +120,25 @@ function useBallotCards(roundTable: RoundTable): { ids: readonly string[]; leave
   const written = held && !draftedText(roundTable) && isWriting(objectionDraft(held)) ? held : undefined;
   const all = new Set([...ids, ended ?? [], written ?? []].flat());
   return { ids: [...all], leave: ended ? leave : null };
+}
+
+/** Says for a moment why a ballot has gone, if drafting or a breakout has taken its place. */
+function Cancellation({ hasCard }: { readonly hasCard: boolean }) {
+  const feed = useFeed();
+  const [isFresh, setFresh] = useState(false);
+  useEffect(
+    () =>
+      feed.onEvent(
+        ({ __typename }) => __typename.startsWith("Ballot") && setFresh(__typename === "BallotCancelledEvent"),
+      ),
+    [feed],
+  );
+  useEffect(() => {
+    if (!isFresh) return;
+    const timer = setTimeout(() => setFresh(false), RESULT_WHILE_DRAFTING);
+    return () => clearTimeout(timer);
+  }, [isFresh]);
+  return isFresh && !hasCard && <p className="notice">{t("delegate.result.cancelled")}</p>;
 }
 
 /** The item under discussion, when nothing is asked of the delegation. */

@@ -1,10 +1,12 @@
 import { useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from "react";
 import { commentDraft } from "../../features/comments/comment-draft.js";
+import { t } from "../../messages/messages.js";
+import { announce } from "../../parts/announcer.js";
 import { focusedText } from "../../parts/text/focus.js";
 import { useTextLink } from "../../parts/use-text-link.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { openViews, type Place, placesAt, type Tab } from "../../features/delegation/place.js";
-import { breakoutItem, currentItem, type RoundTable, votedTexts } from "../../features/delegation/viewer.js";
+import { breakoutItem, currentItem, hasEnding, type RoundTable, votedTexts } from "../../features/delegation/viewer.js";
 
 /** `phone`: one tab. `split`: "Now" beside another tab. `whole`: one tab on a laptop, because the room's work needs the width. */
 export type Layout = "phone" | "split" | "whole";
@@ -29,7 +31,7 @@ export function useReading(roundTable: RoundTable, linkedText: string | undefine
     places[isInPlace ? "replace" : "push"]({ ...next, itemId });
   };
   /** `isInPlace`: Back does not return here, for example to a form that was sent. */
-  const go = (tab: Tab, text: string | null = place.text, isInPlace = false): void => {
+  const go = (tab: Tab, text: string | null = tab === "now" ? null : place.text, isInPlace = false): void => {
     show({ tab, text }, isInPlace || (tab === place.tab && text === place.text && views.length === 0));
     scrollTo(0, 0);
   };
@@ -44,11 +46,29 @@ export function useReading(roundTable: RoundTable, linkedText: string | undefine
     const stays = isDiscussed || views.some((name) => name.endsWith(text)) || isWriting(commentDraft(text));
     places.replace({ ...places.current, text: stays ? text : null, itemId });
   });
+  useEnding(roundTable.id, hasEnding(roundTable));
   useTextLink(linkedText, (id) => show(placeOf(roundTable, id), true));
   /** Keeps the page with a text that the user begins to change. */
   const stay = (text: string): void => places.replace({ ...places.current, tab: "text", text, itemId });
   const tab = useTab(roundTable, place, layout, views.length > 0);
   return { tab, chosenText: place.text, hasView: views.length > 0, readingDuring, go, stay };
+}
+
+/** Takes the user to what was agreed when the meeting ends, unless they are writing on another tab. */
+function useEnding(id: string, hasEnded: boolean): void {
+  const before = useRef(hasEnded);
+  useEffect(() => {
+    const hasJustEnded = hasEnded && !before.current;
+    before.current = hasEnded;
+    if (!hasJustEnded) return;
+    announce("say-politely", t("ending.ended"));
+    const places = placesAt(id);
+    if (places.current.tab !== "now") {
+      if (openViews(places.current).length > 0 || document.activeElement?.matches("textarea")) return;
+      places.push({ tab: "now", text: null });
+    }
+    scrollTo(0, 0);
+  }, [id, hasEnded]);
 }
 
 /** When drafting or a breakout takes the whole width, it replaces the text, but not under the hands of somebody who writes. */
@@ -61,7 +81,7 @@ function useTab(roundTable: RoundTable, place: Place, layout: Layout, hasView: b
   }
   useLayoutEffect(() => {
     before.current = layout;
-    if (tab !== place.tab) placesAt(roundTable.id).replace({ ...place, tab });
+    if (tab !== place.tab) placesAt(roundTable.id).replace({ ...place, tab, text: null });
   });
   return layout === "split" && tab === "now" ? "text" : tab;
 }
