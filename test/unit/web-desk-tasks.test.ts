@@ -11,10 +11,11 @@ const into = (locale: string, more: object = {}) => ({
 const unreadOf = (open: object[], readerCount = 1, done: object[] = []): string[] =>
   unreadTasks({ languages: [{ locale: "AR", readerCount }], open, done } as any).map(({ locale }) => locale);
 
-it("sets aside the languages that nobody reads or writes", () => {
+it("sets aside the languages that no delegation reads, unless the chair writes in them", () => {
   const open = [into("AR"), into("EN"), into("ES")];
   expect(unreadOf(open)).toEqual(["EN", "ES"]);
   expect(unreadOf(open, 1, [into("AR", { originalLocale: "EN" })])).toEqual(["ES"]);
+  expect(unreadOf(open, 1, [into("AR", { originalLocale: "EN", delegation: {} })])).toEqual(["EN", "ES"]);
 });
 
 it("keeps a proposal, and what somebody has asked for", () => {

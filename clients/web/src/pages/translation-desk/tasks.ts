@@ -17,13 +17,14 @@ export function findTask({ open, done }: Desk, task: Task): Task | undefined {
 
 /**
  * Returns the open tasks for which nobody waits. The server counts only delegations as readers, so a language in which
- * somebody writes, such as the chair, is taken as read too.
+ * somebody else writes, such as the chair, is taken as read too.
  */
 export function unreadTasks({ languages, open, done }: Desk): Task[] {
   const read = new Set(languages.flatMap(({ locale, readerCount }) => (readerCount > 0 ? locale : [])));
   // Before the room has arrived, any language may be needed.
   if (read.size === 0) return [];
-  for (const task of [...open, ...done]) read.add(task.originalLocale);
+  for (const { delegation, originalLocale } of [...open, ...done])
+    if (!delegation || delegation.isChair) read.add(originalLocale);
   const unread = open.filter(
     ({ locale, kind, requestCount }) => !read.has(locale) && kind !== "PROPOSAL" && requestCount === 0,
   );
