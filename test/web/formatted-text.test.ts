@@ -100,6 +100,7 @@ describeInBrowser("formatted text", () => {
     await expectText(note(), /Left out: struck or deleted words\s+Urges · six · not/);
     await page.context().setOffline(false);
     await expectLabels(["1.", "(a)", "(b)", "2."]);
+    await page.locator(".connection[data-phase=live]").waitFor({ state: "attached" });
     await expectUsable("a paste");
     await press("Put back");
     await expectText(note(), "Now in the text");
