@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { packageRoot } from "../../src/platform/package-root.js";
@@ -35,4 +35,14 @@ describe.each(GUIDES)("%s", (guide) => {
 
 it.each(WITH_PICTURES)("%s has pictures", (guide) => {
   expect(read(guide)).toMatch(/!\[[^\]]+\]\(\.\.\/pictures\/[\w-]+\.png\)/);
+});
+
+const TRANSLATIONS = readdirSync(join(packageRoot(), "docs/using")).filter((name) => /\.(ar|es|fr)\.md$/.test(name));
+
+it.each(TRANSLATIONS)("%s has only labels of the web app in bold, in its language", (name) => {
+  const plain = (words: string): string => words.replace(/\s+/g, " ").replace(/\{\w+\}|Angola|أنغولا|\d+/g, "{}");
+  const messages = Object.values<string>(JSON.parse(read(`clients/web/messages/${name.split(".")[1]}.json`)));
+  const known = new Set(messages.map(plain));
+  const labels = [...read(`docs/using/${name}`).matchAll(BOLD)].map(([, label]) => plain(label!));
+  expect(labels.filter((label) => !known.has(label))).toEqual([]);
 });
