@@ -97,7 +97,7 @@ describeInBrowser("a room that shares no language", () => {
     await translateAll(desk, QUESTION, "en");
     await expectOnPhones("h2", QUESTION);
     await desk.getByText("In languages that nobody reads now").waitFor();
-    await expectCount(desk.getByRole("button", { name: /Into Spanish/ }), 0);
+    await desk.getByText("All that the room reads is translated.").waitFor();
     await ar.locator(".breakout-bottom textarea").fill(OFFLINE.ar);
     await button(ar, "نشر هذا التحدي").click();
     await fr.locator(".breakout-bottom textarea").fill(LABORATORY.fr);

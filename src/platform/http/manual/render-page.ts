@@ -39,7 +39,7 @@ function blocks(anchors: string[]): RendererObject {
       return `<h${depth} id="${anchors.shift() ?? ""}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
     },
     table(token) {
-      const table = Renderer.prototype.table.call(this, token).replace(/<th\b[^>]*><\/th>/g, "<td></td>");
+      const table = (Renderer.prototype as Renderer).table.call(this, token).replace(/<th\b[^>]*><\/th>/g, "<td></td>");
       return `<div class="table" tabindex="0">${table}</div>\n`;
     },
     code: ({ text }) => `<pre tabindex="0"><code>${escapeHtml(text)}</code></pre>\n`,
