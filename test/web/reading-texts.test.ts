@@ -161,7 +161,7 @@ describeInBrowser("a text in the language of its readers", () => {
     await expectText(phone.locator(".drafting-changes"), /ثلاثة أشهر[^]+within three months[^]+Camille/);
     await expectCount(waiting, 0);
     await agreeAloud(chair, "“three”");
-    await expectText(phone.locator(".brackets .paragraph-line"), /ثلاثة أشهر/);
+    await expectText(phone.locator(".drafting-passage .paragraph-line"), /ثلاثة أشهر/);
 
     // Arabic words in the English sentence do not become an amendment.
     await begin();
