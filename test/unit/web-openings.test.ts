@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { trackOpenings } from "../../clients/web/src/pages/facilitator/track-openings.js";
+import { trackOpenings } from "../../clients/web/src/pages/facilitator/ballot/track-openings.js";
 
 const inputOf = (mode: string, attempt: number) => ({ mode, closesAt: `${attempt}`, idempotencyKey: `${attempt}` });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { isDefaultQuestion } from "../../clients/web/src/pages/facilitator/use-question.js";
+import { isDefaultQuestion } from "../../clients/web/src/pages/facilitator/ballot/use-question.js";
 import { questionOnAmendment, questionOnText } from "../../src/domain/ballot/question.rules.js";
 
 describe("the default question of a ballot", () => {

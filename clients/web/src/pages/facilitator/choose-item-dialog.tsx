@@ -3,7 +3,7 @@ import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { Dialog } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
-import { useGoToItem } from "./use-go-to-item.js";
+import { useGoToItem } from "./meeting/use-go-to-item.js";
 
 export function ChooseItemDialog({
   roundTable,

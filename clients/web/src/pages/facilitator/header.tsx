@@ -6,7 +6,7 @@ import { t } from "../../messages/messages.js";
 import type { RoundTable } from "../../features/chair/round-table-context.js";
 import { useJoining } from "../../features/joining/use-joining.js";
 import { Bell } from "../../features/notices/bell.js";
-import { JoiningPart } from "./joining.js";
+import { JoiningPart } from "./people/joining.js";
 
 /** The header: the round table, the number of delegations present, and how far this is from the quorum. */
 export function Header({ roundTable, children }: { readonly roundTable: RoundTable; readonly children?: ReactNode }) {

@@ -3,7 +3,7 @@ import { useRoundTable } from "../../features/chair/round-table-context.js";
 import type { TextDetails } from "../../features/chair/types.js";
 import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
-import { MoveTextDialog } from "./move-text-dialog.js";
+import { MoveTextDialog } from "./text/move-text-dialog.js";
 
 const MOVABLE: readonly string[] = ["DRAFT", "PROPOSED", "UNDER_CONSIDERATION"];
 

@@ -24,13 +24,13 @@ import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { StepButton } from "../../parts/step-button.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
-import { useBallot } from "./ballot-panel.js";
-import { rollCallState } from "./roll-call.js";
+import { useBallot } from "./ballot/ballot-panel.js";
+import { rollCallState } from "./ballot/roll-call.js";
 import { firstItem, useStep } from "./use-step.js";
-import { useItemDraft } from "./writing-steps.js";
+import { useItemDraft } from "./text/lazy-dialogs.js";
 import { ReopenButton } from "../../features/structure/reopen-button.js";
-import { JoiningPart } from "./joining.js";
-import { Obstacle } from "./obstacle.js";
+import { JoiningPart } from "./people/joining.js";
+import { Obstacle } from "./ballot/obstacle.js";
 import { OtherSteps, RapporteurSteps } from "./other-steps.js";
 import { CloseStep } from "../../features/straw-poll/chair.js";
 

@@ -10,18 +10,18 @@ import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { nameOf } from "../../parts/names.js";
-import { presentWithoutVote } from "./ballot-panel.js";
-import { CloseVoteDialog } from "./close-vote-dialog.js";
-import { rollCallState } from "./roll-call.js";
-import { useGoToItem } from "./use-go-to-item.js";
+import { presentWithoutVote } from "./ballot/ballot-panel.js";
+import { CloseVoteDialog } from "./ballot/close-vote-dialog.js";
+import { rollCallState } from "./ballot/roll-call.js";
+import { useGoToItem } from "./meeting/use-go-to-item.js";
 import { useGoingThrough } from "./use-going-through.js";
-import { useNextItem } from "./use-next-item.js";
-import { VoteDialog } from "./vote-dialog.js";
-import { ShowTextDialog, useItemDraft } from "./writing-steps.js";
+import { useNextItem } from "./meeting/use-next-item.js";
+import { VoteDialog } from "./ballot/vote-dialog.js";
+import { ShowTextDialog, useItemDraft } from "./text/lazy-dialogs.js";
 import { ClosePollDialog } from "../../features/presentation/close-poll-dialog.js";
-import { CloseSittingDialog } from "./sitting-dialogs.js";
+import { CloseSittingDialog } from "./meeting/sitting-dialogs.js";
 import { ForwardDialog } from "../../parts/forward-dialog.js";
-import { MotionDialog } from "./motion-dialog.js";
+import { MotionDialog } from "./ballot/motion-dialog.js";
 import { AskForIdeasDialog } from "../../features/breakout/ask-dialog.js";
 
 /** Some steps, and the state of their mutations. */

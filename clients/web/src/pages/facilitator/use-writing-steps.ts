@@ -5,8 +5,8 @@ import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { currentItem } from "../../features/chair/shown.js";
 import type { OtherStep, TextDetails } from "../../features/chair/types.js";
 import { t } from "../../messages/messages.js";
-import { useOpening } from "./use-opening.js";
-import { ChairsTextDialog, ReviseDialog, SaidAloudDialog, WithdrawDialog } from "./writing-steps.js";
+import { useOpening } from "../../features/chair/use-opening.js";
+import { ChairsTextDialog, ReviseDialog, SaidAloudDialog, WithdrawDialog } from "./text/lazy-dialogs.js";
 
 /** The other steps with which all staff write, also the rapporteur. */
 export function useWritingSteps(text: TextDetails | null): OtherStep[] {

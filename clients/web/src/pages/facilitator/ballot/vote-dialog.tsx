@@ -1,0 +1,12 @@
+import type { VoteDialogProps } from "../../../features/chair/page-parts.js";
+import { isOpen } from "../../../features/chair/text-query.js";
+import { DecideDialog } from "./decide-dialog.js";
+import { OpenBallotDialog } from "./open-ballot-dialog.js";
+
+/** Opens a vote. If adopted amendments contradict the amendment, the chair first decides what happens to it. */
+export function VoteDialog({ text, amendmentId, onClose }: VoteDialogProps) {
+  const amendment = text.amendments.find(({ id }) => id === amendmentId);
+  if (amendment && isOpen(amendment) && amendment.contradictions.length > 0)
+    return <DecideDialog text={text} amendment={amendment} onClose={onClose} />;
+  return <OpenBallotDialog text={text} amendmentId={amendmentId} onClose={onClose} />;
+}

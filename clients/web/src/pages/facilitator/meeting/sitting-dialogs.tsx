@@ -1,0 +1,224 @@
+import { type FormEvent, useState } from "react";
+import {
+  FacilitatorCancelBallotDocument,
+  FacilitatorCloseRoundTableDocument,
+  FacilitatorResumeRoundTableDocument,
+  FacilitatorSuspendRoundTableDocument,
+} from "../../../api/generated/facilitator-actions.js";
+import { t } from "../../../messages/messages.js";
+import { useAction } from "../../../parts/action.js";
+import { useApp, useTimes } from "../../../parts/app-context.js";
+import { withOffset } from "../../../parts/dates.js";
+import { Dialog } from "../../../parts/dialog.js";
+import { Problem } from "../../../parts/problem.js";
+import { ReasonDialog } from "../../../parts/reason-dialog.js";
+import { isUndecided } from "../../../features/chair/questions.js";
+import { type RoundTable, useRoundTable } from "../../../features/chair/round-table-context.js";
+import type { Ballot } from "../../../features/chair/types.js";
+import { useReportChange } from "../../../features/chair/undo.js";
+import { TooFewAnswers } from "../../../features/presentation/too-few-answers.js";
+
+/** Lengths of a break that the chair can choose with one click, in minutes. */
+const BREAKS = [10, 15, 30, 60];
+
+/** Suspends the sitting. The chair can say when it goes on, which everybody sees. */
+export function SuspendDialog({
+  roundTable,
+  onClose,
+}: {
+  readonly roundTable: RoundTable;
+  readonly onClose: () => void;
+}) {
+  const { clock } = useApp();
+  const times = useTimes();
+  const suspend = useAction(FacilitatorSuspendRoundTableDocument);
+  const resume = useAction(FacilitatorResumeRoundTableDocument);
+  const report = useReportChange();
+  const [time, setTime] = useState("");
+  const input = { roundTableId: roundTable.id };
+  const submit = async (event: FormEvent): Promise<void> => {
+    event.preventDefault();
+    const resumesAt = time === "" ? null : times.next(time, clock.now());
+    if ((await suspend.run({ input: { ...input, resumesAt } }))?.kind !== "done") return;
+    report(t("other.suspended"), () => resume.run({ input }));
+    onClose();
+  };
+  return (
+    <Dialog
+      title={t("suspension.send")}
+      onClose={onClose}
+      actions={
+        <>
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.cancel")}
+          </button>
+          <button type="submit" form="suspension" className="button is-main" disabled={suspend.isBusy}>
+            {t("suspension.send")}
+          </button>
+        </>
+      }
+    >
+      <form id="suspension" className="form" onSubmit={(event) => void submit(event)}>
+        <div className="row-of-buttons">
+          {BREAKS.map((count) => (
+            <button
+              key={count}
+              type="button"
+              className="button is-small"
+              onClick={() => setTime(times.timeOfDay(clock.now() + count * 60_000))}
+            >
+              {t("agenda.minutes", { count })}
+            </button>
+          ))}
+        </div>
+        <label>
+          {t("suspension.until", { now: times.time(clock.now()) })}
+          <input type="time" value={time} onChange={({ target }) => setTime(target.value)} />
+        </label>
+        <Problem message={suspend.problem} />
+      </form>
+    </Dialog>
+  );
+}
+
+interface EndTodayDialogProps {
+  readonly roundTable: RoundTable;
+  readonly onClose: () => void;
+}
+
+/** Ends the sitting until another day. Everybody is checked out, which cannot be undone, so this asks first. */
+export function EndTodayDialog({ roundTable: { id, conference }, onClose }: EndTodayDialogProps) {
+  const suspend = useAction(FacilitatorSuspendRoundTableDocument);
+  const [date, setDate] = useState("");
+  const [time, setTime] = useState("");
+  const submit = async (event: FormEvent): Promise<void> => {
+    event.preventDefault();
+    const resumesAt = date === "" ? null : withOffset(date, time, conference.timeZone);
+    if ((await suspend.run({ input: { roundTableId: id, resumesAt, endsSitting: true } }))?.kind === "done") onClose();
+  };
+  return (
+    <Dialog
+      title={t("endToday.title")}
+      onClose={onClose}
+      actions={
+        <>
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.cancel")}
+          </button>
+          <button type="submit" form="end-today" className="button is-main" disabled={suspend.isBusy}>
+            {t("endToday.send")}
+          </button>
+        </>
+      }
+    >
+      <form id="end-today" className="form" onSubmit={(event) => void submit(event)}>
+        <p>{t("endToday.words")}</p>
+        <label>
+          {t("endToday.day")}
+          <input type="date" required={time !== ""} value={date} onChange={({ target }) => setDate(target.value)} />
+        </label>
+        <label>
+          {t("endToday.time")}
+          <input type="time" required={date !== ""} value={time} onChange={({ target }) => setTime(target.value)} />
+        </label>
+        <Problem message={suspend.problem} />
+      </form>
+    </Dialog>
+  );
+}
+
+export function CancelBallotDialog({ ballot, onClose }: { readonly ballot: Ballot; readonly onClose: () => void }) {
+  const cancel = useAction(FacilitatorCancelBallotDocument);
+  const report = useReportChange();
+  const run = async (reason: string): Promise<boolean> => {
+    if ((await cancel.run({ input: { ballotId: ballot.id, reason } }))?.kind !== "done") return false;
+    report(t("cancel.done"), null);
+    return true;
+  };
+  return (
+    <ReasonDialog
+      draft={`cancel ${ballot.id}`}
+      title={t("cancel.title")}
+      explanation={t("cancel.explanation")}
+      action={t("cancel.send")}
+      problem={cancel.problem}
+      onClose={onClose}
+      onConfirm={run}
+    />
+  );
+}
+
+export function CloseSittingDialog({
+  roundTable,
+  onClose,
+}: {
+  readonly roundTable: RoundTable;
+  readonly onClose: () => void;
+}) {
+  const close = useAction(FacilitatorCloseRoundTableDocument);
+  const run = async (): Promise<void> => {
+    if ((await close.run({ input: { roundTableId: roundTable.id } }))?.kind === "done") onClose();
+  };
+  return (
+    <Dialog
+      title={t("closeSitting.title")}
+      onClose={onClose}
+      actions={
+        <>
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.cancel")}
+          </button>
+          <button type="button" className="button is-main" disabled={close.isBusy} onClick={() => void run()}>
+            {t("closeSitting.send")}
+          </button>
+        </>
+      }
+    >
+      <Unfinished />
+      <p>{t("closeSitting.explanation")}</p>
+      {roundTable.agendaItems.some(({ presentation }) => presentation) && (
+        <TooFewAnswers roundTableId={roundTable.id} />
+      )}
+      <Problem message={close.problem} />
+    </Dialog>
+  );
+}
+
+/** The items and texts that the close would leave behind. */
+function Unfinished() {
+  const { agendaItems } = useRoundTable().roundTable;
+  const items = agendaItems.filter(({ state }) => state === "PENDING" || state === "UNDER_DISCUSSION");
+  const texts = agendaItems.flatMap(({ state, recommendations }) =>
+    state === "DEFERRED" ? [] : recommendations.filter(isUndecided),
+  );
+  return (
+    <>
+      <Titles heading={t("closeSitting.items", { count: items.length })} of={items} />
+      <Titles heading={t("closeSitting.texts", { count: texts.length })} of={texts} />
+    </>
+  );
+}
+
+/** A longer list begins closed, so that it does not push the next one out of view. */
+const MAX_TITLES_IN_VIEW = 6;
+
+interface TitlesProps {
+  readonly heading: string;
+  readonly of: readonly { readonly id: string; readonly title: string }[];
+}
+
+function Titles({ heading, of }: TitlesProps) {
+  if (of.length === 0) return null;
+  return (
+    <details className="notice is-warning unfinished" open={of.length <= MAX_TITLES_IN_VIEW}>
+      <summary>{heading}</summary>
+      <ul>
+        {of.map(({ id, title }) => (
+          <li key={id}>
+            <bdi>{title}</bdi>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}

@@ -1,0 +1,131 @@
+import { type ReactNode, useEffect } from "react";
+import { FacilitatorOpenHallScreenDocument } from "../../../api/generated/facilitator.js";
+import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { addressOf } from "../../../features/joining/address.js";
+import { CodePanel } from "../../../features/joining/code-panel.js";
+import { JoiningDesk } from "../../../features/joining/desk.js";
+import { type Joining, JoiningContext, useJoining, useLoadedJoining } from "../../../features/joining/use-joining.js";
+import { AdmitButton, type JoiningProps, Waiting } from "../../../features/joining/waiting.js";
+import { language, t } from "../../../messages/messages.js";
+import { useAction } from "../../../parts/action.js";
+import { Dialog, useDialogs } from "../../../parts/dialog.js";
+import type { Closable } from "../../../parts/form-dialog.js";
+import { Problem } from "../../../parts/problem.js";
+import { Qr } from "../../../parts/qr-code.js";
+import { signInLink } from "../../../parts/routes.js";
+import { HallScreenDialog } from "../meeting/hall-screen-dialog.js";
+import { useFeed } from "../../../parts/app-context.js";
+
+/** Follows joining for a chair who also belongs to the secretariat. Others of the secretariat have a page for it. */
+export function JoiningProvider({ children }: { readonly children: ReactNode }) {
+  const { id, conference, myAdmission } = useRoundTable().roundTable;
+  const admits =
+    Boolean(conference.myParticipation?.isSecretariat) && (myAdmission.isPresiding || myAdmission.mayTakeChair);
+  const { joining, reload } = useLoadedJoining(conference.id, id, admits);
+  const feed = useFeed();
+  useEffect(
+    () => feed.onEvent(({ __typename }) => admits && __typename.startsWith("Joining") && reload()),
+    [feed, admits, reload],
+  );
+  return <JoiningContext value={joining}>{children}</JoiningContext>;
+}
+
+/** Whether joining fills the page: before the sitting, while people can ask or wait. */
+export function useIsGathering(): boolean {
+  const joining = useJoining();
+  const { state } = useRoundTable().roundTable;
+  return state === "SCHEDULED" && joining !== null && (joining.terms.isOpen || joining.requests.length > 0);
+}
+
+/** What joining adds to one place of the chair's page. */
+export function JoiningPart({ place }: { readonly place: "main" | "side" | "step" | "header" }) {
+  const joining = useJoining();
+  if (!joining) return null;
+  if (place === "main") return <Gathering joining={joining} />;
+  if (place === "step") return <AdmitButton joining={joining} />;
+  if (place === "header") return <Latecomers joining={joining} />;
+  return (
+    <CodePanel joining={joining} showsQr={joining.requests.length > 0}>
+      <HallButton />
+    </CodePanel>
+  );
+}
+
+/** The people who wait. Until there are any, the QR code, because the laptop may be the only screen in the room. */
+function Gathering({ joining }: JoiningProps) {
+  const { requests, terms } = joining;
+  const { link, typed, code } = addressOf(terms);
+  if (requests.length > 0)
+    return (
+      <section>
+        <h1 aria-live="polite">{t("joining.waiting", { count: requests.length })}</h1>
+        <Waiting joining={joining} />
+      </section>
+    );
+  return (
+    <section className="joining-invitation">
+      <h1>{t("joining.scan")}</h1>
+      <Qr text={link} label={t("joining.qr")} />
+      <p>
+        <bdi>{typed}</bdi>
+      </p>
+      <p className="joining-code">
+        <bdi>{code}</bdi>
+      </p>
+      <p className="quiet">{t("joining.appearHere")}</p>
+    </section>
+  );
+}
+
+/** During the sitting, people who wait do not change the next step. */
+function Latecomers({ joining: { requests } }: { readonly joining: Joining }) {
+  const openDialog = useDialogs();
+  return (
+    <button
+      type="button"
+      className="button is-small joining-latecomers"
+      onClick={() => openDialog((close) => <JoiningDialog onClose={close} />)}
+    >
+      {t("joining.latecomers", { count: requests.length })}
+    </button>
+  );
+}
+
+export function JoiningDialog({ onClose }: Closable) {
+  const joining = useJoining();
+  const close = (
+    <button type="button" className="button" onClick={onClose}>
+      {t("page.close")}
+    </button>
+  );
+  return (
+    <Dialog title={t("desk.joining")} wide onClose={onClose} actions={close}>
+      {joining && <JoiningDesk joining={joining} />}
+    </Dialog>
+  );
+}
+
+/** Opens the hall screen in a new window of this computer. If the browser forbids that, shows the dialog with its link. */
+function HallButton() {
+  const { roundTable } = useRoundTable();
+  const openDialog = useDialogs();
+  const open = useAction(FacilitatorOpenHallScreenDocument);
+  const show = async (): Promise<void> => {
+    // Browsers allow a new window only at the moment of the click.
+    const screen = window.open();
+    if (!screen) return openDialog((close) => <HallScreenDialog roundTable={roundTable} onClose={close} />);
+    screen.sessionStorage.clear(); // it has a copy of the chair's sign-in
+    screen.opener = null;
+    const outcome = await open.run({ input: { roundTableId: roundTable.id } });
+    if (outcome?.kind !== "done") return screen.close();
+    screen.location.replace(signInLink(outcome.success.accessCode, `/${language()}/hall/${roundTable.id}`));
+  };
+  return (
+    <>
+      <button type="button" className="button is-small is-plain" disabled={open.isBusy} onClick={() => void show()}>
+        {t("joining.hall")}
+      </button>
+      <Problem message={open.problem} />
+    </>
+  );
+}

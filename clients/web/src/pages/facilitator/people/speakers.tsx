@@ -1,0 +1,266 @@
+import { useState } from "react";
+import {
+  FacilitatorCallSpeakerDocument,
+  FacilitatorCloseSpeakersListDocument,
+  FacilitatorEndSpeechDocument,
+  FacilitatorExtendTimeDocument,
+  FacilitatorOpenSpeakersListDocument,
+  FacilitatorPauseSpeakerDocument,
+  FacilitatorRestoreInterventionDocument,
+  FacilitatorResumeSpeakerDocument,
+  FacilitatorRuleOnPointOfOrderDocument,
+  FacilitatorSkipSpeakerDocument,
+  FacilitatorStartSpeakingDocument,
+} from "../../../api/generated/facilitator-actions.js";
+import { Absent } from "../../../parts/absent.js";
+import { useDialogs } from "../../../parts/dialog.js";
+import { Countdown } from "../../../parts/countdown.js";
+import { enumLabel, useAction } from "../../../parts/action.js";
+import { nameOf } from "../../../parts/names.js";
+import { ReasonDialog } from "../../../parts/reason-dialog.js";
+import { minutes } from "../../../messages/formats.js";
+import { t } from "../../../messages/messages.js";
+import { type Item, type RoundTable, useRoundTable } from "../../../features/chair/round-table-context.js";
+import { currentItem } from "../../../features/chair/shown.js";
+import { useReportChange } from "../../../features/chair/undo.js";
+import { Problem } from "../../../parts/problem.js";
+import { useSettled } from "../../../parts/step-button.js";
+
+type Speaker = NonNullable<RoundTable["speaker"]>;
+
+/** The current speaker with the remaining time, and the queue. */
+export function Speakers({ roundTable }: { readonly roundTable: RoundTable }) {
+  const item = currentItem(roundTable);
+  return (
+    <section className="speakers" data-part="speakers" aria-labelledby="speakers-title">
+      <div className="top">
+        <h2 id="speakers-title">{t("speakers.title")}</h2>
+        {item?.speakersList.seconds && (
+          <span className="small quiet">{t("speakers.minutesEach", { count: item.speakersList.seconds / 60 })}</span>
+        )}
+      </div>
+      {roundTable.speaker && (
+        <CurrentSpeaker key={`${roundTable.speaker.id} ${roundTable.speaker.state}`} speaker={roundTable.speaker} />
+      )}
+      {item && roundTable.state === "OPEN" && <Queue item={item} isFloorFree={roundTable.speaker === null} />}
+    </section>
+  );
+}
+
+/** Returns a function that says what has happened to a turn, and offers to undo it. */
+function useOfferUndo() {
+  const restore = useAction(FacilitatorRestoreInterventionDocument);
+  const report = useReportChange();
+  return (key: "speakers.called" | "speakers.skipped" | "speakers.ended", turn: Pick<Speaker, "id" | "delegation">) =>
+    report(t(key, { name: nameOf(turn.delegation) }), () => restore.run({ input: { interventionId: turn.id } }));
+}
+
+function CurrentSpeaker({ speaker }: { readonly speaker: Speaker }) {
+  const { mayPreside, seats } = useRoundTable();
+  const isPresent = seats.get(speaker.delegation.id)?.isPresent;
+  const isSettled = useSettled();
+  const start = useAction(FacilitatorStartSpeakingDocument);
+  const pause = useAction(FacilitatorPauseSpeakerDocument);
+  const resume = useAction(FacilitatorResumeSpeakerDocument);
+  const end = useAction(FacilitatorEndSpeechDocument);
+  const skip = useAction(FacilitatorSkipSpeakerDocument);
+  const extend = useAction(FacilitatorExtendTimeDocument);
+  const variables = { input: { interventionId: speaker.id } };
+  const actions = [
+    ["start", start, speaker.state === "CALLED"],
+    ["skip", skip, speaker.state === "CALLED"],
+    ["pause", pause, speaker.state === "SPEAKING"],
+    ["resume", resume, speaker.state === "PAUSED"],
+    ["end", end, speaker.state === "SPEAKING" || speaker.state === "PAUSED"],
+  ] as const;
+  const problem = [start, pause, resume, end, skip, extend].find((action) => action.problem !== null)?.problem;
+  const addMinute = (): unknown =>
+    extend.run({ input: { ...variables.input, seconds: 60, idempotencyKey: extend.key() } });
+  const offerUndo = useOfferUndo();
+  const press = async (name: string, action: (typeof actions)[number][1]): Promise<void> => {
+    if ((await action.run(variables))?.kind !== "done") return;
+    if (name === "end") offerUndo("speakers.ended", speaker);
+    // An absent delegation keeps its place, so there is nothing to undo.
+    if (name === "skip" && isPresent) offerUndo("speakers.skipped", speaker);
+  };
+  const button = ([name, action, isPossible]: (typeof actions)[number]) =>
+    mayPreside &&
+    isPossible && (
+      <button
+        key={name}
+        type="button"
+        className="button is-small"
+        aria-disabled={!isSettled || action.isBusy}
+        onClick={() => isSettled && void press(name, action)}
+      >
+        {t(`speakers.${name}`)}
+      </button>
+    );
+  return (
+    <div className="on-floor">
+      <p className="speaker">
+        <strong>
+          <bdi>{nameOf(speaker.delegation)}</bdi>
+        </strong>
+        <span className="speaker-clock number">
+          {speaker.endsAt ? (
+            <Countdown until={speaker.endsAt} label={t("speakers.left")} />
+          ) : speaker.secondsAllotted !== null ? (
+            minutes(speaker.secondsAllotted - speaker.secondsUsed)
+          ) : null}
+        </span>
+      </p>
+      <p className="small quiet">
+        {enumLabel("intervention", speaker.kind)} · {enumLabel("interventionState", speaker.state)}{" "}
+        <Absent isPresent={isPresent} />
+      </p>
+      {isPresent === false && <p className="small quiet">{t("speakers.notCheckedIn")}</p>}
+      {speaker.kind === "POINT_OF_ORDER" && speaker.isUpheld === null && mayPreside && <Ruling speaker={speaker} />}
+      <p className="row-of-buttons">
+        {actions.filter(([name]) => name !== "end").map(button)}
+        {mayPreside && speaker.secondsAllotted !== null && speaker.state !== "CALLED" && (
+          <button type="button" className="button is-small" disabled={extend.isBusy} onClick={() => void addMinute()}>
+            {t("ballot.addMinute")}
+          </button>
+        )}
+        {actions.filter(([name]) => name === "end").map(button)}
+      </p>
+      <Problem message={problem} />
+    </div>
+  );
+}
+
+function Ruling({ speaker }: { readonly speaker: Speaker }) {
+  const openDialog = useDialogs();
+  const rule = (isUpheld: boolean): void =>
+    openDialog((close) => <RulingDialog interventionId={speaker.id} isUpheld={isUpheld} onClose={close} />);
+  return (
+    <p className="row-of-buttons">
+      <button type="button" className="button is-small" onClick={() => rule(true)}>
+        {t("speakers.uphold")}
+      </button>
+      <button type="button" className="button is-small" onClick={() => rule(false)}>
+        {t("speakers.reject")}
+      </button>
+    </p>
+  );
+}
+
+interface RulingDialogProps {
+  readonly interventionId: string;
+  readonly isUpheld: boolean;
+  readonly onClose: () => void;
+}
+
+function RulingDialog({ interventionId, isUpheld, onClose }: RulingDialogProps) {
+  const rule = useAction(FacilitatorRuleOnPointOfOrderDocument);
+  return (
+    <ReasonDialog
+      draft={`ruling ${interventionId}`}
+      title={t(isUpheld ? "speakers.uphold" : "speakers.reject")}
+      explanation={t("speakers.rulingWords")}
+      action={t("speakers.rule")}
+      problem={rule.problem}
+      onClose={onClose}
+      onConfirm={async (ruling) => (await rule.run({ input: { interventionId, isUpheld, ruling } }))?.kind === "done"}
+    />
+  );
+}
+
+function Queue({ item, isFloorFree }: { readonly item: Item; readonly isFloorFree: boolean }) {
+  const { mayPreside, seats } = useRoundTable();
+  const call = useAction(FacilitatorCallSpeakerDocument);
+  const { isOpen, queue } = item.speakersList;
+  const offerUndo = useOfferUndo();
+  const give = async (interventionId: string | null): Promise<void> => {
+    const outcome = await call.run({ input: { agendaItemId: item.id, interventionId } });
+    if (outcome?.kind !== "done") return;
+    const called = queue.find(({ id }) => id === outcome.success.intervention.id);
+    if (called) offerUndo("speakers.called", called);
+  };
+  const present = queue.find(({ delegation }) => seats.get(delegation.id)?.isPresent !== false);
+  // If all are absent, one that is in the meeting room can be called by its id.
+  const next = present ?? queue[0];
+  return (
+    <>
+      <ol className="queue">
+        {queue.map((waiting) => (
+          <li key={waiting.id}>
+            <span className="number quiet">{waiting.position}</span> <bdi>{nameOf(waiting.delegation)}</bdi>{" "}
+            <Absent isPresent={seats.get(waiting.delegation.id)?.isPresent} />
+            {waiting.kind !== "STATEMENT" && (
+              <span className="small quiet">{enumLabel("intervention", waiting.kind)}</span>
+            )}
+            {mayPreside && waiting !== next && (
+              <button
+                type="button"
+                className="button is-small is-plain"
+                disabled={!isFloorFree || call.isBusy}
+                aria-label={t("speakers.callNamed", { name: nameOf(waiting.delegation) })}
+                onClick={() => void give(waiting.id)}
+              >
+                {t("speakers.call")}
+              </button>
+            )}
+          </li>
+        ))}
+      </ol>
+      {queue.length === 0 && <p className="quiet">{t(isOpen ? "speakers.empty" : "speakers.closed")}</p>}
+      {mayPreside && next && (
+        <button
+          type="button"
+          className="button is-wide"
+          disabled={!isFloorFree || call.isBusy}
+          onClick={() => void give(present ? null : next.id)}
+        >
+          {t("speakers.callNamed", { name: nameOf(next.delegation) })}
+        </button>
+      )}
+      {mayPreside && <ListControls item={item} />}
+      <Problem message={call.problem} />
+    </>
+  );
+}
+
+const MINUTES = [1, 2, 3, 5, 10];
+
+/** Opens the list with a time for each speaker, or closes it. */
+function ListControls({ item }: { readonly item: Item }) {
+  const open = useAction(FacilitatorOpenSpeakersListDocument);
+  const close = useAction(FacilitatorCloseSpeakersListDocument);
+  const [time, setTime] = useState(item.speakersList.seconds ?? 180);
+  const input = { agendaItemId: item.id };
+  if (item.speakersList.isOpen)
+    return (
+      <button
+        type="button"
+        className="button is-small is-plain"
+        disabled={close.isBusy}
+        onClick={() => void close.run({ input })}
+      >
+        {t("speakers.closeList")}
+      </button>
+    );
+  return (
+    <div className="open-list">
+      <select aria-label={t("speakers.time")} value={time} onChange={({ target }) => setTime(Number(target.value))}>
+        {[...new Set([...MINUTES.map((one) => one * 60), time])]
+          .sort((a, b) => a - b)
+          .map((seconds) => (
+            <option key={seconds} value={seconds}>
+              {t("speakers.minutesEach", { count: seconds / 60 })}
+            </option>
+          ))}
+      </select>
+      <button
+        type="button"
+        className="button"
+        disabled={open.isBusy}
+        onClick={() => void open.run({ input: { ...input, seconds: time } })}
+      >
+        {t("speakers.openList")}
+      </button>
+      <Problem message={open.problem ?? close.problem} />
+    </div>
+  );
+}
