@@ -36,7 +36,7 @@ export function RoundTablePage(props: {
   if (page)
     return (
       <Suspense fallback={<LoadingPage />}>
-        {page === "facilitator" && <Facilitator {...props} />}
+        {page === "facilitator" && <Facilitator id={id} />}
         {page === "delegate" && <Delegate {...props} />}
         {page === "hall" && <Hall id={id} />}
       </Suspense>

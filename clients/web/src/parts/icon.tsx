@@ -15,6 +15,11 @@ const PATHS = {
   person: "M12 4a4 4 0 1 0 0 8a4 4 0 1 0 0-8M4.5 20.5c.7-3.8 3.7-5.5 7.5-5.5s6.8 1.7 7.5 5.5",
   people:
     "M9 5a3.5 3.5 0 1 0 0 7a3.5 3.5 0 1 0 0-7M2.5 19.5c.6-3.4 3.2-5.2 6.5-5.2s5.9 1.8 6.5 5.2M15.5 5.3a3.5 3.5 0 0 1 0 6.4M18 14.9c1.9.8 3.1 2.4 3.5 4.6",
+  idea: "M9.5 20.5h5M9 17v-2a6 6 0 1 1 6 0v2z",
+  bars: "M6 20v-8M12 20V4M18 20V8",
+  page: "M6 3h8l4 4v14H6zM9.5 12h5M9.5 16h5",
+  ballot: "M7 14V4h10v10M3.5 14h17v6h-17zM9.8 9l1.6 1.6 2.8-3.2",
+  screen: "M3.5 5h17v11h-17zM9 20h6M12 16v4",
 } as const;
 
 export type IconName = keyof typeof PATHS;

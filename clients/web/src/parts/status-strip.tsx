@@ -11,6 +11,7 @@ import { Strip } from "./strip.js";
 
 interface StatusStripProps {
   readonly title: string;
+  readonly titleMenu?: ReactNode;
   /** The role or the delegation of the user. */
   readonly who: string;
   /** Stand before the person's menu. They must lead to the guide, because the menu then does not. */
@@ -34,7 +35,7 @@ export interface MenuNotices {
  * The bar at the top: which page this is, whether the data is up to date and who is signed in. Its height never changes, so
  * nothing below it moves.
  */
-export function StatusStrip({ title, who, tools, menuEntries, notices, children }: StatusStripProps) {
+export function StatusStrip({ title, titleMenu, who, tools, menuEntries, notices, children }: StatusStripProps) {
   const label = (
     <>
       {who}
@@ -42,7 +43,7 @@ export function StatusStrip({ title, who, tools, menuEntries, notices, children 
     </>
   );
   return (
-    <Strip title={title}>
+    <Strip title={title} titleMenu={titleMenu}>
       <ConnectionState />
       {children}
       {tools}

@@ -4,24 +4,24 @@ import { useEffect, useState } from "react";
 const SETTLE = 700;
 
 /** Returns whether a button may be pressed: it has had this label for long enough. */
-export function useSettled(label = ""): boolean {
+export function useSettled(label = "", milliseconds = SETTLE): boolean {
   const [settled, settle] = useState<string | null>(null);
   useEffect(() => {
-    const timer = setTimeout(() => settle(label), SETTLE);
+    const timer = setTimeout(() => settle(label), milliseconds);
     return () => clearTimeout(timer);
-  }, [label]);
+  }, [label, milliseconds]);
   return settled === label;
 }
 
 interface StepButtonProps {
   readonly label: string;
   readonly isBusy?: boolean;
-  /** Whether it is beside the next step instead of being the next step. */
+  /** Whether another button of the page is the filled one. */
   readonly isPlain?: boolean;
   readonly onPress: () => void;
 }
 
-/** The one filled button of the page, or one beside it. Use a `key` for each step, so that a new step gets a new button. */
+/** A button whose meaning changes. Neither a double click nor a key that is held down presses it twice. */
 export function StepButton({ label, isBusy = false, isPlain = false, onPress }: StepButtonProps) {
   const isReady = useSettled(label) && !isBusy;
   return (
@@ -30,7 +30,8 @@ export function StepButton({ label, isBusy = false, isPlain = false, onPress }: 
       className={isPlain ? "button" : "button is-main"}
       aria-disabled={!isReady}
       data-busy={isBusy || undefined}
-      onClick={() => isReady && onPress()}
+      onKeyDown={(event) => event.repeat && event.key === "Enter" && event.preventDefault()}
+      onClick={({ detail }) => isReady && detail < 2 && onPress()}
     >
       {label}
     </button>

@@ -13,6 +13,8 @@ interface StripProps {
   readonly title?: string | undefined;
   /** A short word beside the title. */
   readonly tag?: ReactNode;
+  /** What can be done with the thing that the title names. */
+  readonly titleMenu?: ReactNode;
   /** Whether `children` contain the secretariat's navigation, which needs a second line on narrow screens. */
   readonly hasGroups?: boolean;
   readonly children?: ReactNode;
@@ -22,7 +24,7 @@ interface StripProps {
  * The header of every page but the hall screen. The sign-in page loads it, so it must not import the GraphQL client.
  * clients/web/index.html shows the same header until the scripts have loaded.
  */
-export function Strip({ title = "Rotunda", tag, hasGroups, children }: StripProps) {
+export function Strip({ title = "Rotunda", tag, titleMenu, hasGroups, children }: StripProps) {
   return (
     <header className={hasGroups ? "strip has-groups" : "strip"}>
       <div className="strip-place">
@@ -31,6 +33,7 @@ export function Strip({ title = "Rotunda", tag, hasGroups, children }: StripProp
         </Link>
         <span dir="auto">{title}</span>
         {tag && <b className="strip-tag">{tag}</b>}
+        {titleMenu}
       </div>
       {useContext(StripMenu)}
       {children}

@@ -90,13 +90,12 @@ export function ProposalsOfText({
   return <WaitingProposals {...props} proposals={proposals} textId={id} paragraphs={currentVersion.paragraphs} />;
 }
 
-/** Tells the chair before a step that passes waiting proposals over. */
-export function ProposalWarning({ count, before }: { readonly count: number; readonly before: "agreeing" | "vote" }) {
+/** Tells the chair before a vote that passes waiting proposals over. */
+export function ProposalWarning({ count }: { readonly count: number }) {
   if (count === 0) return null;
-  const isVote = before === "vote";
   return (
-    <p className={isVote ? "notice is-warning" : "notice is-warning small proposal-warning"} role="status">
-      {t(`proposals.before.${before}`, { count })} {isVote && <DeskLink />}
+    <p className="notice is-warning" role="status">
+      {t("proposals.before.vote", { count })} <DeskLink />
     </p>
   );
 }

@@ -1,9 +1,12 @@
 import { createContext, type Dispatch, type SetStateAction, use } from "react";
 import type { Item } from "../chair/round-table-context.js";
+import { useDialogsOn } from "../chair/use-opening.js";
 import type { SendAnswer } from "./answer-tracker.js";
 import type { Breakout, Change, Idea } from "./breakout-state.js";
 
 export interface BoardState {
+  /** That of the breakout. */
+  readonly id: string;
   readonly breakout: Breakout;
   readonly change: (change: Change) => void;
   readonly sendAnswer: SendAnswer;
@@ -22,7 +25,7 @@ export interface BoardState {
   readonly placed: Set<string>;
 }
 
-/** Null while the breakout loads. */
+/** Null without a breakout, and while it loads. */
 export const BoardContext = createContext<BoardState | null>(null);
 
 export function useBoard(): BoardState {
@@ -30,3 +33,5 @@ export function useBoard(): BoardState {
   if (!board) throw new Error("useBoard() needs a loaded breakout.");
   return board;
 }
+
+export const useBoardDialogs = (): ReturnType<typeof useDialogsOn> => useDialogsOn(BoardContext);

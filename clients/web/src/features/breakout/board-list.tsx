@@ -1,11 +1,7 @@
 import { type DragEvent, type KeyboardEvent, memo, type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { t } from "../../messages/messages.js";
-import { useDialogs } from "../../parts/dialog.js";
-import { Icon } from "../../parts/icon.js";
-import { useBoard } from "./board-context.js";
-import { ShowButton } from "./board-shown.js";
+import { useBoard, useBoardDialogs } from "./board-context.js";
 import type { Idea, Topic } from "./breakout-state.js";
-import { EditDialog } from "./idea-dialogs.js";
 import { IdeaText } from "./idea-parts.js";
 import { MoveMenu } from "./move-menu.js";
 import { useGrouping } from "./use-grouping.js";
@@ -13,7 +9,7 @@ import { useSteadyList } from "./use-steady-list.js";
 
 /** How many more ideas a list draws on request. */
 const PORTION = 30;
-const SHOWN_IN_TOPIC = 2;
+const SHOWN_IN_TOPIC = 3;
 /** The id of the text that says how the keyboard works in a list. */
 export const KEYS_HINT = "board-keys";
 
@@ -32,7 +28,7 @@ interface BoardListProps {
 
 /** The ideas of one topic, or of none. Tab reaches the list, the arrows move in it, and Enter opens the menu of an idea. */
 export function BoardList({ topic, label, title, menu, empty }: BoardListProps) {
-  const { breakout, groups, authorOf, mayGroup, mayLead } = useBoard();
+  const { groups, authorOf, mayGroup } = useBoard();
   const all = groups.get(topic?.id ?? null) ?? [];
   const least = topic ? SHOWN_IN_TOPIC : PORTION;
   const [limit, setLimit] = useState(least);
@@ -46,7 +42,9 @@ export function BoardList({ topic, label, title, menu, empty }: BoardListProps) 
             {t("breakout.waiting", { count: waitingCount })}
           </button>
         ) : (
-          <span className="small quiet">{t("breakout.ideaCount", { count: all.length })}</span>
+          <span className="quiet number" role="img" aria-label={t("breakout.ideaCount", { count: all.length })}>
+            {all.length}
+          </span>
         )}
         {menu}
       </header>
@@ -56,15 +54,17 @@ export function BoardList({ topic, label, title, menu, empty }: BoardListProps) 
             key={idea.id}
             idea={idea}
             author={authorOf(idea)}
-            isInTopic={topic !== null}
-            mayCorrect={breakout.isOpen && idea.isEnteredByStaff === true}
+
             isTabStop={idea.id === tabStop}
             mayMove={mayGroup}
-            mayShow={mayLead}
           />
         ))}
       </ul>
-      {all.length === 0 && <p className="small quiet">{empty}</p>}
+      {all.length === 0 && (
+        <p className="small quiet" tabIndex={-1}>
+          {empty}
+        </p>
+      )}
       {(hiddenCount > 0 || shown.length > least) && (
         <button
           type="button"
@@ -88,7 +88,7 @@ const isOnLabel = ({ target }: { readonly target: EventTarget }): boolean =>
 
 function useList(all: readonly Idea[], limit: number, setLimit: (limit: number) => void) {
   const { mayGroup, placed } = useBoard();
-  const openDialog = useDialogs();
+  const openDialog = useBoardDialogs();
   const list = useRef<HTMLUListElement>(null);
   const { ideas, waitingCount, showWaiting } = useSteadyList(list, all, (id) => placed.has(id), isBusy);
   const shown = ideas.slice(0, limit);
@@ -146,7 +146,10 @@ function useFocusByPlace(list: React.RefObject<HTMLElement | null>): (place: num
     const place = wanted.current ?? (isLost ? before : null);
     wanted.current = null;
     if (place === null || !list.current) return;
-    ((list.current.children[place] ?? list.current.lastElementChild ?? list.current) as HTMLElement).focus();
+    const { children, lastElementChild, parentElement } = list.current;
+    (
+      (children[place] ?? lastElementChild ?? parentElement!.querySelector(":scope > p") ?? list.current) as HTMLElement
+    ).focus();
   });
   return (place, change) => {
     wanted.current = place;
@@ -177,57 +180,22 @@ function useDropTarget(topic: Topic | null) {
 interface CardProps {
   readonly idea: Idea;
   readonly author: string | undefined;
-  readonly isInTopic: boolean;
   readonly isTabStop: boolean;
   readonly mayMove: boolean;
-  readonly mayCorrect: boolean;
-  readonly mayShow: boolean;
 }
 
 /** The list handles its clicks and keys, so it is drawn again only when the idea changes. */
-const Card = memo(function Card({ idea, author, isInTopic, isTabStop, mayMove, mayCorrect, mayShow }: CardProps) {
-  const supports = t("breakout.haveThisToo", { count: idea.supportCount });
+const Card = memo(function Card({ idea, author, isTabStop, mayMove }: CardProps) {
+  const count = idea.supportCount;
   return (
     <li className="idea" tabIndex={isTabStop ? 0 : -1} draggable={mayMove}>
       <IdeaText idea={idea} author={author} tabIndex={isTabStop ? 0 : -1}>
-        {isInTopic ? (
-          <>
-            <span className="idea-supports" role="img" aria-label={supports}>
-              <Icon name="people" />
-              <span className="number">{idea.supportCount}</span>
-            </span>
-            {mayShow && <ShowButton ideaId={idea.id} />}
-          </>
+        {count > 0 ? (
+          <span className="idea-supports number" dir="ltr" role="img" aria-label={t("breakout.haveThisToo", { count })}>
+            +{count}
+          </span>
         ) : undefined}
       </IdeaText>
-      {mayCorrect && isInTopic && <CorrectButton idea={idea} />}
-      {!isInTopic && (
-        <div className="idea-foot">
-          <span>{idea.supportCount > 0 && supports}</span>
-          {mayCorrect && <CorrectButton idea={idea} />}
-          {mayShow && <ShowButton ideaId={idea.id} />}
-          {mayMove && (
-            <button type="button" className="button is-plain is-small" tabIndex={-1} aria-haspopup="dialog">
-              {t("board.moveTo")} <Icon name="down" />
-            </button>
-          )}
-        </div>
-      )}
     </li>
   );
 });
-
-/** The keyboard reaches the same dialog through the menu of the idea. */
-function CorrectButton({ idea }: { readonly idea: Idea }) {
-  const openDialog = useDialogs();
-  const open = (event: React.MouseEvent): void => {
-    event.stopPropagation();
-    event.currentTarget.closest("li")?.focus();
-    openDialog((close) => <EditDialog idea={idea} onClose={close} />);
-  };
-  return (
-    <button type="button" className="button is-plain is-small idea-correct" tabIndex={-1} onClick={open}>
-      {t("board.editIdea")} …
-    </button>
-  );
-}

@@ -1,14 +1,7 @@
 import type { BreakoutSituation } from "../chair/next-step.js";
-import type { Item } from "../chair/types.js";
-import type { Breakout, Topic } from "./breakout-state.js";
+import type { Breakout } from "./breakout-state.js";
 
-/** Returns what decides the chair's next step in the breakout of an item. */
-export function boardSituation(breakout: Breakout, { recommendations }: Item): BreakoutSituation {
-  const { ideas, topics, ranking } = breakout;
-  const needsText = firstPriorities(breakout).length > 0 && recommendations.every(({ state }) => state === "WITHDRAWN");
-  return { ideaCount: ideas.size, topicCount: topics.length, ranking, needsText };
+/** Returns what decides the chair's next step in a breakout. */
+export function boardSituation({ isOpen, ideas, topics, ranking }: Breakout): BreakoutSituation {
+  return { isOpen, ideaCount: ideas.size, topicCount: topics.length, ranking };
 }
-
-/** The topics with the first rank; none if no delegation has named any. */
-export const firstPriorities = ({ ranking }: Breakout): Topic[] =>
-  ranking?.result?.flatMap(({ rank, count, topic }) => (rank === 1 && count > 0 ? [topic] : [])) ?? [];

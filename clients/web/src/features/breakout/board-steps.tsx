@@ -1,126 +1,106 @@
-import type { ComponentType } from "react";
-import {
-  BoardCloseBreakoutDocument,
-  BoardCloseRankingDocument,
-  BoardOpenBreakoutDocument,
-} from "../../api/generated/breakout-board.js";
+import { use, useState } from "react";
+import { BoardCloseRankingDocument } from "../../api/generated/breakout-board.js";
+import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { useDialogs } from "../../parts/dialog.js";
-import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
-import type { BreakoutStep } from "../chair/next-step.js";
-import type { OtherStep } from "../chair/types.js";
-import type { WithPageParts } from "../chair/page-parts.js";
+import { Select } from "../../parts/select.js";
+import { titleOf } from "../../parts/topic-title.js";
+import { usePolledQuery } from "../../parts/use-polled-query.js";
+import { NextButton } from "../chair/next-button.js";
+import { usePanel } from "../chair/panel-context.js";
 import { useRoundTable } from "../chair/round-table-context.js";
-import { useReportChange } from "../chair/undo.js";
-import { useBoard } from "./board-context.js";
-import { boardSituation } from "./board-situation.js";
-import { expectedAnswers } from "./breakout-state.js";
-import { useDraftFromPriority } from "./first-priority.js";
-import type { Closable } from "../../parts/form-dialog.js";
-import { CloseRankingDialog, EndDialog, OpenRankingDialog, QuestionDialog, ReportDialog } from "./step-dialogs.js";
+import { useAct } from "../chair/use-act.js";
+import { openingWith } from "../chair/use-opening.js";
+import { useNewDraft } from "../writing/use-new-draft.js";
+import { BoardContext, useBoard, useBoardDialogs } from "./board-context.js";
+import { expectedAnswers, type Topic } from "./breakout-state.js";
+import { CloseRankingDialog, ReportDialog } from "./step-dialogs.js";
 import { useGrouping } from "./use-grouping.js";
-import { useSend } from "../../parts/use-send.js";
+import { useOpenRanking } from "./use-open-ranking.js";
 
-/** The bar at the bottom, with the steps of the breakout of the item under discussion. */
-export function BoardSteps({ page }: WithPageParts) {
-  const { breakout, item } = useBoard();
-  const { roundTable } = useRoundTable();
+/** Opens the menu of the first idea without a topic. */
+export function GroupIdeasStep() {
+  const { createTopic } = useGrouping();
+  const { close } = usePanel();
+  const group = (): unknown => {
+    close();
+    const idea = document.querySelector<HTMLElement>(".ungrouped .idea");
+    return idea ? requestAnimationFrame(() => idea.click()) : createTopic();
+  };
   return (
-    <page.Steps
-      roundTable={roundTable}
-      breakout={{
-        situation: boardSituation(breakout, item),
-        track: (step, place) => <Track page={page} step={step} place={place} key={step} />,
-        otherSteps: useOtherSteps(),
-      }}
+    <NextButton
+      label={t("board.step.groupIdeas")}
+      note={<p className="quiet">{t("board.rank.needsTopics")}</p>}
+      onPress={group}
     />
   );
 }
 
-function Track({ page, step, place }: WithPageParts & { readonly step: BreakoutStep; readonly place: number }) {
-  const { run, isBusy, problem } = useStep(step);
-  const isEnd = step === "endBreakout";
-  const label = t(isEnd ? "board.end" : `board.step.${step}`);
-  const labels = [t("board.step.askForPriorities"), t("board.closeRanking"), t("board.step.reportPriorities")];
-  const last = useBoard().breakout.ranking?.isReported ? "board.rank.reported" : "breakout.rank.closed";
-  const done = isEnd ? [t(last)] : [t("board.rank.asked"), t("breakout.rank.closed")];
-  return labels.map((other, index) => (
-    <li key={index} data-now={index + 1 === place || undefined}>
-      {index + 1 < place && (
-        <>
-          <Icon name="check" /> {done[index]}
-        </>
-      )}
-      {index + 1 > place && !isEnd && step !== "draftFromPriority" && <span className="later">{other}</span>}
-      {index + 1 === place && (
-        <>
-          {run ? (
-            <page.StepButton label={label} isBusy={isBusy} onPress={() => void run()} />
-          ) : (
-            <p className="countdown-step">{label}</p>
-          )}
-          <Problem message={problem} />
-        </>
-      )}
-    </li>
-  ));
+export function AskForPrioritiesStep() {
+  const { count, field, warnings, open, problem } = useOpenRanking();
+  const note = problem ? <Problem message={problem} /> : warnings;
+  return (
+    <NextButton
+      label={t("board.step.askForPriorities")}
+      summary={t("board.rank.choices", { count })}
+      note={note}
+      onPress={open}
+    >
+      {field}
+    </NextButton>
+  );
 }
 
-function useStep(step: BreakoutStep) {
-  const { ranking } = useBoard().breakout;
+/** Asks first if somebody has not answered. */
+export function CloseRankingStep() {
+  const ranking = useBoard().breakout.ranking!;
   const { seats } = useRoundTable().roundTable;
-  const { createTopic } = useGrouping();
-  const openDialog = useDialogs();
-  const closeRanking = useAction(BoardCloseRankingDocument);
-  const end = useEnd();
-  const draft = useDraftFromPriority(step === "draftFromPriority");
-  const rankingId = ranking?.id ?? "";
-  const steps: Readonly<Record<BreakoutStep, (() => unknown) | null>> = {
-    waitForIdeas: null,
-    newTopic: () => createTopic(),
-    askForPriorities: () => openDialog((close) => <OpenRankingDialog onClose={close} />),
-    closeRanking: () =>
-      ranking!.answerCount > 0 && ranking!.answerCount >= expectedAnswers(ranking!, seats)
-        ? closeRanking.run({ input: { rankingId } })
-        : openDialog((close) => <CloseRankingDialog rankingId={rankingId} onClose={close} />),
-    reportPriorities: () => openDialog((close) => <ReportDialog rankingId={rankingId} onClose={close} />),
-    draftFromPriority: draft.run,
-    endBreakout: end,
-  };
-  return {
-    run: steps[step],
-    isBusy: closeRanking.isBusy || draft.isBusy,
-    problem: closeRanking.problem ?? draft.problem,
-  };
+  const { act } = useAct();
+  const input = { rankingId: ranking.id };
+  const ask = openingWith(useBoardDialogs())(CloseRankingDialog, input);
+  const isComplete = ranking.answerCount > 0 && ranking.answerCount >= expectedAnswers(ranking, seats);
+  return (
+    <NextButton
+      label={t("board.closeRanking")}
+      onPress={isComplete ? () => act(BoardCloseRankingDocument, { input }) : ask}
+    />
+  );
 }
 
-/** Returns a function that ends the breakout, and offers to undo it. */
-function useEnd(): () => Promise<void> {
-  const { breakout, item } = useBoard();
-  const send = useSend();
-  const report = useReportChange();
-  return async (): Promise<void> => {
-    const outcome = await send(BoardCloseBreakoutDocument, { input: { breakoutId: breakout.id } });
-    if (outcome.kind !== "done") return report(outcome.message, null);
-    report(t("board.ended"), () => send(BoardOpenBreakoutDocument, { input: { agendaItemId: item.id } }));
-  };
+export function ReportPrioritiesStep() {
+  const ask = openingWith(useBoardDialogs())(ReportDialog, { rankingId: useBoard().breakout.ranking!.id });
+  return <NextButton label={t("action.sendPriorities")} onPress={ask} />;
 }
 
-/** With these, the chair skips or repeats steps. */
-function useOtherSteps(): readonly OtherStep[] {
-  const { ranking, topics } = useBoard().breakout;
-  const openDialog = useDialogs();
-  const end = useEnd();
-  const opening = (StepDialog: ComponentType<Closable>) => () => openDialog((close) => <StepDialog onClose={close} />);
-  return [
-    [
-      !ranking?.isOpen && topics.length >= 2,
-      ranking ? t("board.rank.again") : `${t("board.step.askForPriorities")} …`,
-      opening(OpenRankingDialog),
-    ],
-    [true, `${t("board.changeQuestion")} …`, opening(QuestionDialog)],
-    ranking?.isOpen ? [true, `${t("board.end")} …`, opening(EndDialog)] : [true, t("board.end"), end],
+/** Begins a chair's text on the first priority, or on the topic that the chair chooses. */
+export function WriteTextStep() {
+  const { roundTable, item } = useRoundTable();
+  // If the rapporteur begins the draft, the next step is to open it.
+  usePolledQuery(PrivateDraftsDocument, { id: roundTable.id }, 5);
+  const { ranking, topics: all = [] } = use(BoardContext)?.breakout ?? {};
+  const { begin, problem } = useNewDraft();
+  const result = ranking?.result ?? [];
+  const first = result.filter(({ rank, count }) => rank === 1 && count > 0);
+  const rankOf = ({ id }: Topic): number => result.find(({ topic }) => topic.id === id)?.rank ?? all.length + 1;
+  const topics = all.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const [topicId = first[0]?.topic.id ?? "", choose] = useState<string>();
+  const topic = topics.find(({ id }) => id === topicId);
+  const title = topic ? titleOf(topic) : item!.title;
+  const options = [
+    ...topics.map((other) => ({ value: other.id, label: titleOf(other) })),
+    { value: "", label: t("writing.noTopic") },
   ];
+  return (
+    <NextButton
+      label={t("steps.writeText")}
+      summary={topics.length > 0 ? t("steps.writeOn", { title }) : undefined}
+      note={problem ? <Problem message={problem} /> : first.length > 1 && <p>{t("board.sharedRank")}</p>}
+      onPress={() => begin(item!.id, title, topic?.id ?? null)}
+    >
+      <label>
+        {t("writing.fromTopic")}
+        <Select value={topic?.id ?? ""} options={options} onChoose={choose} />
+      </label>
+    </NextButton>
+  );
 }

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { use, useState } from "react";
 import {
   BoardExtendBreakoutTimerDocument,
   BoardSetBreakoutTimerDocument,
@@ -7,55 +7,43 @@ import {
 import { t } from "../../messages/messages.js";
 import { idempotencyKey, useAction } from "../../parts/action.js";
 import { useApp } from "../../parts/app-context.js";
-import { useDialogs } from "../../parts/dialog.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
-import { Problem } from "../../parts/problem.js";
 import { useSend } from "../../parts/use-send.js";
+import { ActionMenu } from "../chair/action-menu.js";
+import { action, type ChairAction, unless, useNeeds } from "../chair/actions.js";
 import { useReportChange } from "../chair/undo.js";
-import { useBoard } from "./board-context.js";
+import { useAct } from "../chair/use-act.js";
+import { BoardContext, useBoard } from "./board-context.js";
 import { BreakoutTimer } from "./timer.js";
 
 const USUAL_MINUTES = { ideas: 10, ranking: 3 };
 const MAX_MINUTES = 60;
 
-/** The time that is left, and for the chair the buttons that change it. */
+/** The time that is left, and for the chair the menu that changes it. */
 export function BoardTimer() {
-  const { breakout, mayLead } = useBoard();
-  const openDialog = useDialogs();
-  const extend = useAction(BoardExtendBreakoutTimerDocument);
-  const stop = useStop();
-  if (!mayLead) return <BreakoutTimer breakout={breakout} />;
-  const isSet = breakout.timerEndsAt !== null;
-  const addMinute = () => extend.run({ input: { breakoutId: breakout.id, seconds: 60, idempotencyKey: extend.key() } });
-  const ask = (): void => {
-    extend.reset();
-    openDialog((close) => <TimerDialog onClose={close} />);
-  };
+  const { breakout } = useBoard();
+  const actions = useTimerActions();
+  if (breakout.timerEndsAt === null) return null;
   return (
     <div className="board-timer">
       <BreakoutTimer breakout={breakout} />
-      {isSet && (
-        <button
-          type="button"
-          className="button is-small"
-          aria-disabled={extend.isBusy}
-          onClick={() => void addMinute()}
-        >
-          {t("board.timer.extend")}
-        </button>
-      )}
-      {/* One button for both, so that it keeps the focus. */}
-      <button type="button" className="button is-small" onClick={isSet ? () => void stop() : ask}>
-        {isSet ? t("board.timer.stop") : `${t("board.timer.set")} …`}
-      </button>
-      <Problem message={extend.problem} />
+      <ActionMenu subject={t("menu.timer")} actions={actions} />
     </div>
   );
 }
 
+export function useTimerActions(): ChairAction[] {
+  const board = use(BoardContext);
+  const { act } = useAct();
+  const lack = useNeeds().chair ?? unless(board?.mayLead && board.breakout.timerEndsAt, "noTimer");
+  const addMinute = (): unknown =>
+    act(BoardExtendBreakoutTimerDocument, { input: { breakoutId: board!.id, seconds: 60 } });
+  return [action("extendTimer", lack, addMinute), action("stopTimer", lack, useStop())];
+}
+
 /** Returns a function that stops the timer. Undo lets it end when it would have. */
 function useStop(): () => Promise<void> {
-  const { id: breakoutId, timerEndsAt } = useBoard().breakout;
+  const { id: breakoutId = "", timerEndsAt } = use(BoardContext)?.breakout ?? {};
   const { clock } = useApp();
   const send = useSend();
   const report = useReportChange();
@@ -71,7 +59,7 @@ function useStop(): () => Promise<void> {
   };
 }
 
-function TimerDialog({ onClose }: Closable) {
+export function TimerDialog({ onClose }: Closable) {
   const { id: breakoutId, ranking } = useBoard().breakout;
   const set = useAction(BoardSetBreakoutTimerDocument);
   const step = ranking?.isOpen ? "ranking" : "ideas";

@@ -1,104 +1,64 @@
-import "./board.css";
-import "./board-leading.css";
-import { useEffect, useMemo, useRef, useState } from "react";
 import { t } from "../../messages/messages.js";
-import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
-import { Dialogs } from "../../parts/dialog.js";
-import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { Loading } from "../../parts/loading.js";
+import { ActionMenu } from "../chair/action-menu.js";
+import { attributesOf } from "../translation/translated.js";
 import { useMarkIdeasRead } from "../unread/use-mark-read.js";
-import type { WithPageParts } from "../chair/page-parts.js";
-import { type Item, useRoundTable } from "../chair/round-table-context.js";
-import { currentItem } from "../chair/shown.js";
-import { TranslationScope } from "../translation/scope.js";
-import { BoardContext, type BoardState } from "./board-context.js";
-import { Topics, Ungrouped } from "./board-main.js";
-import { Panel, type Part, StripButtons, Tabs } from "./board-panels.js";
+import { useQuestionActions } from "./board-actions.js";
+import { useBoard } from "./board-context.js";
+import { BoardList, KEYS_HINT } from "./board-list.js";
 import { OnAllScreens } from "./board-shown.js";
-import { BoardSteps } from "./board-steps.js";
-import { ideasByTopic } from "./breakout-state.js";
-import { useAuthors } from "./use-authors.js";
-import { type LiveBreakout, useBreakout } from "./use-breakout.js";
-import { DiscussionDownloads } from "../files/discussion-downloads.js";
-import { BesideBreakout } from "../presentation/beside-breakout.js";
+import { BoardTimer } from "./board-timer.js";
+import { useQuestion } from "./idea-parts.js";
+import { TopicCard } from "./topic-card.js";
+import "./board.css";
 
-/** The facilitator page while it shows a breakout: the ideas that are not grouped yet, the topics, and the next step. */
-export function Board({ item, page }: WithPageParts & { readonly item: Item }) {
-  const { Header, Steps } = page;
-  const { roundTable, chooseText, mayPreside } = useRoundTable();
-  const { phase } = useFeedState();
-  const { clock } = useApp();
-  const times = useTimes();
-  const live = useBreakout(item, roundTable.myAdmission.delegation?.id ?? null);
-  useMarkIdeasRead(item.id, live.breakout?.ideas);
-  useCurrentReport(live);
-  const board = useBoardState(item, live);
-  const [part, show] = useState<Part>("topics");
-  const current = currentItem(roundTable);
-  const isUnderWay = item.id === current?.id && item.breakout!.isOpen;
+/** The step "Ideas" of the chair's page: the question, the ideas that are not grouped yet, and the topics. */
+export function Board() {
+  const { breakout, item } = useBoard();
+  const { ideas, topics, isOpen } = breakout;
+  useMarkIdeasRead(item.id, ideas);
+  const label = t("board.notGrouped");
+  const empty = ideas.size > 0 ? "board.allGrouped" : isOpen ? "board.phonesAsk" : "breakout.noIdeas";
   return (
-    <BoardContext value={board}>
-      <TranslationScope of={{ agendaItemId: item.id }}>
-        <Dialogs>
-          <div className="facilitator board" data-phase-of-room={phase} data-part-shown={part}>
-            <Header roundTable={roundTable}>
-              <StripButtons part={part} show={show} />
-            </Header>
-            {(part === "agenda" || part === "speakers") && <Panel page={page} part={part} show={show} />}
-            <ErrorBoundary>{board && <Ungrouped />}</ErrorBoundary>
-            <main className="board-main">
-              {roundTable.resumesAt && (
-                <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
-              )}
-              {!isUnderWay && (
-                <p className="notice board-notice">
-                  {t(item.breakout!.isOpen ? "board.elsewhere" : "board.ended")}
-                  <button type="button" className="button is-small" onClick={() => chooseText(null)}>
-                    {current ? t("text.back", { number: current.position }) : t("page.back")}
-                  </button>
-                </p>
-              )}
-              <page.StrawPolls />
-              {isUnderWay && item.presentation && (
-                <ErrorBoundary>
-                  <BesideBreakout id={item.presentation.id} mayPreside={mayPreside} key={item.presentation.id} />
-                </ErrorBoundary>
-              )}
-              <ErrorBoundary>{board ? <Topics /> : <Loading error={live.error} retry={live.reload} />}</ErrorBoundary>
-              {Boolean(live.breakout?.ideas.size) && (
-                <DiscussionDownloads kind="BREAKOUT_REPORT" id={item.breakout!.id} />
-              )}
-              <ErrorBoundary>{board && <OnAllScreens />}</ErrorBoundary>
-            </main>
-            {board && isUnderWay ? <BoardSteps page={page} /> : <Steps roundTable={roundTable} />}
-            <Tabs part={part} show={show} />
-          </div>
-        </Dialogs>
-      </TranslationScope>
-    </BoardContext>
+    <div className="board">
+      <Lead />
+      <div className="board-columns" data-has-topics={topics.length > 0 || undefined}>
+        <BoardList topic={null} label={label} title={<h2>{label}</h2>} empty={t(empty)} />
+        <div className="topics">
+          {topics.map((topic) => (
+            <TopicCard key={topic.id} topic={topic} />
+          ))}
+        </div>
+      </div>
+      <p id={KEYS_HINT} hidden>
+        {t("board.keys")}
+      </p>
+      <OnAllScreens />
+    </div>
   );
 }
 
-/** A new title of the item or the region outdates a report, too. That has no event of the breakout, but reloads the page's data. */
-function useCurrentReport({ breakout, reload }: LiveBreakout): void {
-  const { loadCount } = useFeedState();
-  const seen = useRef(loadCount);
-  useEffect(() => {
-    if (seen.current !== loadCount && breakout?.ranking?.isReported) reload();
-    seen.current = loadCount;
-  });
-}
-
-function useBoardState(item: Item, { breakout, change, sendAnswer }: LiveBreakout): BoardState | null {
-  const { roundTable, mayPreside } = useRoundTable();
-  const { seats, state } = roundTable;
-  const [namedTopicId, nameTopic] = useState<string | null>(null);
-  const [placed] = useState(() => new Set<string>());
-  const authorOf = useAuthors(seats, breakout?.ideas);
-  const groups = useMemo(() => breakout && ideasByTopic(breakout), [breakout]);
-  if (!breakout || !groups) return null;
-  const mayGroup = state !== "CLOSED" && state !== "CANCELLED";
-  // No screen shows the breakout of another item.
-  const mayLead = mayPreside && breakout.isOpen && item.state === "UNDER_DISCUSSION";
-  return { breakout, change, sendAnswer, item, groups, authorOf, mayGroup, mayLead, namedTopicId, nameTopic, placed };
+function Lead() {
+  const { breakout, item, mayGroup } = useBoard();
+  const question = useQuestion(breakout, item.title);
+  const authors = new Set([...breakout.ideas.values()].map((idea) => idea.delegation?.id));
+  return (
+    <header className="lead">
+      <h1 tabIndex={-1} {...attributesOf(question.words)}>
+        {question.words.text}
+      </h1>
+      <ActionMenu subject={t("menu.question")} actions={useQuestionActions()} />
+      <BoardTimer />
+      <div className="lead-note">
+        {question.label}
+        {authors.size > 0 && (
+          <span>
+            {t("breakout.ideaCount", { count: breakout.ideas.size })} {t("board.from", { count: authors.size })}.{" "}
+            {mayGroup && t("board.howToGroup")}
+          </span>
+        )}
+        {breakout.hidesNames && <span className="state-mark">{t("board.namesHidden")}</span>}
+        {!breakout.isOpen && <span className="state-mark">{t("board.ended")}</span>}
+      </div>
+    </header>
+  );
 }

@@ -1,16 +1,15 @@
-import "./move-menu.css";
 import { type KeyboardEvent, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
 import { isRightToLeft, t } from "../../messages/messages.js";
-import { useDialogs } from "../../parts/dialog.js";
-import { searchable } from "../../parts/names.js";
-import { useRoundTable } from "../chair/round-table-context.js";
-import { useBoard } from "./board-context.js";
-import type { Idea } from "./breakout-state.js";
 import type { Closable } from "../../parts/form-dialog.js";
-import { EditDialog, WithdrawDialog } from "./idea-dialogs.js";
+import { searchable } from "../../parts/names.js";
 import { titleOf } from "../../parts/topic-title.js";
+import { useRoundTable } from "../chair/round-table-context.js";
+import { useBoard, useBoardDialogs } from "./board-context.js";
+import type { Idea } from "./breakout-state.js";
+import { EditDialog, WithdrawDialog } from "./idea-dialogs.js";
 import { useGrouping } from "./use-grouping.js";
 import { useShowing } from "./use-showing.js";
+import "./move-menu.css";
 
 interface MoveMenuProps extends Closable {
   /** The idea as it was when the menu opened. */
@@ -91,7 +90,7 @@ function useChoices(idea: Idea, typed: string): readonly Choice[] {
   const showing = useShowing().choiceFor({ kind: "IDEA", id: idea.id });
   const { mayPreside } = useRoundTable();
   const { move, createTopic } = useGrouping();
-  const openDialog = useDialogs();
+  const openDialog = useBoardDialogs();
   /** The choices keep their places while somebody else adds or merges topics. */
   const [topics] = useState(breakout.topics.filter(({ id }) => id !== idea.topic?.id));
   const matches = ({ label }: Choice): boolean => searchable(label).includes(searchable(typed));

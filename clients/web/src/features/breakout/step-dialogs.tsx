@@ -1,54 +1,50 @@
-import { useState } from "react";
 import {
   BoardChangeBreakoutDocument,
   BoardCloseBreakoutDocument,
   BoardCloseRankingDocument,
-  BoardOpenRankingDocument,
   BoardReportPrioritiesDocument,
 } from "../../api/generated/breakout-board.js";
-import { t } from "../../messages/messages.js";
+import { DiscussionFilesDocument } from "../../api/generated/files.js";
+import { locale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
+import { type Closable, FormDialog } from "../../parts/form-dialog.js";
+import { Loading } from "../../parts/loading.js";
+import { useQuery } from "../../parts/use-query.js";
+import { PlainDialog } from "../chair/plain-dialog.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
+import { Downloads } from "../files/downloads.js";
 import { useBoard } from "./board-context.js";
 import { expectedAnswers } from "./breakout-state.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { Stressed } from "./idea-parts.js";
+import { useOpenRanking } from "./use-open-ranking.js";
 import { WordingsDialog } from "./wordings-dialog.js";
-import { Unreadable } from "../translation/unreadable.js";
-
-const USUAL_PRIORITIES = 3;
-const MAX_PRIORITIES = 10;
 
 export function OpenRankingDialog({ onClose }: Closable) {
-  const { breakout, groups } = useBoard();
-  const open = useAction(BoardOpenRankingDocument);
-  const { length } = breakout.topics;
-  // If everybody can name every topic, the ranking says nothing. A repeated one keeps its number, so that earlier choices fit.
-  const usual = Math.min(breakout.ranking?.priorityCount ?? Math.min(USUAL_PRIORITIES, length - 1), length);
-  const [count, setCount] = useState(String(Math.max(1, usual)));
-  const ungrouped = groups.get(null)!.length;
-  const send = () =>
-    open.run({ input: { breakoutId: breakout.id, priorityCount: Number(count), idempotencyKey: open.key() } });
+  const { breakout } = useBoard();
+  const ranking = useOpenRanking();
   const title = t("board.step.askForPriorities");
   return (
-    <FormDialog title={title} label={title} action={open} onSend={send} onClose={onClose}>
-      <label>
-        {t("board.rank.howMany")}
-        <input
-          type="number"
-          required
-          min={1}
-          max={Math.max(1, Math.min(MAX_PRIORITIES, length))}
-          value={count}
-          onChange={({ target }) => setCount(target.value)}
-        />
-      </label>
-      {ungrouped > 0 && <p className="notice is-warning">{t("board.rank.ungrouped", { count: ungrouped })}</p>}
-      <Unreadable subjectIds={breakout.topics.map(({ id }) => id)} />
+    <FormDialog title={title} label={title} action={ranking} onSend={ranking.open} onClose={onClose}>
+      {ranking.field}
+      {ranking.warnings}
       {breakout.ranking && <p>{t("board.rank.replaces")}</p>}
-      <p className="small quiet">{t("board.rank.noWayBack")}</p>
     </FormDialog>
+  );
+}
+
+export function IdeaFilesDialog({ onClose }: Closable) {
+  const variables = { id: useBoard().id, locale: locale() };
+  const [{ data, error }, retry] = useQuery({
+    query: DiscussionFilesDocument,
+    variables,
+    requestPolicy: "network-only",
+  });
+  const files = data?.node && "files" in data.node && data.node.files;
+  return (
+    <PlainDialog title={t("files.offer.BREAKOUT_REPORT")} onClose={onClose}>
+      {files ? <Downloads kind="BREAKOUT_REPORT" files={files} /> : <Loading error={error} retry={retry} />}
+    </PlainDialog>
   );
 }
 

@@ -24,14 +24,14 @@ export interface BreakoutItem {
   readonly breakout: { readonly id: string } | null;
 }
 
-/** Returns the breakout of an agenda item that has one, and keeps it current. `delegationId`: that of the viewer. */
+/** Returns the breakout of an agenda item, if it has one, and keeps it current. `delegationId`: that of the viewer. */
 export function useBreakout(item: Pick<BreakoutItem, "id" | "breakout">, delegationId: string | null): LiveBreakout {
   const { api } = useApp();
   const { roundTableId } = useFeed();
-  const subject = { id: item.breakout!.id, agendaItemId: item.id, roundTableId, delegationId };
+  const subject = { id: item.breakout?.id ?? "", agendaItemId: item.id, roundTableId, delegationId };
   const store = sharedStore(api, `breakout ${subject.id} ${delegationId}`, () => new BreakoutStore(api, subject));
-  useReturn(delegationId ? store.answer.noteReturn : null);
-  const { data, error } = useStore(store);
+  useReturn(item.breakout && delegationId ? store.answer.noteReturn : null);
+  const { data, error } = useStore(item.breakout && store);
   useOwnSupport(data, delegationId, store.change);
   return { breakout: data, error, reload: store.reload, change: store.change, sendAnswer: store.answer.send };
 }

@@ -1,3 +1,4 @@
+import { use } from "react";
 import {
   BoardCreateIdeaTopicDocument,
   BoardDeleteIdeaTopicDocument,
@@ -7,13 +8,13 @@ import {
 import { t } from "../../messages/messages.js";
 import { idempotencyKey } from "../../parts/action.js";
 import { detectLanguage } from "../../parts/detect-language.js";
+import { titleOf } from "../../parts/topic-title.js";
+import { useSend } from "../../parts/use-send.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { writingLanguage } from "../chair/writing-language.js";
-import { useBoard } from "./board-context.js";
+import { BoardContext } from "./board-context.js";
 import type { Idea, Topic } from "./breakout-state.js";
-import { titleOf } from "../../parts/topic-title.js";
-import { useSend } from "../../parts/use-send.js";
 
 export interface Grouping {
   /** `idea` must be as the user saw it. If somebody else has moved it since, the server refuses. */
@@ -27,12 +28,13 @@ const unanswered = new Map<string, string>();
 
 /** Changes that happen at once. The status line says what happened, with Undo, or why it did not. */
 export function useGrouping(): Grouping {
-  const { breakout, authorOf, nameTopic, placed } = useBoard();
+  // Menus offer these also before there is a board, but do not run them then.
+  const board = use(BoardContext)!;
   const { roundTable } = useRoundTable();
   const send = useSend();
   const report = useReportChange();
   const moveBetween = (ideaId: string, from: string | null, topicId: string | null) => {
-    placed.add(ideaId);
+    board.placed.add(ideaId);
     return send(BoardMoveIdeaDocument, { input: { ideaId, topicId, from: { topicId: from } } });
   };
   const move: Grouping["move"] = async (idea, to) => {
@@ -41,9 +43,10 @@ export function useGrouping(): Grouping {
     const outcome = await moveBetween(idea.id, fromId, toId);
     if (outcome.kind !== "done") return report(outcome.message, null);
     const topic = to ? titleOf(to) : t("board.notGrouped");
-    report(t("board.moved", { name: authorOf(idea) ?? "?", topic }), () => moveBetween(idea.id, toId, fromId));
+    report(t("board.moved", { name: board.authorOf(idea) ?? "?", topic }), () => moveBetween(idea.id, toId, fromId));
   };
   const createTopic: Grouping["createTopic"] = async (idea, typed) => {
+    const { breakout, nameTopic } = board;
     const title = typed || freeTitle(breakout.topics);
     const fromTopicId = idea?.topic?.id ?? null;
     const ideaIds = idea ? [idea.id] : [];

@@ -1,8 +1,9 @@
+import { use } from "react";
 import { BoardShowInBreakoutDocument } from "../../api/generated/breakout-board.js";
 import { t } from "../../messages/messages.js";
 import { useSend } from "../../parts/use-send.js";
 import { useReportChange } from "../chair/undo.js";
-import { useBoard } from "./board-context.js";
+import { BoardContext } from "./board-context.js";
 import type { Shown } from "./breakout-state.js";
 
 export interface Showing {
@@ -14,7 +15,7 @@ export interface Showing {
 
 /** Puts an idea or a topic on all screens, at once and with Undo. */
 export function useShowing(): Showing {
-  const { id: breakoutId, shown: before } = useBoard().breakout;
+  const { id: breakoutId = "", shown: before = null } = use(BoardContext)?.breakout ?? {};
   const send = useSend();
   const report = useReportChange();
   const put = (shown: Shown | null) => {

@@ -18,14 +18,22 @@ export interface Situation {
   readonly showsPriorities?: boolean | undefined;
   /** The state of the item that the page shows instead of the one under discussion. */
   readonly otherItem?: AgendaItemState | undefined;
-  /** The open breakout of the item under discussion. "HIDDEN": the page shows something else than its board. */
-  readonly breakout?: BreakoutSituation | "HIDDEN" | "LOADING" | undefined;
+  /** The step at which the item is. */
+  readonly stage: "ideas" | "priorities" | "text" | "vote";
+  /** Another step, if the chair looks at that. */
+  readonly otherStage?: Situation["stage"] | undefined;
+  /** The breakout of the item under discussion. */
+  readonly breakout?: BreakoutSituation | "LOADING" | undefined;
   /** A private draft of the staff for the item under discussion. "OPEN": the page shows it. */
   readonly draft?: "OPEN" | "WAITING" | undefined;
   /** What the round table can vote on now. "AGAIN": the last vote had no quorum or was a tie. */
   readonly question: "AGAIN" | "AMENDMENT" | "TEXT" | null;
-  /** Whether the rules allow to agree amendments without a vote, and the text is not on the screens yet. */
-  readonly mayGoThrough?: boolean;
+  /** Whether the text waits: it is not on the screens, and nobody has voted on any of it. */
+  readonly isTextWaiting?: boolean;
+  /** Whether the room goes through the text paragraph by paragraph. */
+  readonly isDrafting?: boolean;
+  /** Whether the item has a text that is not withdrawn. */
+  readonly hasText?: boolean;
   /** Whether the adopted text can go to the plenary. */
   readonly mayForward: boolean;
   /** Whether the item has another text that is not decided. */
@@ -37,131 +45,119 @@ export interface Situation {
 }
 
 export interface BreakoutSituation {
+  readonly isOpen: boolean;
   readonly ideaCount: number;
   readonly topicCount: number;
   readonly ranking: { readonly isOpen: boolean; readonly isReported: boolean; readonly canBeReported: boolean } | null;
-  /** Whether a topic has the first rank, and the item has no text yet. */
-  readonly needsText?: boolean;
 }
 
-const BREAKOUT_PLACES = {
-  waitForIdeas: 1,
-  newTopic: 1,
-  askForPriorities: 1,
-  closeRanking: 2,
-  reportPriorities: 3,
-  draftFromPriority: 1,
-  endBreakout: 2,
-} as const;
+export type SittingStep =
+  | "takeChair"
+  | "openSitting"
+  | "resumeSitting"
+  | "closePoll"
+  | "hidePriorities"
+  | "goToItem"
+  | "backToItem"
+  | "backToStage"
+  | "nextItem"
+  | "closeSitting";
+export type BallotStep = "callNext" | "adoptByConsensus" | "closeVote" | "countdown" | "announce";
+export type BreakoutStep = "waitForIdeas" | "groupIdeas" | "askForPriorities" | "closeRanking" | "reportPriorities";
+export type TextStep = "openDraft" | "discuss" | "forward" | "nextText";
 
-/**
- * The place of each step in the bar: 1 begins something, 2 ends it, 3 announces it. So no button appears where one with
- * another meaning was a moment ago.
- */
-export const PLACES = {
-  takeChair: 1,
-  admit: 1,
-  openSitting: 1,
-  resumeSitting: 1,
-  askForIdeas: 1,
-  callNext: 1,
-  goThrough: 1,
-  voteAgain: 1,
-  voteOnAmendment: 1,
-  voteOnText: 1,
-  motion: 1,
-  forward: 1,
-  nextText: 1,
-  goToItem: 1,
-  backToItem: 1,
-  finishItem: 1,
-  nextItem: 1,
-  backToBoard: 1,
-  showText: 1,
-  adoptByConsensus: 2,
-  closeVote: 2,
-  closeStrawPoll: 2,
-  closePoll: 2,
-  hidePriorities: 2,
-  countdown: 2,
-  closeSitting: 2,
-  announce: 3,
-  ...BREAKOUT_PLACES,
-} as const;
+/** "drafting": the paragraph on the screens decides, in `draftingStep()`. */
+export type Step =
+  | SittingStep
+  | BallotStep
+  | BreakoutStep
+  | TextStep
+  | "admit"
+  | "closeStrawPoll"
+  | "askForIdeas"
+  | "writeText"
+  | "showText"
+  | "drafting"
+  | "vote"
+  | "download";
 
-export type Step = keyof typeof PLACES;
-export type BreakoutStep = keyof typeof BREAKOUT_PLACES;
-
-export const isBreakoutStep = (step: Step): step is BreakoutStep => step in BREAKOUT_PLACES;
-
-/** Returns the one step that comes next; null after the end of the sitting, and while the board loads. */
+/** Returns the meaning of the filled button; null for a cancelled round table, and while the ideas load. */
 export function nextStep(situation: Situation): Step | null {
   const { sitting, ballot } = situation;
-  if (sitting === "CLOSED" || sitting === "CANCELLED") return null;
+  if (sitting === "CANCELLED") return null;
+  if (sitting === "CLOSED") return "download";
   // The chair cannot change while a ballot is open.
   if (situation.mayTakeChair && (!ballot || ballot.state === "CLOSED")) return "takeChair";
   if (sitting === "SCHEDULED") return situation.mayAdmit ? "admit" : "openSitting";
   if (sitting === "SUSPENDED") return "resumeSitting";
-  if (ballot?.state === "LOCKING") return "countdown";
-  if (ballot?.state === "CLOSED") return "announce";
-  if (ballot?.mode === "CONSENSUS") return "adoptByConsensus";
-  if (ballot) return situation.isCalling ? "callNext" : "closeVote";
+  if (ballot) return ballotStep(ballot, situation.isCalling);
   if (situation.hasStrawPoll) return "closeStrawPoll";
   return situation.hasPoll ? "closePoll" : workStep(situation);
 }
 
-/** The step when nobody is asked anything. It never concerns what the page or the room does not see. */
+function ballotStep({ state, mode }: NonNullable<Situation["ballot"]>, isCalling: boolean): BallotStep {
+  if (state === "LOCKING") return "countdown";
+  if (state === "CLOSED") return "announce";
+  if (mode === "CONSENSUS") return "adoptByConsensus";
+  return isCalling ? "callNext" : "closeVote";
+}
+
+/** The step when nobody votes. */
 function workStep(situation: Situation): Step | null {
-  const { breakout, draft, otherItem } = situation;
+  const { otherItem, otherStage, stage } = situation;
+  const breakout = situation.breakout === "LOADING" ? undefined : situation.breakout;
   if (otherItem === "PENDING") return "goToItem";
-  if (otherItem && situation.hasCurrentItem) return "backToItem";
-  if (draft === "OPEN") return "showText";
-  if (situation.showsPriorities && (breakout || situation.question)) return "hidePriorities";
-  if (breakout === "LOADING") return null;
-  if (breakout) return breakout === "HIDDEN" ? "backToBoard" : breakoutStep(breakout, draft !== undefined);
-  return textStep(situation) ?? stepWithoutText(situation);
+  if (!situation.hasCurrentItem) return followingStep(situation);
+  if (otherItem) return "backToItem";
+  if (breakout?.ranking?.isOpen) return "closeRanking";
+  if (situation.draft === "OPEN") return "showText";
+  if (situation.showsPriorities && (breakout?.isOpen || situation.question)) return "hidePriorities";
+  if (situation.breakout === "LOADING" && (otherStage ?? stage) === "ideas") return null;
+  if (otherStage) return stepThatBegins(otherStage, situation, breakout) ?? "backToStage";
+  const ofIdeas = stage === "ideas" || stage === "priorities" ? breakoutStep(situation, breakout) : null;
+  return ofIdeas ?? textStep(situation) ?? followingStep(situation);
 }
 
-function stepWithoutText(situation: Situation): Step {
-  if (situation.draft) return "showText";
-  return situation.isItemEmpty ? "askForIdeas" : (followingStep(situation) ?? "closeSitting");
+/** This is how the chair skips a step. Null if it has begun already, or cannot begin. */
+function stepThatBegins(
+  stage: Situation["stage"],
+  situation: Situation,
+  breakout: BreakoutSituation | undefined,
+): Step | null {
+  switch (stage) {
+    case "ideas":
+      return breakout?.isOpen || breakout?.ideaCount || breakout?.ranking ? null : "askForIdeas";
+    case "priorities":
+      return breakout && !breakout.ranking && breakout.topicCount >= 2 ? "askForPriorities" : null;
+    case "text":
+      return situation.stage === "vote" ? null : (textStep(situation) ?? "writeText");
+    case "vote":
+      return situation.question && "vote";
+  }
 }
 
-/** Finishing an item takes up the next one. The last item is finished too, because the end of the sitting leaves it pending. */
-function followingStep({ hasNextText, hasCurrentItem, hasNextItem }: Situation): Step | null {
-  if (hasNextText) return "nextText";
-  return hasCurrentItem ? "finishItem" : hasNextItem ? "nextItem" : null;
-}
-
-/** Returns what can be done with the text. During a breakout, it is one of the other steps. */
-export function textStep({ question, mayGoThrough, mayForward }: Situation): Step | null {
-  if (question === "AGAIN") return "voteAgain";
-  if (question === "AMENDMENT") return mayGoThrough ? "goThrough" : "voteOnAmendment";
-  if (question) return "voteOnText";
-  return mayForward ? "forward" : null;
-}
-
-/** The ranking decides first, because the chair can skip the steps before it. */
-function breakoutStep({ ideaCount, topicCount, ranking, needsText }: BreakoutSituation, hasDraft: boolean): Step {
-  if (ranking?.isOpen) return "closeRanking";
+function breakoutStep(situation: Situation, breakout: BreakoutSituation | undefined): Step | null {
+  const { ranking, isOpen, ideaCount = 0, topicCount = 0 } = breakout ?? {};
   if (ranking?.canBeReported && !ranking.isReported) return "reportPriorities";
-  if (ranking) return hasDraft ? "showText" : needsText ? "draftFromPriority" : "endBreakout";
-  if (ideaCount === 0) return "waitForIdeas";
-  return topicCount < 2 ? "newTopic" : "askForPriorities";
+  if (ranking) return situation.hasText || situation.draft ? null : "writeText";
+  if (situation.showsPriorities) return null;
+  if (ideaCount > 0) return topicCount < 2 ? "groupIdeas" : "askForPriorities";
+  if (isOpen) return "waitForIdeas";
+  return situation.isItemEmpty ? "askForIdeas" : null;
 }
 
-/**
- * Returns a step that the chair can take instead of the next one. A text does not have to go to the plenary before the next item
- * begins, an item does not need ideas, and a motion takes precedence over the vote on a text or an amendment.
- */
-export function alternativeStep(situation: Situation): Step | null {
-  const next = nextStep(situation);
-  if (next === "voteOnText" || next === "voteOnAmendment") return "motion";
-  if (next === "goThrough") return "voteOnAmendment";
-  if (next === "goToItem") return situation.hasCurrentItem ? "backToItem" : null;
-  if (situation.otherItem && (next === "backToItem" || next === "nextItem" || next === "closeSitting"))
-    return "goToItem";
-  return next === "forward" || next === "askForIdeas" ? followingStep(situation) : null;
+function textStep({ question, isDrafting, isTextWaiting, mayForward, draft }: Situation): Step | null {
+  if (question === "AGAIN") return "vote";
+  if (isDrafting) return "drafting";
+  if (question) return isTextWaiting ? "discuss" : "vote";
+  if (mayForward) return "forward";
+  return draft ? "openDraft" : null;
+}
+
+/** Going on to the next item, or ending the meeting, also finishes the item under discussion. */
+export function followingStep({ hasNextText, hasNextItem }: Situation): Step {
+  if (hasNextText) return "nextText";
+  return hasNextItem ? "nextItem" : "closeSitting";
 }
 
 /**

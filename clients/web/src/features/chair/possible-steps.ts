@@ -5,7 +5,7 @@ import type { Ballot, RoundTable, TextDetails } from "./types.js";
 
 type LiveBallot = Pick<Ballot, "state" | "mode"> | null;
 
-/** Returns which of the other steps the server accepts now. `ballot` is open, or not announced yet. */
+/** Returns which actions of the menus the server accepts now. `ballot` is open, or not announced yet. */
 export function possibleSteps(roundTable: RoundTable, ballot: LiveBallot, text: TextDetails | null) {
   const { state, presidingOfficer, myAdmission } = roundTable;
   const item = currentItem(roundTable);
@@ -29,7 +29,7 @@ export function possibleSteps(roundTable: RoundTable, ballot: LiveBallot, text: 
       !obstacleToBallot(roundTable, open, "TEXT"),
     motion: open !== null && takesMotions(open) && !obstacleToBallot(roundTable, open, "MOTION"),
     formGroup: open !== null && !open.copyFor,
-    chooseItem: isFree && roundTable.agendaItems.some((one) => one !== item),
+
     endItem: hasItem,
     takeChair:
       myAdmission.mayTakeChair && !myAdmission.isPresiding && presidingOfficer !== null && !takesVotes && !isOver,

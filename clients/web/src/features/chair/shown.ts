@@ -12,8 +12,8 @@ export interface Shown {
   readonly currentTextId: string | null;
   /** The text that is shown: the current one, unless the user has chosen something else. */
   readonly textId: string | null;
-  /** The item whose breakout is shown instead of a text: the one that the user has chosen, or the open one under discussion. */
-  readonly boardItem: Item | undefined;
+  /** Whether the user has chosen that text, or the room goes through it. */
+  readonly isTextInFront: boolean;
   /** The text that the room goes through paragraph by paragraph, unless a ballot or something that the user has chosen is shown. */
   readonly draftedId: string | undefined;
   /** The item that the user has chosen, also through its text or its breakout, unless it is under discussion. */
@@ -40,29 +40,31 @@ export function whatIsShown(roundTable: RoundTable, chosen: string | null): Show
   const otherItem = agendaItems.find(
     (one) => one !== item && (one.id === chosen || one === chosenBoard || one.id === chosenText?.agendaItem.id),
   );
-  const isElsewhere = live ?? otherItem ?? chosenBoard ?? (chosenText !== focused && chosenText);
-  const usualText = otherItem && !live ? null : (currentTextId ?? item?.recommendations[0]?.id ?? null);
-  const usualBoard = item?.breakout?.isOpen && !focused && !otherItem ? item : undefined;
+  const isElsewhere = live ?? otherItem ?? (chosenText !== focused && chosenText);
+  const usualText = otherItem && !live ? firstText(otherItem) : (currentTextId ?? firstText(item));
   return {
     liveBallotId: live?.id ?? null,
     isVoting: voting !== undefined,
     currentTextId,
     textId: chosenText?.id ?? usualText,
-    boardItem: live || chosenText ? undefined : (chosenBoard ?? usualBoard),
+    isTextInFront: chosenText !== undefined || (focused !== undefined && !otherItem && !item?.showsPriorityTable),
     draftedId: isElsewhere ? undefined : focused?.id,
     otherItem,
   };
 }
+
+const firstText = (item: Item | undefined): string | null =>
+  (item?.recommendations.find(({ state }) => state !== "WITHDRAWN") ?? item?.recommendations[0])?.id ?? null;
 
 interface StaffDraft {
   readonly id: string;
   readonly agendaItemId: string;
 }
 
-/** Returns what changes while a private draft is open: it replaces the board and the drafting screen. */
+/** Returns what changes while a private draft is open: it takes the place of the text. */
 export function shownWithDraft({ agendaItems }: RoundTable, draft: StaffDraft | undefined): Partial<Shown> {
   const otherItem = agendaItems.find(({ id, state }) => id === draft?.agendaItemId && state !== "UNDER_DISCUSSION");
-  return { boardItem: undefined, draftedId: undefined, otherItem };
+  return { draftedId: undefined, otherItem };
 }
 
 /** Returns the id of the staff's draft for the item under discussion: the one that is open, or else the oldest. */

@@ -11,5 +11,3 @@ export type Seat = RoundTable["seats"][number];
 export type Ballot = NonNullable<FacilitatorBallotQuery["ballot"]>;
 export type TextDetails = NonNullable<FacilitatorTextQuery["recommendation"]>;
 export type Amendment = TextDetails["amendments"][number];
-
-export type OtherStep = readonly [isPossible: boolean, label: string, run: () => unknown];

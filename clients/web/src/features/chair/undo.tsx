@@ -3,9 +3,12 @@ import { t } from "../../messages/messages.js";
 import type { Outcome } from "../../parts/action.js";
 
 const SECONDS = 10;
+const SECONDS_OF_REFUSAL = 30;
 
 interface Change {
   readonly text: string;
+  /** Whether it says why nothing has changed. */
+  readonly isRefusal?: boolean;
   /** Sends the mutation that restores the earlier state. Null if this is not possible. */
   readonly undo: (() => Promise<Outcome<unknown> | null>) | null;
 }
@@ -22,14 +25,14 @@ export function UndoProvider({ children }: { readonly children: ReactNode }) {
   const [change, report] = useState<Change | null>(null);
   useEffect(() => {
     if (!change) return;
-    const timer = setTimeout(() => report(null), SECONDS * 1000);
+    const timer = setTimeout(() => report(null), (change.isRefusal ? SECONDS_OF_REFUSAL : SECONDS) * 1000);
     return () => clearTimeout(timer);
   }, [change]);
   const value = useMemo(() => ({ change, report }), [change]);
   return <UndoContext value={value}>{children}</UndoContext>;
 }
 
-function useUndo(): UndoContextValue {
+export function useUndo(): UndoContextValue {
   const value = use(UndoContext);
   if (!value) throw new Error("useUndo() needs an UndoProvider.");
   return value;
@@ -47,13 +50,15 @@ export function LastChange() {
   const undo = async (): Promise<void> => {
     report(null);
     const outcome = await change?.undo?.();
-    if (outcome && outcome.kind !== "done") report({ text: outcome.message, undo: null });
+    if (outcome && outcome.kind !== "done") report({ text: outcome.message, undo: null, isRefusal: true });
   };
   return (
     <p className="last-change" role="status">
       {change && (
         <>
-          <span>{change.text}</span>
+          <span className={change.isRefusal ? "problem" : undefined} role={change.isRefusal ? "alert" : undefined}>
+            {change.text}
+          </span>
           {change.undo && (
             <button type="button" className="button is-small" onClick={() => void undo()}>
               {t("page.undo")}

@@ -4,6 +4,8 @@ import type { Outline } from "./outline.js";
 
 /** What the parts and the dialogs of the chair's drafting screen share. */
 export interface Desk {
+  /** That of the text. */
+  readonly id: string;
   readonly outline: Outline;
   readonly store: TextStore;
 }

@@ -10,13 +10,16 @@ type DiscussionProps = Omit<ComponentProps<typeof Discussion>, "textId" | "versi
 
 /** Loads the comments on a text for the components inside. */
 export function TextDiscussion({ text, ...props }: DiscussionProps & { readonly text: Text }) {
-  const version = useMemo(() => {
-    const paragraphs = text.negotiatingText.paragraphs
-      .filter((line) => line.kind === "CURRENT" && line.locale === locale())
-      .map((line) => ({ paragraphId: line.anchorId, text: wordingOf(line) }));
-    return { ...text.currentVersion, paragraphs };
-  }, [text]);
+  const version = useMemo(() => commentedVersion(text), [text]);
   return <Discussion {...props} textId={text.id} version={version} />;
+}
+
+/** Returns the wordings that comments can quote. */
+export function commentedVersion(text: Text): ComponentProps<typeof Discussion>["version"] {
+  const paragraphs = text.negotiatingText.paragraphs
+    .filter((line) => line.kind === "CURRENT" && line.locale === locale())
+    .map((line) => ({ paragraphId: line.anchorId, text: wordingOf(line) }));
+  return { ...text.currentVersion, paragraphs };
 }
 
 /** Like `Brackets`, with marks on the words that an open thread quotes. */

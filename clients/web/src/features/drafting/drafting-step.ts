@@ -1,36 +1,39 @@
 import { proposalsAt } from "../amendments/proposals-at.js";
 import { type Obstacle, obstacleToBallot } from "../chair/questions.js";
-import { currentItem } from "../chair/shown.js";
 import type { RoundTable, TextDetails } from "../chair/types.js";
 import type { Change, Outline, Passage } from "./outline.js";
 
 export type DraftingStep =
   | { readonly kind: "agree" | "vote"; readonly change: Change }
   | { readonly kind: "mark" | "takeUp"; readonly passage: Passage }
+  | { readonly kind: "translate"; readonly proposal: ReturnType<typeof proposalsAt>[number] }
   | { readonly kind: "voteOnText" };
-
-/** The place of each step in the bar, as `PLACES` of the facilitator page. */
-export const PLACES = { takeUp: 1, vote: 1, voteOnText: 1, agree: 2, mark: 3 } as const;
 
 /** Returns the step of the chair that comes next. Paragraphs that were passed over come at the end. */
 export function draftingStep(outline: Outline): DraftingStep {
-  const { passages, focus } = outline;
+  const { focus } = outline;
+  const [proposal] = waitingInFocus(outline);
+  if (proposal) return { kind: "translate", proposal };
   const changes = focus?.changes.toSorted((a, b) => a.rank - b.rank) ?? [];
   if (changes[0]) {
     const change = changes.find((candidate) => isReadyToAgree(candidate, outline));
     return change ? { kind: "agree", change } : { kind: "vote", change: changes[0] };
   }
   if (focus && !focus.isAgreed) return { kind: "mark", passage: focus };
-  const open = passages.filter(({ isAgreed }) => !isAgreed);
-  const passage = open.find(({ index }) => index > (focus?.index ?? -1)) ?? open[0];
+  const passage = nextPassage(outline);
   return passage ? { kind: "takeUp", passage } : { kind: "voteOnText" };
 }
 
-/** Whether a step of the sitting comes first: somebody must take the chair, or something covers the brackets. */
-export function isInterrupted(roundTable: RoundTable, hasOpenPoll: boolean): boolean {
-  const { openStrawPoll, presidingOfficer, myAdmission } = roundTable;
-  const isCovered = hasOpenPoll || openStrawPoll !== null || currentItem(roundTable)?.showsPriorityTable === true;
-  return isCovered || (presidingOfficer === null && myAdmission.mayTakeChair);
+/** Returns the open paragraph that follows the one in focus. */
+export function nextPassage({ passages, focus }: Outline): Passage | undefined {
+  const open = passages.filter((passage) => !passage.isAgreed && passage !== focus);
+  return open.find(({ index }) => index > (focus?.index ?? -1)) ?? open[0];
+}
+
+/** Changes of the title, and new paragraphs at the start, are discussed with the first paragraph. */
+function waitingInFocus({ text, focus }: Outline): ReturnType<typeof proposalsAt> {
+  if (!focus) return [];
+  return (focus.index === 0 ? [focus.id, text.id] : [focus.id]).flatMap((id) => proposalsAt(text, id));
 }
 
 /** Returns why the server would refuse a step. `text` is null while it loads. */
@@ -40,7 +43,8 @@ export function obstacleToDrafting(
   text: TextDetails | null,
 ): Obstacle | null {
   // A drafting group gives its copy back without a vote.
-  if (kind === "mark" || kind === "takeUp" || (kind === "voteOnText" && text?.copyFor)) return null;
+  if (kind === "mark" || kind === "takeUp" || kind === "translate" || (kind === "voteOnText" && text?.copyFor))
+    return null;
   const obstacle = text && obstacleToBallot(roundTable, text, kind === "voteOnText" ? "TEXT" : "AMENDMENT");
   // An agreement needs the quorum under all rules.
   return obstacle ?? (kind === "agree" && !roundTable.quorum.isMet ? "quorum" : null);
@@ -48,15 +52,12 @@ export function obstacleToDrafting(
 
 /**
  * Whether the page suggests agreeing a change to the paragraph in focus. Silence is not enough: somebody other than the proposer
- * must support it. A proposal that waits for its translation has no place in the paragraph yet, so it is a rival of every change.
+ * must support it.
  */
-export function isReadyToAgree(change: Change, { text, focus }: Outline): boolean {
+function isReadyToAgree(change: Change, { focus }: Outline): boolean {
   if (!focus || !mayAgree(change)) return false;
   const { supporterIds, proposedBy } = change.amendment;
-  // Changes of the title, and new paragraphs at the start, are taken up with the first paragraph.
-  const places = focus.index === 0 ? [focus.id, text.id] : [focus.id];
-  const hasRival = places.some((id) => proposalsAt(text, id).length > 0) || hasUnopposedRival(change, focus.changes);
-  return !hasRival && supporterIds.some((id) => id !== proposedBy.id);
+  return !hasUnopposedRival(change, focus.changes) && supporterIds.some((id) => id !== proposedBy.id);
 }
 
 /** `canBeAgreed` is as old as the last query, and the opponents are current. */

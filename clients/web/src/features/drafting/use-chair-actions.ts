@@ -12,6 +12,7 @@ import { useFeed } from "../../parts/app-context.js";
 import { useSend } from "../../parts/use-send.js";
 import { useReportChange } from "../chair/undo.js";
 import type { Desk } from "./chair-context.js";
+import { nextPassage } from "./drafting-step.js";
 import { nameOfChange, numberIn } from "./labels.js";
 import type { Change, Passage } from "./outline.js";
 import { unlessShown, untilShown } from "./use-drafting.js";
@@ -19,28 +20,34 @@ import { unlessShown, untilShown } from "./use-drafting.js";
 type Undo<Success> = ((success: Success) => Promise<Outcome<unknown>>) | null;
 type Shown = Parameters<typeof untilShown>;
 
-/** What the chair does at once. The status line says how it went, and offers to undo it. */
-export function useChairActions() {
-  const send = useSend();
+/** Returns a function that reports a mutation. When the next step can be taken, it resolves to whether this one is done. */
+function useFinish() {
   const report = useReportChange();
-  const { roundTableId } = useFeed();
-  /** Resolves when the next step can be taken. */
-  async function finish<Success>(
+  return async function finish<Success>(
     sending: Promise<Outcome<Success>>,
     words: string,
     undo: Undo<Success>,
     shown?: Shown,
-  ) {
+  ): Promise<boolean> {
     const say = (outcome: Outcome<Success>): void =>
       outcome.kind === "done" ? report(words, undo && (() => undo(outcome.success))) : report(outcome.message, null);
     const outcome = await (shown ? unlessShown(sending, ...shown) : sending);
     if (!outcome) {
       forgetKey();
-      return void sending.then((late) => late.kind !== "unanswered" && say(late));
+      void sending.then((late) => late.kind !== "unanswered" && say(late));
+      return true;
     }
     if (outcome.kind === "done" && shown) await untilShown(...shown);
     say(outcome);
-  }
+    return outcome.kind === "done";
+  };
+}
+
+/** What the chair does at once. The status line says how it went, and offers to undo it. */
+export function useChairActions() {
+  const send = useSend();
+  const finish = useFinish();
+  const { roundTableId } = useFeed();
   const focus = (recommendationId: string, paragraphId: string | null) =>
     send(FacilitatorFocusParagraphDocument, { input: { recommendationId, paragraphId } });
   const undoAgreement = (ballotId: string) => send(DraftingUndoAgreementDocument, { input: { ballotId } });
@@ -56,8 +63,11 @@ export function useChairActions() {
       const input = { recommendationId: id, paragraphId: passage.id, expectedVersion: currentVersion.number };
       const mark = (to: boolean) => send(DraftingMarkParagraphDocument, { input: { ...input, isAgreed: to } });
       const words = t(isAgreed ? "drafting.marked" : "drafting.reopened", { number: numberIn(passage) });
+      const next = isAgreed && passage === desk.outline.focus ? nextPassage(desk.outline) : undefined;
       const shown: Shown = [desk.store, ({ agreedIds }) => agreedIds.includes(passage.id) === isAgreed];
-      await finish(mark(isAgreed), words, () => mark(!isAgreed), shown);
+      const undo = () => (next ? focus(id, passage.id).then(() => mark(false)) : mark(!isAgreed));
+      if (!(await finish(mark(isAgreed), words, undo, shown)) || !next) return;
+      await finish(focus(id, next.id), words, undo, [desk.store, ({ focusId }) => focusId === next.id]);
     },
     agree: async (desk: Desk, change: Change): Promise<void> => {
       const { id: amendmentId, wordingHash } = change.amendment;

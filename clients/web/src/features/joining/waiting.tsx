@@ -48,12 +48,12 @@ export function Waiting({ joining }: JoiningProps) {
 }
 
 /** Admits those who are listed as the first of their country. */
-export function AdmitButton({ joining }: JoiningProps) {
+export function AdmitButton({ joining, isPlain = false }: JoiningProps & { readonly isPlain?: boolean }) {
   const { admit, isBusy } = useAdmitting(joining);
   const { firsts } = joining;
   if (firsts.length === 0) return null;
   const label = t("joining.admit", { count: firsts.length });
-  return <StepButton label={label} isBusy={isBusy} onPress={() => void admit(firsts)} />;
+  return <StepButton isPlain={isPlain} label={label} isBusy={isBusy} onPress={() => void admit(firsts)} />;
 }
 
 function Rows({ joining, requests }: JoiningProps & { readonly requests: readonly JoinRequest[] }) {

@@ -3,56 +3,23 @@ import { FacilitatorCloseStrawPollDocument } from "../../api/generated/straw-pol
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
+import { withErrorBoundary } from "../../parts/error-boundary.js";
 import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
-import { StepButton } from "../../parts/step-button.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
+import { NextButton } from "../chair/next-button.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { Answers } from "./answers.js";
 import { CorrectionButtons } from "./correction-buttons.js";
 import { CloseDialog } from "./correction-dialogs.js";
 import { askedAmong, Question } from "./parts.js";
 import { useStrawPoll } from "./use-straw-poll.js";
-import { AskDialog } from "./ask-dialog.js";
-import { EarlierDialog } from "./earlier-dialog.js";
-import { withErrorBoundary } from "../../parts/error-boundary.js";
 
-/** The straw polls on the facilitator page: the buttons to ask and to look up, and the poll that is open. */
-export const StrawPolls = withErrorBoundary(function StrawPolls() {
-  const { roundTable, mayPreside, textId, boardItem } = useRoundTable();
-  const openDialog = useDialogs();
-  const id = useStrawPollId(roundTable);
+/** The straw poll that is open on the chair's page, and then its result until the user hides it. */
+export const LatestStrawPoll = withErrorBoundary(function LatestStrawPoll() {
+  const id = useStrawPollId(useRoundTable().roundTable);
   const [hiddenId, hide] = useState<string>();
-  const { agendaItems, state } = roundTable;
-  const current = agendaItems.find((one) => one.state === "UNDER_DISCUSSION");
-  const shown =
-    boardItem ?? agendaItems.find(({ recommendations }) => recommendations.some((one) => one.id === textId)) ?? current;
-  const mayAsk = mayPreside && state === "OPEN" && shown?.state !== "CLOSED" && shown?.state !== "DEFERRED";
-  return (
-    <>
-      {shown && (
-        <p className="straw-buttons">
-          {mayAsk && (
-            <button
-              type="button"
-              className="button is-small"
-              onClick={() => openDialog((close) => <AskDialog agendaItemId={shown.id} onClose={close} />)}
-            >
-              {t("strawPoll.ask")} …
-            </button>
-          )}
-          <button
-            type="button"
-            className="button is-small is-plain"
-            onClick={() => openDialog((close) => <EarlierDialog agendaItemId={shown.id} onClose={close} />)}
-          >
-            {t("strawPoll.earlier")}
-          </button>
-        </p>
-      )}
-      {id && id !== hiddenId && <Panel id={id} key={id} hide={() => hide(id)} />}
-    </>
-  );
+  return id && id !== hiddenId && <Panel id={id} key={id} hide={() => hide(id)} />;
 });
 
 /** The chair's next step while a straw poll is open. It asks first if somebody has not answered. */
@@ -71,10 +38,12 @@ function CloseButton({ id }: { readonly id: string }) {
     else openDialog((onClose) => <CloseDialog poll={poll!} onClose={onClose} />);
   };
   return (
-    <>
-      <StepButton label={t("strawPoll.close")} isBusy={!poll || close.isBusy} onPress={closeOrAsk} />
-      <Problem message={close.problem} />
-    </>
+    <NextButton
+      label={t("strawPoll.close")}
+      isBusy={!poll || close.isBusy}
+      note={<Problem message={close.problem} />}
+      onPress={closeOrAsk}
+    />
   );
 }
 

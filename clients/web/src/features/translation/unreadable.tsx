@@ -17,8 +17,8 @@ interface UnreadableProps {
   readonly typedIn?: Locale | null | undefined;
 }
 
-/** Tells the chair which part of the room cannot read what it is about to be asked. Only staff may ask this. */
-export function Unreadable({ subjectIds = [], paragraphId, typedIn }: UnreadableProps) {
+/** Returns the languages whose readers cannot read it; undefined until that is known. Only staff may ask this. */
+export function useUnreadable({ subjectIds = [], paragraphId, typedIn }: UnreadableProps) {
   const { api } = useApp();
   const { roundTableId: id } = useFeed();
   const ids = subjectIds.join(" ");
@@ -27,12 +27,18 @@ export function Unreadable({ subjectIds = [], paragraphId, typedIn }: Unreadable
     const subscription = { subscribe: uncachedSubscribe(api), query: RoomLanguagesDocument, variables };
     return new Store<RoomLanguagesSubscription>({ subscription });
   }, [api, id, ids, paragraphId]);
-  const languages = useStore(store).data?.liveTranslationDesk.languages ?? [];
-  const left = languages.filter(
+  return useStore(store).data?.liveTranslationDesk.languages.filter(
     ({ locale, readerCount, unreadableCount }) =>
       readerCount > 0 && (unreadableCount > 0 || (typedIn && typedIn !== locale)),
   );
-  if (left.length === 0) return null;
+}
+
+/** Tells the chair which part of the room cannot read what it is about to be asked. */
+export function Unreadable(props: UnreadableProps) {
+  const { typedIn } = props;
+  const { roundTableId: id } = useFeed();
+  const left = useUnreadable(props);
+  if (!left?.length) return null;
   const readers = list(
     left.map(({ locale, readerCount: count }) =>
       t("translation.readers", { language: t(`language.${locale}`), count }),

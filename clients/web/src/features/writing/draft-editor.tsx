@@ -15,8 +15,6 @@ interface DraftEditorProps {
   /** The button that puts the draft before the room. */
   readonly action: (work: DraftWork, draft: PrivateDraft) => ReactNode;
   readonly onDiscarded: () => void;
-  /** Whether the page shows the ideas of the topic outside of the form. */
-  readonly hasIdeasElsewhere?: boolean;
 }
 
 /** The form of a private draft, for a delegation and for the staff. */
@@ -53,7 +51,7 @@ function Form(props: DraftEditorProps & { readonly draft: PrivateDraft; readonly
         text={edit.text}
         isSaving={work.isBusy}
         locale={work.language.locale}
-        topicId={hasEnded || props.hasIdeasElsewhere ? null : draft.topicId}
+        topicId={hasEnded ? null : draft.topicId}
         {...(!hasEnded && { privateDraftId: draft.id })}
       />
       {hasEnded ? null : isDiscarding ? (

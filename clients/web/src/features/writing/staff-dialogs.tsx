@@ -25,7 +25,7 @@ import { useNewDraft } from "./use-new-draft.js";
 import { useRevision } from "./use-revision.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
-export { ShowTextDialog, StaffDraft, StaffDraftIdeas } from "./staff-draft.js";
+export { ShowTextDialog, StaffDraft } from "./staff-draft.js";
 
 /** Asks for the item, the topic and the title of a chair's text, and begins it as a private draft. */
 export function ChairsTextDialog({ item: first, onClose }: Closable & { readonly item: Item }) {

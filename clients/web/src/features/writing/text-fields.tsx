@@ -1,16 +1,16 @@
-import "./writing.css";
-import { useId } from "react";
+import { useEffect, useId, useState } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { LimitedInput } from "../../parts/limited-field.js";
 import type { DraftField } from "../../parts/use-draft.js";
+import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
+import { TextReading } from "../reading/text-reading.js";
 import type { CorrectedText } from "../reading/use-corrected-text.js";
+import { TextFromFile } from "../text-file/text-from-file.js";
 import { TextArea } from "./text-area.js";
 import { TopicIdeas } from "./topic-ideas.js";
-import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
-import { TextFromFile } from "../text-file/text-from-file.js";
-import { TextReading } from "../reading/text-reading.js";
+import "./writing.css";
 
 interface TextFieldsProps {
   /** Locks the fields. What is typed during a save would be merged against the old version, and so appear twice. */
@@ -30,6 +30,12 @@ export function TextFields(props: TextFieldsProps) {
   const { title, text, locale, recommendationId, privateDraftId, topicId, isSaving } = props;
   const lang = locale.toLowerCase();
   const [titleField, textField] = [useId(), useId()];
+  // A draft that has its title from a topic or an item needs only its words.
+  const [beginsInText] = useState(privateDraftId !== undefined && title.text !== "");
+  useEffect(
+    () => void (beginsInText && document.getElementById(textField)?.focus({ preventScroll: true })),
+    [beginsInText, textField],
+  );
   const paste = useFormattedPaste(title.text, title.write);
   return (
     <>
@@ -42,7 +48,7 @@ export function TextFields(props: TextFieldsProps) {
           dir="auto"
           lang={lang}
           autoComplete="off"
-          autoFocus
+          autoFocus={!beginsInText}
           readOnly={isSaving}
 
           {...paste.props}

@@ -1,10 +1,10 @@
-import { useEffect } from "react";
+import { useEffect, useRef } from "react";
+import type { RoundTableEvent } from "../../live/event-subjects.js";
+import { t } from "../../messages/messages.js";
+import { enumLabel } from "../../parts/action.js";
 import { announce } from "../../parts/announcer.js";
 import { useFeed, useFeedState } from "../../parts/app-context.js";
 import { decisionSentence } from "../../parts/ballot/decision-sentences.js";
-import { enumLabel } from "../../parts/action.js";
-import type { RoundTableEvent } from "../../live/event-subjects.js";
-import { t } from "../../messages/messages.js";
 
 /** Announces important events to users of screen readers. */
 export function Announcements() {
@@ -18,9 +18,13 @@ export function Announcements() {
       }),
     [feed],
   );
+  // After a restart of the server, the page loads anew and is live without having caught up.
+  const isLost = useRef(false);
   useEffect(() => {
-    if (phase === "behind" || phase === "back")
-      announce("say-politely", t(phase === "back" ? "connection.back" : "connection.lost"));
+    const isBack = phase === "back" || (isLost.current && phase === "live");
+    if (!isBack && phase !== "behind") return;
+    isLost.current = !isBack;
+    announce("say-politely", t(isBack ? "connection.back" : "connection.lost"));
   }, [phase]);
   return null;
 }

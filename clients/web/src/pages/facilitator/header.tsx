@@ -1,33 +1,57 @@
-import type { ReactNode } from "react";
-import { StatusStrip } from "../../parts/status-strip.js";
-import { Icon } from "../../parts/icon.js";
-import { comma } from "../../messages/formats.js";
+import { ActionButtons, ActionMenu } from "../../features/chair/action-menu.js";
+import { action } from "../../features/chair/actions.js";
+import { useProgress } from "../../features/chair/progress.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { useOpening } from "../../features/chair/use-opening.js";
+import { useMenuNotices } from "../../features/notices/bell.js";
 import { t } from "../../messages/messages.js";
-import type { RoundTable } from "../../features/chair/round-table-context.js";
-import { useJoining } from "../../features/joining/use-joining.js";
-import { Bell } from "../../features/notices/bell.js";
-import { JoiningPart } from "./people/joining.js";
+import { guideAddress } from "../../parts/guides.js";
+import { Icon } from "../../parts/icon.js";
+import { Menu } from "../../parts/menu.js";
+import { StatusStrip } from "../../parts/status-strip.js";
+import { Finder } from "./finder.js";
+import { useMeetingActions, useOwnActions } from "./meeting/meeting-actions.js";
+import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";
 
-/** The header: the round table, the number of delegations present, and how far this is from the quorum. */
-export function Header({ roundTable, children }: { readonly roundTable: RoundTable; readonly children?: ReactNode }) {
-  const { quorum, myAdmission } = roundTable;
-  const who = t(myAdmission.isPresiding ? "facilitator.presiding" : "facilitator.staff");
-  const hasLatecomers = Boolean(useJoining()?.requests.length) && roundTable.state !== "SCHEDULED";
+const FINDER_KEYS = /Mac|iPad/.test(navigator.userAgent) ? "⌘K" : "Ctrl+K";
+
+/** The meeting with its menu, the search for an action, help, and the user. */
+export function Header() {
+  const { roundTable, mayPreside } = useRoundTable();
+  const { stage } = useProgress();
+  const opening = useOpening();
+  const find = opening(Finder, {});
+  useShortcuts(find);
+  const tools = (
+    <>
+      <button type="button" className="finder-button" aria-keyshortcuts="Control+K Meta+K" onClick={find}>
+        <Icon name="search" />
+        <span>{t("finder.title")}</span>
+        <kbd aria-hidden="true">{FINDER_KEYS}</kbd>
+      </button>
+      <Menu label={t("page.guide")}>
+        {() => (
+          <>
+            <a className="button is-plain" href={guideAddress("chair", stage)} target="_blank" rel="noreferrer">
+              {t("help.step")}
+            </a>
+            <a className="button is-plain" href={guideAddress("manual")} target="_blank" rel="noreferrer">
+              {t("help.manual")}
+            </a>
+            <ActionButtons actions={[action("shortcuts", null, opening(ShortcutsDialog, {}))]} />
+          </>
+        )}
+      </Menu>
+    </>
+  );
   return (
-    <StatusStrip title={roundTable.title} who={who}>
-      {children}
-      {hasLatecomers && <JoiningPart place="header" />}
-      <span className="fact figures" data-short={!quorum.isMet || undefined}>
-        <Icon name={quorum.isMet ? "check" : "warning"} />
-        <span>
-          {t("presence.count", { present: quorum.presentCount, base: quorum.baseCount })}
-          {comma()}
-          {quorum.isMet
-            ? t("quorum.margin", { margin: quorum.margin })
-            : t("quorum.short", { missing: -quorum.margin })}
-        </span>
-      </span>
-      <Bell conferenceId={roundTable.conference.id} />
-    </StatusStrip>
+    <StatusStrip
+      title={roundTable.title}
+      titleMenu={<ActionMenu subject={t("menu.meeting")} actions={useMeetingActions()} />}
+      who={t(mayPreside ? "facilitator.presiding" : "facilitator.staff")}
+      tools={tools}
+      menuEntries={<ActionButtons actions={useOwnActions()} />}
+      notices={useMenuNotices(roundTable.conference.id)}
+    />
   );
 }

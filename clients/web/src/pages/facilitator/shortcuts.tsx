@@ -5,10 +5,10 @@ import { t } from "../../messages/messages.js";
 
 /** What each key moves the focus to. No key acts by itself, so a wrong one does no harm. */
 const SHORTCUTS = [
-  { key: "n", message: "shortcuts.next", target: ".track .is-main" },
-  { key: "o", message: "shortcuts.other", target: ".other-steps summary" },
-  { key: "a", message: "shortcuts.agenda", target: ".to-agenda, .agenda button" },
-  { key: "d", message: "shortcuts.delegations", target: ".to-speakers, .side input[type=search]" },
+  { key: "n", message: "shortcuts.next", target: ".next-step > *" },
+  { key: "o", message: "finder.title", target: ".finder-button" },
+  { key: "a", message: "shortcuts.agenda", target: ".item-menu > summary" },
+  { key: "d", message: "shortcuts.delegations", target: "#tab-people" },
   { key: "?", message: "shortcuts.help", target: null },
 ] as const;
 
@@ -21,13 +21,17 @@ function latinKey({ key, code }: KeyboardEvent): string {
   return /^[ -\u024f]+$/.test(key) ? key.toLowerCase() : code.replace("Key", "").toLowerCase();
 }
 
-/** Listens for the keys of this page, except while the user types or a dialog is open. */
-export function useShortcuts(): void {
+/** Listens for the keys of this page, except while the user types or a dialog is open. Ctrl+K calls `find`, also in a field. */
+export function useShortcuts(find: () => void): void {
   const openDialog = useDialogs();
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       const isTyping = (event.target as Element).closest("input, select, textarea, dialog") !== null;
       const pressed = latinKey(event);
+      if (pressed === "k" && (event.ctrlKey || event.metaKey)) {
+        event.preventDefault();
+        if (!document.querySelector("dialog[open]")) find();
+      }
       const shortcut = SHORTCUTS.find(({ key }) => key === pressed);
       if (!shortcut || isTyping || event.ctrlKey || event.altKey || event.metaKey || !isOn()) return;
       if (shortcut.target) document.querySelector<HTMLElement>(shortcut.target)?.focus();
@@ -36,7 +40,7 @@ export function useShortcuts(): void {
     };
     document.addEventListener("keydown", onKey);
     return () => document.removeEventListener("keydown", onKey);
-  }, [openDialog]);
+  }, [openDialog, find]);
 }
 
 /** Lists the keys, and lets the user switch them off, because speech input can press them by accident. */

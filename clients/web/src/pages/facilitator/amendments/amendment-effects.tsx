@@ -1,17 +1,18 @@
 import { FacilitatorRuleOnAlternativesDocument } from "../../../api/generated/facilitator-actions.js";
 import { FacilitatorAmendmentEffectsDocument } from "../../../api/generated/facilitator.js";
 import type { FacilitatorAmendmentEffectsQuery } from "../../../api/generated/types.js";
-import { useAction } from "../../../parts/action.js";
-import { Problem } from "../../../parts/problem.js";
-import { nameOf } from "../../../parts/names.js";
-import { numberOf } from "../../../parts/text/voting-order.js";
-import { list } from "../../../messages/formats.js";
-import { t } from "../../../messages/messages.js";
-import { Loading } from "../../../parts/loading.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { changesText } from "../../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../../features/chair/types.js";
+import { someOf } from "../../../features/drafting/labels.js";
+import { list } from "../../../messages/formats.js";
+import { t } from "../../../messages/messages.js";
+import { useAction } from "../../../parts/action.js";
+import { Loading } from "../../../parts/loading.js";
+import { nameOf } from "../../../parts/names.js";
+import { Problem } from "../../../parts/problem.js";
+import { numberOf } from "../../../parts/text/voting-order.js";
+import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 
 type Effects = NonNullable<FacilitatorAmendmentEffectsQuery["amendment"]>;
 type Effect = Effects["ifAdopted"][number];
@@ -69,6 +70,15 @@ export function OtherAmendments({ text, amendment: { id } }: Props) {
       ))}
     </ul>
   );
+}
+
+/** The amendments that cannot stand as they are if this one is adopted. */
+export function Dropped({ text, amendment: { id } }: Props) {
+  const { data } = useRoundTableQuery(FacilitatorAmendmentEffectsDocument, { id }, { changedBy: changesText(text.id) });
+  const names = data?.amendment?.ifAdopted.flatMap(({ effect, amendment }) =>
+    effect === "LAPSES" || effect === "CONTRADICTED" ? labelOf(text, amendment) : [],
+  );
+  return names?.length ? <p className="quiet">{t("amendment.dropped", { names: someOf(names) })}</p> : null;
 }
 
 /** Lets the chair rule that only one of two amendments can apply, or take this back. */

@@ -1,32 +1,32 @@
-import { useEffect } from "react";
-import { FacilitatorBallotDocument } from "../../../api/generated/facilitator.js";
-import { isTranslation, ofBallot } from "../../../live/event-subjects.js";
+import { type ReactNode, useEffect } from "react";
 import {
   FacilitatorExtendBallotDocument,
   FacilitatorStopCountdownDocument,
 } from "../../../api/generated/facilitator-actions.js";
-import { TallyBars } from "../../../parts/ballot/tally-bars.js";
-import { absenceSentence, turnoutOf, turnoutSentence } from "../../../parts/ballot/turnout.js";
-import { majorityLabel } from "../../../parts/ballot/majority-label.js";
-import { Countdown, useSecondsUntil } from "../../../parts/countdown.js";
+import { FacilitatorBallotDocument } from "../../../api/generated/facilitator.js";
+import { type Seat, useRoundTable } from "../../../features/chair/round-table-context.js";
+import { numberOf, useText } from "../../../features/chair/text-query.js";
+import type { Ballot } from "../../../features/chair/types.js";
+import { AmendmentWords } from "../../../features/translation/amendment-words.js";
+import { isTranslation, ofBallot } from "../../../live/event-subjects.js";
+import { locale, t } from "../../../messages/messages.js";
 import { enumLabel, useAction } from "../../../parts/action.js";
 import { announceFigures } from "../../../parts/announcer.js";
+import { majorityLabel } from "../../../parts/ballot/majority-label.js";
+import { separatedLines } from "../../../parts/ballot/separated-lines.js";
+import { TallyBars } from "../../../parts/ballot/tally-bars.js";
+import { absenceSentence, turnoutOf, turnoutSentence } from "../../../parts/ballot/turnout.js";
+import { Countdown, useSecondsUntil } from "../../../parts/countdown.js";
+import { Loading } from "../../../parts/loading.js";
 import { nameOf, sortNames } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { Paragraphs } from "../../../parts/text/paragraphs.js";
-import { AmendmentWords } from "../../../features/translation/amendment-words.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
-import { locale, t } from "../../../messages/messages.js";
-import { Loading } from "../../../parts/loading.js";
 import { Objections } from "./objections.js";
 import { ReadIns } from "./read-ins.js";
 import { AfterResult, Result } from "./result.js";
 import { RollCallPanel } from "./roll-call.js";
-import { type Seat, useRoundTable } from "../../../features/chair/round-table-context.js";
-import { numberOf, useText } from "../../../features/chair/text-query.js";
-import type { Ballot } from "../../../features/chair/types.js";
 import { useQuestion } from "./use-question.js";
-import { separatedLines } from "../../../parts/ballot/separated-lines.js";
 
 /** Events that change this panel but do not contain the new values. */
 const CHANGED_BY =
@@ -55,7 +55,7 @@ export function presentWithoutVote(ballot: Ballot, seats: ReadonlyMap<string, Se
 }
 
 /** One ballot: what is voted on, the time left, the votes and the result. Nothing moves while people vote. */
-export function BallotPanel({ id }: { readonly id: string }) {
+export function BallotPanel({ id, menu }: { readonly id: string; readonly menu?: ReactNode }) {
   const { mayPreside } = useRoundTable();
   const { ballot, error, refetch } = useBallotQuery(id);
   if (!ballot)
@@ -69,7 +69,7 @@ export function BallotPanel({ id }: { readonly id: string }) {
   const hasVotes = ballot.mode !== "SECRET" && ballot.mode !== "CONSENSUS";
   return (
     <section className="ballot-panel" aria-labelledby={`question-${id}`} data-state={ballot.state}>
-      {ballot.state !== "CLOSED" && <Question ballot={ballot} />}
+      {ballot.state !== "CLOSED" && <Question ballot={ballot} menu={menu} />}
       {ballot.mode === "ROLL_CALL" && takesVotes && <RollCallPanel ballot={ballot} />}
       {takesVotes ? votes : <Result ballot={ballot}>{votes}</Result>}
       {mayPreside && takesVotes && hasVotes && <ReadIns ballot={ballot} />}
@@ -84,7 +84,7 @@ export function BallotPanel({ id }: { readonly id: string }) {
 }
 
 /** The question, and the paragraph with its change or the whole text. */
-function Question({ ballot }: { readonly ballot: Ballot }) {
+function Question({ ballot, menu }: { readonly ballot: Ballot; readonly menu: ReactNode }) {
   const { text, error, refetch } = useText(ballot.recommendation.id);
   const question = useQuestion(ballot);
   const amendment = text?.amendments.find(({ id }) => id === ballot.amendment?.id);
@@ -99,9 +99,12 @@ function Question({ ballot }: { readonly ballot: Ballot }) {
       <div className="question">
         <div>
           <p className="above">{subject ?? " "}</p>
-          <h1 id={`question-${ballot.id}`} dir="auto">
-            {question}
-          </h1>
+          <div className="lead">
+            <h1 id={`question-${ballot.id}`} dir="auto">
+              {question}
+            </h1>
+            {menu}
+          </div>
           {ballot.meaningOfYes && <p>{ballot.meaningOfYes}</p>}
         </div>
         <Timing ballot={ballot} />

@@ -1,14 +1,17 @@
 import { type FormEvent, useState } from "react";
 import { FacilitatorRuleOnContradictionDocument } from "../../../api/generated/facilitator-actions.js";
-import { useAction } from "../../../parts/action.js";
-import { Dialog, useDialogs } from "../../../parts/dialog.js";
-import { Problem } from "../../../parts/problem.js";
-import { Pieces } from "../../../parts/text/pieces.js";
-import { t } from "../../../messages/messages.js";
-import { Contradictions } from "../amendments/amendment-effects.js";
-import { OpenBallotDialog } from "./open-ballot-dialog.js";
 import { numberOf } from "../../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../../features/chair/types.js";
+import { useOpening } from "../../../features/chair/use-opening.js";
+import { AmendmentWords } from "../../../features/translation/amendment-words.js";
+import { t } from "../../../messages/messages.js";
+import { useAction } from "../../../parts/action.js";
+import { Dialog, useDialogs } from "../../../parts/dialog.js";
+import { FormDialog } from "../../../parts/form-dialog.js";
+import { Problem } from "../../../parts/problem.js";
+import { Pieces } from "../../../parts/text/pieces.js";
+import { Contradictions } from "../amendments/amendment-effects.js";
+import { OpenBallotDialog } from "./open-ballot-dialog.js";
 
 interface DecideDialogProps {
   readonly text: TextDetails;
@@ -74,5 +77,26 @@ export function DecideDialog({ text, amendment, onClose }: DecideDialogProps) {
         <Problem message={rule.problem} />
       </form>
     </Dialog>
+  );
+}
+
+/** The short question for the usual case: the room has chosen a rival wording. */
+export function DropDialog({ text, amendment, onClose }: DecideDialogProps) {
+  const rule = useAction(FacilitatorRuleOnContradictionDocument);
+  const decide = useOpening()(DecideDialog, { text, amendment });
+  const send = () => rule.run({ input: { amendmentId: amendment.id, ruling: "LAPSE" } });
+  const title = t("drafting.step.drop", { change: t("steps.amendment", { number: numberOf(amendment) }) });
+  return (
+    <FormDialog title={title} label={t("deciding.lapse")} action={rule} onSend={send} onClose={onClose}>
+      <div className="passage">
+        <AmendmentWords amendment={amendment} lang={text.currentVersion.originalLocale.toLowerCase()} />
+      </div>
+      <p>
+        {t("deciding.dropWords")}{" "}
+        <button type="button" className="button is-small is-plain" onClick={decide}>
+          {t("deciding.otherwise")}
+        </button>
+      </p>
+    </FormDialog>
   );
 }

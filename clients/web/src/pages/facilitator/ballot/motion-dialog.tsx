@@ -1,4 +1,3 @@
-import "./motion-dialog.css";
 import { type FormEvent, useState } from "react";
 import {
   FacilitatorOpenMotionDocument,
@@ -6,14 +5,19 @@ import {
   MotionParagraphsDocument,
 } from "../../../api/generated/motions.js";
 import type { BallotMode, MotionKind, TallyVisibility } from "../../../api/generated/types.js";
+import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { changesText } from "../../../features/chair/text-query.js";
+import type { TextDetails } from "../../../features/chair/types.js";
 import { locale, t } from "../../../messages/messages.js";
 import { idempotencyKey, useAction } from "../../../parts/action.js";
 import { Dialog } from "../../../parts/dialog.js";
+import type { Closable } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
 import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { Shifts } from "../amendments/references.js";
 import {
   ApplicableRules,
   Deadlines,
@@ -25,24 +29,27 @@ import {
   useRules,
 } from "./ballot-terms.js";
 import { useChangedMeanwhile } from "./changed-meanwhile.js";
-import { trackOpenings } from "./track-openings.js";
-import { Shifts } from "../amendments/references.js";
 import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
-import { useRoundTable } from "../../../features/chair/round-table-context.js";
-import { changesText } from "../../../features/chair/text-query.js";
-import type { TextDetails } from "../../../features/chair/types.js";
+import { trackOpenings } from "./track-openings.js";
+import "./motion-dialog.css";
 
 const KINDS: readonly MotionKind[] = ["NO_ACTION", "SEPARATE_VOTE"];
 
 /** The most paragraphs that the server accepts in one separate vote. */
 const MAX_PARAGRAPHS = 50;
 
+interface MotionDialogProps extends Closable {
+  readonly text: TextDetails;
+  /** With these, it begins as a separate vote. */
+  readonly paragraphIds?: readonly string[];
+}
+
 /** The dialog in which the chair puts a motion to the vote. It says what Yes will do. */
-export function MotionDialog({ text, onClose }: { readonly text: TextDetails; readonly onClose: () => void }) {
+export function MotionDialog({ text, paragraphIds: first, onClose }: MotionDialogProps) {
   const open = useAction(FacilitatorOpenMotionDocument);
   const [hasOpened] = useState(trackOpenings);
-  const [kind, setKind] = useState<MotionKind>("NO_ACTION");
-  const [chosen, choose] = useState<readonly string[]>([]);
+  const [kind, setKind] = useState<MotionKind>(first ? "SEPARATE_VOTE" : "NO_ACTION");
+  const [chosen, choose] = useState(first ?? []);
   const [movedById, setMover] = useState<string | null>(null);
   const [isChanging, change] = useState(false);
   const { ruleSet, rules, terms, setters, deadline } = useTerms(kind);

@@ -1,45 +1,59 @@
+import { useLocation } from "wouter";
 import { FacilitatorConferenceStateDocument } from "../../../api/generated/facilitator.js";
-import type { ObstacleProps } from "../../../features/chair/page-parts.js";
-import { missingLanguages } from "../../../features/chair/questions.js";
+import { NextButton } from "../../../features/chair/next-button.js";
+import { openDesk } from "../../../features/chair/open-desk.js";
+import { usePanel } from "../../../features/chair/panel-context.js";
+import { useProgress } from "../../../features/chair/progress.js";
+import { missingLanguages, type Obstacle } from "../../../features/chair/questions.js";
 import { type RoundTable, useRoundTable } from "../../../features/chair/round-table-context.js";
+import { nextText } from "../../../features/chair/situation.js";
+import type { TextDetails } from "../../../features/chair/types.js";
+import { useOpening } from "../../../features/chair/use-opening.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
-import { useDialogs } from "../../../parts/dialog.js";
 import { Icon } from "../../../parts/icon.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
 import { NobodyMayVoteDialog } from "./nobody-may-vote-dialog.js";
-import { withErrorBoundary } from "../../../parts/error-boundary.js";
 
-/** Stands in the place of a step that the server would refuse, and says what must happen first. */
-export const Obstacle = withErrorBoundary(function Obstacle(props: ObstacleProps) {
-  const { roundTable } = useRoundTable();
-  const openDialog = useDialogs();
-  const { obstacle } = props;
-  usePolledQuery(
-    FacilitatorConferenceStateDocument,
-    { id: roundTable.conference.id },
-    obstacle === "conference" ? 3 : null,
+/** Takes the place of a step that the server would refuse: it says what must happen first, and leads there if it can. */
+export function ObstacleStep({ obstacle }: { readonly obstacle: Obstacle }) {
+  const { roundTable, chooseText } = useRoundTable();
+  const { text } = useProgress();
+  const { show } = usePanel();
+  const opening = useOpening();
+  const [, navigate] = useLocation();
+  const { id, myParticipation } = roundTable.conference;
+  usePolledQuery(FacilitatorConferenceStateDocument, { id }, obstacle === "conference" ? 3 : null);
+  const other = nextText(roundTable, text);
+  // Another text need not wait for this one.
+  const toOtherText = other && ([t("steps.nextText"), () => chooseText(other.id)] as const);
+  const showPeople = (): void => {
+    show("people");
+    requestAnimationFrame(() => document.getElementById("side-body")?.focus());
+  };
+  const ways: Record<Obstacle, readonly [label: string, run: () => unknown] | undefined> = {
+    conference: myParticipation?.isSecretariat
+      ? [t("action.setUp"), () => navigate(`/conference/${id}/set-up`)]
+      : undefined,
+    credentials: [t("obstacle.why"), opening(NobodyMayVoteDialog, {})],
+    quorum: [t("action.toPeople"), showPeople],
+    languages: [t("action.translations"), () => openDesk(roundTable.id)],
+    draftingGroup: toOtherText,
+    sponsors: toOtherText,
+    operative: toOtherText,
+  };
+  const [label = t("obstacle.waiting"), run] = ways[obstacle] ?? [];
+  const note = (
+    <p className="obstacle" role="status">
+      <Icon name="warning" />
+      {sentenceOn(obstacle, text, roundTable)}
+    </p>
   );
-  return (
-    <>
-      <p className="obstacle" role="status">
-        <Icon name="warning" /> {sentenceOn(props, roundTable)}
-      </p>
-      {obstacle === "credentials" && (
-        <button
-          type="button"
-          className="button"
-          onClick={() => openDialog((close) => <NobodyMayVoteDialog onClose={close} />)}
-        >
-          {t("obstacle.why")}
-        </button>
-      )}
-    </>
-  );
-});
+  return <NextButton label={label} note={note} onPress={run} />;
+}
 
-function sentenceOn({ obstacle, text }: ObstacleProps, { quorum, conference }: RoundTable): string {
+function sentenceOn(obstacle: Obstacle, text: TextDetails | null, { quorum, conference }: RoundTable): string {
   if (obstacle === "quorum")
     return t("obstacle.quorum", { present: quorum.presentCount, required: quorum.requiredCount });
   if (obstacle === "sponsors")

@@ -1,10 +1,11 @@
-import type { VoteDialogProps } from "../../../features/chair/page-parts.js";
 import { isOpen } from "../../../features/chair/text-query.js";
+import type { Closable } from "../../../parts/form-dialog.js";
 import { DecideDialog } from "./decide-dialog.js";
 import { OpenBallotDialog } from "./open-ballot-dialog.js";
+import type { BallotSubject } from "./use-new-ballot.js";
 
 /** Opens a vote. If adopted amendments contradict the amendment, the chair first decides what happens to it. */
-export function VoteDialog({ text, amendmentId, onClose }: VoteDialogProps) {
+export function VoteDialog({ text, amendmentId, onClose }: BallotSubject & Closable) {
   const amendment = text.amendments.find(({ id }) => id === amendmentId);
   if (amendment && isOpen(amendment) && amendment.contradictions.length > 0)
     return <DecideDialog text={text} amendment={amendment} onClose={onClose} />;

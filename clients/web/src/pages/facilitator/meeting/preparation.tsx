@@ -53,7 +53,7 @@ export function Preparation({ roundTable }: { readonly roundTable: RoundTable })
             className="button is-plain"
             onClick={() => openDialog((close) => <HallScreenDialog roundTable={roundTable} onClose={close} />)}
           >
-            {t("other.hall")}
+            {t("action.hall")}
           </button>
         </li>
       </ul>

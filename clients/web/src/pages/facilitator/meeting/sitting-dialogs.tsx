@@ -1,22 +1,22 @@
 import { type FormEvent, useState } from "react";
 import {
-  FacilitatorCancelBallotDocument,
+  FacilitatorCloseAgendaItemDocument,
   FacilitatorCloseRoundTableDocument,
   FacilitatorResumeRoundTableDocument,
   FacilitatorSuspendRoundTableDocument,
 } from "../../../api/generated/facilitator-actions.js";
+import { isUndecided } from "../../../features/chair/questions.js";
+import { type RoundTable, useRoundTable } from "../../../features/chair/round-table-context.js";
+import { currentItem } from "../../../features/chair/shown.js";
+import { useReportChange } from "../../../features/chair/undo.js";
+import { TooFewAnswers } from "../../../features/presentation/too-few-answers.js";
 import { t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
 import { useApp, useTimes } from "../../../parts/app-context.js";
 import { withOffset } from "../../../parts/dates.js";
 import { Dialog } from "../../../parts/dialog.js";
+import type { Closable } from "../../../parts/form-dialog.js";
 import { Problem } from "../../../parts/problem.js";
-import { ReasonDialog } from "../../../parts/reason-dialog.js";
-import { isUndecided } from "../../../features/chair/questions.js";
-import { type RoundTable, useRoundTable } from "../../../features/chair/round-table-context.js";
-import type { Ballot } from "../../../features/chair/types.js";
-import { useReportChange } from "../../../features/chair/undo.js";
-import { TooFewAnswers } from "../../../features/presentation/too-few-answers.js";
 
 /** Lengths of a break that the chair can choose with one click, in minutes. */
 const BREAKS = [10, 15, 30, 60];
@@ -127,36 +127,18 @@ export function EndTodayDialog({ roundTable: { id, conference }, onClose }: EndT
   );
 }
 
-export function CancelBallotDialog({ ballot, onClose }: { readonly ballot: Ballot; readonly onClose: () => void }) {
-  const cancel = useAction(FacilitatorCancelBallotDocument);
-  const report = useReportChange();
-  const run = async (reason: string): Promise<boolean> => {
-    if ((await cancel.run({ input: { ballotId: ballot.id, reason } }))?.kind !== "done") return false;
-    report(t("cancel.done"), null);
-    return true;
-  };
-  return (
-    <ReasonDialog
-      draft={`cancel ${ballot.id}`}
-      title={t("cancel.title")}
-      explanation={t("cancel.explanation")}
-      action={t("cancel.send")}
-      problem={cancel.problem}
-      onClose={onClose}
-      onConfirm={run}
-    />
-  );
+interface Finishing {
+  /** The item under discussion, if its work is done. The close alone would leave it pending. */
+  readonly finishedId?: string | undefined;
 }
 
-export function CloseSittingDialog({
-  roundTable,
-  onClose,
-}: {
-  readonly roundTable: RoundTable;
-  readonly onClose: () => void;
-}) {
+export function CloseSittingDialog({ finishedId, onClose }: Closable & Finishing) {
+  const { roundTable } = useRoundTable();
+  const finish = useAction(FacilitatorCloseAgendaItemDocument);
   const close = useAction(FacilitatorCloseRoundTableDocument);
   const run = async (): Promise<void> => {
+    const mustFinish = finishedId !== undefined && finishedId === currentItem(roundTable)?.id;
+    if (mustFinish && (await finish.run({ input: { agendaItemId: finishedId } }))?.kind !== "done") return;
     if ((await close.run({ input: { roundTableId: roundTable.id } }))?.kind === "done") onClose();
   };
   return (
@@ -174,20 +156,22 @@ export function CloseSittingDialog({
         </>
       }
     >
-      <Unfinished />
+      <Unfinished finishedId={finishedId} />
       <p>{t("closeSitting.explanation")}</p>
       {roundTable.agendaItems.some(({ presentation }) => presentation) && (
         <TooFewAnswers roundTableId={roundTable.id} />
       )}
-      <Problem message={close.problem} />
+      <Problem message={close.problem ?? finish.problem} />
     </Dialog>
   );
 }
 
 /** The items and texts that the close would leave behind. */
-function Unfinished() {
+function Unfinished({ finishedId }: Finishing) {
   const { agendaItems } = useRoundTable().roundTable;
-  const items = agendaItems.filter(({ state }) => state === "PENDING" || state === "UNDER_DISCUSSION");
+  const items = agendaItems.filter(
+    ({ id, state }) => id !== finishedId && (state === "PENDING" || state === "UNDER_DISCUSSION"),
+  );
   const texts = agendaItems.flatMap(({ state, recommendations }) =>
     state === "DEFERRED" ? [] : recommendations.filter(isUndecided),
   );

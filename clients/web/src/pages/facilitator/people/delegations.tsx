@@ -1,23 +1,18 @@
 import { useMemo, useState } from "react";
-import {
-  FacilitatorAdmitToBallotDocument,
-  FacilitatorCallAttendanceDocument,
-} from "../../../api/generated/facilitator-actions.js";
-import { Mark, type MarkKind } from "../../../parts/ballot/mark.js";
-import { turnoutOf, turnoutSentence } from "../../../parts/ballot/turnout.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
-import { useDialogs } from "../../../parts/dialog.js";
-import { Icon } from "../../../parts/icon.js";
-import { nameOf, searchable } from "../../../parts/names.js";
-import { Problem } from "../../../parts/problem.js";
-import { comma } from "../../../messages/formats.js";
-import { t } from "../../../messages/messages.js";
-import { useBallot } from "../ballot/ballot-panel.js";
-import { ReadInDialog } from "../ballot/read-ins.js";
+import { FacilitatorAdmitToBallotDocument } from "../../../api/generated/facilitator-actions.js";
 import { type RoundTable, type Seat, useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { Ballot } from "../../../features/chair/types.js";
-import { useReportChange } from "../../../features/chair/undo.js";
-import { AllPresentDialog } from "../all-present-dialog.js";
+import { comma } from "../../../messages/formats.js";
+import { t } from "../../../messages/messages.js";
+import { enumLabel, useAction } from "../../../parts/action.js";
+import { Mark, type MarkKind } from "../../../parts/ballot/mark.js";
+import { turnoutOf, turnoutSentence } from "../../../parts/ballot/turnout.js";
+import { useDialogs } from "../../../parts/dialog.js";
+import { nameOf } from "../../../parts/names.js";
+import { Problem } from "../../../parts/problem.js";
+import { useBallot } from "../ballot/ballot-panel.js";
+import { ReadInDialog } from "../ballot/read-ins.js";
+import { Attendance } from "./attendance.js";
 
 /** One delegation in the list. */
 interface Row {
@@ -43,11 +38,7 @@ export function Delegations({ roundTable }: { readonly roundTable: RoundTable })
   const rows = useMemo(() => rowsOf(roundTable, ballot), [roundTable, ballot]);
   return (
     <section className="delegations" data-part="delegations" aria-labelledby="delegations-title">
-      {ballot && ballot.mode !== "CONSENSUS" ? (
-        <Voters ballot={ballot} rows={rows} />
-      ) : (
-        <Attendance roundTable={roundTable} rows={rows} />
-      )}
+      {ballot && ballot.mode !== "CONSENSUS" ? <Voters ballot={ballot} rows={rows} /> : <Attendance />}
     </section>
   );
 }
@@ -195,69 +186,5 @@ function Voter({ row, ballot }: { readonly row: Row; readonly ballot: Ballot }) 
       )}
       <span className="unseen">: {state}</span>
     </li>
-  );
-}
-
-function Attendance({ roundTable, rows }: { readonly roundTable: RoundTable; readonly rows: readonly Row[] }) {
-  const { mayPreside } = useRoundTable();
-  const openDialog = useDialogs();
-  const record = useAction(FacilitatorCallAttendanceDocument);
-  const report = useReportChange();
-  const [search, setSearch] = useState("");
-  const isOver = roundTable.state === "CLOSED";
-  const absent = rows.filter(({ isPresent }) => !isPresent).length;
-  const found = rows.filter(({ name }) => searchable(name).includes(searchable(search.trim())));
-  const set = (id: string, isPresent: boolean) =>
-    record.run({ input: { roundTableId: roundTable.id, entries: [{ delegationId: id, isPresent }] } });
-  const change = async ({ id, name, isPresent }: Row): Promise<void> => {
-    if ((await set(id, !isPresent))?.kind !== "done") return;
-    report(t(isPresent ? "presence.nowAbsent" : "presence.nowPresent", { name }), () => set(id, isPresent));
-  };
-  return (
-    <>
-      <div className="top">
-        <h2 id="delegations-title">{t("delegations.title")}</h2>
-        {mayPreside && !isOver && absent > 0 ? (
-          <button
-            type="button"
-            className="button is-small is-plain"
-            onClick={() => openDialog((close) => <AllPresentDialog onClose={close} />)}
-          >
-            {t("delegations.allHere")}
-          </button>
-        ) : (
-          <span className="small quiet">{t("delegations.absent", { count: absent })}</span>
-        )}
-      </div>
-      <div className="search">
-        <Icon name="search" />
-        <input
-          type="search"
-          value={search}
-          placeholder={t("delegations.find")}
-          aria-label={t("delegations.find")}
-          onChange={({ target }) => setSearch(target.value)}
-        />
-      </div>
-      <ul className="seats" aria-label={t("delegations.title")}>
-        {found.map((row) => (
-          <li key={row.id} className="seat" data-absent={!row.isPresent || undefined}>
-            <label>
-              <input
-                type="checkbox"
-                checked={row.isPresent}
-                disabled={!mayPreside || isOver}
-                aria-disabled={record.isBusy || undefined}
-                onChange={() => void change(row)}
-              />
-              <bdi className="seat-name" title={row.name}>
-                {row.name}
-              </bdi>
-            </label>
-          </li>
-        ))}
-      </ul>
-      <Problem message={record.problem} />
-    </>
   );
 }

@@ -1,20 +1,22 @@
 import { type ReactNode, useEffect } from "react";
 import { FacilitatorOpenHallScreenDocument } from "../../../api/generated/facilitator.js";
+import { NextButton } from "../../../features/chair/next-button.js";
+import { PlainDialog } from "../../../features/chair/plain-dialog.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { addressOf } from "../../../features/joining/address.js";
 import { CodePanel } from "../../../features/joining/code-panel.js";
-import { JoiningDesk } from "../../../features/joining/desk.js";
-import { type Joining, JoiningContext, useJoining, useLoadedJoining } from "../../../features/joining/use-joining.js";
-import { AdmitButton, type JoiningProps, Waiting } from "../../../features/joining/waiting.js";
+import { useAdmitting } from "../../../features/joining/use-admitting.js";
+import { JoiningContext, useJoining, useLoadedJoining } from "../../../features/joining/use-joining.js";
+import { Waiting } from "../../../features/joining/waiting.js";
 import { language, t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
-import { Dialog, useDialogs } from "../../../parts/dialog.js";
+import { useFeed } from "../../../parts/app-context.js";
+import { useDialogs } from "../../../parts/dialog.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { Qr } from "../../../parts/qr-code.js";
 import { signInLink } from "../../../parts/routes.js";
 import { HallScreenDialog } from "../meeting/hall-screen-dialog.js";
-import { useFeed } from "../../../parts/app-context.js";
 
 /** Follows joining for a chair who also belongs to the secretariat. Others of the secretariat have a page for it. */
 export function JoiningProvider({ children }: { readonly children: ReactNode }) {
@@ -37,22 +39,22 @@ export function useIsGathering(): boolean {
   return state === "SCHEDULED" && joining !== null && (joining.terms.isOpen || joining.requests.length > 0);
 }
 
-/** What joining adds to one place of the chair's page. */
-export function JoiningPart({ place }: { readonly place: "main" | "side" | "step" | "header" }) {
-  const joining = useJoining();
-  if (!joining) return null;
-  if (place === "main") return <Gathering joining={joining} />;
-  if (place === "step") return <AdmitButton joining={joining} />;
-  if (place === "header") return <Latecomers joining={joining} />;
+export function AdmitStep() {
+  const joining = useJoining()!;
+  const { admit } = useAdmitting(joining);
+  const { firsts } = joining;
   return (
-    <CodePanel joining={joining} showsQr={joining.requests.length > 0}>
-      <HallButton />
-    </CodePanel>
+    <NextButton
+      label={t("joining.admit", { count: firsts.length })}
+      note={<p className="quiet">{t("steps.thenOpen")}</p>}
+      onPress={() => admit(firsts)}
+    />
   );
 }
 
 /** The people who wait. Until there are any, the QR code, because the laptop may be the only screen in the room. */
-function Gathering({ joining }: JoiningProps) {
+export function Gathering() {
+  const joining = useJoining()!;
   const { requests, terms } = joining;
   const { link, typed, code } = addressOf(terms);
   if (requests.length > 0)
@@ -77,36 +79,17 @@ function Gathering({ joining }: JoiningProps) {
   );
 }
 
-/** During the sitting, people who wait do not change the next step. */
-function Latecomers({ joining: { requests } }: { readonly joining: Joining }) {
-  const openDialog = useDialogs();
-  return (
-    <button
-      type="button"
-      className="button is-small joining-latecomers"
-      onClick={() => openDialog((close) => <JoiningDialog onClose={close} />)}
-    >
-      {t("joining.latecomers", { count: requests.length })}
-    </button>
-  );
-}
-
 export function JoiningDialog({ onClose }: Closable) {
   const joining = useJoining();
-  const close = (
-    <button type="button" className="button" onClick={onClose}>
-      {t("page.close")}
-    </button>
-  );
   return (
-    <Dialog title={t("desk.joining")} wide onClose={onClose} actions={close}>
-      {joining && <JoiningDesk joining={joining} />}
-    </Dialog>
+    <PlainDialog title={t("desk.joining")} onClose={onClose}>
+      {joining && <CodePanel joining={joining} showsQr />}
+    </PlainDialog>
   );
 }
 
 /** Opens the hall screen in a new window of this computer. If the browser forbids that, shows the dialog with its link. */
-function HallButton() {
+export function HallButton() {
   const { roundTable } = useRoundTable();
   const openDialog = useDialogs();
   const open = useAction(FacilitatorOpenHallScreenDocument);

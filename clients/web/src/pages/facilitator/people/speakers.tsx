@@ -39,6 +39,7 @@ export function Speakers({ roundTable }: { readonly roundTable: RoundTable }) {
           <span className="small quiet">{t("speakers.minutesEach", { count: item.speakersList.seconds / 60 })}</span>
         )}
       </div>
+      {(!item || roundTable.state !== "OPEN") && <p className="quiet">{t("panel.noItem")}</p>}
       {roundTable.speaker && (
         <CurrentSpeaker key={`${roundTable.speaker.id} ${roundTable.speaker.state}`} speaker={roundTable.speaker} />
       )}
@@ -222,13 +223,14 @@ function Queue({ item, isFloorFree }: { readonly item: Item; readonly isFloorFre
   );
 }
 
+export const USUAL_SPEAKING_SECONDS = 180;
 const MINUTES = [1, 2, 3, 5, 10];
 
 /** Opens the list with a time for each speaker, or closes it. */
 function ListControls({ item }: { readonly item: Item }) {
   const open = useAction(FacilitatorOpenSpeakersListDocument);
   const close = useAction(FacilitatorCloseSpeakersListDocument);
-  const [time, setTime] = useState(item.speakersList.seconds ?? 180);
+  const [time, setTime] = useState(item.speakersList.seconds ?? USUAL_SPEAKING_SECONDS);
   const input = { agendaItemId: item.id };
   if (item.speakersList.isOpen)
     return (

@@ -1,17 +1,16 @@
-import { type ComponentProps, Fragment, useState } from "react";
-import { isUndecided, isWithGroup } from "../../../features/chair/questions.js";
-import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { Fragment, useState } from "react";
 import { openAmendments } from "../../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../../features/chair/types.js";
-import { Commented, ParagraphComments, Words } from "../../../features/comments/paragraph-comments.js";
-import { AskAboutParagraph } from "../../../features/straw-poll/ask-about-paragraph.js";
+import { Words } from "../../../features/comments/paragraph-comments.js";
 import { TranslationLabel } from "../../../features/translation/label.js";
 import { ChangedSince } from "../../../features/translation/outdated.js";
 import { language, locale } from "../../../messages/messages.js";
 import { Corrected } from "../../../parts/text/corrected.js";
 import { ParagraphLine } from "../../../parts/text/paragraph-line.js";
 import { Change } from "./changes.js";
-import { CorrectButton } from "../../../features/corrections/buttons.js";
+import { numberOfParagraph } from "./comments-panel.js";
+import { useParagraphActions } from "./paragraph-actions.js";
+import { ParagraphTools } from "./paragraph-tools.js";
 
 /** The paragraphs, each followed by the amendments to it. The next change replaces the words of its paragraph. */
 export function Resolution({ text }: { readonly text: TextDetails }) {
@@ -23,6 +22,7 @@ export function Resolution({ text }: { readonly text: TextDetails }) {
   const open = openAmendments(text);
   const placed = byParagraph(open, new Set(paragraphs.map(({ paragraphId }) => paragraphId)));
   const next = open[0];
+  const actionsOf = useParagraphActions();
   const changesTo = (paragraphId: string | null) =>
     placed.get(paragraphId)?.map((one) => <Change key={one.id} text={text} amendment={one} isNext={one === next} />);
   return (
@@ -35,59 +35,45 @@ export function Resolution({ text }: { readonly text: TextDetails }) {
           onToggle={() => setOriginal(!showsOriginal)}
         />
       )}
-      <Commented className="resolution">
-        {(isBeside) => (
-          <>
-            {changesTo(null)}
-            {paragraphs.map((paragraph, index) => {
-              const { paragraphId, kind, level, number } = paragraph;
-              const isReplaced =
-                next?.kind === "REPLACE" && !next.parent && next.paragraph?.paragraphId === paragraphId;
-              const former = showsOriginal ? undefined : outdated.get(paragraphId);
-              const isOriginal = showsOriginal || paragraph.text === null;
-              const shown = isOriginal ? original[index]! : paragraph;
-              const lang = isOriginal && !former ? originalLocale.toLowerCase() : language();
-              const isMissing = isTranslated && !showsOriginal && paragraph.text === null;
-              return (
-                <Fragment key={paragraphId}>
-                  <div className="paragraph" data-kind={kind}>
-                    <ParagraphLine
-                      level={level}
-                      label={former ? paragraph.label : shown.label}
-                      lang={lang}
-                      headingLevel={2}
-                    >
-                      {(!isReplaced || former) && (
-                        <Words paragraphId={paragraphId} text={former?.text ?? shown.text ?? ""} />
-                      )}
-                    </ParagraphLine>
-                    {(former || (isMissing && !isReplaced)) && (
-                      <TranslationLabel state={former ? "outdated" : "waiting"} from={originalLocale} />
-                    )}
-                    {former && <ChangedSince outdated={former} from={originalLocale} />}
-                    <Corrected text={text} paragraphId={paragraphId} />
-                    {changesTo(paragraphId)}
-                  </div>
-                  <ParagraphComments
-                    paragraphId={paragraphId}
-                    number={number}
-                    isPreambular={kind === "PREAMBULAR"}
-                    isBeside={isBeside}
-                  >
-                    <Correct text={text} paragraphId={paragraphId} number={number} />
-                    <AskAboutParagraph
-                      text={text}
-                      paragraphId={paragraphId}
-                      number={number}
-                      wording={shown.text ?? ""}
-                    />
-                  </ParagraphComments>
-                </Fragment>
-              );
-            })}
-          </>
-        )}
-      </Commented>
+      <div className="resolution commented">
+        {changesTo(null)}
+        {paragraphs.map((paragraph, index) => {
+          const { paragraphId, kind, level, number } = paragraph;
+          const isReplaced = next?.kind === "REPLACE" && !next.parent && next.paragraph?.paragraphId === paragraphId;
+          const former = showsOriginal ? undefined : outdated.get(paragraphId);
+          const isOriginal = showsOriginal || paragraph.text === null;
+          const shown = isOriginal ? original[index]! : paragraph;
+          const lang = isOriginal && !former ? originalLocale.toLowerCase() : language();
+          const isMissing = isTranslated && !showsOriginal && paragraph.text === null;
+          return (
+            <Fragment key={paragraphId}>
+              <div className="paragraph" data-kind={kind}>
+                <ParagraphLine
+                  level={level}
+                  label={former ? paragraph.label : shown.label}
+                  lang={lang}
+                  headingLevel={2}
+                >
+                  {(!isReplaced || former) && (
+                    <Words paragraphId={paragraphId} text={former?.text ?? shown.text ?? ""} />
+                  )}
+                </ParagraphLine>
+                {(former || (isMissing && !isReplaced)) && (
+                  <TranslationLabel state={former ? "outdated" : "waiting"} from={originalLocale} />
+                )}
+                {former && <ChangedSince outdated={former} from={originalLocale} />}
+                <Corrected text={text} paragraphId={paragraphId} />
+                {changesTo(paragraphId)}
+              </div>
+              <ParagraphTools
+                id={paragraphId}
+                number={numberOfParagraph(paragraph, index)}
+                actions={actionsOf({ id: paragraphId, number, wording: shown.text ?? "" })}
+              />
+            </Fragment>
+          );
+        })}
+      </div>
     </>
   );
 }
@@ -103,11 +89,4 @@ function byParagraph(open: readonly Amendment[], known: ReadonlySet<string>): Ma
     if (!groups.get(key)?.push(amendment)) groups.set(key, [amendment]);
   }
   return groups;
-}
-
-export function Correct(props: ComponentProps<typeof CorrectButton> & { readonly text: TextDetails }) {
-  const { roundTable, liveBallotId } = useRoundTable();
-  const isOver = roundTable.state === "CLOSED" || roundTable.state === "CANCELLED";
-  const isHere = isUndecided(props.text) && !isWithGroup(props.text);
-  return isHere && !isOver && !liveBallotId && <CorrectButton {...props} />;
 }

@@ -1,0 +1,106 @@
+import { use } from "react";
+import { BoardReportPrioritiesDocument } from "../../api/generated/breakout-board.js";
+import { list } from "../../messages/formats.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
+import { nameOf } from "../../parts/names.js";
+import { Problem } from "../../parts/problem.js";
+import { ActionMenu } from "../chair/action-menu.js";
+import { useRoundTable } from "../chair/round-table-context.js";
+import { useReportChange } from "../chair/undo.js";
+import { usePriorityActions } from "./board-actions.js";
+import { BoardContext, useBoard } from "./board-context.js";
+import { LoadingBoard } from "./board-provider.js";
+import { BoardTimer } from "./board-timer.js";
+import { expectedAnswers, type Ranking } from "./breakout-state.js";
+import { Stressed, TopicTitle } from "./idea-parts.js";
+import { RankingResult } from "./ranking-result.js";
+
+/** The step "Priorities" of the chair's page: who has answered, and then the result. */
+export function BoardRanking() {
+  const board = use(BoardContext);
+  const { item } = useRoundTable();
+  const ranking = board?.breakout.ranking;
+  const topics = board?.breakout.topics ?? [];
+  return (
+    <section className="board-ranking" aria-labelledby="board-ranking">
+      <header className="lead">
+        <h1 id="board-ranking">{t("board.rank.title")}</h1>
+        <ActionMenu subject={t("stage.priorities")} actions={usePriorityActions()} />
+        {ranking?.isOpen && <BoardTimer />}
+      </header>
+      {ranking && <Answers ranking={ranking} />}
+      {item?.breakout && !board && <LoadingBoard />}
+      {!ranking && !item?.showsPriorityTable && (
+        <p className="quiet">{t(topics.length < 2 ? "board.rank.needsTopics" : "board.rank.notAsked")}</p>
+      )}
+      {(!ranking || ranking.isOpen) && (
+        <ul className="ranking-topics">
+          {topics.map((topic) => (
+            <li key={topic.id}>
+              <TopicTitle topic={topic} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+function Answers({ ranking }: { readonly ranking: Ranking }) {
+  const expected = expectedAnswers(ranking, useRoundTable().roundTable.seats);
+  return (
+    <>
+      <p className="figures">
+        <Stressed text={t("breakout.answered", { count: ranking.answerCount, of: expected })} />
+      </p>
+      {ranking.isOpen ? (
+        <>
+          <span className="ranked-bar" aria-hidden="true">
+            <i style={{ inlineSize: `${(100 * ranking.answerCount) / Math.max(1, expected)}%` }} />
+          </span>
+          <Missing rankingId={ranking.id} />
+        </>
+      ) : (
+        <RankingResult ranking={ranking} />
+      )}
+      {ranking.isReported && !ranking.isReportOutdated && (
+        <p className="small quiet">{t("breakout.result.reported")}</p>
+      )}
+      {ranking.isReportOutdated && <ReportAgain rankingId={ranking.id} />}
+    </>
+  );
+}
+
+function Missing({ rankingId }: { readonly rankingId: string }) {
+  const { answered } = useBoard().breakout;
+  const { seats } = useRoundTable().roundTable;
+  const ids = new Set(answered?.rankingId === rankingId ? answered.ids : []);
+  const names = seats.flatMap(({ isPresent, delegation }) =>
+    isPresent && delegation.kind === "MEMBER" && !ids.has(delegation.id) ? [nameOf(delegation)] : [],
+  );
+  return names.length > 0 && <p className="small ranking-missing">{t("board.rank.missing", { names: list(names) })}</p>;
+}
+
+function ReportAgain({ rankingId }: { readonly rankingId: string }) {
+  const { mayPreside } = useRoundTable();
+  const report = useAction(BoardReportPrioritiesDocument);
+  const say = useReportChange();
+  const send = async (): Promise<void> => {
+    const outcome = await report.run({ input: { rankingId, replacesOutdated: true } });
+    if (outcome?.kind === "done") say(t("board.report.corrected"), null);
+  };
+  return (
+    <>
+      <p className="notice is-warning board-notice">
+        {t("board.report.outdated")}
+        {mayPreside && (
+          <button type="button" className="button is-small" aria-disabled={report.isBusy} onClick={() => void send()}>
+            {t("board.report.again")}
+          </button>
+        )}
+      </p>
+      <Problem message={report.problem} />
+    </>
+  );
+}

@@ -1,0 +1,101 @@
+import { use } from "react";
+import { usePriorityActions, useQuestionActions, useTopicActions } from "../../features/breakout/board-actions.js";
+import { BoardContext } from "../../features/breakout/board-context.js";
+import { useTimerActions } from "../../features/breakout/board-timer.js";
+import { action, type ChairAction, unless, useNeeds } from "../../features/chair/actions.js";
+import { usePanel } from "../../features/chair/panel-context.js";
+import { useProgress } from "../../features/chair/progress.js";
+import { isDecided, useRoundTable } from "../../features/chair/round-table-context.js";
+import { useOpening } from "../../features/chair/use-opening.js";
+import { DeskContext } from "../../features/drafting/chair-context.js";
+import { numberIn } from "../../features/drafting/labels.js";
+import { t } from "../../messages/messages.js";
+import { openAmendments } from "../../parts/text/voting-order.js";
+import { titleOf } from "../../parts/topic-title.js";
+import { useVoteActions } from "./ballot/vote-actions.js";
+import { useItemActions, useMeetingActions, useOwnActions, usePauseActions } from "./meeting/meeting-actions.js";
+import { usePeopleActions } from "./people/people-actions.js";
+import { ShortcutsDialog } from "./shortcuts.js";
+import { useChangeActions } from "./text/change-actions.js";
+import { nameOfAmendment } from "./text/change-details.js";
+import { paragraphOf, useParagraphActions } from "./text/paragraph-actions.js";
+import { useTextActions, useTextListActions } from "./text/text-actions.js";
+
+export interface ActionGroup {
+  /** What the actions concern. */
+  readonly home: string;
+  readonly actions: readonly ChairAction[];
+}
+
+/** Returns the actions of all menus. Those on a paragraph or a change concern what is on the screens, or next to the vote. */
+export function useAllActions(): ActionGroup[] {
+  const topics = use(BoardContext)?.breakout.topics ?? [];
+  const focus = use(DeskContext)?.outline.focus;
+  const { shownText } = useProgress();
+  const [ofTopic, ofParagraph, ofChange] = [useTopicActions(), useParagraphActions(), useChangeActions()];
+  const opening = useOpening();
+  const open = shownText ? openAmendments(shownText) : [];
+  const inFocus = focus?.changes.flatMap(({ amendments }) => amendments.map(({ id }) => id));
+  const amendments = inFocus ? open.filter(({ id }) => inFocus.includes(id)) : open.slice(0, 1);
+  const ofQuestion = useQuestionActions();
+  return [
+    {
+      home: t("menu.meeting"),
+      actions: [...useMeetingActions().filter(({ name }) => name !== "pauseOrEnd"), ...usePauseActions()],
+    },
+    { home: t("menu.item"), actions: useItemActions() },
+    { home: t("menu.question"), actions: [...ofQuestion, ...useTimerActions()] },
+    ...orNone(topics).map((topic) => ({ home: topic ? titleOf(topic) : t("stage.ideas"), actions: ofTopic(topic) })),
+    {
+      home: t("stage.priorities"),
+      actions: usePriorityActions().filter(({ name }) => ofQuestion.every((other) => other.name !== name)),
+    },
+    { home: t("stage.text"), actions: [...useTextActions(), ...useTextListActions()] },
+    {
+      home: focus ? t("drafting.paragraph", { number: numberIn(focus) }) : t("drafting.paragraphs"),
+      actions: ofParagraph(focus && paragraphOf(focus)),
+    },
+    ...orNone(amendments).map((amendment) => ({
+      home: amendment ? nameOfAmendment(amendment) : t("drafting.change"),
+      actions: ofChange(amendment?.id),
+    })),
+    { home: t("stage.vote"), actions: useVoteActions() },
+    { home: t("panel.people"), actions: usePeopleActions() },
+    { home: t("facilitator.presiding"), actions: useOwnActions() },
+    { home: t("page.guide"), actions: [action("shortcuts", null, opening(ShortcutsDialog, {}))] },
+    ...useSignposts(),
+  ];
+}
+
+/** Without any such thing, its actions are still found, and say what is missing. */
+const orNone = <Thing>(things: readonly Thing[]): readonly (Thing | undefined)[] =>
+  things.length > 0 ? things : [undefined];
+
+/** What has buttons or fields of its own. The search leads to them. */
+function useSignposts(): ActionGroup[] {
+  const { roundTable } = useRoundTable();
+  const { showStage, shownText } = useProgress();
+  const { show } = usePanel();
+  const needs = useNeeds();
+  const hasResult = shownText?.ballots.some(({ state }) => state === "DECLARED");
+  const isAdopted = shownText !== null && isDecided(shownText);
+  const openAgenda = (): void => {
+    const button = document.querySelector<HTMLElement>(".item-menu > summary")!;
+    button.focus();
+    button.click();
+  };
+  return [
+    {
+      home: t("agenda.title"),
+      actions: [action("toAgenda", unless(roundTable.agendaItems.length, "otherItem"), openAgenda)],
+    },
+    { home: t("stage.ideas"), actions: [action("toIdeas", null, () => showStage("ideas"))] },
+    {
+      home: t("stage.text"),
+      actions: [action("toCorrigendum", unless(isAdopted, "notAdopted"), () => showStage("text"))],
+    },
+    { home: t("stage.vote"), actions: [action("toResults", unless(hasResult, "noResult"), () => showStage("vote"))] },
+    { home: t("panel.people"), actions: [action("toPeople", null, () => show("people"))] },
+    { home: t("panel.speakers"), actions: [action("toSpeakers", needs.open, () => show("speakers"))] },
+  ];
+}

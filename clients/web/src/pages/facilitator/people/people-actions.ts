@@ -1,0 +1,66 @@
+import { FacilitatorCallAttendanceDocument } from "../../../api/generated/facilitator-actions.js";
+import { FacilitatorMembersDocument } from "../../../api/generated/facilitator.js";
+import { JoiningCloseDocument, JoiningOpenDocument } from "../../../api/generated/joining.js";
+import { action, type ChairAction, unless, useNeeds } from "../../../features/chair/actions.js";
+import { possibleSteps } from "../../../features/chair/possible-steps.js";
+import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { useAct } from "../../../features/chair/use-act.js";
+import { useOpening } from "../../../features/chair/use-opening.js";
+import { useJoining } from "../../../features/joining/use-joining.js";
+import { queryServer } from "../../../live/repeated-queries.js";
+import { locale, t } from "../../../messages/messages.js";
+import { useApp } from "../../../parts/app-context.js";
+import { causeOf } from "../../../parts/failure.js";
+import { JoiningDialog } from "./joining.js";
+
+export function usePeopleActions(): ChairAction[] {
+  const { roundTable } = useRoundTable();
+  const joining = useJoining();
+  const needs = useNeeds();
+  const opening = useOpening();
+  const { act } = useAct();
+  const mayMark = needs.chair ?? unless(possibleSteps(roundTable, null, null).allPresent, needs.open);
+  const admits = needs.notOver ?? unless(joining, "notSecretariat");
+  const variables = { input: { conferenceId: roundTable.conference.id }, locale: locale() };
+  return [
+    action(
+      "allPresent",
+      mayMark ??
+        unless(
+          roundTable.seats.some(({ isPresent }) => !isPresent),
+          "allPresent",
+        ),
+      useAllPresent(),
+    ),
+    action("joiningCode", admits, opening(JoiningDialog, {})),
+    joining?.terms.isOpen
+      ? action("closeJoining", admits, () => act(JoiningCloseDocument, variables))
+      : action("openJoining", admits, () => act(JoiningOpenDocument, variables)),
+  ];
+}
+
+/** Returns a function that marks all delegations as present. Those without members are left out: nobody can be there for them. */
+function useAllPresent(): () => Promise<void> {
+  const { urql } = useApp().api;
+  const { id, seats } = useRoundTable().roundTable;
+  const { act, send, report } = useAct();
+  return async () => {
+    const { data, error } = await queryServer(urql, FacilitatorMembersDocument, { id });
+    if (error) return report(causeOf(error), null);
+    const staffed = new Set(
+      data?.roundTable?.seats.flatMap(({ delegation }) =>
+        delegation.delegates.some(({ withdrawnAt }) => withdrawnAt === null) ? delegation.id : [],
+      ),
+    );
+    const absent = seats.filter(({ isPresent, delegation }) => !isPresent && staffed.has(delegation.id));
+    const marking = (isPresent: boolean) => ({
+      input: {
+        roundTableId: id,
+        entries: absent.map(({ delegation }) => ({ delegationId: delegation.id, isPresent })),
+      },
+    });
+    if (absent.length === 0) report(t("allHere.nobody"), null);
+    else if (await act(FacilitatorCallAttendanceDocument, marking(true)))
+      report(t("allHere.done"), () => send(FacilitatorCallAttendanceDocument, marking(false)));
+  };
+}

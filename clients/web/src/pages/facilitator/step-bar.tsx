@@ -1,0 +1,86 @@
+import { Fragment, type ReactNode } from "react";
+import { AskForIdeasStep } from "../../features/breakout/board-question.js";
+import {
+  AskForPrioritiesStep,
+  CloseRankingStep,
+  GroupIdeasStep,
+  ReportPrioritiesStep,
+  WriteTextStep,
+} from "../../features/breakout/board-steps.js";
+import { NextButton } from "../../features/chair/next-button.js";
+import { nextStep, type Step } from "../../features/chair/next-step.js";
+import { useProgress } from "../../features/chair/progress.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { obstacleTo } from "../../features/chair/situation.js";
+import { LastChange } from "../../features/chair/undo.js";
+import { CloseStep } from "../../features/straw-poll/chair.js";
+import { t } from "../../messages/messages.js";
+import { ErrorBoundary } from "../../parts/error-boundary.js";
+import { BallotButton } from "./ballot/ballot-steps.js";
+import { ObstacleStep } from "./ballot/obstacle.js";
+import { NextVoteStep } from "./ballot/vote-step.js";
+import { DownloadStep, SittingButton } from "./meeting/meeting-steps.js";
+import { AdmitStep } from "./people/joining.js";
+import { DraftingButton, ShowTextStep, TextButton } from "./text/text-steps.js";
+
+/** The bar at the bottom: what has just happened, the settings of the next step, and the filled button. */
+export function StepBar() {
+  return (
+    <footer className="steps" aria-label={t("steps.title")}>
+      <LastChange />
+      <ErrorBoundary>
+        <NextStep />
+      </ErrorBoundary>
+    </footer>
+  );
+}
+
+function NextStep() {
+  const { roundTable, mayPreside, liveBallotId, currentTextId, item } = useRoundTable();
+  const { situation, ballot, text, stage } = useProgress();
+  const step = nextStep(situation);
+  if (step === "download") return <DownloadStep />;
+  if (roundTable.state === "CANCELLED") return null;
+  if (!mayPreside) return <p className="step-note steps-follow">{t("steps.follow")}</p>;
+  // A ballot, the ideas and the paragraphs do not need the details of the text, so they work even if those cannot be loaded.
+  const needsText = step !== "drafting" && step !== "closeRanking" && stage !== "ideas";
+  const isLoading = liveBallotId ? !ballot : needsText && currentTextId !== null && !text;
+  if (!step || isLoading) return <NextButton label={t("page.loading")} />;
+  const obstacle = obstacleTo(step, roundTable, text);
+  if (obstacle) return <ObstacleStep key={obstacle} obstacle={obstacle} />;
+  return <Fragment key={`${step} ${item?.id} ${currentTextId}`}>{BUTTONS[step]()}</Fragment>;
+}
+
+const BUTTONS: Readonly<Record<Exclude<Step, "download">, () => ReactNode>> = {
+  takeChair: () => <SittingButton step="takeChair" />,
+  admit: () => <AdmitStep />,
+  openSitting: () => <SittingButton step="openSitting" />,
+  resumeSitting: () => <SittingButton step="resumeSitting" />,
+  goToItem: () => <SittingButton step="goToItem" />,
+  backToItem: () => <SittingButton step="backToItem" />,
+  backToStage: () => <SittingButton step="backToStage" />,
+  closePoll: () => <SittingButton step="closePoll" />,
+  closeStrawPoll: () => <CloseStep />,
+  askForIdeas: () => <AskForIdeasStep />,
+  waitForIdeas: () => <NextButton label={t("board.step.waitForIdeas")} />,
+  groupIdeas: () => <GroupIdeasStep />,
+  askForPriorities: () => <AskForPrioritiesStep />,
+  closeRanking: () => <CloseRankingStep />,
+  reportPriorities: () => <ReportPrioritiesStep />,
+  hidePriorities: () => <SittingButton step="hidePriorities" />,
+  writeText: () => <WriteTextStep />,
+  openDraft: () => <TextButton step="openDraft" />,
+  showText: () => <ShowTextStep />,
+  discuss: () => <TextButton step="discuss" />,
+  drafting: () => <DraftingButton />,
+  vote: () => <NextVoteStep />,
+  callNext: () => <BallotButton step="callNext" />,
+  adoptByConsensus: () => <BallotButton step="adoptByConsensus" />,
+  closeVote: () => <BallotButton step="closeVote" />,
+  countdown: () => <BallotButton step="countdown" />,
+  announce: () => <BallotButton step="announce" />,
+  forward: () => <TextButton step="forward" />,
+  nextText: () => <TextButton step="nextText" />,
+  nextItem: () => <SittingButton step="nextItem" />,
+  closeSitting: () => <SittingButton step="closeSitting" />,
+};

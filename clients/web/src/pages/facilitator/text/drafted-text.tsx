@@ -1,0 +1,72 @@
+import { useEffect } from "react";
+import { proposalsAt } from "../../../features/amendments/proposals-at.js";
+import { WaitingProposals } from "../../../features/amendments/waiting-proposals.js";
+import { useProgress } from "../../../features/chair/progress.js";
+import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { DraftingGroups } from "../../../features/drafting-group/groups.js";
+import { PassageState } from "../../../features/drafting/brackets.js";
+import { useDesk } from "../../../features/drafting/chair-context.js";
+import { QuotedBrackets } from "../../../features/drafting/commented-text.js";
+import { numberIn } from "../../../features/drafting/labels.js";
+import { TitleNote } from "../../../features/drafting/reading.js";
+import { Unreadable } from "../../../features/translation/unreadable.js";
+import { t } from "../../../messages/messages.js";
+import { Icon } from "../../../parts/icon.js";
+import { Corrected } from "../../../parts/text/corrected.js";
+import { References } from "../amendments/references.js";
+import { ChangeCards } from "./change-cards.js";
+import { paragraphOf, useParagraphActions } from "./paragraph-actions.js";
+import { ParagraphTools } from "./paragraph-tools.js";
+
+/** The text that the room goes through, with its brackets. The paragraph on all screens has a card for each change. */
+export function DraftedText() {
+  const { outline } = useDesk();
+  const { text, passages, focus } = outline;
+  const { mayPreside } = useRoundTable();
+  const details = useProgress().shownText;
+  const actionsOf = useParagraphActions();
+  const focusId = focus?.id;
+  useEffect(() => {
+    const element = document.getElementById(`passage-${focusId}`);
+    element?.scrollIntoView({
+      block: element.offsetHeight > element.closest("main")!.clientHeight ? "start" : "nearest",
+    });
+  }, [focusId]);
+  return (
+    <>
+      <Corrected text={text} paragraphId={null} />
+      <TitleNote outline={outline} />
+      <WaitingProposals proposals={proposalsAt(text, text.id)} viewer={null} textId={text.id} />
+      {details && <DraftingGroups text={details} mayPreside={mayPreside} />}
+      {details && <References text={details} />}
+      <div className="drafted commented">
+        {passages.map((passage) => (
+          <div
+            key={passage.id}
+            id={`passage-${passage.id}`}
+            className={passage === focus ? "drafted-passage in-focus" : "drafted-passage"}
+          >
+            {passage === focus && (
+              <p className="in-focus-mark">
+                <Icon name="screen" />
+                {t("drafting.onAllScreens")}
+              </p>
+            )}
+            <QuotedBrackets passage={passage} outline={outline} />
+            {passage.isAgreed && <PassageState passage={passage} />}
+            <ParagraphTools id={passage.id} number={numberIn(passage)} actions={actionsOf(paragraphOf(passage))} />
+            <Corrected text={text} paragraphId={passage.id} />
+            {passage === focus && <ChangeCards passage={passage} />}
+            <WaitingProposals proposals={proposalsAt(text, passage.id)} viewer={null} />
+            {passage === focus && (
+              <Unreadable
+                subjectIds={[text.id, ...passage.changes.map(({ amendment }) => amendment.id)]}
+                paragraphId={passage.id}
+              />
+            )}
+          </div>
+        ))}
+      </div>
+    </>
+  );
+}

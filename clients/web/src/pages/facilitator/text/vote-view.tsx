@@ -1,0 +1,51 @@
+import { ActionMenu } from "../../../features/chair/action-menu.js";
+import { lastBallotOnWhole } from "../../../features/chair/stage.js";
+import { useText } from "../../../features/chair/text-query.js";
+import { t } from "../../../messages/messages.js";
+import { Loading } from "../../../parts/loading.js";
+import { Paragraphs } from "../../../parts/text/paragraphs.js";
+import { openAmendments } from "../../../parts/text/voting-order.js";
+import { BallotPanel } from "../ballot/ballot-panel.js";
+import { useVoteActions } from "../ballot/vote-actions.js";
+import { Change } from "./changes.js";
+import { TextChoice } from "./text-choice.js";
+import { TextHistory } from "./text-history.js";
+
+/** The step "Vote" while no ballot is open: the result, or what will be voted on. */
+export function VoteView({ id }: { readonly id: string }) {
+  const { text, error, refetch } = useText(id);
+  const menus = (
+    <>
+      <ActionMenu subject={t("stage.vote")} actions={useVoteActions()} />
+      <TextChoice />
+    </>
+  );
+  if (!text) return <Loading error={error} retry={refetch} />;
+  const open = openAmendments(text);
+  const last = open.length === 0 ? lastBallotOnWhole(text) : undefined;
+  const toConfirm = text.ballots.filter((ballot) => ballot !== last && ballot.annulment?.mayConfirm);
+  return (
+    <div className="vote-view">
+      {toConfirm.map((ballot) => (
+        <BallotPanel key={ballot.id} id={ballot.id} />
+      ))}
+      {last && <BallotPanel id={last.id} menu={menus} />}
+      {!last && (
+        <>
+          <header className="lead">
+            <h1 dir="auto">{text.title}</h1>
+            {menus}
+            {open.length > 0 && <p className="lead-note">{t("vote.changesFirst")}</p>}
+          </header>
+          {open.map((amendment, index) => (
+            <Change key={amendment.id} text={text} amendment={amendment} isNext={index === 0} />
+          ))}
+          <div className="passage" dir="auto" lang={text.currentVersion.originalLocale.toLowerCase()}>
+            <Paragraphs {...text.currentVersion} />
+          </div>
+        </>
+      )}
+      <TextHistory text={text} shownId={last?.id} />
+    </div>
+  );
+}
