@@ -23,7 +23,7 @@ const STRICT = rulesWith({
 });
 
 it.each([
-  ["a region", "africa", USUAL, 1, ["goThrough", "drafting: agree", "closeStrawPoll", "reportPriorities", "POSITION"]],
+  ["a region", "africa", USUAL, 1, ["discuss", "drafting: agree", "closeStrawPoll", "reportPriorities", "POSITION"]],
   [
     "a region with strict rules",
     "africa",
@@ -83,7 +83,7 @@ function chooseStep(walk: Walk, page: ChairsPage): Offered {
   const others = [...beside, ...otherSteps(page)].filter(
     ({ name }) => !name.startsWith("end") || walk.random.maybe(0.2),
   );
-  const isIdle = next.obstacle || next.name === "finishItem" || next.name === "askForIdeas";
+  const isIdle = next.obstacle || next.name === "nextItem" || next.name === "askForIdeas";
   return others.length > 0 && walk.random.maybe(isIdle ? 0.6 : 0.15) ? walk.random.pick(others) : next;
 }
 

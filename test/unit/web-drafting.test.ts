@@ -141,11 +141,11 @@ describe("the next step while the room goes through a text", () => {
   });
 
   it.each([
-    [{ paragraphId: "1" }, "vote a"],
-    [{ afterParagraphId: "1" }, "vote a"],
-    [{ paragraphId: "text" }, "vote a"],
+    [{ paragraphId: "1" }, "translate"],
+    [{ afterParagraphId: "1" }, "translate"],
+    [{ paragraphId: "text" }, "translate"],
     [{ paragraphId: "2" }, "agree a"],
-  ])("takes a proposal that waits for its translation for a rival: %j", (proposal, expected) => {
+  ])("lets a proposal that waits for its translation come first: %j", (proposal, expected) => {
     const lines = [line("1", brackets(["a"])), line("2")];
     expect(stepOf(draftingIn({ lines, amendments: [open("a")], waiting: [proposal] }))).toBe(expected);
   });

@@ -1,12 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
-import {
-  alternativeStep,
-  nextItem,
-  nextStep,
-  PLACES,
-  type Situation,
-} from "../../clients/web/src/features/chair/next-step.js";
-import { offerIn, situationOf } from "../../clients/web/src/features/chair/situation.js";
+import { nextItem, nextStep, type Situation } from "../../clients/web/src/features/chair/next-step.js";
+import { situationOf } from "../../clients/web/src/features/chair/situation.js";
+import { finishedStages, stageOf } from "../../clients/web/src/features/chair/stage.js";
 
 /** An open sitting with nothing left to do. */
 const open: Situation = {
@@ -16,15 +11,17 @@ const open: Situation = {
   isCalling: false,
   question: null,
   mayForward: false,
-  hasCurrentItem: false,
+  stage: "text",
+  hasCurrentItem: true,
   hasNextItem: false,
 };
 const ballot = (state: "OPEN" | "LOCKING" | "CLOSED", mode: "RECORDED" | "CONSENSUS" | "ROLL_CALL" = "RECORDED") => ({
   ballot: { state, mode },
 });
 const breakout = (ideaCount: number, topicCount: number, ranking: "OPEN" | "CLOSED" | "REPORTED" | null = null) => ({
-  question: "AMENDMENT" as const,
+  stage: ranking ? ("priorities" as const) : ("ideas" as const),
   breakout: {
+    isOpen: true,
     ideaCount,
     topicCount,
     ranking: ranking && { isOpen: ranking === "OPEN", isReported: ranking === "REPORTED", canBeReported: true },
@@ -42,120 +39,109 @@ it.each([
   expect(nextItem(items)).toBe(index === undefined ? undefined : items[index]);
 });
 
-describe("the next step of the facilitator", () => {
-  // The first row that fits decides. `1`, `2` and `3` are the places that begin, end and announce something.
-  it.each([
-    ["nobody presides", { mayTakeChair: true, sitting: "SCHEDULED" }, "takeChair", 1],
-    ["nobody presides during a vote", { mayTakeChair: true, ...ballot("OPEN") }, "closeVote", 2],
-    ["the sitting has not begun", { sitting: "SCHEDULED", hasNextItem: true }, "openSitting", 1],
-    ["the sitting is suspended", { sitting: "SUSPENDED", question: "TEXT" }, "resumeSitting", 1],
-    ["a consensus is asked for", { ...ballot("OPEN", "CONSENSUS"), question: "TEXT" }, "adoptByConsensus", 2],
-    ["a vote is open", { ...ballot("OPEN"), question: "TEXT", hasNextItem: true }, "closeVote", 2],
-    ["a roll-call vote has delegations left", { ...ballot("OPEN", "ROLL_CALL"), isCalling: true }, "callNext", 1],
-    ["everybody has been called", ballot("OPEN", "ROLL_CALL"), "closeVote", 2],
-    ["the countdown is running", ballot("LOCKING"), "countdown", 2],
-    ["a result waits", { ...ballot("CLOSED", "CONSENSUS"), question: "TEXT" }, "announce", 3],
-    ["a vote is open during a breakout", { ...breakout(9, 2, "OPEN"), ...ballot("OPEN") }, "closeVote", 2],
-    ["a result waits during a breakout", { ...breakout(9, 2), ...ballot("CLOSED") }, "announce", 3],
-    ["the sitting is suspended during a breakout", { ...breakout(9, 2), sitting: "SUSPENDED" }, "resumeSitting", 1],
-    ["a breakout has no idea yet", breakout(0, 2), "waitForIdeas", 1],
-    ["it has fewer than two topics", breakout(9, 1), "newTopic", 1],
-    ["it has no ranking yet", breakout(9, 2), "askForPriorities", 1],
-    ["its ranking is open", breakout(9, 2, "OPEN"), "closeRanking", 2],
-    ["the chair has asked for priorities without ideas", breakout(0, 2, "OPEN"), "closeRanking", 2],
-    ["its ranking is closed", breakout(9, 1, "CLOSED"), "reportPriorities", 3],
-    ["its ranking is reported", breakout(9, 2, "REPORTED"), "endBreakout", 2],
-    [
-      "its first priority has no text",
-      { breakout: { ...breakout(9, 2, "REPORTED").breakout, needsText: true } },
-      "draftFromPriority",
-      1,
-    ],
-    ["the staff have a draft after the report", { ...breakout(9, 2, "REPORTED"), draft: "WAITING" }, "showText", 1],
-    ["they have one before it", { ...breakout(9, 2, "OPEN"), draft: "WAITING" }, "closeRanking", 2],
-    ["they have one beside a proposed text", { question: "TEXT", draft: "WAITING" }, "voteOnText", 1],
-    ["the chair has opened it", { question: "TEXT", breakout: "HIDDEN", draft: "OPEN" }, "showText", 1],
-    ["a text is shown instead of its board", { breakout: "HIDDEN", question: "TEXT" }, "backToBoard", 1],
-    ["that text is decided", { breakout: "HIDDEN", hasNextItem: true }, "backToBoard", 1],
-    ["that text is voted on", { breakout: "HIDDEN", ...ballot("OPEN") }, "closeVote", 2],
-    ["a straw poll is open", { hasStrawPoll: true, ...breakout(9, 2, "OPEN") }, "closeStrawPoll", 2],
-    ["a vote covers it", { hasStrawPoll: true, ...ballot("OPEN") }, "closeVote", 2],
-    ["a poll of the presentation is open", { hasPoll: true, hasCurrentItem: true }, "closePoll", 2],
-    ["the priorities cover a text", { showsPriorities: true, question: "TEXT" }, "hidePriorities", 2],
-    ["they cover nothing", { showsPriorities: true, hasCurrentItem: true }, "finishItem", 1],
-    ["a later item is shown", { otherItem: "PENDING", question: "TEXT", hasCurrentItem: true }, "goToItem", 1],
-    ["a finished one is shown", { otherItem: "CLOSED", question: "TEXT", hasCurrentItem: true }, "backToItem", 1],
-    [
-      "no plenary can take the report",
-      {
-        breakout: { ideaCount: 9, topicCount: 2, ranking: { isOpen: false, isReported: false, canBeReported: false } },
-      },
-      "endBreakout",
-      2,
-    ],
-    ["amendments can be agreed", { question: "AMENDMENT", mayGoThrough: true }, "goThrough", 1],
-    ["there are none to agree", { question: "TEXT", mayGoThrough: true }, "voteOnText", 1],
-    ["the item has another text", { hasNextText: true, hasCurrentItem: true }, "nextText", 1],
-    ["the vote had no quorum or was a tie", { question: "AGAIN" }, "voteAgain", 1],
-    ["amendments are left", { question: "AMENDMENT" }, "voteOnAmendment", 1],
-    ["no amendments are left", { question: "TEXT", hasNextItem: true }, "voteOnText", 1],
-    ["the text is adopted", { mayForward: true, hasNextItem: true }, "forward", 1],
-    ["nothing is left to decide", { hasCurrentItem: true, hasNextItem: true }, "finishItem", 1],
-    ["nothing is left to decide in the last item", { hasCurrentItem: true }, "finishItem", 1],
-    ["the item is finished", { hasNextItem: true }, "nextItem", 1],
-    ["the last item is finished", {}, "closeSitting", 2],
-  ] as const)("if %s", (_, change, step, place) => {
+const WAITING_TEXT = { question: "AMENDMENT", isTextWaiting: true, hasText: true } as const;
+const EMPTY = { stage: "ideas", isItemEmpty: true } as const;
+const stopped = (ideaCount: number) => ({ ...EMPTY, breakout: { ...breakout(ideaCount, 2).breakout, isOpen: false } });
+
+describe("the filled button", () => {
+  it.each<[string, Partial<Situation>, string | null]>([
+    ["the meeting has ended", { sitting: "CLOSED", mayTakeChair: true }, "download"],
+    ["it was cancelled", { sitting: "CANCELLED", mayTakeChair: true }, null],
+    ["nobody presides", { mayTakeChair: true, sitting: "SCHEDULED" }, "takeChair"],
+    ["nobody presides during a vote", { mayTakeChair: true, ...ballot("OPEN") }, "closeVote"],
+    ["people wait", { sitting: "SCHEDULED", mayAdmit: true }, "admit"],
+    ["the meeting has not begun", { sitting: "SCHEDULED" }, "openSitting"],
+    ["it has a break", { sitting: "SUSPENDED", stage: "ideas", breakout: "LOADING" }, "resumeSitting"],
+    ["a consensus is asked for", ballot("OPEN", "CONSENSUS"), "adoptByConsensus"],
+    ["a vote is open", { ...breakout(9, 2, "OPEN"), ...ballot("OPEN"), hasStrawPoll: true }, "closeVote"],
+    ["the chair looks elsewhere meanwhile", { ...ballot("OPEN"), otherStage: "ideas" }, "closeVote"],
+    ["a roll call has delegations left", { ...ballot("OPEN", "ROLL_CALL"), isCalling: true }, "callNext"],
+    ["everybody has been called", ballot("OPEN", "ROLL_CALL"), "closeVote"],
+    ["the countdown is running", ballot("LOCKING"), "countdown"],
+    ["a result waits", ballot("CLOSED", "CONSENSUS"), "announce"],
+    ["a quick poll is open", { hasStrawPoll: true, ...breakout(9, 2, "OPEN") }, "closeStrawPoll"],
+    ["a poll of the presentation is open", { hasPoll: true, isDrafting: true }, "closePoll"],
+    ["a later item is shown", { otherItem: "PENDING", question: "TEXT" }, "goToItem"],
+    ["a finished one is shown", { otherItem: "CLOSED", question: "TEXT" }, "backToItem"],
+    ["the item is empty", EMPTY, "askForIdeas"],
+    ["its question was taken back", stopped(0), "askForIdeas"],
+    ["the ideas load", { stage: "ideas", breakout: "LOADING" }, null],
+    ["they load behind a text", { breakout: "LOADING", question: "TEXT" }, "vote"],
+    ["there is no idea yet", { ...breakout(0, 2), ...WAITING_TEXT }, "waitForIdeas"],
+    ["there are fewer than two topics", breakout(9, 1), "groupIdeas"],
+    ["there is no ranking yet", breakout(9, 2), "askForPriorities"],
+    ["ideas are no longer taken", stopped(9), "askForPriorities"],
+    ["the ranking is open", { ...breakout(0, 2, "OPEN"), draft: "WAITING" }, "closeRanking"],
+    ["a region has ranked", breakout(9, 1, "CLOSED"), "reportPriorities"],
+    ["it has reported", breakout(9, 2, "REPORTED"), "writeText"],
+    ["a draft waits then", { ...breakout(9, 2, "REPORTED"), draft: "WAITING" }, "openDraft"],
+    ["a text waits then", { ...breakout(9, 2, "REPORTED"), ...WAITING_TEXT }, "discuss"],
+    ["a draft waits beside a text", { question: "TEXT", draft: "WAITING" }, "vote"],
+    ["the draft is open", { question: "TEXT", draft: "OPEN" }, "showText"],
+    ["the regions' priorities cover a text", { showsPriorities: true, question: "TEXT" }, "hidePriorities"],
+    ["they cover nothing", { ...EMPTY, stage: "priorities", showsPriorities: true }, "closeSitting"],
+    ["a text is on the screens", { ...WAITING_TEXT, isDrafting: true }, "drafting"],
+    ["its vote had no quorum or was a tie", { question: "AGAIN", isDrafting: true }, "vote"],
+    ["the voting has begun without the screens", { question: "AMENDMENT" }, "vote"],
+    ["a region has adopted the text", { mayForward: true, hasNextItem: true }, "forward"],
+    ["the item has another text", { hasNextText: true, hasNextItem: true }, "nextText"],
+    ["nothing is left to decide", { hasNextItem: true }, "nextItem"],
+    ["no item is open", { hasCurrentItem: false, hasNextItem: true, otherStage: "ideas" }, "nextItem"],
+    ["nothing is left in the last item", {}, "closeSitting"],
+    ["the chair skips to a new text", { ...EMPTY, otherStage: "text" }, "writeText"],
+    ["the chair skips to a waiting one", { ...breakout(9, 1), ...WAITING_TEXT, otherStage: "text" }, "discuss"],
+    ["the chair skips to the vote", { ...WAITING_TEXT, isDrafting: true, otherStage: "vote" }, "vote"],
+    ["there is nothing to vote on", { ...EMPTY, otherStage: "vote" }, "backToStage"],
+    ["there is nothing to rank", { ...breakout(9, 1), otherStage: "priorities" }, "backToStage"],
+    ["the chair wants ideas after all", { ...WAITING_TEXT, otherStage: "ideas" }, "askForIdeas"],
+    ["the chair looks back at them", { ...breakout(9, 2, "CLOSED"), otherStage: "ideas" }, "backToStage"],
+  ])("if %s", (_, change, step) => {
     expect(nextStep({ ...open, ...change })).toBe(step);
-    expect(PLACES[step]).toBe(place);
   });
 
-  it("can be left out if it sends an adopted text to the plenary", () => {
-    expect(alternativeStep({ ...open, mayForward: true, hasNextItem: true })).toBe("nextItem");
-    expect(alternativeStep({ ...open, mayForward: true, hasCurrentItem: true })).toBe("finishItem");
-    expect(alternativeStep({ ...open, mayForward: true })).toBeNull();
-  });
-
-  it("has a motion beside it before the vote on a text or an amendment, but not before another round", () => {
-    expect(alternativeStep({ ...open, question: "TEXT", hasNextItem: true })).toBe("motion");
-    expect(alternativeStep({ ...open, question: "AMENDMENT" })).toBe("motion");
-    expect(alternativeStep({ ...open, question: "AGAIN" })).toBeNull();
-  });
-
-  it("is nothing while the board loads, unless the sitting needs the chair", () => {
-    expect(nextStep({ ...open, breakout: "LOADING", question: "TEXT" })).toBeNull();
-    expect(nextStep({ ...open, breakout: "LOADING", sitting: "SUSPENDED" })).toBe("resumeSitting");
-  });
-
-  it("is nothing after the end of the sitting", () => {
-    expect(nextStep({ ...open, sitting: "CLOSED", question: "TEXT" })).toBeNull();
-    expect(nextStep({ ...open, sitting: "CANCELLED", mayTakeChair: true })).toBeNull();
+  it.each([
+    [{}, null, "askForIdeas"],
+    [{}, {}, "closeSitting"],
+    [{ presentation: {} }, null, "closeSitting"],
+    [{ speakersList: { isOpen: true, queue: [] } }, null, "closeSitting"],
+    [{ speakersList: { isOpen: false, queue: [{}] } }, null, "closeSitting"],
+  ])("on an item with %j and the speaker %j", (ofItem, speaker, step) => {
+    const item = {
+      state: "UNDER_DISCUSSION",
+      recommendations: [],
+      speakersList: { isOpen: false, queue: [] },
+      ...ofItem,
+    };
+    const roundTable: any = { state: "OPEN", openStrawPoll: null, speaker, agendaItems: [item] };
+    expect(nextStep({ ...situationOf(roundTable, null, null, {} as any), stage: "ideas" })).toBe(step);
   });
 });
 
-describe("an item without a text to decide", () => {
-  function offerFor(ofItem: object, speaker: object | null = null, ofPage: object = {}) {
-    const speakersList = { isOpen: false, queue: [] };
-    const item = { state: "UNDER_DISCUSSION", recommendations: [], speakersList, ...ofItem };
-    const roundTable: any = { state: "OPEN", openStrawPoll: null, speaker, agendaItems: [item] };
-    return offerIn({ ...situationOf(roundTable, null, null, undefined), ...ofPage }, roundTable, null);
-  }
-
-  it("begins with ideas, and can be finished without them", () => {
-    expect(offerFor({})).toEqual({ step: "askForIdeas", alternative: "finishItem", obstacle: null });
+describe("the step of an item, and its ticks", () => {
+  const item = (isOpen: boolean, ...recommendations: object[]) => ({
+    state: "UNDER_DISCUSSION",
+    breakout: { isOpen },
+    recommendations,
   });
+  const text = (state: string, ...ballots: object[]) => ({
+    item: item(false, {}),
+    text: { state, ballots, amendments: [], votingOrder: [] },
+  });
+  const ranked = breakout(9, 2, "CLOSED");
 
   it.each([
-    { breakout: { isOpen: false } },
-    { recommendations: [{ id: "text", state: "ADOPTED" }] },
-    { presentation: {} },
-    { showsPriorityTable: true },
-    { speakersList: { isOpen: true, queue: [] } },
-    { speakersList: { isOpen: false, queue: [{}] } },
-  ])("is finished next if it has %j", (item) => {
-    expect(offerFor(item).step).toBe("finishItem");
-  });
-
-  it("asks for no ideas while somebody speaks or a draft waits", () => {
-    expect([offerFor({}, {}).step, offerFor({}, null, { draft: "WAITING" }).step]).toEqual(["finishItem", "showText"]);
+    ["nothing", {}, "ideas", []],
+    ["an open ranking", breakout(9, 2, "OPEN"), "priorities", ["ideas"]],
+    ["a draft", { ...ranked, draft: "OPEN" }, "text", ["ideas", "priorities"]],
+    ["only a text", text("PROPOSED"), "text", []],
+    ["a question after the text", { ...text("PROPOSED"), item: item(true, {}) }, "ideas", []],
+    ["a vote on a change", { ...text("PROPOSED"), ballot: { amendment: {} } }, "text", []],
+    ["a cancelled vote", text("PROPOSED", { state: "CANCELLED" }), "text", []],
+    ["a failed motion", text("PROPOSED", { state: "DECLARED", motion: {} }), "text", []],
+    ["a result that is not announced", { ...text("ADOPTED"), ballot: {} }, "vote", ["text"]],
+    ["an adopted text", text("ADOPTED", { state: "DECLARED" }), "vote", ["text", "vote"]],
+  ])("with %s", (_, change, stage, finished) => {
+    const work: any = { item: item(false), text: null, ...change };
+    expect([stageOf(work), finishedStages(work)]).toEqual([stage, finished]);
   });
 });

@@ -128,7 +128,7 @@ describe("the result of an action", () => {
     ).toMatchObject({
       kind: "refused",
       reason: "QUORUM_NOT_MET",
-      message: "No quorum: 9 present, 11 needed.",
+      message: "Too few to decide: 9 present, 11 needed.",
     });
     expect(outcomeOf(undefined, undefined, paris)).toEqual({ kind: "unanswered", message: t("refusal.UNANSWERED") });
     expect(outcomeOf(undefined, "UNAVAILABLE", paris)).toEqual({

@@ -86,9 +86,9 @@ describeInBrowser("going through the agenda", () => {
     await expectText(next, "Vote on the text");
 
     await page.getByText("Other steps").click();
-    await expectTexts(page.locator(".other-steps [role=group] > p"), ["Now", "Text", "Agenda", "Sitting"]);
+    await expectTexts(page.locator(".other-steps [role=group] > p"), ["Now", "Text", "Agenda", "Meeting"]);
     await expectAccessible(page, "the other steps");
-    await page.getByRole("group", { name: "Sitting" }).getByRole("button", { name: "Close the sitting …" }).click();
+    await page.getByRole("group", { name: "Meeting" }).getByRole("button", { name: "End the meeting …" }).click();
     await expectText(page.getByRole("dialog"), /3 items are not finished\s*First\s*Second\s*Third/);
     await expectText(page.getByRole("dialog"), /texts are not decided\s*On the first item\s*On the second item/);
     await page.context().close();
@@ -122,7 +122,7 @@ describeInBrowser("going through the agenda", () => {
     await act("closeAgendaItem", 2);
     await act("takeUpAgendaItem", 3);
     await next.getByRole("button", { name: "Finish item 3" }).click();
-    await expectText(next, "Close the sitting");
+    await expectText(next, "End the meeting");
     expect((await items()).filter(({ state }) => state !== "CLOSED")).toEqual([]);
   });
 });

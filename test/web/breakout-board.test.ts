@@ -60,7 +60,7 @@ describeInBrowser("the board of a breakout", () => {
     await page.getByRole("heading", { name: "What holds us back?" }).waitFor();
     await expectText(step(page), "Waiting for ideas");
     await button(page, "Hide names").click();
-    await page.getByText("Only staff see names").waitFor();
+    await page.getByText("Names hidden from the room").waitFor();
     table.breakoutId = (await table.read("id")).id;
     await expectValue(async () => queries.includes("AgendaBreakouts"), true);
     queries.length = 0;
@@ -89,7 +89,7 @@ describeInBrowser("the board of a breakout", () => {
       page.locator(".ranked"),
       /1\s+Formation des enquêteurs\s+1 of 1\s+In French · translation waiting\s+2\s+Borders\s+0 of 1/,
     );
-    await button(step(page), "Report to the plenary").click();
+    await button(step(page), "Send to the plenary").click();
     await button(page, "Send the report").click();
     await expectText(step(page), "Draft from the first priority");
     expect(await table.read("hidesNames report { answerCount }")).toEqual({
@@ -264,11 +264,11 @@ describeInBrowser("the board of a breakout", () => {
     await table.asChair("cancelBallot", { ballotId, reason: "Too early." });
     await expectTexts(wordsIn(page), ["Offline posts"]);
 
-    await chooseOther(page, "End the breakout");
+    await chooseOther(page, "Stop taking ideas");
     await expectText(step(page), "Vote on the text");
     await button(page, "Undo").click();
     await expectText(step(page), "New topic");
-    await chooseOther(page, "End the breakout");
+    await chooseOther(page, "Stop taking ideas");
     await page.locator(".item[data-current]").getByRole("button", { name: "Ideas and priorities" }).click();
     await expectTexts(wordsIn(page), ["Offline posts"]);
     await expectCount(button(page, "Enter an idea said aloud"), 0);

@@ -126,7 +126,7 @@ describeInBrowser("a whole breakout", () => {
     });
 
     await step("the chair reports, and the secretariat makes a row", async () => {
-      await nextStep(chair, "Report to the plenary");
+      await nextStep(chair, "Send to the plenary");
       await button(chair, "Send the report").click();
       await button(desk, "Put into a row … Borders").click();
       await button(desk, "Put into this row").click();

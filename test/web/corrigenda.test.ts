@@ -54,7 +54,7 @@ describeInBrowser("corrigenda", () => {
     await phone.getByText(FRENCH[0]!).waitFor();
 
     await step("the form asks for a change, and keeps what was typed", async () => {
-      await button(desk, "Propose a corrigendum …").click();
+      await button(desk, "Propose a correction after adoption …").click();
       await desk.getByLabel("Reason").fill("Misread");
       await desk.getByLabel("Paragraph 1").waitFor();
       await button(desk, "Send for confirmation").click();
@@ -63,17 +63,17 @@ describeInBrowser("corrigenda", () => {
       await desk.getByRole("dialog").getByLabel("Title").fill("Les réponses");
       await expectUsable(desk, "the form of a corrigendum");
       await desk.reload();
-      await button(desk, "Propose a corrigendum …").click();
+      await button(desk, "Propose a correction after adoption …").click();
       await expectText(desk.getByRole("dialog").locator("del").last(), "six");
       await button(desk, "Send for confirmation").click();
     });
 
     await step("only the other person can confirm it", async () => {
       await button(desk, "Withdraw").waitFor();
-      await expectCount(button(desk, "Issue the corrigendum"), 0);
+      await expectCount(button(desk, "Issue the correction"), 0);
       await button(chair, "Decline").waitFor();
       await expectUsable(chair, "a proposed corrigendum");
-      await button(chair, "Issue the corrigendum").click();
+      await button(chair, "Issue the correction").click();
     });
 
     await step("all screens list it", async () => {
@@ -89,9 +89,9 @@ describeInBrowser("corrigenda", () => {
 
     await step("another one is declined", async () => {
       await proposeCorrigendum(secretariat, room.textId);
-      await mark(desk, "Proposed corrigendum").waitFor();
+      await mark(desk, "Proposed correction").waitFor();
       await button(chair, "Decline").click();
-      for (const page of [desk, chair]) await expectCount(mark(page, "Proposed corrigendum"), 0);
+      for (const page of [desk, chair]) await expectCount(mark(page, "Proposed correction"), 0);
     });
   });
 
@@ -107,7 +107,7 @@ describeInBrowser("corrigenda", () => {
     const chair = await visit("demo-facilitator-plenary", `/table/${await environment.roundTableId("PLEN")}`);
     await issueCorrigendum(secretariat, room.table.demo.chair, recommendationId, MONTHS);
     await chair.locator(".bell").click();
-    await chair.getByRole("link", { name: /^A corrigendum could not be carried/ }).click();
+    await chair.getByRole("link", { name: /^A correction could not be carried/ }).click();
     await expectText(mark(chair), /Check them, and correct them here/);
     const text = other.text.replace("six", "trois");
     await expectSuccess(secretariat.mutate("fileTranslation", { ...copy, ...other, text, expectedVersion: 2 }));

@@ -119,7 +119,7 @@ describeInBrowser("the demo", () => {
         });
 
         await step("the facilitator has a next step, and the secretariat sees five regions", async () => {
-          await become("Facilitator");
+          await become("Chair");
           await page.locator(".facilitator .button.is-main").first().waitFor();
           await become("Secretariat");
           for (const region of [
@@ -179,13 +179,13 @@ describeInBrowser("the demo", () => {
       "leads a facilitator who presses only the filled button through ideas, ranking, brackets and the vote",
       async () => {
         const page = await open(`${demo.origin}/en`, 1366);
-        await page.locator(".start-roles").getByRole("button", { name: "Facilitator" }).click();
+        await page.locator(".start-roles").getByRole("button", { name: "Chair" }).click();
         const route = [
           /^Ask for priorities/,
           /^Close the ranking/,
-          /^End the breakout/,
+          /^Stop taking ideas/,
           /^Go through the text/,
-          /^Take up paragraph/,
+          /^Discuss paragraph/,
           /^Agree on/,
           /^Mark paragraph/,
           /^Vote on the text/,

@@ -55,16 +55,16 @@ describeInBrowser("the drafting screens", () => {
     await button(nextStep(chair), "Vote on amendment A.1").waitFor();
     await expectText(nextStep(chair).locator(".is-main"), "Go through the text");
     await takeStep(chair, "Go through the text");
-    await takeStep(chair, "Take up paragraph 1");
+    await takeStep(chair, "Discuss paragraph 1");
     await expectText(nextStep(chair), "Mark paragraph 1 as agreed");
-    await button(chair.getByRole("main"), "Take up paragraph 6").click();
+    await button(chair.getByRole("main"), "Discuss paragraph 6").click();
     await undo(chair, "Paragraph 6 is on all screens.");
     await takeStep(chair, "Mark paragraph 1 as agreed");
     await undo(chair, "Paragraph 1 is agreed.");
     await takeStep(chair, "Mark paragraph 1 as agreed");
     await button(chair, "Reopen the paragraph").click();
     await chair.getByText("Paragraph 1 is open again.").waitFor();
-    await button(chair.getByRole("main"), "Take up paragraph 6").click();
+    await button(chair.getByRole("main"), "Discuss paragraph 6").click();
 
     await expectText(chair.locator(".positions .silent"), /^32 have taken no position/);
     await button(chair, "Note a position").click();
@@ -92,7 +92,7 @@ describeInBrowser("the drafting screens", () => {
     await undo(chair, "Agreed: “sxi”.");
     await button(second, "Vote …").click();
     await button(chair.getByRole("dialog", { name: "Open the vote on amendment A.2?" }), "Cancel").click();
-    await button(second, "Not admissible …").click();
+    await button(second, "Rule out …").click();
     await chair.getByRole("dialog").getByRole("textbox").fill("A typing error");
     await chair.getByRole("dialog").locator(".dialog-actions > :last-child").click();
     await expectCount(chair.locator(".positions tbody"), 1);
@@ -124,7 +124,7 @@ describeInBrowser("the drafting screens", () => {
       return room.table.asChair("callAttendance", { roundTableId, entries });
     };
     await record(false);
-    await expectText(nextStep(chair), "Waiting for the quorum: 24 present, 25 needed.");
+    await expectText(nextStep(chair), "Too few to decide: 24 present, 25 needed.");
     await expectCount(chair.locator("button", { hasText: /^(Agree|Vote)/ }), 0);
     await record(true);
     await takeStep(chair, /^Agree on/);
@@ -147,7 +147,7 @@ describeInBrowser("the drafting screens", () => {
     await button(rapporteur, "Start from this wording").click();
     await expectValue(() => wording.inputValue(), PARAGRAPHS[5]!.replace("Urges", "Invites"));
     await button(rapporteur, "Cancel").click();
-    await expectCount(rapporteur.getByRole("button", { name: /Take up|Agree on|Ask the room/ }), 0);
+    await expectCount(rapporteur.getByRole("button", { name: /Discuss|Agree on|Quick poll/ }), 0);
     await takeStep(chair, "Decide on “Requests”");
     await chair.getByRole("dialog").getByRole("radio").first().check();
     await chair.getByRole("dialog").locator("[type=submit]").click();
@@ -265,24 +265,24 @@ describeInBrowser("the drafting screens", () => {
     await room.nextText();
     await room.focus(6);
     const [chair, phone] = [await openChair(), await open("demo-delegate-zm", PHONE)];
-    await button(chair, /^Ask the room.*6/).click();
+    await button(chair, /^Quick poll.*6/).click();
     await button(chair, "Ask now").click();
     await expectText(phone.locator(".straw-poll"), PARAGRAPHS[5]!);
     await button(phone.locator(".straw-poll"), /^No/).click();
     await expectValue(() => chair.locator(".straw-bar > .number").allInnerTexts(), ["0", "1", "0"]);
-    await button(chair, "Close the straw poll").click();
+    await button(chair, "Close the quick poll").click();
     await button(chair, "Close it now").click();
     await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
 
     await room.takePositions(await room.replace("ml", 6, "Urges", "Invites"), "SUPPORT", ["sn"]);
     await expectText(nextStep(chair), "Agree on “Invites”");
-    await button(chair, /^Ask the room.*6/).click();
+    await button(chair, /^Quick poll.*6/).click();
     await button(chair, "Ask now").click();
     await expectText(phone.locator(".straw-poll"), "Which wording do you prefer?");
     await button(phone.locator(".straw-poll"), /^Invites/).click();
     await expectValue(() => chair.locator(".straw-label").allInnerTexts(), ["Urges", "Invites"]);
     await expectCount(chair.locator("button", { hasText: /^Agree/ }), 0);
-    await takeStep(chair, "Close the straw poll");
+    await takeStep(chair, "Close the quick poll");
     await button(chair, "Close it now").click();
     await expectText(nextStep(chair), "Agree on “Invites”");
 

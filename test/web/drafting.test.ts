@@ -62,7 +62,7 @@ describeInBrowser("drafting on the screen", () => {
   afterAll(() => environment?.close());
 
   const takeUp = async (number: number): Promise<void> => {
-    await takeStep(chair, `Take up paragraph ${number}`);
+    await takeStep(chair, `Discuss paragraph ${number}`);
     await rapporteur.getByRole("region", { name: `Paragraph ${number}`, exact: true }).waitFor();
   };
   const mark = (number: number) => takeStep(chair, `Mark paragraph ${number} as agreed`);
@@ -95,7 +95,7 @@ describeInBrowser("drafting on the screen", () => {
     [phone, hall] = [zambia.page, await room.openHall()];
 
     await step("the text comes on all screens", async () => {
-      await takeStep(chair, "Report to the plenary");
+      await takeStep(chair, "Send to the plenary");
       await button(chair, "Send the report").click();
       await takeStep(chair, "Draft from the first priority");
       await chair.getByRole("textbox", { name: "Text", exact: true }).fill(PARAGRAPHS.join("\n\n"));

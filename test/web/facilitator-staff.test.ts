@@ -37,12 +37,12 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     const ballotId = await roundTable.openBallot(textId, { tallyVisibility: "LIVE" });
     await roundTable.castVotes(ballotId, PRESENT.slice(0, 3));
     const { page, context } = await environment.visit("demo-rapporteur-africa", path);
-    await page.getByText("You follow this sitting here. The chair conducts it.").waitFor();
+    await page.getByText("You follow this meeting here. The chair conducts it.").waitFor();
     await eventually("the votes are shown", async () =>
       (await page.locator(".ballot-panel .tally").innerText()).includes("3"),
     );
     const offered = await buttons(page);
-    const acts = /^(\+|All are|Ask|Call|Close|Give|Keep|Not admissible|Open|Other|Record|Vote)/;
+    const acts = /^(\+|All are|Ask|Call|Close|Give|Keep|Rule out|Open|Other|Record|Vote)/;
     expect(offered).toContain("All 49");
     expect(offered.filter((text) => acts.test(text))).toEqual([]);
     await roundTable.closeBallot(ballotId);
@@ -166,17 +166,17 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     await other("Adopt without a vote …");
     await dialog.getByRole("heading", { name: "Ask whether anybody objects?" }).waitFor();
     await dialog.getByRole("button", { name: "Cancel" }).click();
-    await other("Suspend the sitting …");
+    await other("Pause the meeting …");
     await dialog.getByLabel("It continues at").fill("14:00");
-    await dialog.getByRole("button", { name: "Suspend the sitting" }).click();
-    await page.getByRole("button", { name: "Resume the sitting" }).waitFor();
+    await dialog.getByRole("button", { name: "Pause the meeting" }).click();
+    await page.getByRole("button", { name: "Resume the meeting" }).waitFor();
     const delegate = await environment.visit("demo-delegate-ke", path);
-    await delegate.page.getByText(/The sitting continues: .*14:00/).waitFor();
+    await delegate.page.getByText(/The meeting continues: .*14:00/).waitFor();
     await delegate.context.close();
     await page.getByRole("button", { name: "Undo" }).click();
     await page.getByRole("button", { name: "Vote on the text" }).waitFor();
     await other("End for today …");
-    await dialog.getByLabel("Next sitting").fill(new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 10));
+    await dialog.getByLabel("Next meeting").fill(new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 10));
     await dialog.getByRole("button", { name: "End for today" }).click();
     // The day cannot be sent without a time.
     expect(await dialog.locator(":focus:invalid").getAttribute("type")).toBe("time");
@@ -184,7 +184,7 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     await dialog.getByRole("button", { name: "End for today" }).click();
     await page.getByText("0 of 49 present", { exact: false }).waitFor();
     await roundTable.checkIn(PRESENT);
-    await page.getByRole("button", { name: "Resume the sitting" }).click();
+    await page.getByRole("button", { name: "Resume the meeting" }).click();
     await page.getByRole("button", { name: "Vote on the text" }).waitFor();
     await context.close();
   });

@@ -49,10 +49,10 @@ describeInBrowser("the facilitator page", () => {
   it("runs a ballot from the opening of the sitting to the announcement, and shows each vote", async () => {
     await roundTable.checkIn(PRESENT);
     const { page, context } = await environment.visit("demo-facilitator-africa", path);
-    await page.getByRole("button", { name: "Open the sitting" }).click();
-    await page.getByText("The sitting is open.").waitFor();
+    await page.getByRole("button", { name: "Open the meeting" }).click();
+    await page.getByText("The meeting is open.").waitFor();
     await page.getByRole("button", { name: "Undo" }).click();
-    await page.getByRole("button", { name: "Open the sitting" }).click();
+    await page.getByRole("button", { name: "Open the meeting" }).click();
     await page.getByRole("button", { name: "Finish item 1" }).click();
     await page.getByText("Item 1 is finished. Item 2 is open.").waitFor();
     // Undo brings back item 1.
@@ -62,12 +62,12 @@ describeInBrowser("the facilitator page", () => {
     // In the demo, this item has an open breakout.
     await page.getByRole("button", { name: "Ask for priorities" }).waitFor();
     await page.getByText("Other steps").click();
-    await page.getByRole("button", { name: "End the breakout" }).click();
+    await page.getByRole("button", { name: "Stop taking ideas" }).click();
     await page.getByRole("button", { name: "Finish item 2" }).click();
     await page.getByRole("button", { name: "Vote on the text" }).click();
     // The dialog says what will apply before the vote opens.
     const dialog = page.getByRole("dialog");
-    await expectText(dialog, /30 of 49 delegations are present and can vote\./);
+    await expectText(dialog, /Present and able to vote: 30 of 49\./);
     await expectText(dialog, "It is adopted with more yes than no.");
     await dialog.getByRole("button", { name: "Consensus, secret ballot …" }).click();
     await dialog.getByRole("combobox", { name: "What the room sees during the vote" }).selectOption("LIVE");
@@ -167,7 +167,7 @@ describeInBrowser("the facilitator page", () => {
     ] as const) {
       const { page, context } = await environment.visit(person, path);
       await page.getByText("Other steps").click();
-      await page.getByRole("button", { name: "Suspend the sitting" }).waitFor();
+      await page.getByRole("button", { name: "Pause the meeting" }).waitFor();
       await expectCount(page.getByRole("button", { name: "Take the chair" }), count);
       await context.close();
     }

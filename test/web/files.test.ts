@@ -45,7 +45,7 @@ describeInBrowser("files and the summary record", () => {
       expect(file.suggestedFilename()).toMatch(/^negotiating-text-HNCB-15-AFR-R-\d+-en\.docx$/);
       const [report] = await Promise.all([
         page.waitForEvent("download"),
-        press("Download as CSV: Report of the breakout"),
+        press("Download as CSV: Ideas and priorities"),
       ]);
       expect(report.suggestedFilename()).toMatch(/^breakout-report-HNCB-15-AFR-IDEAS-\d+-en\.csv$/);
       await link.click();

@@ -113,7 +113,7 @@ describeInBrowser("a commission of 12 members on an empty server", () => {
       await follow("Enter: Plenary");
       await phone.locator(".asked .is-main").click();
       for (const one of others) await expectSuccess(one.mutate("checkIn", { roundTableId: plenary!.id }));
-      await press("Open the sitting");
+      await press("Open the meeting");
       await press("Agenda", phone);
       await press("Propose a text", phone);
       await phone.getByLabel("Title").fill("Shared gauges");

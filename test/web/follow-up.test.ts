@@ -78,7 +78,7 @@ describeInBrowser("the follow-up page", () => {
           isReader ? page.getByText("Train all officers at airports") : page.getByText("No other country")
         ).waitFor();
         await page
-          .getByText(isReader ? "1 of 1 actions are done" : "You see actions of 0 of 38 countries")
+          .getByText(isReader ? "Actions done: 1 of 1" : "You see actions of 0 of 38 countries")
           .first()
           .waitFor();
         await expectAccessible(page, code);

@@ -71,7 +71,7 @@ describeInBrowser("the hall screen", () => {
     expect(clock!.x + clock!.width).toBeLessThanOrEqual(1920);
     await plenary.mutateAsChair("endSpeech", { interventionId: intervention.id });
     await plenary.mutateAsChair("suspendRoundTable", { roundTableId: plenary.id });
-    await expectText(page, /\d\d:\d\d:\d\d[^]*The sitting is suspended[^]*Still to come/);
+    await expectText(page, /\d\d:\d\d:\d\d[^]*The meeting is paused[^]*Still to come/);
     await plenary.mutateAsChair("resumeRoundTable", { roundTableId: plenary.id });
     await expectText(page, /Recommend that each member country/);
   });

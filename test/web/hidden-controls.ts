@@ -2,10 +2,7 @@ import type { Page } from "playwright-core";
 
 /** What a width may hide although it has controls, and how people reach these then. */
 const REACHABLE = [
-  ".facilitator > :is(.agenda, .facilitator-main, .side), .side > :is(.speakers, .delegations, .joining-panel)", // by the tabs
-  ".board > :is(.board-main, .board-side), .board .to-panel", // by the tabs
-  ".side > .topic-ideas", // they are in the editor then
-  ".facilitator > .tabs > button", // its part is always shown
+  ".facilitator-main, .side-body", // by the tabs, and by closing the panel
   ".asked .to-text", // the text is beside it
   ".seat-tabs", // they return after the vote, and with "Read the text"
   "nav:not(#app *) summary", // the menu of the API reference is always open

@@ -144,7 +144,7 @@ describeInBrowser("a room that shares no language", () => {
     await translateAll(desk, POLL, "en");
     await expectOnPhones(".straw-poll h2", POLL);
     await expectText(hall.locator(".straw-question"), new RegExp(`${POLL.ar}\\s+Rédigeons`));
-    await takeStep(chair, /^Close the straw poll/);
+    await takeStep(chair, /^Close the quick poll/);
     await dialog.locator(".is-main").click();
 
     // The text, a comment and an amendment

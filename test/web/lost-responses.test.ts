@@ -14,7 +14,7 @@ describeInBrowser("a second click after a lost response", () => {
   afterAll(() => environment?.close());
 
   it.each([
-    ["demo-facilitator-africa", "Open the sitting", "openRoundTable"],
+    ["demo-facilitator-africa", "Open the meeting", "openRoundTable"],
     ["demo-delegate-zm", "Check in", "checkIn"],
   ])("of %s on '%s' has the same key and succeeds", async (accessCode, name, mutation) => {
     const { page, context } = await environment.visit(accessCode, `/table/${roundTable.id}`);

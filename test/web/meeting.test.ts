@@ -116,7 +116,7 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
     });
 
     await step("the chair writes a text and opens the vote", async () => {
-      await press("Open the sitting");
+      await press("Open the meeting");
       await press("Write one yourself …");
       await press("Begin the draft");
       const field = chair.getByRole("textbox", { name: "Text", exact: true });

@@ -39,7 +39,7 @@ describeInBrowser("motions", () => {
 
     await step("a tie in a separate vote removes a paragraph with its sub-paragraphs", async () => {
       await chair.getByRole("button", { name: "Motion …" }).click();
-      await dialog.getByRole("radio", { name: "Separate vote" }).check();
+      await dialog.getByRole("radio", { name: "Vote on one part alone" }).check();
       await dialog.getByRole("checkbox", { name: "Asks members" }).check();
       await expectCount(dialog.locator("input[type=checkbox]:checked"), 3);
       await expectText(dialog, "Yes keeps the chosen paragraphs.");
@@ -91,10 +91,10 @@ describeInBrowser("motions", () => {
       await expectText(dialog, "Yes sets the text aside without a vote on it.");
       await expectText(dialog, "Yes needs: Simple majority.");
       await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
-      for (const page of [chair, phone, hall]) await expectText(page.locator("body"), "Take no action on this text?");
+      for (const page of [chair, phone, hall]) await expectText(page.locator("body"), "Set this text aside?");
       await voteAndDeclare(roundTable, await lastBallot(), ["FOR", "FOR", "AGAINST"]);
       for (const page of [chair, phone, hall]) {
-        await expectText(page.locator("body"), "No action taken");
+        await expectText(page.locator("body"), "Set aside");
         expect(await page.locator("body").innerText()).not.toContain("Adopted");
       }
     });
@@ -170,7 +170,7 @@ describeInBrowser("motions", () => {
       const chair = await visit("facilitator-africa");
       await expectCount(chair.locator(".questions > [data-current]"), 1);
       await voteAndDeclare(roundTable, (await openMotion(roundTable, id)).ballotId, ["FOR", "FOR", "FOR"]);
-      await expectText(chair.locator(".text-panel"), "No action taken");
+      await expectText(chair.locator(".text-panel"), "Set aside");
       await expectCount(chair.locator(".questions > [data-current]"), 0);
     });
     expect(environment.errors).toEqual([]);

@@ -99,7 +99,7 @@ describeInBrowser("a presentation", () => {
     await neighbour!.getByText("Poll · 1 answer").waitFor();
     const warning = chair!.getByText("Answers so far: 1 of the 5 that are needed.");
     await chair!.locator(".other-steps summary").click();
-    await chair!.getByRole("button", { name: "Close the sitting …" }).last().click();
+    await chair!.getByRole("button", { name: "End the meeting …" }).last().click();
     await warning.waitFor();
     await chair!.keyboard.press("Escape");
     await warning.waitFor({ state: "detached" });

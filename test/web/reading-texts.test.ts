@@ -184,9 +184,12 @@ describeInBrowser("a text in the language of its readers", () => {
     await button(chair.getByRole("dialog"), "Decline").click();
     await expectCount(waiting, 1);
     await expectText(phone.locator(".latest-notice"), /يرحب بالتقدم[^]+Paragraph 2 says this/);
-    for (const step of ["Mark paragraph 1 as agreed", "Take up paragraph 2", "Mark paragraph 2 as agreed", /^Vote on/])
+    for (const step of ["Mark paragraph 1 as agreed", "Discuss paragraph 2", "Mark paragraph 2 as agreed", /^Vote on/])
       await takeStep(chair, step);
-    await expectText(chair.getByRole("dialog"), /A proposal still waits for its wording\. It lapses if you go on/);
+    await expectText(
+      chair.getByRole("dialog"),
+      /A proposal is still waiting for translation\. It is dropped if you go on/,
+    );
   });
 });
 

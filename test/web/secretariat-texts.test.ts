@@ -89,7 +89,7 @@ describeInBrowser("texts on the secretariat page", () => {
       plenaryItem = await item.locator("xpath=..").locator("bdi").innerText();
       await expectAccessible(page, "the choice of the plenary's item");
       await send.click();
-      await textAt("Africa").getByText("Forwarded to the plenary").waitFor();
+      await textAt("Africa").getByText("Sent to the plenary").waitFor();
       await textAt("Plenary")
         .getByText(/cannot be voted on without a checked translation: Arabic, French and Spanish/)
         .waitFor();

@@ -19,7 +19,7 @@ const [CHAIR, ZAMBIA] = ["demo-facilitator-africa", "demo-delegate-zm"];
 const OTHERS = AFRICAN_COUNTRIES.slice(0, 29);
 const PHONE = { width: 360, height: 640, context: { hasTouch: true, isMobile: true } };
 const LAPTOP = { width: 1440, height: 900 };
-const KIND = "Straw poll: neither secret nor binding";
+const KIND = "Quick poll: neither secret nor binding";
 
 const button = (within: Page | Locator, name: string): Locator => within.getByRole("button", { name, exact: true });
 const option = (page: Page, name: string): Locator => page.getByRole("button", { name: new RegExp(`^${name} \\d`) });
@@ -89,14 +89,14 @@ describeInBrowser("a straw poll", () => {
     await table.asDelegate("zm", "answerStrawPoll", { strawPollId, option: 2 });
     await phone.page.getByRole("button", { name: "No 1", pressed: true }).waitFor();
 
-    await button(chair.page, "Close the straw poll").click();
+    await button(chair.page, "Close the quick poll").click();
     await button(chair.page, "Close it now").click();
     for (const page of pages) await page.locator("main").getByText("Closed. Delegations that answered: 29").waitFor();
     await expectCount(phone.page.locator(".straw-poll button"), 0);
     expect([chair.queries, phone.queries]).toEqual([[], []]);
 
     await chair.page.reload();
-    await button(chair.page, "Earlier straw polls").click();
+    await button(chair.page, "Earlier quick polls").click();
     await expectTexts(counts(chair.page), ["28", "1", "0"]);
   });
 
@@ -106,7 +106,7 @@ describeInBrowser("a straw poll", () => {
     const field = phone.locator(".breakout-bottom textarea");
     await field.tap();
     await phone.keyboard.type("Nobody answers");
-    await button(chair, "Ask the room …").click();
+    await button(chair, "Quick poll …").click();
     await chair.getByLabel("Ask my own question").check();
     await chair.getByLabel("Question", { exact: true }).fill("When do we meet?");
     await chair.getByLabel("Your own options").fill("Monday");

@@ -230,7 +230,7 @@ describeInBrowser("open pages while the structure changes", () => {
     await expectText(row, /closed|ended/i);
     await expectCount(presence, 0);
     await send("reopenRoundTable", { roundTableId, reason: "Closed by mistake." });
-    for (const place of [row, pages.hall.locator("main")]) await expectText(place, /suspended|break/i);
+    for (const place of [row, pages.hall.locator("main")]) await expectText(place, /paused|break/i);
     await expectCount(presence, 1);
     await pages.chair.getByRole("button", { name: /Resume/ }).waitFor();
   });

@@ -97,7 +97,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await expectText(main, "Choose 1 found");
       await desk.page.goBack();
       await desk.press(/^Chairs and rapporteurs/);
-      await desk.press(/^Ada Banda Facilitator \(Assembly\)/);
+      await desk.press(/^Ada Banda Chair \(Assembly\)/);
       await desk.press("Appoint Secretariat");
       const end = desk.dialog.getByRole("button", { name: "End Secretariat" });
       await end.dispatchEvent("click", { detail: 2 }); // the rest of a double click
@@ -247,7 +247,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await desk.press("Change the rules");
       await desk.field("Numerator").fill("4");
       await desk.press("See what changes");
-      await expectText(desk.dialog, "No sitting could reach this quorum.");
+      await expectText(desk.dialog, "No meeting could reach this quorum.");
       await desk.field("Denominator").fill("5");
       await desk.press("See what changes");
       await desk.confirm("Change the rules", "The quorum in Assembly goes from 3 to 5");
@@ -304,7 +304,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await desk.press(/^Reopen/);
       await desk.field("Reason").fill("Closed by mistake.");
       await desk.confirm("Reopen");
-      await expectCount(desk.page.getByText("The sitting is closed."), 0);
+      await expectCount(desk.page.getByText("The meeting has ended."), 0);
     });
   }, 300_000);
 });

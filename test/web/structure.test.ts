@@ -122,7 +122,7 @@ describeInBrowser("changing the structure of a conference", () => {
       await desk.expectRefusal("Reason", "Please fill this in.");
       await desk.field("Reason").fill("Closed by mistake.");
       await desk.confirm("Reopen");
-      await desk.page.getByRole("button", { name: /^Africa .*Suspended/ }).click();
+      await desk.page.getByRole("button", { name: /^Africa .*Paused/ }).click();
       await expectText(desk.dialog, "Reason: Closed by mistake.");
       await desk.page.keyboard.press("Escape");
       await expectText(kenya, "Your delegation is checked in");

@@ -40,7 +40,7 @@ describeInBrowser("the webhooks page", () => {
       await openDeskPage(page, "Set-up", "Webhooks");
       await press("Add a webhook");
       await page.getByLabel("Address of the receiver").fill("https://10.0.0.1/");
-      await page.getByLabel("Sitting opened").check();
+      await page.getByLabel("Meeting opened").check();
       await page.getByRole("group", { name: "Texts and comments" }).getByLabel("Comment posted").check();
       const types = assertEnumType(publishedSchema.getType("WebhookEventType")).getValues();
       await expectCount(page.getByRole("dialog").getByRole("checkbox"), types.length);
@@ -54,7 +54,7 @@ describeInBrowser("the webhooks page", () => {
       secret = await page.getByText(/^whsec_/).innerText();
       await press("Close");
       await expectCount(page.getByText(secret), 0);
-      await page.getByText("Sitting opened · Comment posted").waitFor();
+      await page.getByText("Meeting opened · Comment posted").waitFor();
     });
 
     await step("the log shows a failure, also in Arabic on a phone", async () => {

@@ -50,12 +50,12 @@ describeInBrowser("a whole conference", () => {
 
   /** Marks everybody present and opens the sitting. */
   const openSitting = async (page: Page): Promise<void> => {
-    await page.getByRole("button", { name: "Open the sitting" }).waitFor();
+    await page.getByRole("button", { name: "Open the meeting" }).waitFor();
     await page.locator(".other-steps summary").click();
     await press(page, "All are here …");
     await press(dialogOf(page), "Mark all present");
-    await press(page, "Open the sitting");
-    await page.getByText("The sitting is open.").waitFor();
+    await press(page, "Open the meeting");
+    await page.getByText("The meeting is open.").waitFor();
   };
   /** Closes the vote and announces its result. A recorded vote closes without a question if everybody has voted. */
   const decide = async (page: Page, mode = "RECORDED"): Promise<void> => {
@@ -90,7 +90,7 @@ describeInBrowser("a whole conference", () => {
       for (const [table, chair] of Object.entries(CHAIRS)) {
         const fields = administrator.locator("details", { hasText: table }).first();
         await fields.locator("summary").click();
-        await fields.getByLabel("Facilitator").fill(chair);
+        await fields.getByLabel("Chair", { exact: true }).fill(chair);
         await press(fields, "Add an item");
         await administrator.keyboard.type("Stolen documents");
       }
@@ -198,7 +198,7 @@ describeInBrowser("a whole conference", () => {
       await press(chair, "Send it to the plenary");
       await dialogOf(chair).getByRole("radio").first().check();
       await press(dialogOf(chair), "Send it to the plenary");
-      await chair.getByText("Forwarded to the plenary").first().waitFor();
+      await chair.getByText("Sent to the plenary").first().waitFor();
     });
 
     await step("the secretariat translates it", async () => {

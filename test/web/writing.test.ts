@@ -57,11 +57,11 @@ describeInBrowser("writing a text", () => {
     const { page: chair } = await table.visit("demo-facilitator-africa", DESK);
     const { page: rapporteur } = await table.visit("demo-rapporteur-africa", DESK);
     await nextStep(chair, "Draft from the first priority").click();
-    await button(ideas(chair), "Take in").first().click();
+    await button(ideas(chair), "Add to the text").first().click();
     await expectText(ideas(chair), "Kenya");
     await chair.reload();
     await button(ideas(chair), "In the text").waitFor();
-    await button(ideas(chair), "Take in").press("Enter");
+    await button(ideas(chair), "Add to the text").press("Enter");
     await expectValue(() => field(chair).inputValue(), `${FIRST}\n\n${SECOND}`);
     await expectUsable(chair, "the ideas beside the editor");
     await save(chair);
@@ -131,7 +131,7 @@ describeInBrowser("writing a text", () => {
     await table.asDelegate("zm", "createPrivateDraft", input);
     const { page: chair } = await table.visit("demo-facilitator-africa", PHONE);
     await nextStep(chair, "Draft from the first priority").click();
-    await button(ideas(chair), "Take in").first().click();
+    await button(ideas(chair), "Add to the text").first().click();
     await expectValue(() => field(chair).inputValue(), FIRST);
     expect(await ideas(chair).innerText()).not.toContain("Kenya");
     await expectUsable(chair, "the ideas on a phone");
@@ -141,7 +141,7 @@ describeInBrowser("writing a text", () => {
     await button(page, "Agenda").click();
     await page.getByRole("button", { name: /Ours.*Private draft/ }).click();
     await expectText(ideas(page), "Ideas on “Access”");
-    await button(ideas(page), "Take in").last().click();
+    await button(ideas(page), "Add to the text").last().click();
     await expectValue(() => field(page).inputValue(), SECOND);
     expect(environment.errors).toEqual([]);
   });

@@ -1,9 +1,10 @@
-import { boardSituation, firstPriorities } from "../../../clients/web/src/features/breakout/board-situation.js";
+import { boardSituation } from "../../../clients/web/src/features/breakout/board-situation.js";
 import { breakoutOf } from "../../../clients/web/src/features/breakout/breakout-state.js";
-import { nextItem, type Situation } from "../../../clients/web/src/features/chair/next-step.js";
+import { nextItem, nextStep, type Situation } from "../../../clients/web/src/features/chair/next-step.js";
 import { possibleSteps, possibleWriting } from "../../../clients/web/src/features/chair/possible-steps.js";
 import { currentItem, itemDraft, shownWithDraft, whatIsShown } from "../../../clients/web/src/features/chair/shown.js";
-import { nextText, offerIn, situationOf } from "../../../clients/web/src/features/chair/situation.js";
+import { nextText, obstacleTo, situationOf } from "../../../clients/web/src/features/chair/situation.js";
+import { stageOf, STAGES } from "../../../clients/web/src/features/chair/stage.js";
 import { draftingOf } from "../../../clients/web/src/features/drafting/drafting-state.js";
 import * as drafting from "../../../clients/web/src/features/drafting/drafting-step.js";
 import { outlineOf } from "../../../clients/web/src/features/drafting/outline.js";
@@ -36,7 +37,7 @@ export async function readChairsPage({ chair, id, draftId }: Walk, chosen: strin
   const [text, ballot, breakout, live, talk] = await Promise.all([
     read("FacilitatorText", shown.currentTextId),
     read("FacilitatorBallot", shown.liveBallotId),
-    read("Breakout", item?.breakout?.isOpen ? item.breakout.id : null),
+    read("Breakout", item?.breakout?.id),
     read("LiveText", shown.draftedId),
     read("Presentation", item?.presentation?.id),
   ]);
@@ -61,30 +62,32 @@ export async function readChairsPage({ chair, id, draftId }: Walk, chosen: strin
   };
 }
 
-/** Returns the filled button, and the one beside it. */
+/** Returns the filled button, and then what it offers when the chair presses another of the four steps. */
 export function nextSteps(page: ChairsPage): Offered[] {
   const { roundTable, shown, item, text, ballot, board, outline, openPoll, openDraft, draftId } = page;
-  if (outline && !drafting.isInterrupted(roundTable, !!openPoll))
-    return [draftingButton(page, drafting.draftingStep(outline))];
-  const situation: Situation = {
-    ...situationOf(roundTable, ballot, text, shown.otherItem),
-    hasPoll: !!openPoll,
-    draft: draftId ? (openDraft ? "OPEN" : "WAITING") : undefined,
-    breakout: board ? (shown.boardItem === item ? boardSituation(board, item!) : "HIDDEN") : undefined,
-  };
-  const { step, obstacle, alternative } = offerIn(situation, roundTable, text);
-  const button = (name: string): Offered => ({ name, moves: [], ...BUTTONS[name]!(page) });
-  return step ? [{ ...button(step), obstacle }, ...(alternative ? [button(alternative)] : [])] : [];
+  const draft: Situation["draft"] = draftId ? (openDraft ? "OPEN" : "WAITING") : undefined;
+  const breakout = board ? boardSituation(board) : undefined;
+  const stage = stageOf({ item, breakout, text, isTextInFront: shown.isTextInFront, draft, ballot });
+  const situation = { ...situationOf(roundTable, ballot, text, shown), hasPoll: !!openPoll, draft, breakout, stage };
+  const steps = [undefined, ...STAGES.filter((other) => other !== stage)].map((otherStage) =>
+    nextStep({ ...situation, otherStage }),
+  );
+  return [...new Set(steps)].flatMap((name) => {
+    if (!name || name === "backToStage") return [];
+    if (name === "drafting") return draftingButton(page, drafting.draftingStep(outline!));
+    return { name, moves: [], ...BUTTONS[name]!(page), obstacle: obstacleTo(name, roundTable, text) };
+  });
 }
 
-/** Returns the entries of "Other steps", and the buttons on the rows of changes. */
+/** Returns the entries of the menus. */
 export function otherSteps(page: ChairsPage): Offered[] {
   const { roundTable, ballot, text, outline, openPoll, drafts } = page;
   const may = { ...possibleSteps(roundTable, ballot, text), ...(!ballot && possibleWriting(text)) };
   const entries = Object.entries(may).flatMap(([name, isPossible]) =>
     isPossible && BUTTONS[name] ? { name, moves: [], ...BUTTONS[name](page) } : [],
   );
-  const changes = drafting.isInterrupted(roundTable, !!openPoll) ? [] : (outline?.focus?.changes ?? []);
+  const changes =
+    openPoll || roundTable.openStrawPoll || page.item?.showsPriorityTable ? [] : (outline?.focus?.changes ?? []);
   const onRows = changes.flatMap((change) => [
     ...(drafting.mayAgree(change) ? [draftingButton(page, { kind: "agree", change })] : []),
     draftingButton(page, { kind: "vote", change }),
@@ -99,6 +102,7 @@ function draftingButton({ roundTable, text }: ChairsPage, step: drafting.Draftin
   const amendment = "change" in step ? step.change.amendment : undefined;
   const paragraphId = "passage" in step ? step.passage.id : undefined;
   const moves: Record<typeof step.kind, Move> = {
+    translate: ["declineProposal", { proposalId: "proposal" in step && step.proposal.id }],
     takeUp: ["focusParagraph", { ...ofText, paragraphId }],
     mark: ["markParagraph", { ...ofText, paragraphId, expectedVersion, isAgreed: true }],
     agree: ["agreeAmendment", { amendmentId: amendment?.id, wordingHash: amendment?.wordingHash, expectedVersion }],
@@ -127,56 +131,68 @@ const takingUp = (item: { id: string; state: string } | undefined): Move[] =>
   item ? [[item.state === "PENDING" ? "takeUpAgendaItem" : "reopenAgendaItem", { agendaItemId: item.id }]] : [];
 const following = ({ roundTable }: ChairsPage) => takingUp(nextItem<any>(roundTable.agendaItems));
 
+const finishing = (page: ChairsPage): Move[] => (page.item ? [["closeAgendaItem", ofItem(page)]] : []);
+const stoppingIdeas = ({ breakout }: ChairsPage): Move[] =>
+  breakout?.isOpen && !breakout.ranking?.isOpen ? [["closeBreakout", { breakoutId: breakout.id }]] : [];
+const uncovering = (page: ChairsPage): Move[] => (page.outline ? [["endFocus", ofTable(page)]] : []);
+const discuss: Button = (page) => ({
+  moves: [["focusParagraph", ofText(page)], ...stoppingIdeas(page)],
+  chooses: null,
+});
+
 const BUTTONS: Record<string, Button> = {
   takeChair: sends("takeChair", ofTable),
   openSitting: (page) => ({ moves: [["openRoundTable", ofTable(page)], ...following(page)], chooses: null }),
   resumeSitting: sends("resumeRoundTable", ofTable),
-  closeSitting: sends("closeRoundTable", ofTable),
-  nextItem: (page) => ({ moves: following(page), chooses: null }),
-  finishItem: (page) => ({ moves: [["closeAgendaItem", ofItem(page)], ...following(page)], chooses: null }),
+  closeSitting: (page) => ({ moves: [...finishing(page), ["closeRoundTable", ofTable(page)]] }),
+  nextItem: (page) => ({ moves: [...finishing(page), ...following(page)], chooses: null }),
   goToItem: ({ shown }) => ({ moves: takingUp(shown.otherItem), chooses: null }),
   backToItem: () => ({ chooses: null }),
-  backToBoard: () => ({ chooses: null }),
+  openDraft: ({ draftId }) => ({ opens: draftId! }),
   nextText: ({ roundTable, text }) => ({ chooses: nextText(roundTable, text)!.id }),
-  goThrough: (page) => ({ moves: [["focusParagraph", ofText(page)]], chooses: null }),
-  voteOnAmendment: vote,
-  voteOnText: vote,
-  voteAgain: vote,
+  goThrough: discuss,
+  discuss,
+  vote,
   motion: sends("openMotion", (page) => ({ ...ofText(page), kind: "NO_ACTION" })),
   closeVote: (page) => ({ moves: ["lockBallot", "closeBallot"].map((name) => [name, ofBallot(page)]) }),
   adoptByConsensus: sends("closeBallot", ofBallot),
   announce: (page) => ({
     moves: [["declareDecision", ofBallot(page)]],
-    ...(!page.ballot.amendment && { chooses: page.text.id }),
+    chooses: page.text.id,
   }),
   forward: sends("forwardRecommendation", (page) => ({ ...ofText(page), ...page.text.forwardingTargets[0] })),
   closeStrawPoll: sends("closeStrawPoll", ({ roundTable }) => ({ strawPollId: roundTable.openStrawPoll.id })),
   closePoll: sends("closePoll", ({ openPoll }) => ({ pollId: openPoll.id })),
-  showText: ({ draftId, item, breakout }) => ({
+  showText: (page) => ({
     moves: [
-      ["proposePrivateDraft", { draftId, expectedVersion: 1 }, "recommendation { id }"],
+      ["proposePrivateDraft", { draftId: page.draftId, expectedVersion: 1 }, "recommendation { id }"],
       ["focusParagraph", ({ recommendation }) => ({ recommendationId: recommendation.id })],
-      ...(breakout && !breakout.ranking?.isOpen
-        ? [["closeBreakout", { breakoutId: item!.breakout!.id }] as const]
-        : []),
+      ...stoppingIdeas(page),
     ],
     chooses: null,
   }),
-  draftFromPriority: sends("createPrivateDraft", (page) => ({
+  writeText: sends("createPrivateDraft", (page) => ({
     ...ofItem(page),
     ...DRAFT,
-    topicId: firstPriorities(page.board)[0]!.id,
+    topicId: page.board?.topics[0]?.id,
   })),
   hidePriorities: sends("showPriorityTable", (page) => ({ ...ofItem(page), isShown: false })),
   waitForIdeas: () => ({}),
-  newTopic: sends("createIdeaTopic", ({ breakout }) => ({ breakoutId: breakout.id, title: "Topic", locale: "EN" })),
-  askForPriorities: sends("openRanking", ({ breakout }) => ({ breakoutId: breakout.id, priorityCount: 1 })),
+  groupIdeas: sends("createIdeaTopic", ({ breakout }) => ({ breakoutId: breakout.id, title: "Topic", locale: "EN" })),
+  askForPriorities: (page) => ({
+    moves: [
+      ...(page.breakout.isOpen ? [] : [["openBreakout", ofItem(page)] as const]),
+      ["openRanking", { breakoutId: page.breakout.id, priorityCount: 1 }],
+      ...uncovering(page),
+    ],
+    chooses: null,
+  }),
   closeRanking: sends("closeRanking", ofRanking),
   reportPriorities: sends("reportPriorities", ofRanking),
   endBreakout: sends("closeBreakout", ({ item }) => ({ breakoutId: item!.breakout!.id })),
 
   cancelVote: sends("cancelBallot", (page) => ({ ...ofBallot(page), reason: "A slip." })),
-  askForIdeas: sends("openBreakout", ofItem),
+  askForIdeas: (page) => ({ moves: [["openBreakout", ofItem(page)], ...uncovering(page)], chooses: null }),
   showPriorities: sends("showPriorityTable", (page) => ({ ...ofItem(page), isShown: true })),
   consensus: sends("openBallot", (page) => ({ ...ofText(page), mode: "CONSENSUS" })),
   formGroup: sends("formDraftingGroup", (page) => ({

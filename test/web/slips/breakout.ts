@@ -97,7 +97,7 @@ async function mendRanking({ table, chair, phone }: Scene, topicId: string): Pro
 }
 
 async function mendReport({ table, chair }: Scene): Promise<void> {
-  await takeStep(chair, "Report to the plenary");
+  await takeStep(chair, "Send to the plenary");
   await button(chair, "Send the report").click();
   await expectCount(dialog(chair), 0);
   await mend("a reported topic has a typing mistake", chair, async () => {
@@ -149,11 +149,11 @@ async function mendStrawPolls({ table, chair, phone }: Scene): Promise<void> {
   await chair.getByRole("heading", { name: "Lunch?" }).waitFor();
   await mend("a straw poll was asked by mistake", chair, async () => {
     await button(chair, "Discard …").click();
-    await button(chair, "Discard the straw poll").click();
-    await expectText(card, "The straw poll was discarded.");
+    await button(chair, "Discard the quick poll").click();
+    await expectText(card, "The quick poll was discarded.");
   });
   await mend("a closed straw poll has a typing mistake", chair, async () => {
-    await button(chair, "Earlier straw polls").click();
+    await button(chair, "Earlier quick polls").click();
     await correct(dialog(chair), "Is the deadline acceptable?", "Save the correction");
     await expectText(card, /Is the deadline acceptable\?[^]*The room was asked: Is the deadline aceptable\?/);
   });

@@ -62,17 +62,17 @@ export async function playTranslations(sitting: Sitting): Promise<void> {
   const chair = (await environment.visit("demo-facilitator-plenary", `/table/${plenary.id}`, LAPTOP)).page;
   const conclusions = await visitConclusions("demo-secretariat");
   await mend("the published conclusions say “chaque mois”", conclusions, async () => {
-    await button(conclusions, "Proposer un rectificatif … Title FR").click();
+    await button(conclusions, "Proposer une correction après adoption … Title FR").click();
     await typeInto(conclusions.getByLabel("Motif"), "Erreur de traduction");
     await typeInto(conclusions.getByLabel("Paragraphe 2"), FRENCH[1]!);
     await button(conclusions, "Envoyer pour confirmation").click();
     await button(conclusions, "Retirer").waitFor();
-    await expectCount(button(conclusions, "Publier le rectificatif"), 0);
+    await expectCount(button(conclusions, "Publier la correction"), 0);
   });
   await mend("the second person is told, and confirms", chair, async () => {
     await chair.locator(".bell").click();
-    await chair.getByRole("link", { name: "A corrigendum waits for your confirmation" }).click();
-    await button(chair, "Issue the corrigendum").click();
+    await chair.getByRole("link", { name: "A correction after adoption waits for your confirmation" }).click();
+    await button(chair, "Issue the correction").click();
     for (const page of [chair, conclusions]) await page.getByRole("group", { name: "Corr.1" }).waitFor();
   });
   await step("delegates read the corrected words, and the hash is the same", async () => {

@@ -1,0 +1,134 @@
+import { readFileSync } from "node:fs";
+import { setupI18n } from "@lingui/core";
+import { compileMessage } from "@lingui/message-utils/compileMessage";
+import { expect } from "@jest/globals";
+import type { Browser, Locator, Page } from "playwright-core";
+import { Client } from "../../support/client.js";
+import { type Meeting, startMeeting } from "../../support/meeting.js";
+import { filledButton, named } from "../chair-page.js";
+import { expectAccessible, expectNoSidewaysScroll } from "../environment.js";
+import { isWhollyInSight } from "../in-sight.js";
+
+export interface Way {
+  readonly language: "en" | "ar";
+  readonly viewport: { width: number; height: number };
+  readonly isByKeyboard: boolean;
+}
+
+const COUNTING = `
+  window.counts = { clicks: 0, dialogs: 0 };
+  addEventListener("pointerdown", () => (counts.clicks += 1), true);
+  new MutationObserver((changes) => (counts.dialogs += changes.filter(({ target }) => target.matches(".dialog[open]")).length))
+    .observe(document, { subtree: true, attributeFilter: ["open"] });`;
+
+/** An empty `rotunda meeting` with its chair. The page counts clicks and dialogs itself, so a test cannot leave one out. */
+export class Room {
+  readonly errors: string[] = [];
+  readonly phones: Page[] = [];
+  /** The same people as on the phones, through the API. */
+  readonly delegates: Client[] = [];
+  /** Where the filled button was, each time that it was pressed. */
+  readonly places = new Set<string>();
+  chair!: Page;
+  private meeting!: Meeting;
+  private readonly messages;
+
+  constructor(
+    private readonly browser: Browser,
+    private readonly way: Way,
+  ) {
+    const file = new URL(`../../../clients/web/messages/${way.language}.json`, import.meta.url);
+    const locale = `${way.language}-u-nu-latn`;
+    this.messages = setupI18n({
+      locale,
+      messages: { [locale]: JSON.parse(readFileSync(file, "utf8")) },
+    }).setMessagesCompiler(compileMessage);
+  }
+
+  readonly t = (key: string, values: Record<string, unknown> = {}): string => this.messages._(key, values);
+
+  async start(): Promise<Page> {
+    this.meeting = await startMeeting();
+    return (this.chair = await this.open(this.meeting.link, this.way.viewport));
+  }
+
+  async join(country: string): Promise<void> {
+    const code = (await this.chair.locator(".joining-code").first().textContent())!.replace(" ", "");
+    const phone = await this.open(new URL(`/join/${code}`, this.meeting.link).href, { width: 390, height: 750 });
+    const delegate = new Client(this.meeting.url);
+    phone.on(
+      "request",
+      (request) => (delegate.token = request.headers()["authorization"]?.slice("Bearer ".length) ?? delegate.token),
+    );
+    await phone.locator("main select").selectOption(country);
+    await phone.locator("input[autocomplete=name]").fill(`Delegate of ${country}`);
+    await phone.keyboard.press("Enter");
+    this.phones.push(phone);
+    this.delegates.push(delegate);
+  }
+
+  /** Reads the first item. */
+  async item(fields: string): Promise<any> {
+    const id = /\/table\/([\w-]+)/.exec(this.chair.url())![1];
+    const { data, errors } = await this.delegates[0]!.send(`{ roundTable(id: "${id}") { agendaItems { ${fields} } } }`);
+    expect(errors).toBeUndefined();
+    return data.roundTable.agendaItems[0];
+  }
+
+  async asDelegate(index: number, mutation: string, input: object): Promise<void> {
+    expect(await this.delegates[index]!.mutate(mutation, input)).toMatchObject({
+      __typename: expect.stringMatching(/Success$/),
+    });
+  }
+
+  /** Clicks, or goes there with Tab and presses Enter. */
+  async press(control: Locator): Promise<void> {
+    if (!this.way.isByKeyboard) return control.click();
+    await control.and(this.chair.locator(':not([aria-disabled="true"])')).waitFor();
+    for (let tabs = 0; (await control.and(this.chair.locator(":focus")).count()) === 0; tabs += 1) {
+      expect(tabs).toBeLessThan(50);
+      await this.chair.keyboard.press("Tab");
+    }
+    await this.chair.keyboard.press("Enter");
+  }
+
+  async takeStep(label: string): Promise<void> {
+    const button = filledButton(this.chair, label);
+    await button.and(this.chair.locator('[aria-disabled="false"]')).waitFor();
+    this.places.add(
+      Object.values((await button.boundingBox())!)
+        .map(Math.round)
+        .join(),
+    );
+    expect(await isWhollyInSight(button)).toBe(true);
+    await this.press(button);
+  }
+
+  confirm(label: string): Promise<void> {
+    return this.press(this.chair.getByRole("dialog").getByRole("button", named(label)));
+  }
+
+  /** Checks the screen with axe, and each of its menus. The clicks of a script are not counted. */
+  async inspect(where: string): Promise<void> {
+    await expectAccessible(this.chair, where);
+    await expectNoSidewaysScroll(this.chair, where);
+    for (const menu of await this.chair.locator(".menu:visible").all()) {
+      await menu.evaluate((details: any) => (details.open = true));
+      await menu.locator(".menu-card").waitFor();
+      expect(await menu.locator(".menu-card :is(button, a, summary):visible").count()).toBeLessThanOrEqual(8);
+      expect(await menu.innerText()).not.toMatch(/plenary|region/i);
+      await menu.evaluate((details: any) => (details.open = false));
+    }
+    for (const page of [this.chair, ...this.phones])
+      expect(await page.locator("body").innerText()).not.toMatch(/plenary|region|sitting|breakout/i);
+  }
+
+  private async open(url: string, viewport: Way["viewport"]): Promise<Page> {
+    const context = await this.browser.newContext({ viewport, locale: this.way.language });
+    context.on("weberror", (event) => this.errors.push(event.error().stack ?? event.error().message));
+    await context.addInitScript(COUNTING);
+    const page = await context.newPage();
+    await page.goto(url);
+    return page;
+  }
+}
