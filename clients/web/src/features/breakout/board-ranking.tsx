@@ -82,7 +82,7 @@ function Missing({ rankingId }: { readonly rankingId: string }) {
   return names.length > 0 && <p className="small ranking-missing">{t("board.rank.missing", { names: list(names) })}</p>;
 }
 
-function ReportAgain({ rankingId }: { readonly rankingId: string }) {
+export function ReportAgain({ rankingId }: { readonly rankingId: string }) {
   const { mayPreside } = useRoundTable();
   const report = useAction(BoardReportPrioritiesDocument);
   const say = useReportChange();

@@ -5,6 +5,7 @@ import { useMarkIdeasRead } from "../unread/use-mark-read.js";
 import { useQuestionActions } from "./board-actions.js";
 import { useBoard } from "./board-context.js";
 import { BoardList, KEYS_HINT } from "./board-list.js";
+import { ReportAgain } from "./board-ranking.js";
 import { OnAllScreens } from "./board-shown.js";
 import { BoardTimer } from "./board-timer.js";
 import { useQuestion } from "./idea-parts.js";
@@ -21,6 +22,7 @@ export function Board() {
   return (
     <div className="board">
       <Lead />
+      {breakout.ranking?.isReportOutdated && <ReportAgain rankingId={breakout.ranking.id} />}
       <div className="board-columns" data-has-topics={topics.length > 0 || undefined}>
         <BoardList topic={null} label={label} title={<h2>{label}</h2>} empty={t(empty)} />
         <div className="topics">

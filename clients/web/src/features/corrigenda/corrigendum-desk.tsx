@@ -16,17 +16,19 @@ interface CorrigendumDeskProps {
   readonly onAnswer?: () => void;
   /** Tells the button from those of other texts on the page. */
   readonly title?: string;
+  /** Leaves out the button that proposes a new one. */
+  readonly hidesOffer?: boolean;
 }
 
 /** What staff can do about an adopted text: propose a corrigendum, and confirm or end the proposed ones. */
-export function CorrigendumDesk({ text, language = locale(), title, ...props }: CorrigendumDeskProps) {
+export function CorrigendumDesk({ text, language = locale(), title, hidesOffer, ...props }: CorrigendumDeskProps) {
   const openDialog = useDialogs();
   return (
     <>
       {text.proposedCorrigenda.map((one) => (
         <Proposal key={one.id} proposal={one} mayAct={text.mayProposeCorrigendum} {...props} />
       ))}
-      {text.mayProposeCorrigendum && (
+      {text.mayProposeCorrigendum && !hidesOffer && (
         <p className="corrigendum-offer">
           <button
             type="button"

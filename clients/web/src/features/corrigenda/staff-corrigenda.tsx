@@ -11,6 +11,7 @@ interface StaffCorrigendaProps {
   readonly conferenceId: string;
   /** The language that a new corrigendum corrects at first; that of the page if omitted. */
   readonly language?: Locale;
+  readonly hidesOffer?: boolean;
 }
 
 /** Like `TextCorrigenda`, with what staff can do about them. Its query is personal, so phones must not send it. */

@@ -16,15 +16,13 @@ import { TextHistory } from "./text-history.js";
 
 /** A text that is not on the screens, with its amendments in their places. */
 export function TextPanel({ text }: { readonly text: TextDetails }) {
-  const { roundTable, mayPreside } = useRoundTable();
+  const { mayPreside } = useRoundTable();
   return (
     <>
       <Authors text={text} />
       <OutdatedTitleOf version={text.currentVersion} />
       <Corrected text={text} paragraphId={null} />
-      {(/^(ADOPTED|ENDORSED|FORWARDED)$/.test(text.state) || text.originCorrigenda.length > 0) && (
-        <StaffCorrigenda textId={text.id} conferenceId={roundTable.conference.id} />
-      )}
+      <Corrigenda text={text} />
       <DraftingGroups text={text} mayPreside={mayPreside} />
       <News amendments={text.amendments} />
       {text.waitingProposals.length > 0 && <ProposalsOfText viewer={null} text={text} />}
@@ -33,6 +31,13 @@ export function TextPanel({ text }: { readonly text: TextDetails }) {
       <TextHistory text={text} />
     </>
   );
+}
+
+/** They also stand above the result, because a link to an adopted text leads there. */
+export function Corrigenda({ text, ...props }: { readonly text: TextDetails; readonly hidesOffer?: boolean }) {
+  const { conference } = useRoundTable().roundTable;
+  const canHaveAny = /^(ADOPTED|ENDORSED|FORWARDED)$/.test(text.state) || text.originCorrigenda.length > 0;
+  return canHaveAny && <StaffCorrigenda textId={text.id} conferenceId={conference.id} {...props} />;
 }
 
 const Authors = ({ text }: { readonly text: TextDetails }) => (

@@ -10,6 +10,7 @@ import { useVoteActions } from "../ballot/vote-actions.js";
 import { Change } from "./changes.js";
 import { TextChoice } from "./text-choice.js";
 import { TextHistory } from "./text-history.js";
+import { Corrigenda } from "./text-panel.js";
 
 /** The step "Vote" while no ballot is open: the result, or what will be voted on. */
 export function VoteView({ id }: { readonly id: string }) {
@@ -26,6 +27,7 @@ export function VoteView({ id }: { readonly id: string }) {
   const toConfirm = text.ballots.filter((ballot) => ballot !== last && ballot.annulment?.mayConfirm);
   return (
     <div className="vote-view">
+      <Corrigenda text={text} hidesOffer />
       {toConfirm.map((ballot) => (
         <BallotPanel key={ballot.id} id={ballot.id} />
       ))}
