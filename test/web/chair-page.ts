@@ -47,6 +47,11 @@ export const openAgenda = (page: Page): Promise<Locator> => open(page.locator(".
 /** Returns the item's texts and drafts, with "New text …". */
 export const openTexts = (page: Page): Promise<Locator> => open(page.locator(".text-choice"));
 
+export async function openNotices(page: Page): Promise<void> {
+  const menu = await open(page.locator(".strip .menu").last());
+  await menu.getByRole("button", { name: "What is new" }).click();
+}
+
 export const undo = (page: Page): Promise<void> => page.locator(".steps .last-change button").click();
 
 async function open(menu: Locator): Promise<Locator> {
