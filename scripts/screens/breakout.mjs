@@ -60,7 +60,7 @@ const OTHER_AUTHORS = ["ug", "tz", "za", "zw", "td", "tg"];
 export async function takeBreakout(camera, sitting) {
   const { items, countries, asChair, asDelegate } = sitting;
   const agendaItemId = items.findLast(({ recommendations }) => recommendations.length === 0).id;
-  const board = { ...sitting.facilitator, sizes: BOARD_SIZES, ready: ".board-main h1" };
+  const board = { ...sitting.facilitator, sizes: BOARD_SIZES, ready: ".lead h1" };
   const phone = { ...sitting.delegate, sizes: PHONE_SIZES, ready: ".participation h2" };
   await asChair("takeUpAgendaItem", { agendaItemId });
   await camera.take("breakout-0-offer", sitting.facilitator);
@@ -69,7 +69,7 @@ export async function takeBreakout(camera, sitting) {
   await camera.take("breakout-0-waiting", board);
 
   const topicIds = await gather(sitting, breakout.id);
-  await camera.take("breakout-1-board", board);
+  await camera.take("chair-1-ideas", board);
   await camera.take("breakout-1-hall", sitting.hall);
   await camera.take("breakout-1-menu", { ...board, act: (page) => page.click(".ungrouped .idea") });
   const words = "At night, nobody at the border can confirm a match with the bureau.";

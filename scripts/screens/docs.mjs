@@ -2,12 +2,12 @@
 
 /** @type {Record<string, number[]>} The screens that the documentation shows, with their width and height. */
 export const DOCS_PICTURES = {
-  "facilitator-1-before": [1440, 810],
-  "facilitator-2-discussion": [1440, 810],
-  "facilitator-4-ballot": [1440, 810],
+  "chair-1-ideas": [1366, 768],
+  "chair-2-text": [1366, 768],
+  "chair-3-vote": [1366, 768],
+  "chair-4-end": [1366, 768],
   "delegate-1-now": [360, 720],
   "delegate-2-vote": [360, 720],
-  "breakout-1-board": [1440, 900],
   "breakout-2-idea": [416, 900],
   "breakout-3-priorities": [416, 900],
   "breakout-4-ranking": [1440, 810],

@@ -1,4 +1,5 @@
 import { takeBreakout } from "./breakout.mjs";
+import { takeDrafting, takeEnding } from "./chair.mjs";
 import { takeStrawPoll } from "./straw-poll.mjs";
 import { takePlayground } from "./docs.mjs";
 import { mutate, signIn } from "./demo-client.mjs";
@@ -23,12 +24,14 @@ export async function takeScreens(camera, url) {
   await camera.take("lobby", { code: "demo-delegate-zm" });
   await takeDiscussion(camera, sitting);
   if (!camera.selection) await takeStrawPoll(camera, sitting);
+  await takeDrafting(camera, sitting);
   await takeVote(camera, sitting);
   await takeBreakout(camera, sitting);
   await takeSecretariat(camera, sitting);
   await takeProgramme(camera, sitting, url);
   await takePriorities(camera, sitting, url);
   await takeBreak(camera, sitting);
+  await takeEnding(camera, sitting);
   if (!camera.selection) camera.writePaintTimes();
 }
 
@@ -66,7 +69,7 @@ async function takeDiscussion(camera, sitting) {
   const { id, items, countries, hall, facilitator, delegate, asChair, asDelegate } = sitting;
   const present = countries.filter((country, index) => index % 7 !== 5 && country !== "zm");
   for (const country of present.slice(0, 31)) await asDelegate(country, "checkIn", { roundTableId: id });
-  await camera.take("facilitator-1-before", facilitator);
+  await camera.take("chair-before", facilitator);
 
   for (const country of [...present.slice(31, 35), "zm"]) await asDelegate(country, "checkIn", { roundTableId: id });
   await asChair("openRoundTable", { roundTableId: id });
@@ -85,18 +88,13 @@ async function takeDiscussion(camera, sitting) {
   await asChair("startSpeaking", { interventionId: intervention.id });
   await camera.take("delegate-4-floor", delegate);
   await camera.take("hall-3-speaker", hall);
-  await camera.take("facilitator-2-discussion", facilitator);
-  await camera.take("facilitator-3-opening", {
-    ...facilitator,
-    act: (page) => page.click(".track .is-main + .button"),
-  });
-  await camera.take("facilitator-6-other-steps", { ...facilitator, act: (page) => page.click(".other-steps summary") });
+  await camera.take("chair-waiting-text", facilitator);
   await camera.take("delegate-1-now", { ...delegate, code: "demo-delegate-ke" });
   await camera.take("delegate-3-amend", { ...delegate, code: "demo-delegate-ke", act: changeParagraph });
   await asChair("endSpeech", { interventionId: intervention.id });
 }
 
-/** Proposes the amendments of three delegations, and keeps the first two in `sitting` for the votes. */
+/** Proposes the amendments of three delegations, and keeps them in `sitting` for the votes. */
 async function proposeAmendments(sitting, { id: recommendationId, currentVersion }) {
   const [first, second, third] = currentVersion.paragraphs.filter(({ kind }) => kind === "OPERATIVE");
   const propose = async (country, change) => {
@@ -114,7 +112,8 @@ async function proposeAmendments(sitting, { id: recommendationId, currentVersion
     paragraphKind: "OPERATIVE",
     text: "Encourages joint exercises every year;",
   });
-  await propose("mu", {
+  sitting.paragraphId = first.paragraphId;
+  sitting.lastAmendmentId = await propose("mu", {
     kind: "REPLACE",
     paragraphId: third.paragraphId,
     text: "Asks the General Secretariat to advise on connections for posts and ports with an unreliable network.",
@@ -151,13 +150,13 @@ async function takeVote(
   const choose = (page) => page.click(".choice[data-mark=FOR]");
   await camera.take("delegate-2-vote", { ...delegate, act: choose });
   await camera.take("hall-1-ballot", hall);
-  await camera.take("facilitator-4-ballot", facilitator);
+  await camera.take("chair-3-vote", facilitator);
   await camera.take("lobby-in-session", { code: "demo-delegate-zm" });
   await camera.take("secretariat-in-session", { path: `/conference/${conferenceId}`, code: "demo-secretariat" });
   const castLastVotes = () => vote(ballot.id, 27, 34);
   await (camera.selection ? takePlayground(camera, castLastVotes) : castLastVotes());
   await asChair("closeBallot", { ballotId: ballot.id });
-  await camera.take("facilitator-5-result", facilitator);
+  await camera.take("chair-result", facilitator);
   await asChair("declareDecision", { ballotId: ballot.id });
   await camera.take("hall-2-result", hall);
   await camera.take("result-sheet", { path: `/ballot/${ballot.id}`, code: CHAIR });

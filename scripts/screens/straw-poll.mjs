@@ -1,7 +1,8 @@
 /** Asks the room about a paragraph of the text under discussion. */
 export async function takeStrawPoll(camera, { countries, hall, facilitator, delegate, asChair, asDelegate }) {
   const ask = async (page) => {
-    await page.locator(".ask-about").last().click();
+    await page.locator(".paragraph-tools summary").last().click();
+    await page.locator(".paragraph-tools .menu-card > :nth-last-child(2)").click();
     await page.locator(".straw-form").waitFor();
   };
   await camera.take("straw-poll-1-ask", { ...facilitator, act: ask });
