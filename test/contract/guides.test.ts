@@ -13,7 +13,7 @@ const MESSAGES = new Set(
   ),
 );
 /** What the guides put in the placeholder of a message. A wildcard would let "{a}: {b}" match wrong labels. */
-const EXAMPLE = /(Angola|A\.1|\d+)$/;
+const EXAMPLE = /(Angola|A\.1|\d+)$|\d+(?= of )/g;
 /** Such as openBallot, RoundTable, GraphQL, ROLL_CALL and API. Names of one word, such as "ballot", are also English. */
 const API_NAME = /\w*[a-z][A-Z]\w*|\b[A-Z][A-Z_]{2,}\b/g;
 const BOLD = /\*\*([^*]+)\*\*/g;
