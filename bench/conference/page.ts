@@ -56,9 +56,11 @@ export class Page {
   }
 
   /** A ballot takes the place of the breakout, whose translations are not followed meanwhile. */
-  async showBallot(id: string): Promise<void> {
+  async showBallot(id: string, textId: string): Promise<void> {
     this.stopTranslations();
     await this.device.send(`${this.role}Ballot`, { id, locale: this.device.locale });
+    if (this.role === "Delegate")
+      await this.device.send("DelegateVotedText", { id: textId, locale: this.device.locale, paragraphLimit: 7 });
   }
 
   followTranslations(): void {

@@ -130,7 +130,10 @@ export class Room {
   async openBallot(recommendationId: string): Promise<string> {
     const input = { recommendationId, mode: "RECORDED" };
     const { ballot } = await this.chair.device.mutate<{ ballot: WithId }>("FacilitatorOpenBallot", input);
-    await Promise.all([...this.pages.map((page) => page.showBallot(ballot.id)), this.loadText(recommendationId)]);
+    await Promise.all([
+      ...this.pages.map((page) => page.showBallot(ballot.id, recommendationId)),
+      this.loadText(recommendationId),
+    ]);
     return ballot.id;
   }
 
