@@ -58,10 +58,12 @@ export function QuestionForm({ item }: { readonly item: Item }) {
   const isSettled = useSettled();
   const isAsking = useRef(false);
   const isTyped = question.text.trim() !== "";
+  // Below a presentation, the field can be out of sight.
+  const takesFocus = !item.presentation;
   useEffect(() => {
-    if (document.activeElement?.matches("body, .next-step > *"))
+    if (takesFocus && document.activeElement?.matches("body, .next-step > *"))
       document.getElementById(id)?.focus({ preventScroll: true });
-  }, [id]);
+  }, [id, takesFocus]);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     // An Enter that comes at once was meant for the step that led here.

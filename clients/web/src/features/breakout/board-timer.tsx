@@ -53,6 +53,9 @@ function useStop(): () => Promise<void> {
     return send(BoardSetBreakoutTimerDocument, { input: { breakoutId, seconds, idempotencyKey: idempotencyKey() } });
   };
   return async (): Promise<void> => {
+    // The menu of the timer goes with it. That of the heading can set another.
+    if (document.activeElement?.closest(".board-timer"))
+      document.querySelector<HTMLElement>(".lead > .dots > summary")?.focus();
     const outcome = await send(BoardStopBreakoutTimerDocument, { input: { breakoutId } });
     if (outcome.kind === "done") report(t("board.timer.stopped"), restore);
     else report(outcome.message, null);
