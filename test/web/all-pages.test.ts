@@ -9,6 +9,7 @@ import { Client } from "../support/client.js";
 import { createTestDatabase, type TestDatabase } from "../support/database.mjs";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
 import { step } from "../support/step.js";
+import { chooseAction, takeStep } from "./chair-page.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
 import {
   type Browsers,
@@ -136,8 +137,7 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
     chair = await browsers.visit("demo-facilitator-africa", `/table/${roundTableId}`);
     await chair.page.locator(".facilitator-main").waitFor();
     // The hall screen signs in with a link that the chair creates.
-    await chair.page.locator(".other-steps summary").click();
-    await chair.page.getByRole("button", { name: "Hall screen …" }).click();
+    await chooseAction(chair.page, "Meeting", "Hall screen …");
     await chair.page.getByRole("dialog").getByRole("button", { name: "Make a link" }).click();
     const link = new URL(await chair.page.locator(".link-row code").innerText());
     const code = new URLSearchParams(link.hash.slice(1)).get("code")!;
@@ -207,7 +207,7 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
           40_000,
         );
         await expectValue(() => tallyOf(chair.page), { FOR: 19, AGAINST: 8, ABSTAIN: 4, none: 4 });
-        await chair.page.getByRole("button", { name: "Close the vote …" }).click();
+        await takeStep(chair.page, "Close the vote");
         await chair.page.getByRole("dialog").getByRole("button", { name: "Close the vote" }).click();
         await chair.page.locator(".verdict").waitFor();
         await chair.page.getByRole("button", { name: "Announce the result" }).click();
@@ -237,7 +237,7 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
         await eventually("the chair counts them", async () =>
           (await chair.page.locator("#delegations-title").innerText()).includes("14 of 35"),
         );
-        await chair.page.getByRole("button", { name: "Close the vote …" }).click();
+        await takeStep(chair.page, "Close the vote");
         await chair.page.getByRole("dialog").getByRole("button", { name: "Close the vote" }).click();
         await chair.page.locator(".verdict").waitFor();
         for (const { frames } of [delegate, hallScreen])

@@ -1,9 +1,11 @@
-// Covers: domain/breakout/ features/breakout/ pages/hall/breakout-
+// Covers: domain/breakout/ features/breakout/ pages/facilitator/ideas-view.tsx pages/hall/breakout-
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { openRanking } from "../support/breakout.js";
 import { ask, openPoll, openPresentation } from "../support/presentation.js";
+import { messagesOf } from "../support/web-catalogues.js";
 import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
+import { chooseAction, openMenu, showStep, showTab, takeStep, undo } from "./chair-page.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
 import {
   describeInBrowser,
@@ -14,14 +16,29 @@ import {
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
+import { isWhollyInSight } from "./in-sight.js";
 
 const CHAIR = "demo-facilitator-africa";
 const LAPTOP = { width: 1440, height: 900 };
+const SHORT_IDEAS = [
+  "Posts are offline",
+  "Border posts cannot search at night.",
+  "Passport readers are out of order.",
+  "New officers wait a year for a course.",
+  "Few of us can trace mobile money.",
+  "Trainers leave for other services.",
+  "Our requests go unanswered for weeks.",
+  "Nobody answers the phone at weekends.",
+  "Replies come in another language.",
+  "Recovered cars stay listed as stolen.",
+  "Courts release the cars too early.",
+  "We have no forensic laboratory.",
+];
 
 const button = (within: Page | Locator, name: string): Locator => within.getByRole("button", { name, exact: true });
 const list = (page: Page, name: string): Locator => page.getByRole("list", { name, exact: true });
-const wordsIn = (page: Page, name = "Not grouped yet"): Locator => list(page, name).locator(".idea-words");
-const step = (page: Page): Locator => page.locator(".track [data-now]");
+const wordsIn = (page: Page, name = "Not grouped"): Locator => list(page, name).locator(".idea-words");
+const step = (page: Page): Locator => page.locator(".next-step");
 const expectFocus = (page: Page, text: string) => expectText(page.locator(":focus"), text);
 
 async function press(page: Page, ...keys: string[]): Promise<void> {
@@ -36,9 +53,10 @@ async function moveByKeys(page: Page, letters: string): Promise<void> {
   await press(page, "Enter");
 }
 
-async function chooseOther(page: Page, name: string): Promise<void> {
-  await page.getByText("Other steps").click();
-  await button(page.locator(".other-steps"), name).click();
+async function expectIdeasInSight(page: Page, count: number): Promise<void> {
+  const read = async () => Promise.all((await page.locator(".board .idea").all()).map(isWhollyInSight));
+  await expectValue(read, Array(count).fill(true));
+  expect(await page.getByRole("main").evaluate((main) => main.scrollTop)).toBe(0);
 }
 
 describeInBrowser("the board of a breakout", () => {
@@ -53,53 +71,76 @@ describeInBrowser("the board of a breakout", () => {
   afterAll(() => environment?.close());
 
   it("leads the chair from an item without a text to the report, without asking the server again", async () => {
-    const { page, queries } = await table.visit(CHAIR, LAPTOP);
-    await button(page.locator(".track"), "Ask for ideas …").click();
-    await page.getByLabel("Question (optional)").fill("What holds us back?");
+    const { page, queries } = await table.visit(CHAIR, { width: 1366, height: 768 });
+    await page.getByRole("button", { name: "Just discuss" }).click();
+    await button(page.getByRole("tabpanel", { name: "Speakers" }), "Close the list").waitFor();
+    await undo(page);
+    await button(page.getByRole("tabpanel"), "Open the list").waitFor();
+
+    const question = page.getByLabel("What do you want to ask?");
+    await question.fill("What holds us?");
+    await takeStep(page, "Ask for ideas");
+    await page.locator(".board-timer").waitFor();
+    await undo(page);
+    await expectValue(() => question.inputValue(), "What holds us?");
+    expect(await table.read("isOpen timerEndsAt")).toEqual({ isOpen: false, timerEndsAt: null });
+    await question.fill("What holds us back?");
     await press(page, "Enter");
     await page.getByRole("heading", { name: "What holds us back?" }).waitFor();
     await expectText(step(page), "Waiting for ideas");
-    await button(page, "Hide names").click();
+    await chooseAction(page, "Question", "Hide names");
     await page.getByText("Names hidden from the room").waitFor();
     table.breakoutId = (await table.read("id")).id;
-    await expectValue(async () => queries.includes("AgendaBreakouts"), true);
-    queries.length = 0;
+    const loadedCount = queries.length;
 
-    const ideaId = await table.post("ke", "Posts are offline");
-    await table.asDelegate("gh", "supportIdea", { ideaId, isSupported: true });
-    await expectText(list(page, "Not grouped yet"), /Kenya[^]*Posts are offline[^]*1 has this too/);
-    await expectCount(button(page, "Show names"), 0);
-    for (const title of ["Borders", "Formation des enquêteurs"]) {
-      await button(step(page), "New topic").click();
+    const ideaIds: string[] = [];
+    for (const words of SHORT_IDEAS) ideaIds.push(await table.post("ke", words));
+    await table.asDelegate("gh", "supportIdea", { ideaId: ideaIds[0], isSupported: true });
+    await page.mouse.move(0, 0);
+    await page
+      .locator(".idea", { hasText: /Kenya.*Posts are offline/ })
+      .getByRole("img", { name: "1 has this too" })
+      .waitFor();
+    await expectIdeasInSight(page, 12);
+    await expectCount(button(await openMenu(page, "Question"), "Show names"), 0);
+    for (const title of ["Borders", "Formation des enquêteurs", "Slow replies"]) {
+      await chooseAction(page, "Question", "New topic");
       await expectValue(() => page.locator(":focus").getAttribute("aria-label"), "Title of the new topic");
       await page.keyboard.type(`${title}\n`);
       await page.getByRole("heading", { name: title }).waitFor();
     }
-    await button(step(page), "Ask for priorities").click();
-    await page.getByText("1 idea is in no topic").waitFor();
-    await button(page.getByRole("dialog"), "Ask for priorities").click();
+    const { topics } = await table.read("topics { id titles { locale } }");
+    expect(topics.map(({ titles }: any) => titles)).toEqual(["EN", "FR", "EN"].map((locale) => [{ locale }]));
+    for (const [index, ideaId] of ideaIds.slice(0, 9).entries())
+      await table.asChair("moveIdea", { ideaId, topicId: topics[Math.floor(index / 3)].id });
+    await page.getByText("3 ideas are in no topic").waitFor();
+    await page.mouse.move(0, 0);
+    await expectIdeasInSight(page, 12);
+    await takeStep(page, "Ask for priorities");
     await page.getByText("0 of 30 have answered").waitFor();
-    const { ranking, topics } = await table.read("ranking { id } topics { id titles { locale } }");
-    expect(topics.map(({ titles }: any) => titles)).toEqual([[{ locale: "EN" }], [{ locale: "FR" }]]);
+    const { ranking } = await table.read("ranking { id }");
     await table.asDelegate("ke", "namePriorities", { rankingId: ranking.id, topicIds: [topics[1].id] });
-    await button(step(page), "Close the ranking …").click();
+    await takeStep(page, "Close the ranking");
     await expectText(page.getByRole("dialog"), "1 of 30 have answered");
     await button(page.getByRole("dialog"), "Close the ranking").click();
     await expectText(
       page.locator(".ranked"),
       /1\s+Formation des enquêteurs\s+1 of 1\s+In French · translation waiting\s+2\s+Borders\s+0 of 1/,
     );
-    await button(step(page), "Send to the plenary").click();
+    await takeStep(page, "Send to the plenary …");
     await button(page, "Send the report").click();
-    await expectText(step(page), "Draft from the first priority");
+    await expectText(page.locator(".steps"), /On “.?Formation des enquêteurs.?”\s+Write a text/);
     expect(await table.read("hidesNames report { answerCount }")).toEqual({
       hidesNames: true,
       report: { answerCount: 1 },
     });
-    await chooseOther(page, "Rank again …");
+    await chooseAction(page, "Priorities", "Rank again …");
     await button(page.getByRole("dialog"), "Ask for priorities").click();
-    await expectText(step(page), "Close the ranking …");
-    expect(queries).toEqual(["Translations"]);
+    await expectText(step(page), "Close the ranking");
+    // The agenda follows the two openings and the Undo after a delay, in which they can become one query.
+    const isOfAgenda = (name: string): boolean => name === "AgendaBreakouts";
+    expect(queries.filter(isOfAgenda).length).toBeLessThanOrEqual(3);
+    expect(queries.slice(loadedCount).filter((name) => !isOfAgenda(name))).toEqual(["Translations"]);
   });
 
   it("groups with the keyboard alone, and undoes a move", async () => {
@@ -109,7 +150,7 @@ describeInBrowser("the board of a breakout", () => {
     await table.createTopic("Éducation");
     const { page } = await table.visit(CHAIR, LAPTOP);
     await expectTexts(wordsIn(page), ["First", "Second", "Third"]);
-    for (let tabs = 0; tabs < 12 && (await page.locator(".idea:focus").count()) === 0; tabs += 1)
+    for (let tabs = 0; tabs < 20 && (await page.locator(".idea:focus").count()) === 0; tabs += 1)
       await press(page, "Tab");
     await press(page, "ArrowDown", "Enter");
     await expectTexts(page.getByRole("option"), [
@@ -128,16 +169,16 @@ describeInBrowser("the board of a breakout", () => {
     await button(page, "Undo").press("Enter");
     await expectTexts(wordsIn(page), ["First", "Second", "Third"]);
 
-    await list(page, "Not grouped yet").getByRole("listitem").first().focus();
+    await list(page, "Not grouped").getByRole("listitem").first().focus();
     await moveByKeys(page, "Money");
     await expectTexts(wordsIn(page, "Money"), ["First"]);
     await expectFocus(page, "Second");
     await press(page, "Tab");
-    await expectFocus(page, "Enter an idea said aloud");
+    await expectFocus(page, "Borders");
     await press(page, "a", "Enter");
     await page.getByRole("navigation", { name: "Agenda" }).waitFor();
-    await press(page, "Escape", "Tab", "Enter");
-    await page.getByRole("heading", { name: "Speakers" }).waitFor();
+    await press(page, "Escape", "d", "ArrowRight");
+    await page.getByRole("tabpanel", { name: "Speakers" }).waitFor();
   });
 
   it("lets two people group at once, and never overwrites the move of the other", async () => {
@@ -165,7 +206,7 @@ describeInBrowser("the board of a breakout", () => {
       await expectTexts(wordsIn(page, "Borders"), ["Three", "One"]);
       await expectTexts(wordsIn(page, "Training"), ["Two"]);
     }
-    await expectCount(rapporteur.locator(".track"), 0);
+    await expectCount(step(rapporteur), 0);
     await button(rapporteur, "Undo").click();
     await expectTexts(wordsIn(chair), ["Three"]);
   });
@@ -175,9 +216,9 @@ describeInBrowser("the board of a breakout", () => {
     const ideaIds: string[] = [];
     for (let number = 1; number <= 104; number += 1)
       ideaIds.push(await table.post(number % 2 ? "ao" : "bj", `Idea ${number}`));
-    await table.createTopic("Borders", ideaIds.slice(0, 3));
+    await table.createTopic("Borders", ideaIds.slice(0, 4));
     const { page, queries } = await table.visit(CHAIR, LAPTOP);
-    await page.getByText("101 ideas").waitFor();
+    await page.getByRole("img", { name: "100 ideas" }).waitFor();
     expect(queries.filter((name) => name.startsWith("Breakout"))).toEqual(["Breakout", "BreakoutIdeas"]);
     await expectCount(wordsIn(page), 30);
     await wordsIn(page).first().hover();
@@ -187,15 +228,15 @@ describeInBrowser("the board of a breakout", () => {
     await wordsIn(page, "Borders").first().hover();
     await expectText(wordsIn(page).first(), "Later");
 
-    for (const ideaId of [ideaIds[2], ideaIds[1]])
+    for (const ideaId of [ideaIds[3], ideaIds[1]])
       await table.asDelegate("gh", "supportIdea", { ideaId, isSupported: true });
     await list(page, "Borders").getByRole("img", { name: "1 has this too" }).waitFor();
-    await expectTexts(wordsIn(page, "Borders"), ["Idea 1", "Idea 2"]);
+    await expectTexts(wordsIn(page, "Borders"), ["Idea 1", "Idea 2", "Idea 3"]);
     await page.mouse.move(0, 0);
-    await expectTexts(wordsIn(page, "Borders"), ["Idea 2", "Idea 3"]);
+    await expectTexts(wordsIn(page, "Borders"), ["Idea 2", "Idea 4", "Idea 1"]);
     await button(page, "Show 1 more").click();
     await button(page, "Show 30 more").click();
-    await expectCount(page.locator(".idea"), 63);
+    await expectCount(page.locator(".idea"), 64);
   });
 
   it("enters, corrects and withdraws an idea, and renames, splits, merges and deletes topics", async () => {
@@ -206,43 +247,39 @@ describeInBrowser("the board of a breakout", () => {
     ]);
     const { page } = await table.visit(CHAIR, LAPTOP);
     const dialog = page.getByRole("dialog");
-    const topicMenu = async (title: string, choice: string): Promise<void> => {
-      await page.getByRole("region", { name: title }).locator("summary").click();
-      await button(page, choice).click();
-    };
-    await topicMenu("Borders", "Rename or translate …");
+    await chooseAction(page, "Borders", "Rename or translate …");
     await dialog.getByLabel("Spanish").fill("Cancelado");
     await button(dialog, "Cancel").click();
-    await topicMenu("Borders", "Rename or translate …");
+    await chooseAction(page, "Borders", "Rename or translate …");
     expect(await dialog.getByLabel("Spanish").inputValue()).toBe("");
     await dialog.getByLabel("French").fill("Frontières");
     await dialog.getByLabel("English").fill("Land borders");
     await button(dialog, "Save the change").click();
-    await topicMenu("Land borders", "Split …");
+    await chooseAction(page, "Land borders", "Split the topic …");
     expect(await table.read("topics { title(locale: FR) }")).toEqual({ topics: [{ title: "Frontières" }] });
     await dialog.getByLabel("Title of the new topic").fill("Documents");
     await dialog.getByLabel("Old passports").check();
     await button(dialog, "Split the topic").click();
     await expectTexts(wordsIn(page, "Documents"), ["Old passports"]);
-    await topicMenu("Land borders", "Merge into another topic …");
+    await chooseAction(page, "Land borders", "Merge into another topic …");
     await button(dialog, "Merge the topics").click();
     await expectTexts(wordsIn(page, "Documents"), ["Offline posts", "Old passports"]);
-    await topicMenu("Documents", "Delete …");
+    await chooseAction(page, "Documents", "Delete the topic …");
     await button(dialog, "Delete the topic").click();
     await expectTexts(wordsIn(page), ["Old passports", "Offline posts"]);
 
-    await button(page, "Enter an idea said aloud").click();
+    await chooseAction(page, "Question", "Enter an idea said aloud …");
     await dialog.getByLabel("Delegation that said it").selectOption({ label: "Kenya" });
     await button(dialog, "Cancel").click();
-    await button(page, "Enter an idea said aloud").click();
+    await chooseAction(page, "Question", "Enter an idea said aloud …");
     expect(await dialog.getByLabel("Delegation that said it").inputValue()).toBe("");
     await dialog.getByLabel("Delegation that said it").selectOption({ label: "Ghana" });
     await dialog.getByLabel("Request").check();
     await dialog.getByRole("textbox").fill("A lab");
     await button(dialog, "Cancel").click();
-    await button(page, "Enter an idea said aloud").click();
+    await chooseAction(page, "Question", "Enter an idea said aloud …");
     await button(dialog, "Enter the idea").click();
-    await expectText(list(page, "Not grouped yet"), /^Ghana\s+Request[^]*A lab/);
+    await expectText(list(page, "Not grouped"), /^Ghana\s+Request[^]*A lab/);
     await wordsIn(page).first().click();
     await page.getByRole("option", { name: "Correct the idea …" }).click();
     await dialog.getByRole("textbox").fill("A laboratory");
@@ -253,26 +290,27 @@ describeInBrowser("the board of a breakout", () => {
     await expectTexts(wordsIn(page), ["A laboratory", "Offline posts"]);
   });
 
-  it("gives way to a ballot, and can be read from the agenda after its end", async () => {
+  it("gives way to a ballot, and can be read after its end", async () => {
     await table.openBreakout();
     await table.post("ke", "Offline posts");
     const textId = await table.demo.propose(table.itemId, "ke", "Connect the posts");
     const { page } = await table.visit(CHAIR, LAPTOP);
-    await expectText(step(page), "New topic");
+    await expectText(step(page), "Group the ideas");
     const ballotId = await table.demo.openBallot(textId);
     await expectText(step(page), "Close the vote");
     await table.asChair("cancelBallot", { ballotId, reason: "Too early." });
     await expectTexts(wordsIn(page), ["Offline posts"]);
 
-    await chooseOther(page, "Stop taking ideas");
+    await chooseAction(page, "Question", "Stop taking ideas");
     await expectText(step(page), "Vote on the text");
     await button(page, "Undo").click();
-    await expectText(step(page), "New topic");
-    await chooseOther(page, "Stop taking ideas");
-    await page.locator(".item[data-current]").getByRole("button", { name: "Ideas and priorities" }).click();
+    await expectText(step(page), "Group the ideas");
+    await chooseAction(page, "Question", "Stop taking ideas");
+    await expectText(step(page), "Vote on the text");
+    await showStep(page, "Ideas");
     await expectTexts(wordsIn(page), ["Offline posts"]);
-    await expectCount(button(page, "Enter an idea said aloud"), 0);
-    await page.getByRole("button", { name: /^Back to item/ }).click();
+    await expectCount(button(await openMenu(page, "Question"), "Enter an idea said aloud …"), 0);
+    await takeStep(page, "Back to “Text”");
     await page.getByRole("heading", { name: "Connect the posts" }).waitFor();
   });
 
@@ -284,7 +322,7 @@ describeInBrowser("the board of a breakout", () => {
     await table.openBreakout();
     for (const title of ["Borders", "Training"]) await table.createTopic(title);
     const { page } = await table.visit("demo-delegate-ao", LAPTOP);
-    await button(page, "Take part for Angola").click();
+    await chooseAction(page, "Question", "Take part for Angola …");
     await page.getByRole("textbox").fill("Offline posts");
     await button(page, "Post this challenge").click();
     await page.getByText("Our idea", { exact: true }).waitFor();
@@ -301,16 +339,19 @@ describeInBrowser("the board of a breakout", () => {
     await table.post("sd", "ينقطع الاتصال", { locale: "AR", kind: "REQUEST" });
     await table.asChair("closeRanking", { rankingId: await openRanking(table.demo.chair, table.breakoutId) });
     const { page } = await table.visit(CHAIR, { language, ...LAPTOP });
-    await page.locator(".to-speakers").click();
+    await showTab(page, "speakers");
     await page.locator(".ranked").waitFor();
+    await expectUsable(page, "the priorities");
+    await page.locator(".stages button").first().click();
+    await page.locator(".board").waitFor();
     await expectUsable(page, "the board");
     await page.locator(".ungrouped .idea").click();
     await page.getByRole("listbox").waitFor();
     await expectUsable(page, "the menu");
     await press(page, "Escape");
     await page.setViewportSize({ width: 360, height: 640 });
-    await page.locator(".tabs button").nth(1).click();
-    await page.locator(".board-side > .button").click();
+    await page.locator(".board .lead summary").click();
+    await button(page, messagesOf("pages", language)["action.ideaAloud"]!).click();
     await page.getByRole("textbox").waitFor();
     await expectUsable(page, "an idea said aloud");
   });
@@ -331,7 +372,7 @@ describeInBrowser("the board of a breakout", () => {
     await expectText(stage, /Please scan and check in[^]*127\.0\.0\.1[^]*30 delegations are present/);
     const pressOn = async (target: Locator): Promise<void> => (await target.focus(), press(page, "Enter"));
 
-    await list(page, "Not grouped yet").getByRole("listitem").focus();
+    await list(page, "Not grouped").getByRole("listitem").focus();
     await moveByKeys(page, "show");
     await expectTexts(hall.locator(".hall-shown-idea"), [long]);
     await expectText(stage, /Kenya\s+Challenge/);
@@ -342,6 +383,7 @@ describeInBrowser("the board of a breakout", () => {
     await button(page, "Undo").click();
     await expectText(page.locator(".board-shown"), /On all screens\s+Kenya/);
 
+    await pressOn(page.locator(".lead > .dots summary"));
     await pressOn(button(page, "Set a timer …"));
     await page.getByLabel("Minutes for ideas").fill("5");
     await press(page, "Enter");
@@ -349,12 +391,14 @@ describeInBrowser("the board of a breakout", () => {
     await expectUsable(page, "the board with a shown idea and a timer");
     const endsAt = async (): Promise<number> => Date.parse((await table.read("timerEndsAt")).timerEndsAt);
     const before = await endsAt();
+    await pressOn(page.locator(".board-timer summary"));
     await pressOn(button(page, "One more minute"));
     await expectValue(endsAt, before + 60_000);
     await table.asChair("setBreakoutTimer", { breakoutId: table.breakoutId, seconds: 1 });
     for (const screen of [page, hall]) await screen.getByText("The time is up").waitFor();
+    await pressOn(page.locator(".board-timer summary"));
     await pressOn(button(page, "Stop the timer"));
-    await expectFocus(page, "Set a timer …");
+    await page.locator(".lead > .dots summary:focus").waitFor();
     await pressOn(button(page, "Stop showing"));
     await hall.locator(".hall-ideas").waitFor();
     await expectCount(hall.locator(".breakout-timer"), 0);

@@ -80,7 +80,7 @@ describeInBrowser("corrections in a breakout", () => {
     await table.asChair("withdrawIdea", { ideaId: (await table.readIdeas("id"))[0].id });
     await expectText(phone.locator(".unsent"), /withdrawn before you saved this:\s+Said better/);
     await table.asChair("closeBreakout", { breakoutId: table.breakoutId });
-    await expectText(phone.locator(".unsent").last(), /ended before you posted this:\s+A second idea/);
+    await expectText(phone.locator(".unsent").last(), /stopped taking ideas before you posted this:\s+A second idea/);
     await expectCount(phone.locator(".participation"), 0);
     await expectUsable(phone, "an idea that was not sent");
     await button(phone, "Delete these words").click();

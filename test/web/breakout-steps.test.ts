@@ -2,8 +2,9 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { openRanking } from "../support/breakout.js";
 import { BreakoutRoundTable } from "./breakout-round-table.js";
+import { filledButton, showStep, takeStep } from "./chair-page.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
-import { describeInBrowser, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
+import { describeInBrowser, expectValue, openEnvironment, type TestEnvironment } from "./environment.js";
 
 describeInBrowser("the steps of the chair during a breakout", () => {
   let environment: TestEnvironment;
@@ -14,7 +15,7 @@ describeInBrowser("the steps of the chair during a breakout", () => {
   });
   afterAll(() => environment?.close());
 
-  it("lead from a text back to the board, and from the report over the end to the vote", async () => {
+  it("lead from a text back to the priorities, and from the report to the text, which ends the ideas", async () => {
     await table.nextItem();
     await table.demo.propose(table.itemId, "ke", "Connect the posts");
     await table.openBreakout();
@@ -23,19 +24,17 @@ describeInBrowser("the steps of the chair during a breakout", () => {
     await table.asDelegate("ke", "namePriorities", { rankingId, topicIds });
     await table.asChair("closeRanking", { rankingId });
     const { page } = await table.visit("demo-facilitator-africa", { width: 1440, height: 900 });
-    const step = page.locator(".track [data-now]");
-    await step.getByRole("button", { name: "Send to the plenary" }).click();
+    await showStep(page, "Text");
+    await page.getByRole("heading", { name: "Connect the posts" }).waitFor();
+    await showStep(page, "Vote");
+    await filledButton(page, "Vote on the text").waitFor();
+    await showStep(page, "Ideas");
+    await takeStep(page, "Back to “Priorities”");
+    await takeStep(page, "Send to the plenary …");
     await page.getByRole("button", { name: "Send the report" }).click();
-    await expectText(step, "Stop taking ideas");
-    await page.getByRole("main").getByRole("button", { name: "Connect the posts" }).click();
-    await expectText(step, "Back to the board");
-    await page.getByText("Other steps").click();
-    await page.getByRole("button", { name: "Vote on the text" }).click();
-    await page.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
-    await step.getByRole("button", { name: "Back to the board" }).click();
-    await step.getByRole("button", { name: "Stop taking ideas" }).click();
-    await expectText(step, "Vote on the text");
-    expect(await table.read("isOpen")).toEqual({ isOpen: false });
+    await takeStep(page, "Discuss “Connect the posts”");
+    await filledButton(page, "Agree on paragraph 1").waitFor();
+    await expectValue(() => table.read("isOpen"), { isOpen: false });
     expect(environment.errors).toEqual([]);
   });
 });

@@ -4,6 +4,7 @@ import type { Locator, Page, Request } from "playwright-core";
 import { step } from "../support/step.js";
 import { messagesOf } from "../support/web-catalogues.js";
 import { BreakoutRoundTable } from "./breakout-round-table.js";
+import { chooseAction, showStep, takeStep } from "./chair-page.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
 import {
   describeInBrowser,
@@ -24,7 +25,6 @@ const ARABIC = messagesOf("pages", "ar");
 const [OFFLINE, TRAINING, IN_ARABIC] = ["Our posts are offline", "We train in one class", "ينقطع الاتصال في معابرنا"];
 
 const button = (within: Page | Locator, name: string): Locator => within.getByRole("button", { name, exact: true });
-const nextStep = (page: Page, name: string): Promise<void> => button(page.locator(".track [data-now]"), name).click();
 const stage = (hall: Page): Locator => hall.locator(".hall-stage");
 const idea = (page: Page, words: string): Locator => page.getByRole("listitem").filter({ hasText: words });
 
@@ -76,8 +76,7 @@ describeInBrowser("a whole breakout", () => {
     for (const page of [rapporteur, zambia, sudan, hall]) await page.getByText("Challenges 1").first().waitFor();
 
     await step("the chair asks for ideas", async () => {
-      await chair.locator(".track .is-main", { hasText: "Ask for ideas …" }).click();
-      await chair.getByLabel("Question (optional)").fill("What holds us back?");
+      await chair.getByLabel("What do you want to ask?").fill("What holds us back?");
       await chair.keyboard.press("Enter");
       await expectText(stage(hall), /What holds us back\?[^]*Post your ideas from your phone/);
     });
@@ -87,7 +86,7 @@ describeInBrowser("a whole breakout", () => {
         await zambia.locator(".breakout-bottom textarea").fill(words);
         await button(zambia, "Post this challenge").click();
         await idea(zambia, words).getByText("Our idea").waitFor();
-        await zambia.locator("legend", { hasText: "Posted." }).waitFor();
+        await zambia.getByPlaceholder("Posted.").waitFor();
       }
       await sudan.locator(".breakout-bottom textarea").fill(IN_ARABIC);
       await button(sudan, ARABIC["breakout.post.CHALLENGE"]!).click();
@@ -112,21 +111,20 @@ describeInBrowser("a whole breakout", () => {
     });
 
     await step("the delegations name their priorities", async () => {
-      await nextStep(chair, "Ask for priorities");
-      await button(chair.getByRole("dialog"), "Ask for priorities").click();
+      await takeStep(chair, "Ask for priorities");
       await expectText(stage(hall), /Choose your priorities[^]*0 of 30 delegations answered/);
       for (const page of [zambia, sudan]) await page.getByRole("checkbox", { name: "Borders" }).check();
       await button(zambia, "Send 1 priority").click();
       await button(sudan, "إرسال أولوية واحدة").click();
       await expectText(stage(hall), "2 of 30 delegations answered");
-      await nextStep(chair, "Close the ranking …");
+      await takeStep(chair, "Close the ranking");
       await button(chair.getByRole("dialog"), "Close the ranking").click();
       await expectText(hall.locator(".hall-ranking"), /1\s+Borders\s+2\s+of 2\s+Rank\s+2\s+Training\s+0\s+of 2/);
       await expectText(sudan.locator(".ranked"), /1\s+Borders\s+2 من 2/);
     });
 
     await step("the chair reports, and the secretariat makes a row", async () => {
-      await nextStep(chair, "Send to the plenary");
+      await takeStep(chair, "Send to the plenary …");
       await button(chair, "Send the report").click();
       await button(desk, "Put into a row … Borders").click();
       await button(desk, "Put into this row").click();
@@ -153,8 +151,8 @@ describeInBrowser("a whole breakout", () => {
       });
       await stage(screen).getByText(plenary.items.at(-1)!.title).waitFor();
       await phone.locator(".asked").waitFor();
-      await president.getByText("Other steps").click();
-      await button(president, "Show the priorities of the regions").click();
+      await showStep(president, "Priorities");
+      await chooseAction(president, "Priorities", "Show the regions on all screens");
       const lastRow = (page: Page): Locator => page.getByRole("rowheader").last();
       for (const page of [president, screen]) await expectText(lastRow(page), "Border posts");
       await expectText(stage(screen), /The priorities of five regions[^]*121\s+delegations answered/);
@@ -169,6 +167,7 @@ describeInBrowser("a whole breakout", () => {
     expect(Object.fromEntries([...requests].map(([who, sent]) => [who, actions(sent)]))).toEqual({
       chair: [
         "BoardOpenBreakout",
+        "BoardSetBreakoutTimer",
         "BoardCreateIdeaTopic",
         "BoardOpenRanking",
         "BoardCloseRanking",

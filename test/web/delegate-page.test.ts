@@ -1,6 +1,7 @@
 // Covers: features/delegation/ pages/delegate/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
+import { showTab } from "./chair-page.js";
 import {
   choose,
   openDelegateRoundTable,
@@ -90,6 +91,7 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     await thread.locator(".remark").getByText("The States.").waitFor();
     await expectCount(thread.getByRole("textbox"), 0);
 
+    await showTab(chair.page, "comments");
     const seen = chair.page.locator(".remark").filter({ hasText: "Who pays?" });
     await seen.locator(".remark").getByText("The States.").waitFor();
     await seen.getByRole("button", { name: "Reply" }).click();

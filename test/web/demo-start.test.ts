@@ -48,7 +48,7 @@ function useDemoServer(): { server: ServerProcess; origin: string } {
 
 /** Presses the next step, and the filled button of its dialog. Like a chair, it first lets the room answer. */
 async function pressFilledButton(page: Page, before: readonly string[]): Promise<string> {
-  const button = page.locator('.track .is-main[aria-disabled="false"]');
+  const button = page.locator('.next-step .is-main[aria-disabled="false"]');
   const dialog = page.locator("dialog[open]");
   const problem = page.locator(".problem:not(:empty)");
   const label = await button.innerText();
@@ -63,7 +63,7 @@ async function pressFilledButton(page: Page, before: readonly string[]): Promise
     `an effect of "${label}" after ${before.join(", ")}`,
     async () => {
       if ((await problem.count()) > 0) return true;
-      if ((await dialog.count()) === 0) return (await page.locator(".track .is-main").allInnerTexts())[0] !== label;
+      if ((await dialog.count()) === 0) return (await page.locator(".next-step .is-main").allInnerTexts())[0] !== label;
       await dialog
         .locator(".is-main")
         .click({ timeout: 1_000 })
@@ -183,11 +183,9 @@ describeInBrowser("the demo", () => {
         const route = [
           /^Ask for priorities/,
           /^Close the ranking/,
-          /^Stop taking ideas/,
-          /^Go through the text/,
-          /^Discuss paragraph/,
-          /^Agree on/,
-          /^Mark paragraph/,
+          /^Discuss (“|the text)/,
+          /^Agree on (?!paragraph)/,
+          /^Agree on paragraph/,
           /^Vote on the text/,
           /^Announce the result/,
           /^Send it to the plenary/,

@@ -2,8 +2,9 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { recommendationOf } from "../support/texts.js";
+import { filledButton, takeStep } from "./chair-page.js";
 import { choose, send, waitForRecordedVote } from "./delegate-round-table.js";
-import { button, changeOn, DraftingRoundTable, LAPTOP, PHONE, takeStep, TITLE } from "./drafting-round-table.js";
+import { button, changeOn, DraftingRoundTable, LAPTOP, PHONE, TITLE } from "./drafting-round-table.js";
 import { describeInBrowser, expectCount, expectValue, openEnvironment, type TestEnvironment } from "./environment.js";
 import { operationOf } from "./requests.js";
 
@@ -99,13 +100,11 @@ describeInBrowser("a page that lacks something", () => {
     await loseNext(phone, "DraftingTakePosition", false);
     for (const stance of ["Support", "Oppose"]) await button(changeOn(phone, "three"), stance).click();
     await takeStep(chair, /^Vote on/);
-    const open = chair.getByRole("dialog").getByRole("button", { name: "Open the vote" });
-    await open.click();
     await chair.getByText("No answer from the server.").waitFor({ timeout: 40_000 });
     await expectValue(() => button(changeOn(phone, "three"), "Oppose").getAttribute("aria-pressed"), "true");
     const before = Date.now();
-    await open.click();
-    await expectCount(chair.getByRole("dialog"), 0);
+    await takeStep(chair, /^Vote on/);
+    await filledButton(chair, "Close the vote").waitFor();
     const { ballots } = await recommendationOf(table.demo.chair, room.textId, "ballots { id closesAt }");
     expect(Date.parse(ballots[0].closesAt) - before).toBeGreaterThan(110_000);
     await table.asChair("cancelBallot", { ballotId: ballots[0].id, reason: "For the next test." });
@@ -128,7 +127,7 @@ describeInBrowser("a page that lacks something", () => {
     await button(changeOn(phone, "Invites"), "Support").click();
     await changeOn(phone, "Invites").getByText("2 support").waitFor();
     await takeStep(chair, /^Agree on/);
-    await takeStep(chair, "Mark paragraph 6 as agreed");
+    await takeStep(chair, "Agree on paragraph 6");
     await chair.getByText("Paragraph 6 is agreed.").waitFor();
     for (const page of [chair, phone]) await page.context().close();
   });

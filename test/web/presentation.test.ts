@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { participationOf } from "../support/delegations.js";
 import { openBreakout, readNode } from "../support/breakout.js";
 import { ask, expectSuccess, openPoll } from "../support/presentation.js";
+import { findAction, takeStep } from "./chair-page.js";
 import { DemoRoundTable } from "./demo-round-table.js";
 import {
   describeInBrowser,
@@ -98,8 +99,7 @@ describeInBrowser("a presentation", () => {
     await hall!.getByText("Poll: answer on your phone · 1 answer").waitFor();
     await neighbour!.getByText("Poll · 1 answer").waitFor();
     const warning = chair!.getByText("Answers so far: 1 of the 5 that are needed.");
-    await chair!.locator(".other-steps summary").click();
-    await chair!.getByRole("button", { name: "End the meeting …" }).last().click();
+    await findAction(chair!, "End the meeting");
     await warning.waitFor();
     await chair!.keyboard.press("Escape");
     await warning.waitFor({ state: "detached" });
@@ -159,6 +159,9 @@ describeInBrowser("a presentation", () => {
     await chair!.getByRole("button", { name: "Prepare a poll" }).click();
     await chair!.getByLabel("Question", { exact: true }).fill("Is it needed?");
     await chair!.reload();
+    await chair!.getByRole("heading", { name: "Questions from the floor" }).waitFor();
+    // Enter must not replace the presentation by a question for ideas.
+    await expectCount(chair!.locator(".new-question input:not(:focus)"), 1);
     await chair!.getByRole("button", { name: "Prepare a poll" }).click();
     await expectValue(() => chair!.getByLabel("Question", { exact: true }).inputValue(), "Is it needed?");
     await chair!.getByLabel("Choices, one per line").fill("Yes\nNo");
@@ -243,7 +246,7 @@ describeInBrowser("a presentation", () => {
     await openPoll(plenary.chair, presentationId, { question: "Shall we stop?" });
     const row = chair!.locator("li.remark", { hasText: "Shall we stop?" });
     await row.getByText("Open · ").waitFor();
-    await chair!.locator(".track .is-main", { hasText: "Close the open poll" }).click();
+    await takeStep(chair!, "Close the open poll …");
     const dialog = chair!.getByRole("dialog").filter({ hasText: "Shall we stop?" });
     await dialog.getByRole("button", { name: "Close the poll" }).click();
     await row.getByText("Closed, results not shown").waitFor();
@@ -269,8 +272,7 @@ describeInBrowser("a presentation", () => {
     const failure = "A part of this page could not be downloaded.";
     await chair!.route("**/staff-dialogs-*.js", (route) => route.abort());
     await chair!.reload();
-    await chair!.locator(".other-steps summary").click();
-    await chair!.getByRole("button", { name: "Write a chair’s text …" }).click();
+    await findAction(chair!, "New text");
     await chair!.getByText(failure).waitFor();
     await chair!.getByRole("heading", { name: "Questions from the floor" }).waitFor();
     await chair!.unroute("**/staff-dialogs-*.js");

@@ -5,6 +5,7 @@ import { openRanking, rankAndReport, readNode } from "../support/breakout.js";
 import { openConsultation } from "../support/consultation.js";
 import { expectSuccess } from "../support/presentation.js";
 import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
+import { chooseAction } from "./chair-page.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
 import {
   describeInBrowser,
@@ -239,8 +240,7 @@ describeInBrowser("priorities on the hall screen, in the plenary and at the secr
     await chair.getByRole("table").waitFor();
     await expectCount(chair.getByRole("link", { name: "Arrange the rows" }), 0);
     await expectUsable(chair, "the facilitator page");
-    await chair.getByText("Other steps").click();
-    await button(chair, "Hide the priorities of the regions").click();
+    await chooseAction(chair, "Priorities", "Take off all screens");
     for (const page of [phone, chair]) await expectCount(page.getByRole("table"), 0);
 
     const secretariat = await environment.client("demo-secretariat");

@@ -6,6 +6,7 @@ import { expectSuccess } from "../support/presentation.js";
 import { fillWithTexts, QUOTAS } from "../support/quotas.js";
 import { step } from "../support/step.js";
 import { proposeText } from "../support/texts.js";
+import { openTexts } from "./chair-page.js";
 import { choose, send, waitForRecordedVote } from "./delegate-round-table.js";
 import {
   describeInBrowser,
@@ -51,7 +52,7 @@ const PAGES: Readonly<Record<string, readonly [ref: string, path: (scene: Scene)
 };
 
 /** What the drafting screens show once their subscription has answered. */
-const LIVE_TEXT = ".drafting-phone, .drafting-laptop, .drafting-head, .drafting-lead";
+const LIVE_TEXT = ".drafting-phone, .drafting-laptop, .drafting-head, .drafted";
 
 describeInBrowser("the pages of a conference with full quotas", () => {
   let environment: TestEnvironment;
@@ -136,7 +137,7 @@ describeInBrowser("the pages of a conference with full quotas", () => {
     await delegate.locator(".connection[data-phase=live]").waitFor({ state: "attached" });
     const sent: string[] = [];
     delegate.on("request", (request) => sent.push(request.postData() ?? ""));
-    await chair.getByRole("button", { name: "Remove this text" }).click();
+    await (await openTexts(chair)).getByRole("button", { name: "Remove this text" }).click();
     await chair.getByRole("button", { name: "Remove for everybody" }).click();
     for (const page of [chair, delegate]) await expectCount(page.getByText("Unwanted"), 0);
     await expectText(delegate.locator(".room-side"), "This text was removed.");

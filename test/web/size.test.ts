@@ -44,7 +44,7 @@ describeInBrowser("what pages download", () => {
     const pages: Record<keyof typeof LIMITS, Parameters<typeof filesOf>> = {
       "sign-in": ["", path, PHONE, "form.code-form"],
       delegate: ["demo-delegate-zm", path, PHONE, ".asked .button"],
-      facilitator: ["demo-facilitator-africa", path, LAPTOP, ".track .is-main"],
+      facilitator: ["demo-facilitator-africa", path, LAPTOP, ".next-step .is-main"],
       hall: [accessCode, `/hall/${id}`, HALL, ".hall-stage > *"],
       secretariat: ["demo-secretariat", `/conference/${conference.id}`, LAPTOP, ".desk-main h1"],
     };

@@ -2,7 +2,9 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { expectSuccess } from "../support/presentation.js";
+import { messagesOf } from "../support/web-catalogues.js";
 import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
+import { chooseAction, openMenu } from "./chair-page.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
 import {
   describeInBrowser,
@@ -57,7 +59,7 @@ describeInBrowser("a straw poll", () => {
     return page;
   };
 
-  it("is asked about a paragraph with two clicks, answered with one touch, and followed without asking again", async () => {
+  it("is asked about a paragraph from its menu, answered with one touch, and followed without asking again", async () => {
     await table.demo.propose(table.itemId, "ke", "Night duty");
     const [chair, phone, hall] = [
       await table.visit(CHAIR, LAPTOP),
@@ -65,7 +67,7 @@ describeInBrowser("a straw poll", () => {
       await visitHall(),
     ];
     const pages = [chair.page, phone.page, hall];
-    await chair.page.locator(".ask-about").click();
+    await chooseAction(chair.page, "Paragraph 1", "Quick poll on it …");
     await button(chair.page, "Ask now").click();
     for (const page of pages) {
       await expectText(
@@ -74,6 +76,9 @@ describeInBrowser("a straw poll", () => {
       );
       await page.locator("main").getByText(KIND).waitFor();
     }
+    // The menu of the item learns that there is a poll.
+    await button(await openMenu(chair.page, "Item"), "Earlier quick polls").waitFor();
+    await chair.page.keyboard.press("Escape");
     for (const { queries } of [chair, phone]) queries.length = 0;
     await option(phone.page, "No").tap();
     await phone.page.getByText(/Your delegation’s answer: .?No.?\./).waitFor();
@@ -96,7 +101,7 @@ describeInBrowser("a straw poll", () => {
     expect([chair.queries, phone.queries]).toEqual([[], []]);
 
     await chair.page.reload();
-    await button(chair.page, "Earlier quick polls").click();
+    await chooseAction(chair.page, "Item", "Earlier quick polls");
     await expectTexts(counts(chair.page), ["28", "1", "0"]);
   });
 
@@ -106,7 +111,7 @@ describeInBrowser("a straw poll", () => {
     const field = phone.locator(".breakout-bottom textarea");
     await field.tap();
     await phone.keyboard.type("Nobody answers");
-    await button(chair, "Quick poll …").click();
+    await chooseAction(chair, "Item", "Quick poll …");
     await chair.getByLabel("Ask my own question").check();
     await chair.getByLabel("Question", { exact: true }).fill("When do we meet?");
     await chair.getByLabel("Your own options").fill("Monday");
@@ -145,7 +150,8 @@ describeInBrowser("a straw poll", () => {
     const { page: chair } = await table.visit(CHAIR, { ...LAPTOP, language });
     const { page: phone } = await table.visit(ZAMBIA, { ...PHONE, language });
     const hall = await visitHall({ language });
-    await chair.locator(".ask-about").click();
+    await chair.locator(".paragraph-tools summary").click();
+    await button(chair, messagesOf("pages", language)["action.pollOnParagraph"]!).click();
     await chair.locator(".straw-form").waitFor();
     await expectUsable(chair, "the dialog");
     await chair.keyboard.press("Enter");

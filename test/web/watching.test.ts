@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
+import { openAgenda, showTab } from "./chair-page.js";
 import { type DelegateRoundTable, openDelegateRoundTable, waitForRecordedVote } from "./delegate-round-table.js";
 import { describeInBrowser, expectCount, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
 import { RequestLog } from "./requests.js";
@@ -37,6 +38,7 @@ describeInBrowser("pages that only watch", () => {
     const phone = await watch("demo-delegate-zm", 360);
     const chair = await watch("demo-facilitator-africa", 1280);
     await phone.page.getByRole("button", { name: "Read the text" }).click();
+    await showTab(chair.page, "comments");
     await chair.page.locator("ul.remarks").waitFor();
     await phone.page.locator("ul.remarks").waitFor();
     await requestsOf(phone, chair);
@@ -47,9 +49,11 @@ describeInBrowser("pages that only watch", () => {
         .comment.id;
     await post("The States.", await post("Who pays?"));
     await kenya.mutate("withdrawComment", { commentId: await post("Never mind.") });
-    for (const { page } of [phone, chair]) await shows(page, /Who pays\?[^]*The States\.[^]*comment was withdrawn/);
+    for (const place of [phone.page.locator("main"), chair.page.getByRole("tabpanel")])
+      await expectText(place, /Who pays\?[^]*The States\.[^]*comment was withdrawn/);
     await expectCount(chair.page.locator("#comments .comment"), 3);
-    await expectText(chair.page.locator(".agenda .item[data-current] .unread"), "2 new");
+    await expectText((await openAgenda(chair.page)).locator("[data-current] .unread"), "2 new");
+    await showTab(chair.page, "speakers");
 
     const agendaItemId = roundTable.itemId;
     const text = { title: "On wells", text: "Urges to dig." };
@@ -86,6 +90,7 @@ describeInBrowser("pages that only watch", () => {
     const hall = await watch(screen.accessCode, 1920, `/hall/${roundTable.id}`);
     await laptop.page.locator("ul.remarks").first().waitFor();
     await phone.page.locator(".room-now").waitFor();
+    await showTab(chair.page, "comments");
     await chair.page.locator("#comments").waitFor();
     await hall.page.locator(".hall header").waitFor();
     await requestsOf(phone, laptop, chair, hall);
