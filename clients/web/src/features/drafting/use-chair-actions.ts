@@ -66,7 +66,8 @@ export function useChairActions() {
       const next = isAgreed && passage === desk.outline.focus ? nextPassage(desk.outline) : undefined;
       const shown: Shown = [desk.store, ({ agreedIds }) => agreedIds.includes(passage.id) === isAgreed];
       const undo = () => (next ? focus(id, passage.id).then(() => mark(false)) : mark(!isAgreed));
-      if (!(await finish(mark(isAgreed), words, undo, shown)) || !next) return;
+      // An Undo before the next paragraph is shown could be overtaken by it.
+      if (!(await finish(mark(isAgreed), words, next ? null : undo, shown)) || !next) return;
       await finish(focus(id, next.id), words, undo, [desk.store, ({ focusId }) => focusId === next.id]);
     },
     agree: async (desk: Desk, change: Change): Promise<void> => {

@@ -1,4 +1,4 @@
-import { useEffect } from "react";
+import { useEffect, useRef } from "react";
 import { proposalsAt } from "../../../features/amendments/proposals-at.js";
 import { WaitingProposals } from "../../../features/amendments/waiting-proposals.js";
 import { useProgress } from "../../../features/chair/progress.js";
@@ -25,13 +25,7 @@ export function DraftedText() {
   const { mayPreside } = useRoundTable();
   const details = useProgress().shownText;
   const actionsOf = useParagraphActions();
-  const focusId = focus?.id;
-  useEffect(() => {
-    const element = document.getElementById(`passage-${focusId}`);
-    element?.scrollIntoView({
-      block: element.offsetHeight > element.closest("main")!.clientHeight ? "start" : "nearest",
-    });
-  }, [focusId]);
+  useKeepInSight(focus?.id, focus?.changes.length);
   return (
     <>
       <Corrected text={text} paragraphId={null} />
@@ -69,4 +63,19 @@ export function DraftedText() {
       </div>
     </>
   );
+}
+
+/** Scrolls to a paragraph that comes into focus. Its new cards follow, unless the user is busy with something else. */
+function useKeepInSight(focusId: string | undefined, changeCount: number | undefined): void {
+  const shownId = useRef<string>(undefined);
+  useEffect(() => {
+    const isNew = shownId.current !== focusId;
+    shownId.current = focusId;
+    const element = document.getElementById(`passage-${focusId}`);
+    if (!element) return;
+    const main = element.closest("main")!;
+    const [{ top, height }, frame] = [element.getBoundingClientRect(), main.getBoundingClientRect()];
+    const isWatched = top >= frame.top && top < frame.bottom && !main.querySelector(".menu[open]");
+    if (isNew || isWatched) element.scrollIntoView({ block: height > frame.height ? "start" : "nearest" });
+  }, [focusId, changeCount]);
 }
