@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { retype } from "../support/edited-files.js";
 import { expectUsable } from "./breakout-round-table.js";
+import { chooseAction } from "./chair-page.js";
 import { button, DraftingRoundTable, LAPTOP } from "./drafting-round-table.js";
 import { describeInBrowser, openEnvironment, type TestEnvironment } from "./environment.js";
 
@@ -59,8 +60,7 @@ describeInBrowser("amendments from Word", () => {
     await room.nextText();
     const path = `/table/${room.table.demo.id}`;
     const { page: chair } = await environment.visit("demo-facilitator-africa", path, LAPTOP);
-    await chair.getByText("Other steps", { exact: true }).click();
-    await button(chair, "Enter changes from Word …").click();
+    await chooseAction(chair, "Text", "Enter changes from Word …");
     await chair.getByRole("dialog").getByLabel("Delegation").fill("Zambia");
     await editAndUpload(chair);
     await button(chair, "Propose as one amendment").click();

@@ -1,7 +1,9 @@
 // Covers: domain/recommendation/ features/amendments/ features/delegation/ features/corrections/ pages/delegate/
+// Covers: pages/facilitator/amendments/ pages/facilitator/text/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { paragraphTextsOf } from "../support/texts.js";
+import { chooseAction, openTexts, takeStep } from "./chair-page.js";
 import { AFRICAN_COUNTRIES, DemoRoundTable } from "./demo-round-table.js";
 import {
   describeInBrowser,
@@ -57,7 +59,7 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
   /** Opens the facilitator page with this text. */
   const show = async (title: string): Promise<Page> => {
     const { page } = await environment.visit("demo-facilitator-africa", `/table/${roundTable.id}`);
-    await page.getByRole("button", { name: new RegExp(title) }).click();
+    await (await openTexts(page)).getByRole("button", { name: new RegExp(title) }).click();
     await page.locator("#text-title").getByText(title).waitFor();
     return page;
   };
@@ -65,7 +67,7 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
   const unfold = async (page: Page, number: number): Promise<Locator> => {
     const row = page.locator(".change").filter({ has: page.locator(".rank", { hasText: `A.${number}` }) });
     await row.waitFor();
-    if ((await row.getAttribute("open")) === null) await row.locator("summary").click();
+    if ((await row.getAttribute("open")) === null) await row.locator("> summary").click();
     return row;
   };
 
@@ -83,11 +85,11 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     const second = await unfold(page, 2);
     await second.getByText("within three months").waitFor();
     await expectCount(second.locator(".effects"), 0);
-    await page.getByRole("button", { name: "Vote on amendment A.2" }).click();
+    await chooseAction(page, "A.2 (Nigeria)", "Vote …");
     const dialog = page.getByRole("dialog");
     await expectTexts(dialog.locator("ins"), ["two years"]);
     await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
-    await page.locator(".timing .countdown").waitFor();
+    await page.locator("main .countdown").waitFor();
     // The question is in words, although the record names the amendment by its symbol.
     await page.getByRole("heading", { name: "Shall paragraph 1 be changed like this?" }).waitFor();
     const { data } = await roundTable.chair.send(`query($id: ID!) { recommendation(id: $id) { ballots { id } } }`, {
@@ -97,14 +99,16 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     await roundTable.closeBallot(data.recommendation.ballots[0].id);
     await page.getByRole("button", { name: "Announce the result" }).click();
     await page.locator(".resolution").getByText(merged).first().waitFor();
-    // The agenda keeps the amendment that was voted on. The sponsors accepted the other one without a vote.
-    await expectTexts(page.locator(".questions li"), ["Amendment A.2\nadopted", "The text"]);
+    // The sponsors accepted the other amendment without a vote.
+    await page.locator(".text-more > details:has(.change) > summary").click();
+    await expectText((await unfold(page, 1)).locator(".change-foot"), "accepted by the sponsors");
+    await expectText((await unfold(page, 2)).locator(".change-foot"), "adopted");
     expect(await paragraphTextsOf(roundTable.chair, id)).toEqual([merged]);
     const ballotId = await roundTable.openBallot(id);
     await roundTable.castVotes(ballotId, PRESENT.slice(0, 3));
     await roundTable.closeBallot(ballotId);
-    // After the announcement, the agenda would show the votes of the item's next text.
-    await page.locator(".questions li[data-done]", { hasText: "The text" }).waitFor();
+    await takeStep(page, "Announce the result");
+    await expectText((await openTexts(page)).getByRole("button", { name: "Replies" }), "Adopted");
   });
 
   it("that contradict each other are left to the chair, who can put the rest to the vote", async () => {
@@ -120,7 +124,8 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
       "A.1 (Ghana) replaces “six months” by “three months”; this one has “six weeks” there.",
     );
     await accept(amendmentIds[0]!);
-    await second.getByRole("button", { name: "Decide what happens to it …" }).click();
+    await page.locator(".change[data-next] .rank", { hasText: "A.2" }).waitFor();
+    await chooseAction(page, "A.2 (Nigeria)", "Decide what happens to it …");
     const dialog = page.getByRole("dialog");
     await expectText(dialog, "The round table has not decided on the other words, so it should vote.");
     await expectValue(

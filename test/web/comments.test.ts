@@ -1,4 +1,4 @@
-// Covers: domain/comments/ domain/recommendation/ parts/ features/comments/ features/unread/
+// Covers: domain/comments/ domain/recommendation/ parts/ features/comments/ features/unread/ pages/facilitator/text/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import type { Client } from "../support/client.js";
@@ -88,7 +88,7 @@ describeInBrowser("comments", () => {
     await expectValue(() => language.inputValue(), "EN");
   });
 
-  it("go from selected words on a phone to the margin of the chair, and follow the text", async () => {
+  it("go from selected words on a phone to the panel of the chair, and follow the text", async () => {
     const text = await proposeText(ghana!, roundTable.itemId, "On access");
     const paragraphId = text.paragraphIds[2]!;
     const phone = await visit("delegate-zm", pathOf(text), PHONE);
@@ -111,17 +111,18 @@ describeInBrowser("comments", () => {
     });
 
     await step("laptops show it beside the marked words", async () => {
+      await button(chair, "1 comment").click();
       for (const page of [phone, chair, laptop]) {
         await expectTexts(page.locator(".commented mark"), ["frontline officers"]);
-        await expectTexts(page.locator(".margin .mention"), ["@Nigeria", "@Kenya"]);
+        await expectTexts(page.locator(".thread .mention"), ["@Nigeria", "@Kenya"]);
       }
       for (const page of [chair, laptop]) {
         const words = (await page.locator(`#words-${paragraphId}`).boundingBox())!;
-        const thread = (await page.locator(".margin .thread").boundingBox())!;
+        const thread = (await page.locator(".thread").boundingBox())!;
         expect(page === chair ? thread.x - words.x - words.width : words.x - thread.x - thread.width).toBeGreaterThan(
           0,
         );
-        expect(Math.abs(thread.y - words.y)).toBeLessThan(20);
+        if (page === laptop) expect(Math.abs(thread.y - words.y)).toBeLessThan(20);
       }
     });
 
@@ -131,7 +132,7 @@ describeInBrowser("comments", () => {
       await button(phone, "Edit").tap();
       await phone.getByRole("textbox", { name: "New wording" }).fill("Also customs, @Kenya?");
       await button(phone, "Save the change").tap();
-      await expectText(chair.locator(".margin .comment"), /edited[^]*Also customs, @Kenya\?/);
+      await expectText(chair.locator(".paragraph-comments .comment"), /edited[^]*Also customs, @Kenya\?/);
       await button(phone, "Edit").waitFor();
       const tops = await Promise.all(
         ["Reply", "Withdraw"].map(async (name) => (await button(phone, name).boundingBox())!.y),
@@ -158,7 +159,7 @@ describeInBrowser("comments", () => {
       const changed = { kind: "OPERATIVE", text: "Recommends that all officers have access to the databases." };
       await revise(1, PARAGRAPHS.with(2, changed as never));
       await expectText(
-        chair.locator(".margin .comment"),
+        chair.locator(".paragraph-comments .comment"),
         /frontline officers\s*The paragraph no longer has these words/,
       );
       await button(phone, "Comment on paragraph 1").tap();
@@ -236,7 +237,7 @@ describeInBrowser("comments", () => {
       ["facilitator-africa", LAPTOP],
     ] as const) {
       const page = await visit(code, pathOf(other), options);
-      await page.locator("#comments").waitFor();
+      await page.locator(".commented").waitFor();
       await page.goto(new URL(`/en${pathOf(text)}#comment-${replyId}`, page.url()).href);
       const expectShown = async (id: string, body: string): Promise<void> => {
         await expectText(page.locator(`#comment-${id}:focus`), body);

@@ -1,4 +1,4 @@
-// Covers: domain/corrigenda/ features/corrigenda/
+// Covers: domain/corrigenda/ features/corrigenda/ pages/facilitator/text/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { readNode } from "../support/breakout.js";
@@ -8,6 +8,7 @@ import { agree } from "../support/drafting.js";
 import { expectSuccess } from "../support/presentation.js";
 import { step } from "../support/step.js";
 import { expectUsable } from "./breakout-round-table.js";
+import { openNotices } from "./chair-page.js";
 import { button, DraftingRoundTable, LAPTOP, PHONE } from "./drafting-round-table.js";
 import { describeInBrowser, expectCount, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
 
@@ -106,7 +107,7 @@ describeInBrowser("corrigenda", () => {
     await expectSuccess(secretariat.mutate("fileTranslation", { ...copy, ...other, expectedVersion: 1 }));
     const chair = await visit("demo-facilitator-plenary", `/table/${await environment.roundTableId("PLEN")}`);
     await issueCorrigendum(secretariat, room.table.demo.chair, recommendationId, MONTHS);
-    await chair.locator(".bell").click();
+    await openNotices(chair);
     await chair.getByRole("link", { name: /^A correction could not be carried/ }).click();
     await expectText(mark(chair), /Check them, and correct them here/);
     const text = other.text.replace("six", "trois");
@@ -132,7 +133,7 @@ describeInBrowser("corrigenda", () => {
     await desk.goto(`${environment.origin}/en${atText()}`);
     await desk.locator(".connection[data-phase=live]").waitFor({ state: "attached" });
     await room.table.asChair("proposeAnnulment", { ballotId: agreedId, reason: "Misheard" });
-    await desk.locator(".bell").click();
+    await openNotices(desk);
     await desk.getByRole("link", { name: "The annulment of a vote waits for your confirmation" }).first().click();
     await button(desk, "Annul the vote").click();
     await expectCount(button(desk, "Annul the vote"), 0);

@@ -7,7 +7,7 @@ import { openRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { step } from "../support/step.js";
 import { proposeText, recommendationOf } from "../support/texts.js";
-import { takeStep } from "./drafting-round-table.js";
+import { chooseAction, takeStep } from "./chair-page.js";
 import {
   describeInBrowser,
   expectAccessible,
@@ -41,8 +41,7 @@ describeInBrowser("a drafting group", () => {
 
     await step("the chair chooses the members", async () => {
       await expectText(chair.locator(".resolution"), "monthly");
-      await chair.getByText("Other steps").click();
-      await chair.getByRole("button", { name: "Form a drafting group …" }).click();
+      await chooseAction(chair, "Text", "Form a drafting group …");
       const dialog = chair.getByRole("dialog");
       await dialog.getByRole("checkbox", { name: "Kenya" }).check();
       await dialog.getByRole("button", { name: "Give the text to the group" }).click();

@@ -1,6 +1,7 @@
 import type { Locator, Page } from "playwright-core";
 import { readNode } from "../support/breakout.js";
 import { BreakoutRoundTable } from "./breakout-round-table.js";
+import { chooseAction, filledButton } from "./chair-page.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
 import type { TestEnvironment, Visit } from "./environment.js";
 
@@ -27,12 +28,10 @@ export const PARAGRAPHS = [
 
 export const button = (within: Page | Locator, name: string | RegExp): Locator =>
   within.getByRole("button", { name, exact: true });
-export const nextStep = (chair: Page): Locator => chair.locator(".track [data-now]");
-export const takeStep = (chair: Page, name: string | RegExp): Promise<void> => button(nextStep(chair), name).click();
-/** Agrees the only change on its row, as a chair does who has heard no objection. The filled button offers a vote. */
+/** Agrees the only change on its card, as a chair does who has heard no objection. The filled button offers a vote. */
 export async function agreeAloud(chair: Page, change: string): Promise<void> {
-  await button(nextStep(chair), new RegExp(`^Vote on .*${change}`)).waitFor();
-  await button(chair.locator(".positions [data-next]"), "Agree").click();
+  await filledButton(chair, new RegExp(`^Vote on .*${change}`)).waitFor();
+  await chooseAction(chair, /A\.\d/, "Agree");
 }
 /** The row of a change on a phone. */
 export const changeOn = (phone: Page, words: string): Locator =>

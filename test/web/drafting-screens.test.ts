@@ -1,20 +1,20 @@
 // Covers: domain/drafting/ features/amendments/ features/delegation/ features/drafting/ pages/delegate/
+// Covers: pages/facilitator/text/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { openPoll, openPresentation } from "../support/presentation.js";
 import { messagesOf } from "../support/web-catalogues.js";
 import { expectUsable } from "./breakout-round-table.js";
+import { chooseAction, filledButton, openMenu, takeStep } from "./chair-page.js";
 import {
   button,
   changeOn,
   DraftingRoundTable,
   HALL,
   LAPTOP,
-  nextStep,
   PARAGRAPHS,
   PHONE,
   PRESENT,
-  takeStep,
   TITLE,
 } from "./drafting-round-table.js";
 import {
@@ -26,8 +26,16 @@ import {
   type TestEnvironment,
   type Visit,
 } from "./environment.js";
+import { isWhollyInSight } from "./in-sight.js";
 
 const ARABIC = messagesOf("pages", "ar");
+
+/** Neither the filled button nor the menu of Mali's change offers to decide on it. */
+async function expectNoDecision(chair: Page): Promise<void> {
+  await expectCount(filledButton(chair, /^(Agree|Vote)/), 0);
+  await expectCount(button(await openMenu(chair, "A.1 (Mali)"), /^(Agree|Vote)/), 0);
+  await chair.keyboard.press("Escape");
+}
 
 describeInBrowser("the drafting screens", () => {
   let environment: TestEnvironment;
@@ -43,70 +51,68 @@ describeInBrowser("the drafting screens", () => {
   const undo = async (page: Page, words: string): Promise<void> => {
     await button(page.locator(".last-change").filter({ hasText: words }), "Undo").click();
   };
-  const otherStep = async (page: Page, name: string): Promise<void> => {
-    await page.getByText("Other steps").click();
-    await button(page, name).click();
-  };
 
   it("let the chair undo each step, reopen a paragraph, download the text and leave", async () => {
     await room.nextText();
     await room.takePositions(await room.replace("ml", 6, "Urges", "Invites"), "SUPPORT", ["sn"]);
     const chair = await openChair();
-    await button(nextStep(chair), "Vote on amendment A.1").waitFor();
-    await expectText(nextStep(chair).locator(".is-main"), "Go through the text");
-    await takeStep(chair, "Go through the text");
-    await takeStep(chair, "Discuss paragraph 1");
-    await expectText(nextStep(chair), "Mark paragraph 1 as agreed");
-    await button(chair.getByRole("main"), "Discuss paragraph 6").click();
+    await takeStep(chair, `Discuss “${TITLE}”`);
+    await undo(chair, "on all screens");
+    await takeStep(chair, `Discuss “${TITLE}”`);
+    await filledButton(chair, "Agree on paragraph 1").waitFor();
+    await chooseAction(chair, "Paragraph 6", "Discuss");
     await undo(chair, "Paragraph 6 is on all screens.");
-    await takeStep(chair, "Mark paragraph 1 as agreed");
+    await takeStep(chair, "Agree on paragraph 1");
     await undo(chair, "Paragraph 1 is agreed.");
-    await takeStep(chair, "Mark paragraph 1 as agreed");
-    await button(chair, "Reopen the paragraph").click();
+    await takeStep(chair, "Agree on paragraph 1");
+    await filledButton(chair, "Agree on paragraph 2").waitFor();
+    await chooseAction(chair, "Paragraph 1", "Reopen the paragraph");
     await chair.getByText("Paragraph 1 is open again.").waitFor();
-    await button(chair.getByRole("main"), "Discuss paragraph 6").click();
+    await chooseAction(chair, "Paragraph 6", "Discuss");
 
-    await expectText(chair.locator(".positions .silent"), /^32 have taken no position/);
-    await button(chair, "Note a position").click();
+    await expectText(chair.locator(".positions > .quiet"), "Undecided: 32");
+    await chooseAction(chair, "A.1 (Mali)", "Note a position …");
     await chair.getByRole("dialog").getByLabel("Delegation", { exact: true }).fill("Nige");
     await chair.getByText("Several names begin like this.").waitFor();
     await chair.keyboard.type("r");
     await chair.keyboard.press("Enter");
-    await expectText(nextStep(chair), "Vote on “Invites”");
-    await expectText(chair.locator(".positions .silent"), /^31 have taken no position/);
+    await expectText(filledButton(chair), "Vote on “Invites”");
+    await expectText(chair.locator(".positions > .quiet"), "Undecided: 31");
     await undo(chair, "Noted: Niger opposes “Invites”.");
     await takeStep(chair, "Agree on “Invites”");
     await undo(chair, "Agreed: “Invites”.");
     await takeStep(chair, "Agree on “Invites”");
-    await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
-    await otherStep(chair, "Undo the last agreed change");
-    await expectText(nextStep(chair), "Agree on “Invites”");
+    await expectText(filledButton(chair), "Agree on paragraph 6");
+    await chooseAction(chair, "Text", "Undo the last agreed change");
+    await expectText(filledButton(chair), "Agree on “Invites”");
 
-    await chair.getByText("Download the text").click();
+    await chooseAction(chair, "Text", "Download the text …");
     const download = chair.waitForEvent("download");
-    await button(chair, /^Download as DOCX/).click();
+    await button(chair, /^Download as DOCX/)
+      .first()
+      .click();
     expect((await download).suggestedFilename()).toMatch(/\.docx$/);
+    await button(chair.getByRole("dialog"), "Close").click();
     await room.replace("gh", 6, "six", "sxi");
-    const second = chair.locator(".positions tbody", { hasText: "sxi" });
-    await button(second, "Agree").click();
+    await chooseAction(chair, "A.2 (Ghana)", "Agree");
     await undo(chair, "Agreed: “sxi”.");
-    await button(second, "Vote …").click();
+    await chooseAction(chair, "A.2 (Ghana)", "Vote …");
     await button(chair.getByRole("dialog", { name: "Open the vote on amendment A.2?" }), "Cancel").click();
-    await button(second, "Rule out …").click();
+    await chooseAction(chair, "A.2 (Ghana)", "Rule out …");
     await chair.getByRole("dialog").getByRole("textbox").fill("A typing error");
     await chair.getByRole("dialog").locator(".dialog-actions > :last-child").click();
-    await expectCount(chair.locator(".positions tbody"), 1);
-    await button(chair, "Enter a change said aloud").click();
+    await expectCount(chair.locator(".change-card"), 1);
+    await chooseAction(chair, "Paragraph 6", "Enter a change said aloud …");
     await chair.getByLabel("Paragraph 6 as it should read").fill(PARAGRAPHS[5]!.replace("six", "nnie"));
     await chair.getByRole("dialog").getByLabel("Delegation", { exact: true }).fill("Kenya");
     await button(chair, "Enter the change").click();
-    await expectCount(chair.locator(".positions tbody"), 2);
+    await expectCount(chair.locator(".change-card"), 2);
     await undo(chair, "The change is entered for Kenya.");
-    await expectCount(chair.locator(".positions tbody"), 1);
-    await otherStep(chair, "Leave the drafting");
-    await expectText(nextStep(chair), "Vote on amendment A.1");
+    await expectCount(chair.locator(".change-card"), 1);
+    await chooseAction(chair, "Text", "Take off all screens");
+    await expectText(filledButton(chair), TITLE);
     await undo(chair, "The screens no longer follow");
-    await expectText(nextStep(chair), "Agree on “Invites”");
+    await expectText(filledButton(chair), "Agree on “Invites”");
   });
 
   it("tell the chair that the quorum is missing in the place of the button that agrees a change", async () => {
@@ -114,7 +120,7 @@ describeInBrowser("the drafting screens", () => {
     await room.takePositions(await room.replace("ml", 6, "Urges", "Invites"), "SUPPORT", ["sn"]);
     await room.focus(6);
     const chair = await openChair();
-    await expectText(nextStep(chair), "Agree on");
+    await expectText(filledButton(chair), "Agree on");
     const { id: roundTableId, chair: client } = room.table.demo;
     const query = "query($id: ID!) { roundTable(id: $id) { seats { isPresent delegation { id } } } }";
     const { seats } = (await client.send(query, { id: roundTableId })).data.roundTable;
@@ -124,11 +130,11 @@ describeInBrowser("the drafting screens", () => {
       return room.table.asChair("callAttendance", { roundTableId, entries });
     };
     await record(false);
-    await expectText(nextStep(chair), "Too few to decide: 24 present, 25 needed.");
-    await expectCount(chair.locator("button", { hasText: /^(Agree|Vote)/ }), 0);
+    await expectText(chair.locator(".obstacle"), "Too few to decide: 24 present, 25 needed.");
+    await expectNoDecision(chair);
     await record(true);
     await takeStep(chair, /^Agree on/);
-    await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
+    await expectText(filledButton(chair), "Agree on paragraph 6");
   });
 
   it("lead from a contradicted amendment to the ruling, and keep a wording that was typed over an older one", async () => {
@@ -137,7 +143,7 @@ describeInBrowser("the drafting screens", () => {
     await room.takePositions(await room.replace("gh", 6, "Urges", "Requests"), "OPPOSE", ["ml"]);
     await room.focus(6);
     const [chair, rapporteur] = [await openChair(), await open("demo-rapporteur-africa", LAPTOP)];
-    await button(rapporteur, "Enter a change said aloud").click();
+    await chooseAction(rapporteur, "Paragraph 6", "Enter a change said aloud …");
     const wording = rapporteur.getByLabel("Paragraph 6 as it should read");
     await wording.fill(PARAGRAPHS[5]!.replace("six", "nine"));
     await takeStep(chair, "Agree on “Invites”");
@@ -147,11 +153,13 @@ describeInBrowser("the drafting screens", () => {
     await button(rapporteur, "Start from this wording").click();
     await expectValue(() => wording.inputValue(), PARAGRAPHS[5]!.replace("Urges", "Invites"));
     await button(rapporteur, "Cancel").click();
+    await openMenu(rapporteur, "Paragraph 7");
     await expectCount(rapporteur.getByRole("button", { name: /Discuss|Agree on|Quick poll/ }), 0);
-    await takeStep(chair, "Decide on “Requests”");
+    await takeStep(chair, "Drop “Requests” …");
+    await button(chair, "Other choices …").click();
     await chair.getByRole("dialog").getByRole("radio").first().check();
     await chair.getByRole("dialog").locator("[type=submit]").click();
-    await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
+    await expectText(filledButton(chair), "Agree on paragraph 6");
   });
 
   it("record a position only when the server has it, and let a delegate read on, comment and disown", async () => {
@@ -265,48 +273,48 @@ describeInBrowser("the drafting screens", () => {
     await room.nextText();
     await room.focus(6);
     const [chair, phone] = [await openChair(), await open("demo-delegate-zm", PHONE)];
-    await button(chair, /^Quick poll.*6/).click();
+    await chooseAction(chair, "Paragraph 6", "Quick poll on it …");
     await button(chair, "Ask now").click();
     await expectText(phone.locator(".straw-poll"), PARAGRAPHS[5]!);
     await button(phone.locator(".straw-poll"), /^No/).click();
     await expectValue(() => chair.locator(".straw-bar > .number").allInnerTexts(), ["0", "1", "0"]);
     await button(chair, "Close the quick poll").click();
     await button(chair, "Close it now").click();
-    await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
+    await expectText(filledButton(chair), "Agree on paragraph 6");
 
     await room.takePositions(await room.replace("ml", 6, "Urges", "Invites"), "SUPPORT", ["sn"]);
-    await expectText(nextStep(chair), "Agree on “Invites”");
-    await button(chair, /^Quick poll.*6/).click();
+    await expectText(filledButton(chair), "Agree on “Invites”");
+    await chooseAction(chair, "Paragraph 6", "Quick poll on it …");
     await button(chair, "Ask now").click();
     await expectText(phone.locator(".straw-poll"), "Which wording do you prefer?");
     await button(phone.locator(".straw-poll"), /^Invites/).click();
     await expectValue(() => chair.locator(".straw-label").allInnerTexts(), ["Urges", "Invites"]);
-    await expectCount(chair.locator("button", { hasText: /^Agree/ }), 0);
+    await expectNoDecision(chair);
     await takeStep(chair, "Close the quick poll");
     await button(chair, "Close it now").click();
-    await expectText(nextStep(chair), "Agree on “Invites”");
+    await expectText(filledButton(chair), "Agree on “Invites”");
 
     const { chair: client } = room.table.demo;
     await openPoll(client, await openPresentation(client, room.table.itemId));
-    await expectText(nextStep(chair), "Close the open poll");
-    await expectCount(chair.locator("button", { hasText: /^Agree/ }), 0);
+    await expectText(filledButton(chair), "Close the open poll");
+    await expectNoDecision(chair);
     await takeStep(chair, /^Close the open poll/);
     await button(chair.getByRole("dialog"), "Close the poll").click();
-    await expectText(nextStep(chair), "Agree on “Invites”");
+    await expectText(filledButton(chair), "Agree on “Invites”");
   });
 
-  it("keep the paragraph in focus below a title of several lines", async () => {
+  it("keep the paragraph in focus in sight, and a change that arrives for it", async () => {
     await room.nextText(PARAGRAPHS, `${TITLE}, `.repeat(8));
     await room.takePositions(await room.replace("ml", 6, "Urges", "Invites"), "SUPPORT", ["sn"]);
     await room.replace("bi", 6, "six", "three");
     await room.focus(6);
     const chair = await openChair();
-    await expectText(nextStep(chair), "Agree on");
-    await button(chair, /^Paragraph 6/).click();
-    await chair.locator(".drafted-passage:focus").waitFor();
-    const [title, paragraph] = [chair.locator(".drafting-lead"), chair.locator(".in-focus")];
-    const { y, height } = (await title.boundingBox())!;
-    expect((await paragraph.boundingBox())!.y).toBeGreaterThan(y + height);
+    await expectText(filledButton(chair), "Agree on");
+    await expectValue(() => isWhollyInSight(chair.locator(".in-focus")), true);
+    await room.focus(12);
+    await filledButton(chair, "Agree on paragraph 12").waitFor();
+    await room.replace("ml", 12, "Decides", "Agrees");
+    await expectValue(() => isWhollyInSight(chair.locator(".change-card")), true);
   });
 
   it("show brackets of all kinds, also in Arabic", async () => {
@@ -322,7 +330,7 @@ describeInBrowser("the drafting screens", () => {
     await room.amend("et", { kind: "DELETE", paragraphId: await idOf(2) });
     await room.focus(1);
     const chair = await openChair();
-    await expectCount(chair.locator(".positions tbody"), 6);
+    await expectCount(chair.locator(".change-card"), 6);
     const shown = (await chair.locator(".drafted").innerText()).replaceAll("\u00a0", " ");
     for (const brackets of [
       "Connecting [all (Angola)] border posts",
@@ -341,7 +349,7 @@ describeInBrowser("the drafting screens", () => {
       hall: await room.openHall({ ...HALL, language: "ar" }),
     };
     for (const [name, page] of Object.entries(pages)) {
-      await page.getByText(ARABIC["drafting.nobodyOpposes"]!).first().waitFor();
+      await page.getByText(ARABIC["drafting.nobodyOpposes"]!).or(page.locator(".change-card")).first().waitFor();
       const direction = `getComputedStyle(document.querySelector(".brackets .paragraph-line")).direction`;
       expect([name, await page.evaluate(direction)]).toEqual([name, "ltr"]);
       await expectUsable(page, name);
@@ -357,7 +365,7 @@ describeInBrowser("the drafting screens", () => {
     await expectText(hall.locator(".hall-text-columns"), "Invites bureaus");
     await phone.locator(".asked").waitFor();
     await expectCount(phone.locator(".ballot"), 0);
-    await expectText(nextStep(chair), "Vote on the text");
+    await expectText(filledButton(chair), "Discuss");
     await expectText(chair.locator(".resolution"), "Invites bureaus");
     await expectCount(chair.getByText(messagesOf("pages", "en")["text.lastVote"]!), 0);
     await hall.context().close();

@@ -1,9 +1,10 @@
-// Covers: domain/drafting/ features/amendments/ features/drafting/
+// Covers: domain/drafting/ features/amendments/ features/drafting/ pages/facilitator/text/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { openRanking, readNode } from "../support/breakout.js";
 import { step } from "../support/step.js";
 import { expectUsable } from "./breakout-round-table.js";
+import { named, showTab, takeStep } from "./chair-page.js";
 import {
   button,
   changeOn,
@@ -12,7 +13,6 @@ import {
   PARAGRAPHS,
   PHONE,
   PRESENT,
-  takeStep,
   TITLE,
   agreeAloud,
 } from "./drafting-round-table.js";
@@ -27,7 +27,7 @@ const WATCH = `{
   navigator.vibrate = () => (seen.vibrations += 1);
   let was = false;
   new MutationObserver(() => {
-    const is = !document.querySelector(".drafting, .drafting-phone, .drafting-head");
+    const is = !document.querySelector(".drafted, .drafting-phone, .drafting-head");
     if (is && !was) seen.ballots += 1;
     was = is;
   }).observe(document.body, { childList: true, subtree: true });
@@ -41,9 +41,14 @@ async function clicksOf(page: Page, work: () => Promise<void>): Promise<number> 
   return (await seenOn(page)).clicks - before;
 }
 
+async function beginChange(page: Page): Promise<void> {
+  await page.locator(".in-focus .paragraph-tools summary").click();
+  await button(page, "Enter a change said aloud …").click();
+}
+
 /** Without `name`, the change is that of the speaker. */
 async function enterAloud(page: Page, before: string, after: string, name?: string): Promise<void> {
-  await button(page, "Enter a change said aloud").click();
+  await beginChange(page);
   const wording = page.getByRole("dialog").locator("textarea:focus");
   await wording.fill((await wording.inputValue()).replace(before, after));
   if (name) await page.keyboard.press("Tab").then(() => page.keyboard.type(name));
@@ -61,17 +66,17 @@ describeInBrowser("drafting on the screen", () => {
   });
   afterAll(() => environment?.close());
 
-  const takeUp = async (number: number): Promise<void> => {
-    await takeStep(chair, `Discuss paragraph ${number}`);
-    await rapporteur.getByRole("region", { name: `Paragraph ${number}`, exact: true }).waitFor();
-  };
-  const mark = (number: number) => takeStep(chair, `Mark paragraph ${number} as agreed`);
+  const reach = (number: number) =>
+    rapporteur
+      .locator(".in-focus")
+      .getByText(named(`Actions: Paragraph ${number}`).name)
+      .waitFor();
+  const mark = (number: number) => takeStep(chair, `Agree on paragraph ${number}`);
   const pass = async (...numbers: number[]): Promise<void> => {
-    for (const number of numbers) await takeUp(number).then(() => mark(number));
+    for (const number of numbers) await reach(number).then(() => mark(number));
   };
 
   async function vote(choice: string): Promise<void> {
-    await button(chair.getByRole("dialog"), "Open the vote").click();
     await phone.locator('.ballot[data-state="OPEN"]').waitFor();
     await expectCount(hall.locator(".drafting-head"), 0);
     const { ballots } = await room.read("ballots { id }");
@@ -95,14 +100,14 @@ describeInBrowser("drafting on the screen", () => {
     [phone, hall] = [zambia.page, await room.openHall()];
 
     await step("the text comes on all screens", async () => {
-      await takeStep(chair, "Send to the plenary");
+      await takeStep(chair, "Send to the plenary …");
       await button(chair, "Send the report").click();
-      await takeStep(chair, "Draft from the first priority");
+      await takeStep(chair, "Write a text");
       await chair.getByRole("textbox", { name: "Text", exact: true }).fill(PARAGRAPHS.join("\n\n"));
-      await takeStep(chair, "Show the text to the room");
+      await takeStep(chair, "Show the text to the room …");
       await button(chair.getByRole("dialog"), "Show the text to the room").click();
       for (const page of [chair, rapporteur, phone, hall]) {
-        await page.getByText("0 of 12 paragraphs agreed").waitFor();
+        await page.locator(".drafted, .drafting-phone, .drafting-head").waitFor();
         await page.getByText(PARAGRAPHS[0]!).waitFor();
         await page.evaluate(WATCH);
       }
@@ -111,31 +116,32 @@ describeInBrowser("drafting on the screen", () => {
       room.textId = item.recommendations[0].id;
     });
 
-    await step("a change said aloud takes two clicks, and agreeing it one", async () => {
+    await step("a change said aloud takes three clicks, and agreeing it two", async () => {
       await pass(1);
-      await takeUp(2);
-      expect(await clicksOf(rapporteur, () => enterAloud(rapporteur, "two", "three", "ango"))).toBe(2);
+      await reach(2);
+      expect(await clicksOf(rapporteur, () => enterAloud(rapporteur, "two", "three", "ango"))).toBe(3);
       await expectText(hall.locator(".brackets"), /\[two\]\[three\s\(Angola\)\] years/);
       await expectText(changeOn(phone, "three"), "1 supports · Nobody opposes");
-      expect(await clicksOf(chair, () => agreeAloud(chair, "“three”"))).toBe(1);
+      expect(await clicksOf(chair, () => agreeAloud(chair, "“three”"))).toBe(2);
       await expectText(phone.locator(".brackets"), "the last three years");
       await mark(2);
     });
 
     await step("the chair enters the change of the speaker", async () => {
-      await takeUp(3);
+      await reach(3);
       await table.asChair("openSpeakersList", { agendaItemId: table.itemId });
       await table.asDelegate("bw", "requestFloor", { agendaItemId: table.itemId, kind: "STATEMENT" });
       await table.asChair("callSpeaker", { agendaItemId: table.itemId });
-      await chair.getByText("Botswana speaks").waitFor();
-      expect(await clicksOf(chair, () => enterAloud(chair, "its busiest", "its five busiest"))).toBe(2);
+      await showTab(chair, "speakers");
+      await button(chair, "Start the clock").waitFor();
+      expect(await clicksOf(chair, () => enterAloud(chair, "its busiest", "its five busiest"))).toBe(3);
       await expectText(hall.locator(".brackets"), /its \[five\s\(Botswana\)\] busiest/);
       await agreeAloud(chair, "“five”");
       await mark(3);
     });
 
     await step("a delegate proposes a change on the phone", async () => {
-      await takeUp(4);
+      await reach(4);
       await phone.getByRole("heading", { name: "Paragraph 4" }).waitFor();
       await button(phone, "Propose a change").click();
       await phone.locator(".amendment-form textarea").fill(PARAGRAPHS[3]!.replace("Encourages", "Asks"));
@@ -146,7 +152,7 @@ describeInBrowser("drafting on the screen", () => {
     });
 
     await step("positions reach all screens without a query", async () => {
-      await takeUp(6);
+      await reach(6);
       const invites = await room.replace("ml", 6, "Urges", "Invites");
       await changeOn(phone, "Invites").waitFor();
       const months = await room.replace("ke", 6, "six months", "three months");
@@ -184,17 +190,17 @@ describeInBrowser("drafting on the screen", () => {
 
     await step("the rapporteur enters a rewording, a deletion and an addition", async () => {
       await pass(7);
-      await takeUp(8);
+      await reach(8);
       await enterAloud(rapporteur, "national budgets", "a regional fund", "Burundi");
       await agreeAloud(chair, "“a regional fund”");
       await mark(8);
       await pass(9, 10);
-      await takeUp(11);
+      await reach(11);
       for (const [kind, name] of [
         ["Add a paragraph", "Ghana"],
         ["Delete the paragraph", "Malawi"],
       ] as const) {
-        await button(rapporteur, "Enter a change said aloud").click();
+        await beginChange(rapporteur);
         await button(rapporteur, kind).click();
         if (name === "Ghana") await rapporteur.getByLabel("New paragraph after paragraph 11").fill(ADDED);
         await rapporteur.getByRole("dialog").getByLabel("Delegation").fill(name);
@@ -203,6 +209,7 @@ describeInBrowser("drafting on the screen", () => {
         await agreeAloud(chair, `${name}’s change`);
         await expectCount(rapporteur.locator(".bracket"), 0);
       }
+      await takeStep(chair, "Discuss paragraph 11");
       await pass(11, 12);
     });
 
@@ -210,7 +217,7 @@ describeInBrowser("drafting on the screen", () => {
       await hall.getByText("12 of 12 paragraphs agreed").waitFor();
       await takeStep(chair, "Vote on the text");
       await vote("FOR");
-      await expectCount(chair.locator(".drafting"), 0);
+      await expectCount(chair.locator(".drafted"), 0);
       const text = await room.read(
         "state currentVersion { paragraphs { text } } amendments { state } ballots { isAgreement amendment { id } }",
       );

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { recommendationOf } from "../support/texts.js";
 import { expectSuccess } from "../support/presentation.js";
+import { openTexts } from "./chair-page.js";
 import { dropOn, pasteFromPage, pasteFromProgram } from "./clipboard.js";
 import { DemoRoundTable } from "./demo-round-table.js";
 import {
@@ -234,8 +235,8 @@ describeInBrowser("formatted text", () => {
 
   it("adds a PDF to the text in a dialog of the chair", async () => {
     await visit("demo-facilitator-africa", `/table/${roundTable.id}`);
-    await page.getByText("Other steps").click();
-    await press(/text said aloud/);
+    await openTexts(page);
+    await press("New text for a country");
     const text = page.locator("dialog textarea");
     await pasteFromPage(text, "Noting <s>not</s> the thefts,");
     await expectUsable("a dialog");

@@ -7,7 +7,8 @@ import { openPoll, openPresentation } from "../support/presentation.js";
 import { addTranslator } from "../support/translation-desk.js";
 import { pseudoTranslation, TranslationEngine } from "../support/translation-engine.js";
 import { expectUsable } from "./breakout-round-table.js";
-import { button, DraftingRoundTable, LAPTOP, PHONE, PRESENT, takeStep, agreeAloud } from "./drafting-round-table.js";
+import { takeStep } from "./chair-page.js";
+import { button, DraftingRoundTable, LAPTOP, PHONE, PRESENT, agreeAloud } from "./drafting-round-table.js";
 import {
   describeInBrowser,
   expectCount,
@@ -89,10 +90,9 @@ describeInBrowser("a room that shares no language", () => {
     const hall = await room.openHall();
 
     // The question and the ideas
-    await takeStep(chair, "Ask for ideas …");
-    await dialog.getByRole("textbox").fill(QUESTION.en);
-    await expectText(dialog.locator(".unreadable"), /until they are translated: Arabic \(1 delegation\) and French/);
-    await button(dialog, "Ask for ideas").click();
+    await chair.locator(".new-question input").fill(QUESTION.en);
+    await expectText(chair.locator(".unreadable"), /until they are translated: Arabic \(1 delegation\) and French/);
+    await takeStep(chair, "Ask for ideas");
     await expectText(fr.locator(".translation-label"), "En anglais · traduction en attente");
     await translateAll(desk, QUESTION, "en");
     await expectOnPhones("h2", QUESTION);
@@ -133,12 +133,11 @@ describeInBrowser("a room that shares no language", () => {
     table.breakoutId = (await table.read("id")).id;
     await table.createTopic(TOPIC.en, [ideaId]);
     await table.createTopic("Training");
-    await takeStep(chair, /^Ask for priorities/);
-    await expectText(dialog.locator(".unreadable"), /cannot read this yet: Arabic \(1 delegation\) and French/);
+    await expectText(chair.locator(".unreadable"), /cannot read this yet: Arabic \(1 delegation\) and French/);
     await translateAll(desk, TOPIC, "en");
     await translateAtDesk(desk, "Training", "fr", "Formation");
-    await expectText(dialog.locator(".unreadable"), /yet: Arabic \(1 delegation\)\./);
-    await button(dialog, "Ask for priorities").click();
+    await expectText(chair.locator(".unreadable"), /yet: Arabic \(1 delegation\)\./);
+    await takeStep(chair, "Ask for priorities");
     await expectOnPhones(".pick", TOPIC);
     await table.asChair("openStrawPoll", { agendaItemId: table.itemId, question: POLL.en });
     await translateAll(desk, POLL, "en");
@@ -153,7 +152,7 @@ describeInBrowser("a room that shares no language", () => {
     room.textId = (await kenya.mutate("proposeRecommendation", proposal, "recommendation { id }")).recommendation.id;
     await table.asChair("closeBreakout", { breakoutId: table.breakoutId });
     await room.focus(1);
-    await expectText(chair.locator(".steps .unreadable"), "cannot read this yet");
+    await expectText(chair.locator(".in-focus .unreadable"), "cannot read this yet");
     await translateAll(desk, TITLE, "en");
     await translateAll(desk, PARAGRAPH, "en");
     await expectOnPhones(".brackets", PARAGRAPH);

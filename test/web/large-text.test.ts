@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { step } from "../support/step.js";
 import { structured } from "../support/structured-text.js";
+import { filledButton, showStep } from "./chair-page.js";
 import {
   describeInBrowser,
   eventually,
@@ -111,7 +112,8 @@ describeInBrowser(`a text of ${PARAGRAPHS} paragraphs with ${AMENDMENTS} amendme
     await look("facilitator", CHAIR, table, async (page) => {
       await expectWholeText(page);
       await expectCount(page.locator(".change"), AMENDMENTS);
-      await page.getByRole("button", { name: "Vote on amendment A.1", exact: true }).waitFor();
+      await showStep(page, "Vote");
+      await filledButton(page, "Vote on amendment A.1").waitFor();
     });
     await look("facilitator in Arabic", CHAIR, table, (page) => expectWholeText(page, ARABIC_LABELS), {
       language: "ar",

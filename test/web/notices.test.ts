@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { announce } from "../support/notices.js";
 import { expectSuccess } from "../support/presentation.js";
+import { openNotices } from "./chair-page.js";
 import { type DelegateRoundTable, openDelegateRoundTable } from "./delegate-round-table.js";
 import {
   type BrowserSession,
@@ -121,10 +122,11 @@ describeInBrowser("notices", () => {
     const { page, context } = await visit("demo-delegate-ng", path);
     const chair = await visit("demo-facilitator-africa", path, { width: 1440 });
     const hall = await environment.visit("demo-facilitator-africa", path.replace("table", "hall"));
+    await page.locator(".bell").click();
+    await openNotices(chair.page);
     for (const one of [page, chair.page]) {
-      await one.locator(".bell").click();
       await one.getByRole("button", { name: "Mark all as read" }).click();
-      await expectCount(one.locator(".bell-count"), 0);
+      await expectCount(one.locator(".bell-count, .notice-count"), 0);
     }
     await chair.page.keyboard.press("Escape");
     const ballotId = await roundTable.openBallot();
@@ -135,7 +137,7 @@ describeInBrowser("notices", () => {
     await announce(await secretariat(), conferenceId, "Lunch is served.");
     await expectText(page.locator(".bell-count"), "1");
     expect([await choice.boundingBox(), await page.locator(".latest-notice").count()]).toEqual([before, 0]);
-    await expectText(chair.page.locator(".bell-count"), "1");
+    await expectText(chair.page.locator(".notice-count"), "1");
     await expectCount(hall.page.locator(".bell-place"), 0);
     await roundTable.cancelBallot(ballotId);
     for (const one of [context, chair.context, hall.context]) await one.close();

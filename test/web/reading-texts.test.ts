@@ -4,15 +4,8 @@ import type { Client } from "../support/client.js";
 import { correctWords } from "../support/drafting.js";
 import { expectSuccess } from "../support/presentation.js";
 import { addTranslator, saveTask, tasksOf } from "../support/translation-desk.js";
-import {
-  button,
-  changeOn,
-  DraftingRoundTable,
-  LAPTOP,
-  PARAGRAPHS,
-  takeStep,
-  agreeAloud,
-} from "./drafting-round-table.js";
+import { chooseAction, filledButton, takeStep } from "./chair-page.js";
+import { button, changeOn, DraftingRoundTable, LAPTOP, PARAGRAPHS, agreeAloud } from "./drafting-round-table.js";
 import {
   describeInBrowser,
   expectAccessible,
@@ -142,7 +135,7 @@ describeInBrowser("a text in the language of its readers", () => {
     await expectText(waiting.locator("ins"), "ثلاثة");
     await expectCount(phone.locator(".drafting-change"), 0);
     await expectText(shown, /^Zambia proposes a change in Arabic/);
-    await expectText(chair.locator(".steps"), /A proposal for this paragraph still waits[^]+Mark paragraph 1/);
+    await filledButton(chair, "Translate Zambia’s change").waitFor();
     await expectText(chair.locator(".in-focus"), /This round table has no translator/);
     expect(await shown.getByRole("link").getAttribute("href")).toBe(`/en/desk/${id}`);
     await expectAccessible(chair, "a waiting proposal");
@@ -184,8 +177,8 @@ describeInBrowser("a text in the language of its readers", () => {
     await button(chair.getByRole("dialog"), "Decline").click();
     await expectCount(waiting, 1);
     await expectText(phone.locator(".latest-notice"), /يرحب بالتقدم[^]+Paragraph 2 says this/);
-    for (const step of ["Mark paragraph 1 as agreed", "Discuss paragraph 2", "Mark paragraph 2 as agreed", /^Vote on/])
-      await takeStep(chair, step);
+    await chooseAction(chair, "Paragraph 1", "Agree on the paragraph");
+    for (const step of ["Agree on paragraph 2", "Vote on the text"]) await takeStep(chair, step);
     await expectText(
       chair.getByRole("dialog"),
       /A proposal is still waiting for translation\. It is dropped if you go on/,

@@ -1,5 +1,5 @@
 // Covers: domain/breakout/ domain/corrigenda/ domain/drafting/ features/corrigenda/ features/corrections/
-// Covers: features/drafting/
+// Covers: features/drafting/ pages/facilitator/text/
 import { afterAll, beforeAll, it } from "@jest/globals";
 import { DraftingRoundTable } from "./drafting-round-table.js";
 import { describeInBrowser, openEnvironment, type TestEnvironment } from "./environment.js";
@@ -13,7 +13,7 @@ describeInBrowser("a sitting with slips", () => {
   beforeAll(async () => void (environment = await openEnvironment()));
   afterAll(() => environment?.close());
 
-  it("mends each in at most three clicks, on the record", async () => {
+  it("mends each in a few clicks, on the record", async () => {
     const sitting = { environment, room: await DraftingRoundTable.open(environment) };
     await playBreakout(sitting);
     await playDrafting(sitting);

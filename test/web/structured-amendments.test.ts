@@ -1,10 +1,11 @@
-// Covers: domain/recommendation/ features/amendments/ features/delegation/place.ts
+// Covers: domain/recommendation/ features/amendments/ features/delegation/place.ts pages/facilitator/amendments/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { step } from "../support/step.js";
 import { paragraphTextsOf, recommendationOf } from "../support/texts.js";
+import { showStep, takeStep } from "./chair-page.js";
 import {
   describeInBrowser,
   expectAccessible,
@@ -77,7 +78,8 @@ describeInBrowser("an amendment with several changes", () => {
       await expectText(chair.locator(".change .references"), "2 should read 1.");
       await expectText(chair.locator(".change .references"), "The part cited as 1 is no longer there.");
       await expectAccessible(chair);
-      await click(chair, "Vote on amendment A.1");
+      await showStep(chair, "Vote");
+      await takeStep(chair, "Vote on amendment A.1");
       await expectText(dialog, "2 should read 1.");
       await click(dialog, "Open the vote");
       await expectText(chair.locator("body"), "Shall all these changes be made?");

@@ -1,5 +1,6 @@
 // Covers: domain/recommendation/ pages/secretariat/texts/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { openTexts } from "./chair-page.js";
 import { DemoRoundTable } from "./demo-round-table.js";
 import { describeInBrowser, openEnvironment, type TestEnvironment } from "./environment.js";
 
@@ -15,7 +16,7 @@ describeInBrowser("titles of texts in the web app", () => {
   afterAll(() => environment?.close());
 
   it.each([
-    ["facilitator-africa", "nav.agenda"],
+    ["facilitator-africa", ".text-choice"],
     ["delegate-zm", "main"],
   ])("are in the reader's language, also after a revision and a new translation: %s", async (ref, list) => {
     const path = `/table/${roundTable.id}/text/${textId}`;
@@ -24,6 +25,7 @@ describeInBrowser("titles of texts in the web app", () => {
     const { title: before, currentVersion } = await readText();
     await heading.waitFor();
     expect(await heading.innerText()).toBe(before);
+    if (list === ".text-choice") await openTexts(page);
     await page.locator(list).getByText(before).first().waitFor();
     const title = `Checks at borders, for ${ref}`;
     const proposer = await roundTable.delegate("gh");

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { openRanking, readNode } from "../support/breakout.js";
 import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
+import { chooseAction, filledButton, openSettings, openTexts, showStep, takeStep } from "./chair-page.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
 import { describeInBrowser, expectText, expectValue, openEnvironment, type TestEnvironment } from "./environment.js";
 
@@ -12,13 +13,12 @@ const FIRST = "Urges bureaus to connect their border posts within six months.";
 const SECOND = "Requests a report at the next conference.";
 
 const button = (within: Page | Locator, name: string) => within.getByRole("button", { name, exact: true });
-const nextStep = (page: Page, name: string) => button(page.locator(".track [data-now]"), name);
 const field = (page: Page) => page.getByRole("textbox", { name: "Text", exact: true });
 const ideas = (page: Page) => page.getByRole("region", { name: /^Ideas on/ });
 
-async function chooseOther(page: Page, name: string): Promise<void> {
-  await page.getByText("Other steps").click();
-  await button(page.locator(".other-steps"), name).click();
+async function chooseInTexts(page: Page, name: string): Promise<void> {
+  await showStep(page, "Text");
+  await (await openTexts(page)).getByRole("button", { name }).click();
 }
 
 async function save(page: Page): Promise<void> {
@@ -56,7 +56,7 @@ describeInBrowser("writing a text", () => {
     const [topicId] = await rank(false);
     const { page: chair } = await table.visit("demo-facilitator-africa", DESK);
     const { page: rapporteur } = await table.visit("demo-rapporteur-africa", DESK);
-    await nextStep(chair, "Draft from the first priority").click();
+    await takeStep(chair, "Write a text");
     await button(ideas(chair), "Add to the text").first().click();
     await expectText(ideas(chair), "Kenya");
     await chair.reload();
@@ -65,7 +65,7 @@ describeInBrowser("writing a text", () => {
     await expectValue(() => field(chair).inputValue(), `${FIRST}\n\n${SECOND}`);
     await expectUsable(chair, "the ideas beside the editor");
     await save(chair);
-    await chooseOther(rapporteur, "Open the draft “Borders”");
+    await chooseInTexts(rapporteur, "Borders");
     await expectValue(() => field(rapporteur).inputValue(), `${FIRST}\n\n${SECOND}`);
 
     await field(chair).fill(`${FIRST.replace("six", "three")}\n\n${SECOND}\n\nThanks the host.`);
@@ -80,10 +80,10 @@ describeInBrowser("writing a text", () => {
     expect(await texts("id")).toEqual([]);
 
     await field(chair).fill("");
-    await nextStep(chair, "Show the text to the room").click();
-    await button(chair.getByRole("dialog", { name: "The draft has no text yet" }), "Write the text").click();
+    await takeStep(chair, "Type the text");
+    await field(chair).and(chair.locator(":focus")).waitFor();
     await field(chair).fill(`${merged}\n\nCloses the matter.`);
-    await nextStep(chair, "Show the text to the room").click();
+    await takeStep(chair, "Show the text to the room …");
     await button(chair.getByRole("dialog"), "Show the text to the room").click();
     await expectValue(() => table.read("isOpen"), { isOpen: false });
     const [{ id, ...text }] = await texts("id isChairsText topic { id } currentVersion { text }");
@@ -97,15 +97,15 @@ describeInBrowser("writing a text", () => {
     expect(environment.errors).toEqual([]);
   });
 
-  it("asks for the topic if two share the first rank, and can undo the draft", async () => {
+  it("lets the chair choose the topic if two share the first rank, and can undo the draft", async () => {
     await rank(true);
     const { page } = await table.visit("demo-facilitator-africa", DESK);
-    await nextStep(page, "Draft from the first priority").click();
-    await page.getByRole("radio", { name: "Training" }).check();
-    await button(page.getByRole("dialog"), "Draft from the first priority").click();
+    await page.getByText("Several topics share the first rank.").waitFor();
+    await (await openSettings(page)).getByRole("combobox").selectOption({ label: "Training" });
+    await takeStep(page, "Write a text");
     await expectValue(() => page.getByLabel("Title").inputValue(), "Training");
     await button(page, "Undo").click();
-    await nextStep(page, "Draft from the first priority").waitFor();
+    await filledButton(page, "Write a text").waitFor();
   });
 
   it("does not offer to show the open draft of an item that is no longer under discussion", async () => {
@@ -116,12 +116,12 @@ describeInBrowser("writing a text", () => {
       isChairsText: true,
     });
     const { page } = await table.visit("demo-facilitator-africa", DESK);
-    await chooseOther(page, "Open the draft “Early”");
-    await nextStep(page, "Show the text to the room").waitFor();
+    await chooseInTexts(page, "Early");
+    await filledButton(page, "Show the text to the room …").waitFor();
     const { agendaItems } = await readNode(table.demo.chair, table.demo.id, "RoundTable", "agendaItems { id }");
     await table.asChair("closeAgendaItem", { agendaItemId: table.itemId });
     await table.asChair("takeUpAgendaItem", { agendaItemId: agendaItems.at(-1).id });
-    await expectText(page.locator(".track .is-main"), `Back to item ${agendaItems.length}`);
+    await expectText(filledButton(page), `Back to item ${agendaItems.length}`);
     expect(await field(page).inputValue()).toBe(FIRST);
   });
 
@@ -130,7 +130,7 @@ describeInBrowser("writing a text", () => {
     const input = { agendaItemId: table.itemId, topicId, title: "Ours" };
     await table.asDelegate("zm", "createPrivateDraft", input);
     const { page: chair } = await table.visit("demo-facilitator-africa", PHONE);
-    await nextStep(chair, "Draft from the first priority").click();
+    await takeStep(chair, "Write a text");
     await button(ideas(chair), "Add to the text").first().click();
     await expectValue(() => field(chair).inputValue(), FIRST);
     expect(await ideas(chair).innerText()).not.toContain("Kenya");
@@ -148,7 +148,7 @@ describeInBrowser("writing a text", () => {
 
   it("locks the text field while a draft is being saved", async () => {
     const { page } = await table.visit("demo-rapporteur-africa", DESK);
-    await chooseOther(page, "Write a chair’s text …");
+    await chooseInTexts(page, "New text …");
     await page.getByRole("dialog").getByLabel("Title").fill("Posts");
     await button(page.getByRole("dialog"), "Begin the draft").click();
     await field(page).fill(FIRST);
@@ -164,7 +164,7 @@ describeInBrowser("writing a text", () => {
 
   it("loses no key of a long text at a reload or a save", async () => {
     const { page } = await table.visit("demo-rapporteur-africa", DESK);
-    await chooseOther(page, "Write a chair’s text …");
+    await chooseInTexts(page, "New text …");
     await button(page.getByRole("dialog"), "Begin the draft").click();
     const long = `Urges${" all bureaus".repeat(2_000)}`;
     await field(page).fill(long);
@@ -182,7 +182,7 @@ describeInBrowser("writing a text", () => {
   it("lets the rapporteur propose, revise and withdraw a chair's text", async () => {
     const { page } = await table.visit("demo-rapporteur-africa", PHONE);
     const dialog = page.getByRole("dialog");
-    await chooseOther(page, "Write a chair’s text …");
+    await chooseInTexts(page, "New text …");
     await dialog.getByLabel("Title").fill("Posts");
     await button(dialog, "Begin the draft").click();
     await field(page).fill(FIRST);
@@ -190,19 +190,19 @@ describeInBrowser("writing a text", () => {
     await button(page, "Propose the text …").click();
     await button(dialog, "Propose the text").click();
     await expectText(page.locator(".text-panel .above"), "Chair’s text");
-    await chooseOther(page, "Revise the chair’s text …");
+    await chooseAction(page, "Text", "Edit the text …");
     await field(page).fill(SECOND);
     await button(dialog, "Save the new version").click();
     await expectText(page.locator(".text-panel"), SECOND);
-    await chooseOther(page, "Withdraw the chair’s text …");
-    await button(dialog, "Withdraw the chair’s text").click();
+    await chooseAction(page, "Text", "Withdraw the text …");
+    await button(dialog, "Withdraw the text").click();
     await expectValue(() => texts("title state"), [{ title: "Posts", state: "WITHDRAWN" }]);
     expect(environment.errors).toEqual([]);
   });
 
   it("shows a delegation who typed the text that it said aloud, and lets it disown it", async () => {
     const { page } = await table.visit("demo-facilitator-africa", DESK);
-    await chooseOther(page, "Enter a text said aloud …");
+    await chooseInTexts(page, "New text for a country …");
     await page.getByLabel("Delegation that said it").selectOption({ label: "Kenya" });
     await page.getByLabel("Title").fill("Posts");
     await field(page).fill(FIRST);

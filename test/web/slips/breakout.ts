@@ -3,7 +3,8 @@ import type { Locator, Page } from "playwright-core";
 import { openRanking, readNode } from "../../support/breakout.js";
 import type { BreakoutRoundTable } from "../breakout-round-table.js";
 import { step } from "../../support/step.js";
-import { button, LAPTOP, PHONE, takeStep } from "../drafting-round-table.js";
+import { chooseAction, showStep, takeStep } from "../chair-page.js";
+import { button, LAPTOP, PHONE } from "../drafting-round-table.js";
 import { expectCount, expectText, expectTexts } from "../environment.js";
 import { choose, mend, type Sitting, typeInto } from "./sitting.js";
 
@@ -39,7 +40,7 @@ export async function playBreakout({ room: { table } }: Sitting): Promise<void> 
 
 /** Returns the topic of the idea. */
 async function mendIdea({ table, chair, phone }: Scene): Promise<string> {
-  await button(chair, "Enter an idea said aloud").click();
+  await chooseAction(chair, "Question", "Enter an idea said aloud …");
   await dialog(chair).getByLabel("Delegation that said it").selectOption({ label: "Niger" });
   await dialog(chair).getByLabel("The words of the idea").fill(IDEA);
   await button(chair, "Enter the idea").click();
@@ -48,20 +49,26 @@ async function mendIdea({ table, chair, phone }: Scene): Promise<string> {
   const topicId = await table.createTopic("Testing labratories", [(await table.readIdeas("id"))[0].id]);
   const topic = chair.getByRole("region", { name: "Testing labratories" });
 
-  await mend("an idea was entered for the wrong delegation", chair, async () => {
-    await button(topic, "Correct the idea …").click();
-    await choose(dialog(chair).getByLabel("Delegation that said it"), "Nigeria");
-    await button(chair, "Save the change").click();
-    await expectTexts(topic.locator(".idea-author"), ["Nigeria"]);
-    await expectTexts(topic.locator(".idea-supports"), ["1"]);
-  });
+  await mend(
+    "an idea was entered for the wrong delegation",
+    chair,
+    async () => {
+      await topic.locator(".idea").click();
+      await chair.getByRole("option", { name: "Correct the idea …" }).click();
+      await choose(dialog(chair).getByLabel("Delegation that said it"), "Nigeria");
+      await button(chair, "Save the change").click();
+      await expectTexts(topic.locator(".idea-author"), ["Nigeria"]);
+      await expectTexts(topic.locator(".idea-supports"), ["+1"]);
+    },
+    4,
+  );
   await mend("a delegation no longer supports an edited idea", phone, async () => {
     await phone.getByRole("link", { name: "An idea that your delegation supported was edited" }).click();
     await button(phone, "Take our support back").click();
     await phone.getByText("Your delegation does not support this idea.").waitFor();
     await button(phone.locator(".linked-idea"), "Close").click();
     await expectCount(phone.locator(".linked-idea"), 0);
-    await expectTexts(topic.locator(".idea-supports"), ["0"]);
+    await expectTexts(topic.locator(".idea-supports"), []);
   });
   return topicId;
 }
@@ -77,8 +84,7 @@ async function mendRanking({ table, chair, phone }: Scene, topicId: string): Pro
   await chair.locator(".ranked").waitFor();
 
   await mend("the ranking was closed too early", chair, async () => {
-    await chair.getByText("Other steps").click();
-    await button(chair.locator(".other-steps"), "Rank again …").click();
+    await chooseAction(chair, "Priorities", "Rank again …");
     await button(dialog(chair), "Ask for priorities").click();
     await expectText(chair.locator(".ranking-missing"), "Zambia");
   });
@@ -97,19 +103,24 @@ async function mendRanking({ table, chair, phone }: Scene, topicId: string): Pro
 }
 
 async function mendReport({ table, chair }: Scene): Promise<void> {
-  await takeStep(chair, "Send to the plenary");
+  await takeStep(chair, "Send to the plenary …");
   await button(chair, "Send the report").click();
   await expectCount(dialog(chair), 0);
-  await mend("a reported topic has a typing mistake", chair, async () => {
-    await chair.getByRole("region", { name: "Testing labratories" }).locator("summary").click();
-    await button(chair, "Rename or translate …").click();
-    await dialog(chair).locator("input:focus").waitFor();
-    await typeInto(dialog(chair).getByLabel("English"), "Testing laboratories");
-    await chair.keyboard.press("Enter");
-    await chair.getByText("The report is out of date").waitFor();
-    await button(chair, "Report again").click();
-    await expectCount(chair.getByText("The report is out of date"), 0);
-  });
+  await mend(
+    "a reported topic has a typing mistake",
+    chair,
+    async () => {
+      await showStep(chair, "Ideas");
+      await chooseAction(chair, "Testing labratories", "Rename or translate …");
+      await dialog(chair).locator("input:focus").waitFor();
+      await typeInto(dialog(chair).getByLabel("English"), "Testing laboratories");
+      await chair.keyboard.press("Enter");
+      await chair.getByText("The report is out of date").waitFor();
+      await button(chair, "Report again").click();
+      await expectCount(chair.getByText("The report is out of date"), 0);
+    },
+    4,
+  );
   expect((await table.read("report { topics { title } }")).report.topics[0].title).toBe("Testing laboratories");
 }
 
@@ -152,9 +163,14 @@ async function mendStrawPolls({ table, chair, phone }: Scene): Promise<void> {
     await button(chair, "Discard the quick poll").click();
     await expectText(card, "The quick poll was discarded.");
   });
-  await mend("a closed straw poll has a typing mistake", chair, async () => {
-    await button(chair, "Earlier quick polls").click();
-    await correct(dialog(chair), "Is the deadline acceptable?", "Save the correction");
-    await expectText(card, /Is the deadline acceptable\?[^]*The room was asked: Is the deadline aceptable\?/);
-  });
+  await mend(
+    "a closed straw poll has a typing mistake",
+    chair,
+    async () => {
+      await chooseAction(chair, "Item", "Earlier quick polls");
+      await correct(dialog(chair), "Is the deadline acceptable?", "Save the correction");
+      await expectText(card, /Is the deadline acceptable\?[^]*The room was asked: Is the deadline aceptable\?/);
+    },
+    4,
+  );
 }

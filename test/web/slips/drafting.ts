@@ -2,7 +2,8 @@ import { expect } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { recordOf } from "../../support/drafting.js";
 import { step } from "../../support/step.js";
-import { button, changeOn, LAPTOP, nextStep, PHONE, agreeAloud } from "../drafting-round-table.js";
+import { chooseAction, filledButton, openMenu } from "../chair-page.js";
+import { button, changeOn, LAPTOP, PHONE, agreeAloud } from "../drafting-round-table.js";
 import { expectAccessible, expectNoSidewaysScroll } from "../environment.js";
 import { choose, mend, type Sitting, typeInto } from "./sitting.js";
 
@@ -20,6 +21,8 @@ interface Screens {
 
 const dialog = (page: Page): Locator => page.getByRole("dialog");
 const rowOf = (page: Page, name: string): Locator => page.getByRole("group", { name: new RegExp(`^Put .*${name}\\W`) });
+const changeOf = (name: string): RegExp => new RegExp(`\\(${name}\\)`);
+const cardOf = (chair: Page, name: string): Locator => chair.locator(".change-card", { hasText: changeOf(name) });
 const see = (page: Page, words: string | RegExp): Promise<void> => page.getByText(words).first().waitFor();
 
 /** Slips in a chair's text, and in the changes that are proposed to it. */
@@ -68,7 +71,7 @@ export async function playDrafting(sitting: Sitting): Promise<void> {
 }
 
 async function mendAmendments({ room }: Sitting, { chair, phone }: Screens): Promise<void> {
-  await button(chair, "Enter a change said aloud").click();
+  await chooseAction(chair, "Paragraph 1", "Enter a change said aloud …");
   await dialog(chair)
     .getByLabel("Paragraph 1 as it should read")
     .fill(PARAGRAPHS[0]!.replace("within", "onlnie within"));
@@ -77,18 +80,18 @@ async function mendAmendments({ room }: Sitting, { chair, phone }: Screens): Pro
   await button(changeOn(phone, "onlnie"), "Oppose").click();
   await see(chair, "1 opposes");
   await mend("a typo in a change said aloud", chair, async () => {
-    await button(rowOf(chair, "Niger"), "Correct …").click();
+    await chooseAction(chair, changeOf("Niger"), "Correct …");
     await typeInto(dialog(chair).getByRole("textbox"), PARAGRAPHS[0]!.replace("within", "online within"));
     await expectAccessible(chair);
     await button(dialog(chair), "Send the correction").click();
     await changeOn(phone, "online.*earlier positions do not count").getByText("Nobody opposes").waitFor();
   });
-  await chair.getByRole("rowheader", { name: /^online/ }).waitFor();
+  await chair.locator(".change-card-words", { hasText: /^online/ }).waitFor();
   await mend("Niger instead of Nigeria", chair, async () => {
-    await button(rowOf(chair, "Niger"), "Change the delegation …").click();
+    await chooseAction(chair, changeOf("Niger"), "Change the delegation …");
     await typeInto(dialog(chair).getByLabel("Delegation"), "Nigeria");
     await button(dialog(chair), "Change the delegation").click();
-    await rowOf(chair, "Nigeria").waitFor();
+    await cardOf(chair, "Nigeria").waitFor();
   });
 
   await room.replace("ke", 1, "six", "trhee");
@@ -103,38 +106,44 @@ async function mendAmendments({ room }: Sitting, { chair, phone }: Screens): Pro
   await mend("a delegation takes its change back", phone, async () => {
     await button(rowOf(phone, "Kenya"), "Withdraw …").click();
     await button(dialog(phone), "Withdraw the amendment").click();
-    await rowOf(chair, "Kenya").waitFor({ state: "detached" });
+    await cardOf(chair, "Kenya").waitFor({ state: "detached" });
   });
   await room.replace("sn", 1, "Urges", "Invites");
   await mend("a delegation withdraws aloud", chair, async () => {
-    await button(rowOf(chair, "Senegal"), "Withdraw …").click();
+    await chooseAction(chair, changeOf("Senegal"), "Withdraw …");
     await button(dialog(chair), "Withdraw the amendment").click();
-    await rowOf(chair, "Senegal").waitFor({ state: "detached" });
+    await cardOf(chair, "Senegal").waitFor({ state: "detached" });
   });
 
   const choices = async (): Promise<string[]> => {
-    await button(rowOf(chair, "Nigeria"), "Change the delegation …").waitFor();
-    await chair.getByText("Other steps").click();
-    await button(chair, "Revise the chair’s text …").waitFor();
-    const steps = await chair.locator(".other-steps button").allInnerTexts();
-    await chair.keyboard.press("Escape");
-    return [...steps, ...(await rowOf(chair, "Nigeria").getByRole("button").allInnerTexts())];
+    const labels: string[] = [];
+    for (const [subject, awaited] of [
+      [changeOf("Nigeria"), "Change the delegation …"],
+      ["Text", "Edit the text …"],
+    ] as const) {
+      const menu = await openMenu(chair, subject);
+      await button(menu, awaited).waitFor();
+      labels.push(...(await menu.getByRole("button").allInnerTexts()));
+      await chair.keyboard.press("Escape");
+    }
+    return labels;
   };
+  await filledButton(chair, /^Vote on .*online/).waitFor();
   const before = await choices();
   await agreeAloud(chair, "online");
   await mend("an agreement by mistake", chair, async () => {
     await see(chair, /^Agreed: /);
     await button(chair.locator(".last-change"), "Undo").click();
-    await button(nextStep(chair), /^Vote on .*online/).waitFor();
+    await filledButton(chair, /^Vote on .*online/).waitFor();
   });
   expect(await choices()).toEqual(before);
   await agreeAloud(chair, "online");
-  await button(nextStep(chair), "Mark paragraph 1 as agreed").waitFor();
+  await filledButton(chair, "Agree on paragraph 1").waitFor();
 }
 
 async function mendText({ chair, phone, hall }: Screens): Promise<void> {
-  const correct = async (name: string, change: (field: Locator) => Promise<void>): Promise<void> => {
-    await button(chair, name).click();
+  const correct = async (subject: string, change: (field: Locator) => Promise<void>): Promise<void> => {
+    await chooseAction(chair, subject, /^Correct (a typo|the title)/);
     await change(dialog(chair).getByRole("textbox"));
     await button(dialog(chair), "Correct the text").click();
     await dialog(chair).waitFor({ state: "detached" });
@@ -142,33 +151,38 @@ async function mendText({ chair, phone, hall }: Screens): Promise<void> {
   const onAllScreens = (words: RegExp) => Promise.all([chair, phone, hall].map((page) => see(page, words)));
   const wording = PARAGRAPHS[0]!.replace("within", "online within").replace("acred", "accred");
   await mend("a typo in the chair's text, after an agreement", chair, async () => {
-    await correct("Correct paragraph 1", async (field) => {
+    await correct("Paragraph 1", async (field) => {
       await typeInto(field, wording);
       await expectAccessible(chair);
     });
     await onAllScreens(/Corrected by the chair: acredited accredited/);
   });
   await mend("a typo in the title", chair, async () => {
-    await correct("Correct the title …", (field) => typeInto(field, "Reports on searches"));
+    await correct("Text", (field) => typeInto(field, "Reports on searches"));
     await onAllScreens(/Title corrected by the chair: Reprots Reports/);
   });
-  await mend("a wrong level", chair, async () => {
-    await correct("Correct paragraph 2", () => choose(dialog(chair).getByLabel("Level"), "Sub-paragraph (a)"));
-    await onAllScreens(/orrected by the chair: another level/);
-  });
-  await correct("Correct paragraph 2", (field) => typeInto(field, PARAGRAPHS[2]!.replace(";", "!")));
+  await mend(
+    "a wrong level",
+    chair,
+    async () => {
+      await correct("Paragraph 2", () => choose(dialog(chair).getByLabel("Level"), "Sub-paragraph (a)"));
+      await onAllScreens(/orrected by the chair: another level/);
+    },
+    4,
+  );
+  await correct("Paragraph 2", (field) => typeInto(field, PARAGRAPHS[2]!.replace(";", "!")));
   await see(hall, /meeting; meeting!/);
   await mend("a wrong correction", chair, async () => {
-    await button(chair.locator(`.drafted-passage:has-text("meeting!") + .margin`), "Undo the correction").click();
+    await chooseAction(chair, "Text", "Undo the correction");
     await hall.getByText(/meeting!/).waitFor({ state: "detached" });
   });
   await mend("the chair's compromise", chair, async () => {
-    await button(chair, "Propose as the chair").click();
+    await chooseAction(chair, "Paragraph 1", "Propose as the chair …");
     await typeInto(dialog(chair).getByRole("textbox"), wording.replace("six", "four"));
     await button(dialog(chair), "Enter the change").click();
     await onAllScreens(/\(\W*Chair\W*\)/);
   });
   await agreeAloud(chair, "four");
-  await button(nextStep(chair), "Mark paragraph 1 as agreed").waitFor();
+  await filledButton(chair, "Agree on paragraph 1").waitFor();
   await expectAccessible(phone);
 }

@@ -13,14 +13,14 @@ export interface Sitting {
 const MAX_CLICKS = 3;
 
 /** Runs the mending of one slip as a named step. The page counts the clicks itself, so the test cannot leave one out. */
-export function mend(name: string, page: Page, work: () => Promise<unknown>): Promise<void> {
+export function mend(name: string, page: Page, work: () => Promise<unknown>, maxClicks = MAX_CLICKS): Promise<void> {
   return step(name, async () => {
     await page.evaluate(`
       window.clickCount = 0;
       window.countClick ??= () => void (window.clickCount += 1);
       addEventListener("pointerdown", window.countClick, true)`);
     await work();
-    expect(await page.evaluate("window.clickCount")).toBeLessThanOrEqual(MAX_CLICKS);
+    expect(await page.evaluate("window.clickCount")).toBeLessThanOrEqual(maxClicks);
   });
 }
 

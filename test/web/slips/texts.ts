@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { readNode } from "../../support/breakout.js";
 import { expectSuccess } from "../../support/presentation.js";
 import { step } from "../../support/step.js";
+import { openTexts, showTab } from "../chair-page.js";
 import { button, LAPTOP, PHONE, TITLE } from "../drafting-round-table.js";
 import { expectAccessible, expectCount, expectText, expectValue } from "../environment.js";
 import { mend, type Sitting, typeInto } from "./sitting.js";
@@ -26,6 +27,7 @@ async function editSupportedComment({ room }: Sitting, chair: Page, phone: Page)
   const input = { recommendationId: room.textId, body: "This is too often.", ...quotation };
   const { comment } = await expectSuccess(room.table.demo.chair.mutate("postComment", input, "comment { id }"));
   await room.table.asDelegate("zm", "supportComment", { commentId: comment.id, isSupported: true });
+  await showTab(chair, "comments");
   await chair.getByText("Supported by Zambia").waitFor();
   await phone.goto(`${new URL(phone.url()).origin}/en/table/${room.table.demo.id}/text/${room.textId}`);
   await phone.getByText("Thanks the host country").waitFor();
@@ -68,9 +70,9 @@ async function moveText({ room }: Sitting, chair: Page, phone: Page): Promise<vo
   const read = (fields: string) => readNode(demo.chair, demo.id, "RoundTable", fields);
   const { agendaItems } = await read("agendaItems { id position title }");
   const [wrong, right] = [agendaItems.find(({ id }: any) => id === itemId), agendaItems.at(-1)];
-  const listed = chair.locator(".agenda .item[data-current]").getByText(TITLE);
+  const listed = chair.locator("#text-title").getByText(TITLE);
   const move = async (): Promise<void> => {
-    await button(chair.getByRole("main"), "Move the text to another item …").last().click();
+    await button(await openTexts(chair), "Move the text to another item …").click();
     const choice = button(chair.getByRole("dialog"), `${right.position} ${right.title}`);
     await choice.waitFor();
     await expectAccessible(chair, "moving a text");
@@ -81,8 +83,8 @@ async function moveText({ room }: Sitting, chair: Page, phone: Page): Promise<vo
   const onPhone = phone.locator(".asked .to-text");
   await onPhone.waitFor();
 
-  await mend("the chair moves the text, and undoes it", chair, async () => {
-    await move();
+  await move();
+  await mend("the chair undoes a move", chair, async () => {
     await button(chair, "Undo").click();
     await expectCount(listed, 1);
   });

@@ -4,6 +4,7 @@ import { readNode } from "../../support/breakout.js";
 import { ENGLISH, FRENCH, wordsOf } from "../../support/corrigenda.js";
 import { expectSuccess } from "../../support/presentation.js";
 import { step } from "../../support/step.js";
+import { openNotices } from "../chair-page.js";
 import { button, LAPTOP, PHONE, PRESENT } from "../drafting-round-table.js";
 import { expectCount, expectText } from "../environment.js";
 import { loadPlenary, openSitting, type Plenary } from "../hall-plenary.js";
@@ -69,12 +70,17 @@ export async function playTranslations(sitting: Sitting): Promise<void> {
     await button(conclusions, "Retirer").waitFor();
     await expectCount(button(conclusions, "Publier la correction"), 0);
   });
-  await mend("the second person is told, and confirms", chair, async () => {
-    await chair.locator(".bell").click();
-    await chair.getByRole("link", { name: "A correction after adoption waits for your confirmation" }).click();
-    await button(chair, "Issue the correction").click();
-    for (const page of [chair, conclusions]) await page.getByRole("group", { name: "Corr.1" }).waitFor();
-  });
+  await mend(
+    "the second person is told, and confirms",
+    chair,
+    async () => {
+      await openNotices(chair);
+      await chair.getByRole("link", { name: "A correction after adoption waits for your confirmation" }).click();
+      await button(chair, "Issue the correction").click();
+      for (const page of [chair, conclusions]) await page.getByRole("group", { name: "Corr.1" }).waitFor();
+    },
+    4,
+  );
   await step("delegates read the corrected words, and the hash is the same", async () => {
     const page = await visitConclusions("demo-delegate-sn");
     await page.locator(".paragraphs").getByText(FRENCH[1]!).waitFor();
