@@ -26,7 +26,7 @@ export interface ItemWork {
 export function stageOf({ item, breakout, text, isTextInFront, draft, ballot }: ItemWork): Stage {
   if (ballot) return ballot.amendment ? "text" : "vote";
   if (draft === "OPEN") return "text";
-  const ofText = text && lastBallotOnWhole(text) && openAmendments(text).length === 0 ? "vote" : "text";
+  const ofText = text && lastBallotOnWhole(text) && amendmentsToDecide(text).length === 0 ? "vote" : "text";
   const ofIdeas = breakout?.ranking ? "priorities" : "ideas";
   if (isTextInFront) return ofText;
   if (item?.showsPriorityTable) return "priorities";
@@ -46,6 +46,10 @@ export function finishedStages(work: ItemWork): Stage[] {
   };
   return STAGES.filter((candidate) => isFinished[candidate]);
 }
+
+/** A text that was set aside keeps its open amendments, but nobody votes on them. */
+export const amendmentsToDecide = (text: TextDetails): TextDetails["amendments"] =>
+  isUndecided(text) ? openAmendments(text) : [];
 
 /** A motion counts only if it has ended the work on the text. */
 export const lastBallotOnWhole = (text: TextDetails): TextDetails["ballots"][number] | undefined =>

@@ -1,4 +1,5 @@
 import { Fragment, useState } from "react";
+import { amendmentsToDecide } from "../../../features/chair/stage.js";
 import { openAmendments } from "../../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../../features/chair/types.js";
 import { Words } from "../../../features/comments/paragraph-comments.js";
@@ -21,7 +22,7 @@ export function Resolution({ text }: { readonly text: TextDetails }) {
   const isTranslated = outdated.size > 0 || paragraphs.some((one) => one.text !== null);
   const open = openAmendments(text);
   const placed = byParagraph(open, new Set(paragraphs.map(({ paragraphId }) => paragraphId)));
-  const next = open[0];
+  const next = amendmentsToDecide(text)[0];
   const actionsOf = useParagraphActions();
   const changesTo = (paragraphId: string | null) =>
     placed.get(paragraphId)?.map((one) => <Change key={one.id} text={text} amendment={one} isNext={one === next} />);

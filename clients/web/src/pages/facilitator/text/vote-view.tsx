@@ -1,10 +1,9 @@
 import { ActionMenu } from "../../../features/chair/action-menu.js";
-import { lastBallotOnWhole } from "../../../features/chair/stage.js";
+import { amendmentsToDecide, lastBallotOnWhole } from "../../../features/chair/stage.js";
 import { useText } from "../../../features/chair/text-query.js";
 import { t } from "../../../messages/messages.js";
 import { Loading } from "../../../parts/loading.js";
 import { Paragraphs } from "../../../parts/text/paragraphs.js";
-import { openAmendments } from "../../../parts/text/voting-order.js";
 import { BallotPanel } from "../ballot/ballot-panel.js";
 import { useVoteActions } from "../ballot/vote-actions.js";
 import { Change } from "./changes.js";
@@ -22,7 +21,7 @@ export function VoteView({ id }: { readonly id: string }) {
     </>
   );
   if (!text) return <Loading error={error} retry={refetch} />;
-  const open = openAmendments(text);
+  const open = amendmentsToDecide(text);
   const last = open.length === 0 ? lastBallotOnWhole(text) : undefined;
   const toConfirm = text.ballots.filter((ballot) => ballot !== last && ballot.annulment?.mayConfirm);
   return (
