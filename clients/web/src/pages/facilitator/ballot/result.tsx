@@ -9,7 +9,7 @@ import { decisionSentence, quorumSentence, ruleSentence } from "../../../parts/b
 import { useTimes } from "../../../parts/app-context.js";
 import { useDialogs } from "../../../parts/dialog.js";
 import { ErrorBoundary } from "../../../parts/error-boundary.js";
-import { useAction } from "../../../parts/action.js";
+import { enumLabel, useAction } from "../../../parts/action.js";
 import { ReasonDialog } from "../../../parts/reason-dialog.js";
 import { t } from "../../../messages/messages.js";
 import type { Ballot } from "../../../features/chair/types.js";
@@ -57,6 +57,11 @@ export function Result({ ballot, children: votes }: { readonly ballot: Ballot; r
       <p className="quiet">
         {ruleSentence(decision, ballot.majorityRule)} {quorumSentence(decision)}
       </p>
+      {isWaiting && ballot.closedAt && (
+        <p className="quiet">
+          {enumLabel("ballotState", "CLOSED")} · {times.clock(ballot.closedAt)}
+        </p>
+      )}
       {ballot.declaredAt && <p className="quiet">{t("result.declaredAt", { at: times.clock(ballot.declaredAt) })}</p>}
     </div>
   );
@@ -70,14 +75,14 @@ function Verdict({ ballot }: { readonly ballot: Ballot }): ReactNode {
   const { text } = useText(ballot.recommendation.id);
   const decision = ballot.decision!;
   const { outcome, tally } = decision;
-  if (ballot.motion)
+  const isByMajority = ballot.mode !== "CONSENSUS" && (outcome === "ADOPTED" || outcome === "NOT_ADOPTED");
+  if (ballot.motion || !text || !tally || !isByMajority)
     return (
       <>
-        {ballot.localQuestion} <strong>{decisionSentence(decision, ballot)}</strong>
+        {(ballot.motion || ballot.state === "CLOSED") && <bdi>{ballot.localQuestion}</bdi>}{" "}
+        <strong>{decisionSentence(decision, ballot)}</strong>
       </>
     );
-  if (!text || !tally || ballot.mode === "CONSENSUS" || (outcome !== "ADOPTED" && outcome !== "NOT_ADOPTED"))
-    return decisionSentence(decision, ballot);
   const amendment = text.amendments.find(({ id }) => id === ballot.amendment?.id);
   const subject = amendment
     ? t("verdict.amendment", { number: numberOf(amendment), name: nameOf(amendment.proposedBy) })
