@@ -1,6 +1,7 @@
 // Covers: domain/programme/ features/planning/ pages/agenda/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
+import { openAgenda } from "./chair-page.js";
 import {
   describeInBrowser,
   eventually,
@@ -39,7 +40,7 @@ describeInBrowser("the page on which the chair changes the agenda", () => {
     const delegate = await environment.visit("demo-delegate-zm", `/table/${roundTableId}`, { width: 360, height: 640 });
     await delegate.page.getByRole("button", { name: "Agenda" }).click();
     const [first, second] = await titles();
-    await page.getByRole("link", { name: "Change the agenda" }).click();
+    await (await openAgenda(page)).getByRole("link", { name: "Change the agenda" }).click();
     await row(1).getByLabel("Title in English").fill("Opening of the round table");
     await row(1).getByText("Title in other languages").click();
     await row(1).getByLabel("Title in French").fill("Ouverture de la table ronde");

@@ -1,12 +1,12 @@
 // Covers: domain/round-table/ features/chair/ pages/facilitator/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
+import { chooseAction, filledButton, openAgenda, showStep, takeStep } from "./chair-page.js";
 import { AFRICAN_COUNTRIES, DemoRoundTable } from "./demo-round-table.js";
 import {
   describeInBrowser,
   expectAccessible,
   expectText,
-  expectTexts,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -76,19 +76,18 @@ describeInBrowser("going through the agenda", () => {
   it("lets the chair choose an item with a click, go to it and back, and names what a close would leave", async () => {
     await act("takeUpAgendaItem", 1);
     const page = await visit("demo-facilitator-africa");
-    const next = page.locator(".track .is-main");
-    await page.locator(".agenda").getByRole("button", { name: "Third" }).click();
+    const next = filledButton(page);
+    await (await openAgenda(page)).getByRole("button", { name: "Third" }).click();
     await expectText(page.getByRole("main"), "The round table discusses item 1.");
     await expectText(next, "Go to item 3");
     await next.click();
     await expectText(next, "Ask for ideas");
     await page.getByRole("button", { name: "Undo" }).click();
-    await expectText(next, "Vote on the text");
+    await expectText(next, /^Discuss.*On the first item/);
 
-    await page.getByText("Other steps").click();
-    await expectTexts(page.locator(".other-steps [role=group] > p"), ["Now", "Text", "Agenda", "Meeting"]);
-    await expectAccessible(page, "the other steps");
-    await page.getByRole("group", { name: "Meeting" }).getByRole("button", { name: "End the meeting …" }).click();
+    await chooseAction(page, "Meeting", "Pause or end …");
+    await expectAccessible(page, "pause or end");
+    await page.getByRole("dialog").getByRole("button", { name: "End the meeting …" }).click();
     await expectText(page.getByRole("dialog"), /3 items are not finished\s*First\s*Second\s*Third/);
     await expectText(page.getByRole("dialog"), /texts are not decided\s*On the first item\s*On the second item/);
     await page.context().close();
@@ -99,13 +98,16 @@ describeInBrowser("going through the agenda", () => {
     await roundTable.propose((await items())[1]!.id, "ke", "Another text");
     const page = await visit("demo-facilitator-africa");
     const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
-    await page.getByText("Other steps").click();
-    await press("Adopt without a vote …");
+    await showStep(page, "Vote");
+    await chooseAction(page, "Vote", "Adopt without a vote …");
     for (const name of ["Ask for consensus", "No objection: adopt …", "No objection: adopt", "Announce the result"])
       await press(name);
-    await expectText(page.locator(".track .is-main"), "Send it to the plenary");
-    await expectText(page.locator("#text-title"), "On the second item");
-    await press("Next text");
+    await expectText(filledButton(page), "Send it to the plenary");
+    await expectText(page.locator("main h1"), "On the second item");
+    await takeStep(page, "Send it to the plenary …");
+    await page.getByRole("dialog").getByRole("radio").first().check();
+    await press("Send it to the plenary");
+    await takeStep(page, "Next text");
     await expectText(page.locator("#text-title"), "Another text");
     await page.context().close();
   });
@@ -113,15 +115,15 @@ describeInBrowser("going through the agenda", () => {
   it("lets the chair finish an item whose text is undecided, and the last item before the sitting closes", async () => {
     await act("takeUpAgendaItem", 1);
     const page = await visit("demo-facilitator-africa");
-    const next = page.locator(".track [data-now]");
-    await expectText(next, "Vote on the text");
-    await page.getByText("Other steps").click();
-    await page.getByRole("button", { name: "Finish item 1" }).click();
+    const next = filledButton(page);
+    await expectText(next, /^Discuss.*On the first item/);
+    await chooseAction(page, "Item", "Finish the item");
     await expectText(page.locator(".last-change"), "Item 1 is finished. Item 2 is open.");
 
     await act("closeAgendaItem", 2);
     await act("takeUpAgendaItem", 3);
-    await next.getByRole("button", { name: "Finish item 3" }).click();
+    await expectText(next, "Ask for ideas");
+    await chooseAction(page, "Item", "Finish the item");
     await expectText(next, "End the meeting");
     expect((await items()).filter(({ state }) => state !== "CLOSED")).toEqual([]);
   });

@@ -1,6 +1,18 @@
 // Covers: domain/round-table/ features/chair/ pages/facilitator/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
+import { recommendationOf } from "../support/texts.js";
+import {
+  chooseAction,
+  filledButton,
+  findAction,
+  openAgenda,
+  openMenu,
+  openTexts,
+  showStep,
+  takeStep,
+  undo,
+} from "./chair-page.js";
 import { AFRICAN_COUNTRIES, DemoRoundTable } from "./demo-round-table.js";
 import {
   describeInBrowser,
@@ -8,10 +20,12 @@ import {
   expectAccessible,
   expectCount,
   expectNoSidewaysScroll,
+  expectText,
   expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
+import { isWhollyInSight } from "./in-sight.js";
 
 const PRESENT = AFRICAN_COUNTRIES.slice(0, 30);
 
@@ -42,9 +56,10 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
       (await page.locator(".ballot-panel .tally").innerText()).includes("3"),
     );
     const offered = await buttons(page);
-    const acts = /^(\+|All are|Ask|Call|Close|Give|Keep|Rule out|Open|Other|Record|Vote)/;
+    const acts = /^(\+|Announce|Ask|Call|Close|Give|Keep|Rule out|Open|Record|Vote )/;
     expect(offered).toContain("All 49");
     expect(offered.filter((text) => acts.test(text))).toEqual([]);
+    await expectCount(page.locator("main .menu.dots"), 0);
     await roundTable.closeBallot(ballotId);
     await page.locator(".verdict").waitFor();
     expect((await buttons(page)).filter((text) => acts.test(text))).toEqual([]);
@@ -72,31 +87,36 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     await context.close();
   });
 
-  it("shows the objection that ended a consensus, and an agenda item that another chair suspends", async () => {
+  it("offers a vote after an objection to a consensus, and shows an agenda item that another chair suspends", async () => {
     const textId = await roundTable.propose(itemId, "ke", "Tried by consensus");
     const ballotId = await roundTable.openBallot(textId, { mode: "CONSENSUS" });
     const { page, context } = await environment.visit("demo-facilitator-africa", path);
     await page.getByRole("button", { name: /^No objection/ }).waitFor();
     const kenya = await environment.client("demo-delegate-ke");
     await kenya.mutate("objectToConsensus", { ballotId });
-    await page.locator(".verdict").getByText("1 delegation objected", { exact: false }).waitFor();
-    await roundTable.declareDecision(ballotId);
+    await expectText(page.locator(".verdict"), /Tried by consensus.*1 delegation objected/);
+    await takeStep(page, "Announce the result");
+    await expectText(page.locator(".step-settings"), "Recorded vote");
+    await takeStep(page, "Vote on the text");
+    await filledButton(page, "Close the vote").waitFor();
+    const { ballots } = await recommendationOf(roundTable.chair, textId, "ballots { mode }");
+    expect(ballots).toEqual([{ mode: "CONSENSUS" }, { mode: "RECORDED" }]);
+    await roundTable.closeAllBallots();
+    const current = (await openAgenda(page)).locator(".item[data-current]");
     await roundTable.chair.mutate("suspendAgendaItem", { agendaItemId: itemId });
-    await eventually(
-      "no item is under discussion",
-      async () => (await page.locator(".item[data-current]").count()) === 0,
-    );
+    await expectCount(current, 0);
     await roundTable.chair.mutate("takeUpAgendaItem", { agendaItemId: itemId });
-    await page.locator(".item[data-current]").waitFor();
+    await expectCount(current, 1);
     await context.close();
   });
 
   it("can run a ballot on a phone of 360 by 640 with the keyboard, and always shows the next step", async () => {
     const textId = await roundTable.propose(itemId, "ke", "Conducted on a phone");
     const { page, context } = await environment.visit("demo-facilitator-africa", path, { width: 360, height: 640 });
-    await page.getByRole("button", { name: "Agenda" }).click();
-    await page.getByRole("button", { name: /Conducted on a phone/ }).click();
-    await page.getByRole("button", { name: "Vote on the text" }).click();
+    await (await openTexts(page)).getByRole("button", { name: /Conducted on a phone/ }).click();
+    await filledButton(page, /^Discuss/).waitFor();
+    await showStep(page, "Vote");
+    await chooseAction(page, "Vote", "Vote on the text …");
     const opens = page.getByRole("button", { name: "Open the vote", exact: true });
     const box = (await opens.boundingBox())!;
     expect(box.y + box.height).toBeLessThanOrEqual(640);
@@ -109,13 +129,13 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     await page.keyboard.press("Enter");
     await page.locator(".timing .countdown").waitFor();
     await expectValue(() => page.getByRole("button", { name: "Cancel the vote …" }).isVisible(), false);
-    const more = page.locator(".other-steps summary");
-    await more.click();
+    await openMenu(page, "Vote");
     await page.getByRole("button", { name: "Cancel the vote …" }).waitFor();
-    await expectAccessible(page, "facilitator 360, other steps");
+    await expectAccessible(page, "facilitator 360, the menu of the vote");
     await page.keyboard.press("Escape");
     await expectValue(() => page.getByRole("button", { name: "Cancel the vote …" }).isVisible(), false);
-    await page.getByRole("button", { name: "Close the vote …" }).click();
+    expect(await isWhollyInSight(filledButton(page))).toBe(true);
+    await takeStep(page, "Close the vote");
     await page.getByRole("dialog").getByRole("button", { name: "Close the vote" }).click();
     await page.getByRole("button", { name: "Announce the result" }).click();
     await eventually("the result is announced", async () => {
@@ -132,7 +152,7 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
   it("records a spoken vote from the list, cancels the vote, and suspends the sitting until a time", async () => {
     const textId = await roundTable.propose(itemId, "ke", "Spoken aloud");
     const ballotId = await roundTable.openBallot(textId);
-    const { page, context } = await environment.visit("demo-facilitator-africa", path);
+    const { page, context } = await environment.visit("demo-facilitator-africa", `${path}/text/${textId}`);
     const dialog = page.getByRole("dialog");
     await page.locator(".seat").getByRole("button", { name: "Angola" }).click();
     await dialog.getByRole("combobox", { name: "Who said it" }).selectOption({ index: 1 });
@@ -155,34 +175,35 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     const spoken = data.ballot.readIns.find(({ choice }: any) => choice === "AGAINST");
     expect((await viceChair.mutate("confirmReadIn", { readInId: spoken.id })).__typename).toBe("ConfirmReadInSuccess");
     await waiting.waitFor({ state: "detached" });
-    const other = async (name: string): Promise<void> => {
-      await page.locator(".other-steps summary").click();
-      await page.getByRole("button", { name }).click();
+    const pause = async (name: string): Promise<void> => {
+      await chooseAction(page, "Meeting", "Pause or end …");
+      await dialog.getByRole("button", { name }).click();
     };
-    await other("Cancel the vote …");
+    await chooseAction(page, "Vote", "Cancel the vote …");
     await dialog.getByRole("textbox").fill("Read out wrongly");
     await dialog.getByRole("button", { name: "Cancel the vote" }).click();
     await page.getByText("The vote is cancelled.").waitFor();
-    await other("Adopt without a vote …");
+    await findAction(page, "Adopt without a vote …");
     await dialog.getByRole("heading", { name: "Ask whether anybody objects?" }).waitFor();
     await dialog.getByRole("button", { name: "Cancel" }).click();
-    await other("Pause the meeting …");
-    await dialog.getByLabel("It continues at").fill("14:00");
-    await dialog.getByRole("button", { name: "Pause the meeting" }).click();
-    await page.getByRole("button", { name: "Resume the meeting" }).waitFor();
     const delegate = await environment.visit("demo-delegate-ke", path);
+    await delegate.page.locator(".room-side").waitFor();
+    await pause("Take a break …");
+    await dialog.getByLabel("It continues at").fill("14:00");
+    await dialog.getByRole("button", { name: "Take a break" }).click();
+    await page.getByRole("button", { name: "Resume the meeting" }).waitFor();
     await delegate.page.getByText(/The meeting continues: .*14:00/).waitFor();
+    await undo(page);
     await delegate.context.close();
-    await page.getByRole("button", { name: "Undo" }).click();
     await page.getByRole("button", { name: "Vote on the text" }).waitFor();
-    await other("End for today …");
+    await pause("End for today …");
     await dialog.getByLabel("Next meeting").fill(new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 10));
     await dialog.getByRole("button", { name: "End for today" }).click();
     // The day cannot be sent without a time.
     expect(await dialog.locator(":focus:invalid").getAttribute("type")).toBe("time");
     await dialog.getByLabel("Time").fill("09:30");
     await dialog.getByRole("button", { name: "End for today" }).click();
-    await page.getByText("0 of 49 present", { exact: false }).waitFor();
+    await page.getByText("0 present, 25 more needed to decide").waitFor();
     await roundTable.checkIn(PRESENT);
     await page.getByRole("button", { name: "Resume the meeting" }).click();
     await page.getByRole("button", { name: "Vote on the text" }).waitFor();
@@ -197,7 +218,7 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     await roundTable.closeBallot(ballotId);
     await roundTable.declareDecision(ballotId);
     const { page, context } = await environment.visit("demo-facilitator-africa", `${path}/text/${textId}`);
-    await page.getByRole("heading", { name: "Sent as a link", exact: true }).waitFor();
+    await page.getByRole("heading", { name: "Sent as a link" }).waitFor();
     await page.getByRole("link", { name: "Result sheet" }).click();
     await page.getByRole("heading", { name: "Yes (3)" }).waitFor();
     expect(page.url()).toContain(`/ballot/${ballotId}`);
@@ -207,17 +228,19 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     await expectValue(() => page.locator(".sheet-verdict").isVisible(), true);
     await page.emulateMedia({ media: "screen" });
     await page.getByRole("link", { name: "Back to the round table" }).click();
-    await page.locator(".item[data-current]").waitFor();
+    await filledButton(page).waitFor();
     await context.close();
   });
 
   it("moves the focus with single keys, but not while somebody types or has switched them off", async () => {
     const { page, context } = await environment.visit("demo-facilitator-africa", path);
-    await page.locator(".track .is-main").waitFor();
+    await filledButton(page).click({ trial: true });
     const focused = () => page.evaluate("document.activeElement.className");
     await page.keyboard.press("n");
     await expectValue(() => focused(), expect.stringContaining("is-main"));
     await page.keyboard.press("d");
+    await page.locator("#tab-people:focus").waitFor();
+    await page.getByRole("searchbox").focus();
     await page.keyboard.type("nigeria");
     await expectValue(() => page.getByRole("searchbox").inputValue(), "nigeria");
     await page.locator("h1").first().click();

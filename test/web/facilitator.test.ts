@@ -1,6 +1,17 @@
 // Covers: domain/round-table/ features/chair/ pages/facilitator/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
+import { recommendationOf } from "../support/texts.js";
+import {
+  chooseAction,
+  filledButton,
+  openSettings,
+  openTexts,
+  showStep,
+  showTab,
+  takeStep,
+  undo,
+} from "./chair-page.js";
 import { AFRICAN_COUNTRIES, DemoRoundTable } from "./demo-round-table.js";
 import {
   describeInBrowser,
@@ -15,6 +26,9 @@ import {
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
+import { loadPlenary } from "./hall-plenary.js";
+import { isWhollyInSight } from "./in-sight.js";
+import { operationOf } from "./requests.js";
 
 const PRESENT = AFRICAN_COUNTRIES.slice(0, 30);
 
@@ -46,32 +60,40 @@ describeInBrowser("the facilitator page", () => {
   });
   afterAll(() => environment?.close());
 
+  const visitNewText = async (title: string) => {
+    const textId = await roundTable.propose(await item(), "ke", title);
+    return { textId, ...(await environment.visit("demo-facilitator-africa", `${path}/text/${textId}`)) };
+  };
+  const ballotsOn = async (id: string): Promise<any[]> =>
+    (await recommendationOf(roundTable.chair, id, "ballots { id state mode cancelReason }")).ballots;
+
   it("runs a ballot from the opening of the sitting to the announcement, and shows each vote", async () => {
     await roundTable.checkIn(PRESENT);
     const { page, context } = await environment.visit("demo-facilitator-africa", path);
-    await page.getByRole("button", { name: "Open the meeting" }).click();
+    await takeStep(page, "Open the meeting");
     await page.getByText("The meeting is open.").waitFor();
-    await page.getByRole("button", { name: "Undo" }).click();
-    await page.getByRole("button", { name: "Open the meeting" }).click();
-    await page.getByRole("button", { name: "Finish item 1" }).click();
+    await undo(page);
+    await takeStep(page, "Open the meeting");
+    await filledButton(page, "Ask for ideas").click({ trial: true });
+    await chooseAction(page, "Item", "Finish the item");
     await page.getByText("Item 1 is finished. Item 2 is open.").waitFor();
-    // Undo brings back item 1.
-    await page.getByRole("button", { name: "Undo" }).click();
-    await page.locator(".item[data-current]").getByText("Within 24 hours").waitFor();
-    await page.getByRole("button", { name: "Finish item 1" }).click();
+    await undo(page);
+    await expectText(page.locator(".item-menu"), "Within 24 hours");
+    await filledButton(page, "Ask for ideas").click({ trial: true });
+    await chooseAction(page, "Item", "Finish the item");
     // In the demo, this item has an open breakout.
-    await page.getByRole("button", { name: "Ask for priorities" }).waitFor();
-    await page.getByText("Other steps").click();
-    await page.getByRole("button", { name: "Stop taking ideas" }).click();
-    await page.getByRole("button", { name: "Finish item 2" }).click();
-    await page.getByRole("button", { name: "Vote on the text" }).click();
-    // The dialog says what will apply before the vote opens.
-    const dialog = page.getByRole("dialog");
-    await expectText(dialog, /Present and able to vote: 30 of 49\./);
-    await expectText(dialog, "It is adopted with more yes than no.");
-    await dialog.getByRole("button", { name: "Consensus, secret ballot …" }).click();
-    await dialog.getByRole("combobox", { name: "What the room sees during the vote" }).selectOption("LIVE");
-    await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
+    await filledButton(page, "Ask for priorities").waitFor();
+    await chooseAction(page, "Question", "Stop taking ideas");
+    await page.getByText("No more ideas are taken.").first().waitFor();
+    await chooseAction(page, "Item", "Finish the item");
+    await page.getByText("Item 2 is finished. Item 3 is open.").waitFor();
+    await showStep(page, "Vote");
+    await filledButton(page, "Vote on the text").waitFor();
+    const settings = await openSettings(page);
+    await expectText(settings, "Present and able to vote: 30 of 49.");
+    await expectText(settings, "It is adopted with more yes than no.");
+    await settings.getByRole("combobox", { name: "What the room sees during the vote" }).selectOption("LIVE");
+    await takeStep(page, "Vote on the text");
     await page.locator(".timing .countdown").waitFor();
     await expectValue(() => tallyOf(page), { FOR: 0, AGAINST: 0, ABSTAIN: 0, none: 30 });
 
@@ -98,12 +120,13 @@ describeInBrowser("the facilitator page", () => {
     await page.getByRole("button", { name: "Waiting for 8" }).click();
     await expectCount(page.locator(".seats").first().locator(".seat"), 8);
 
-    await page.getByRole("button", { name: "Close the vote …" }).click();
+    const dialog = page.getByRole("dialog");
+    await takeStep(page, "Close the vote");
     await expectText(dialog, "8 present delegations have not voted:");
     await expectValue(() => page.evaluate("document.activeElement.textContent"), "Keep open");
     await page.keyboard.press("Enter");
     expect((await roundTable.getBallot(ballotId)).state).toBe("OPEN");
-    await page.getByRole("button", { name: "Close the vote …" }).click();
+    await takeStep(page, "Close the vote");
     await dialog.getByRole("button", { name: "Close the vote" }).click();
     // The countdown can be stopped.
     await page.getByText(/^Closing in \d+ seconds?$/).waitFor();
@@ -116,7 +139,6 @@ describeInBrowser("the facilitator page", () => {
     expect((await roundTable.getBallot(ballotId)).state).toBe("CLOSED");
     await page.getByRole("button", { name: "Announce the result" }).click();
     await page.getByRole("button", { name: "Send it to the plenary" }).waitFor();
-    await page.getByRole("button", { name: "Finish item 3" }).waitFor();
     expect((await roundTable.getBallot(ballotId)).state).toBe("DECLARED");
 
     // The result of a decided text stays in view.
@@ -135,7 +157,7 @@ describeInBrowser("the facilitator page", () => {
       environment.visit("demo-facilitator-africa", path),
       environment.visit("demo-vice-chair-africa", path),
     ]);
-    for (const { page } of [first, second]) await page.getByRole("button", { name: "Close the vote …" }).click();
+    for (const { page } of [first, second]) await takeStep(page, "Close the vote");
     for (const { page } of [first, second]) await page.getByRole("dialog").waitFor();
     environment.network.stall(); // so that neither chair learns of the other
     try {
@@ -166,8 +188,8 @@ describeInBrowser("the facilitator page", () => {
       ["demo-secretariat", 0],
     ] as const) {
       const { page, context } = await environment.visit(person, path);
-      await page.getByText("Other steps").click();
-      await page.getByRole("button", { name: "Pause the meeting" }).waitFor();
+      await page.locator(".strip > .menu > summary").last().click();
+      await page.getByRole("button", { name: "Sign out" }).waitFor();
       await expectCount(page.getByRole("button", { name: "Take the chair" }), count);
       await context.close();
     }
@@ -177,7 +199,9 @@ describeInBrowser("the facilitator page", () => {
     const textId = await roundTable.propose(await item(), "ke", "Read on");
     const ballotId = await roundTable.openBallot(textId, { tallyVisibility: "LIVE" });
     const { page, context } = await environment.visit("demo-facilitator-africa", path);
-    await page.getByRole("button", { name: /Two chairs/ }).click();
+    await page.locator(".ballot-panel .tally").waitFor();
+    await showStep(page, "Text");
+    await (await openTexts(page)).getByRole("button", { name: /Two chairs/ }).click();
     await page.locator("#text-title").getByText("Two chairs").waitFor();
     await roundTable.castVotes(ballotId, PRESENT.slice(0, 2));
     await eventually("the votes are shown", async () => (await tallyOf(page))["FOR"] === 2);
@@ -188,23 +212,88 @@ describeInBrowser("the facilitator page", () => {
   });
 
   it("opens a ballot with a deadline, measured by the server's clock", async () => {
-    const textId = await roundTable.propose(await item(), "ke", "A deadline");
-    const { page, context } = await environment.visit("demo-facilitator-africa", `${path}/text/${textId}`);
+    const { page, context } = await visitNewText("A deadline");
     // The clock of the device is 10 minutes behind, so a countdown based on it would be wrong.
     await page.clock.install({ time: Date.now() - 600_000 });
     await page.reload();
     await page.clock.runFor(2_000);
-    await page.getByRole("button", { name: "Vote on the text" }).click();
-    await page.getByRole("dialog").getByRole("button", { name: "Open the vote", exact: true }).click();
+    await showStep(page, "Vote");
+    await takeStep(page, "Vote on the text");
     const countdown = page.locator(".timing .countdown");
     await countdown.waitFor();
     await eventually("two minutes are left", async () => /^01:[45]\d$|^02:00$/.test(await countdown.innerText()));
     await context.close();
   });
 
+  it("records the Undo of a vote as a cancellation, and asks before a secret ballot", async () => {
+    const { page, context, textId } = await visitNewText("Too early");
+    await showStep(page, "Vote");
+    await takeStep(page, "Vote on the text");
+    await undo(page);
+    const cancelled = { state: "CANCELLED", mode: "RECORDED", cancelReason: "Opened by mistake." };
+    await expectValue(() => ballotsOn(textId), [expect.objectContaining(cancelled)]);
+
+    await expectText(page.locator("#text-title"), "Too early");
+    await (await openSettings(page)).getByLabel("How the delegations vote").selectOption("SECRET");
+    await takeStep(page, "Vote on the text");
+    const confirm = page.getByRole("dialog").getByRole("button", { name: "Open the secret ballot" });
+    await confirm.waitFor();
+    expect(await ballotsOn(textId)).toHaveLength(1);
+    await confirm.click();
+    await filledButton(page, "Close the vote").waitFor();
+    expect(await ballotsOn(textId)).toMatchObject([cancelled, { state: "OPEN", mode: "SECRET" }]);
+    await context.close();
+  });
+
+  it("takes one step for a double click, even if the next step is ready before its second half", async () => {
+    const { page, context, textId } = await visitNewText("Pressed twice");
+    await roundTable.castVotes(await roundTable.openBallot(textId), PRESENT);
+    await expectText(page.locator("#delegations-title"), "30 of 30 have voted");
+    const sent: (string | undefined)[] = [];
+    page.on("request", (request) => sent.push(operationOf(request)?.name));
+    await takeStep(page, "Close the vote");
+    await page.getByRole("button", { name: "Announce the result", disabled: false }).hover();
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    // This request would follow that of the second click.
+    await page.getByText("Proof of this decision").click();
+    await page.getByRole("button", { name: "Count again" }).click();
+    await page.getByText("Counted again by another program").waitFor();
+    expect(sent.filter((name) => name?.match(/Close|Declare/))).toEqual(["FacilitatorCloseBallot"]);
+    await context.close();
+  });
+
+  it("finds an action by its formal name, and says why one is not possible", async () => {
+    const { page, context } = await visitNewText("Looked for");
+    await filledButton(page, "Discuss “Looked for”").click({ trial: true });
+    await page.keyboard.press("Control+k");
+    const finder = page.getByRole("dialog", { name: "Find an action" });
+    const field = finder.locator("input:focus");
+    const chosen = finder.getByRole("option", { selected: true });
+    await chosen.waitFor();
+    await expectAccessible(page, "all possible actions");
+    for (const [typed, found] of Object.entries({
+      suspend: /^Take a break …[^]*Formally/,
+      defer: /^Postpone the item[^]*Formally/,
+      "cancel the vote": /^Cancel the vote …[^]*Not now: .?no vote is open/,
+    })) {
+      await field.fill(typed);
+      await expectText(chosen, found);
+    }
+    await page.keyboard.press("Enter"); // does nothing
+    await expectAccessible(page, "an action that is not possible");
+    await field.fill("xyzzy");
+    await expectText(finder.getByRole("status"), "No action has these words.");
+    await expectAccessible(page, "no action is found");
+    await field.fill("no action");
+    await expectText(chosen, "Vote on setting it aside …");
+    await page.keyboard.press("Enter");
+    await expectText(page.getByRole("dialog"), /Looked for[^]*Yes sets the text aside/);
+    await context.close();
+  });
+
   it("opens only one ballot when the first response is lost and the chair tries again", async () => {
-    const textId = await roundTable.propose(await item(), "ke", "A lost answer");
-    const { page, context } = await environment.visit("demo-facilitator-africa", path);
+    const { page, context, textId } = await visitNewText("A lost answer");
     let sent = 0;
     await page.route("**/graphql", async (route) => {
       const isOpening = route.request().postData()?.includes("openBallot(") ?? false;
@@ -212,8 +301,8 @@ describeInBrowser("the facilitator page", () => {
       await route.fetch();
       return route.abort();
     });
-    await page.getByRole("button", { name: "A lost answer" }).click();
-    await page.getByRole("button", { name: "Vote on the text" }).click();
+    await showStep(page, "Vote");
+    await chooseAction(page, "Vote", "Vote on the text …");
     const dialog = page.getByRole("dialog");
     const opening = dialog.getByRole("button", { name: "Open the vote", exact: true });
     await opening.click();
@@ -223,11 +312,7 @@ describeInBrowser("the facilitator page", () => {
     );
     await opening.click();
     await dialog.waitFor({ state: "hidden" });
-    const chair = await environment.client("demo-facilitator-africa");
-    const { data } = await chair.send("query R($id: ID!) { recommendation(id: $id) { ballots { state } } }", {
-      id: textId,
-    });
-    expect([sent, data.recommendation.ballots]).toEqual([2, [{ state: "OPEN" }]]);
+    expect([sent, await ballotsOn(textId)]).toMatchObject([2, [{ state: "OPEN" }]]);
     await context.close();
   });
 
@@ -238,6 +323,7 @@ describeInBrowser("the facilitator page", () => {
     for (const delegate of [first!, second!])
       await delegate.mutate("requestFloor", { agendaItemId, kind: "STATEMENT" });
     const { page, context } = await environment.visit("demo-facilitator-africa", path);
+    await showTab(page, "speakers");
     const waiting = page.locator(".speakers .queue li");
     const speaker = page.locator(".on-floor");
     await waiting.filter({ hasText: "Liberia" }).waitFor();
@@ -247,12 +333,12 @@ describeInBrowser("the facilitator page", () => {
     await page.getByRole("button", { name: "Give the floor to Liberia" }).click();
     await speaker.getByText("Liberia").waitFor();
     // Each slip gives Liberia its place back.
-    const undo = (change: string) =>
+    const takeBack = (change: string) =>
       page.getByRole("status").filter({ hasText: change }).getByRole("button", { name: "Undo" }).click();
-    await undo("Floor given to Liberia.");
+    await takeBack("Floor given to Liberia.");
     await page.getByRole("button", { name: "Give the floor to Liberia" }).click();
     await speaker.getByRole("button", { name: "Absent: pass over" }).click();
-    await undo("Skipped: Liberia.");
+    await takeBack("Skipped: Liberia.");
     await page.getByRole("button", { name: "Give the floor to Liberia" }).click();
     await speaker.getByRole("button", { name: "Absent: pass over" }).click();
     // Only Kenya is left, which is absent but may be in the meeting room.
@@ -340,6 +426,55 @@ describeInBrowser("the facilitator page", () => {
     await expectValue(() => tallyOf(page), { FOR: 20, AGAINST: 0, ABSTAIN: 0, none: 10 });
     await roundTable.closeBallot(ballotId);
     await roundTable.declareDecision(ballotId);
+    await context.close();
+  });
+
+  it("tells a screen reader that the connection is back, also if a query recovers later, as after a restart", async () => {
+    const { page, context, textId } = await visitNewText("Heard again");
+    const said = page.locator("#say-politely");
+    const outdated = page.locator(".connection[data-phase=outdated]");
+    await filledButton(page, "Discuss “Heard again”").waitFor();
+    await page.route("**/graphql", (route) =>
+      operationOf(route.request())?.name === "FacilitatorText" ? route.abort() : route.continue(),
+    );
+    const change = { recommendationId: textId, expectedVersion: 1, title: "Heard once more" };
+    await (await roundTable.delegate("gh")).mutate("proposeAmendment", change);
+    await outdated.waitFor();
+    environment.network.disconnect();
+    await expectText(said, "Connection lost.");
+    environment.network.restore();
+    await outdated.waitFor();
+    await page.unrouteAll({ behavior: "wait" });
+    await expectText(said, "Up to date again");
+    await context.close();
+  });
+
+  it("has the same frame for a plenary of 194", async () => {
+    const plenary = await loadPlenary(environment);
+    const roundTableId = plenary.id;
+    const entries = Object.values(plenary.delegations).map((delegationId) => ({ delegationId, isPresent: true }));
+    const { id: agendaItemId, texts } = plenary.items.find((one) => one.texts.length > 0)!;
+    await plenary.mutateAsChair("callAttendance", { roundTableId, entries });
+    await plenary.mutateAsChair("openRoundTable", { roundTableId });
+    await plenary.mutateAsChair("takeUpAgendaItem", { agendaItemId });
+    const frameOf = (page: Page) =>
+      Promise.all(
+        [".strip", ".stage-bar", "main", ".side-body", ".next-step"].map((area) => page.locator(area).boundingBox()),
+      );
+    const regional = await visitNewText("A small room");
+    await filledButton(regional.page).waitFor();
+    const frame = await frameOf(regional.page);
+    await regional.context.close();
+
+    const { page, context } = await environment.visit("demo-facilitator-plenary", `/table/${roundTableId}`);
+    await expectText(page.locator("#delegations-title"), "194 present");
+    await expectValue(() => frameOf(page), frame);
+    await plenary.openBallot(texts[0]!, { tallyVisibility: "LIVE" });
+    await filledButton(page, "Close the vote").waitFor();
+    await page.locator(".seat").last().scrollIntoViewIfNeeded();
+    await expectValue(() => frameOf(page), frame);
+    await page.locator(".ballot-panel .passage").waitFor();
+    expect(await isWhollyInSight(page.locator(".ballot-panel .tally"))).toBe(true);
     await context.close();
   });
 

@@ -9,6 +9,7 @@ import { TestSmtpServer } from "../support/smtp-server.js";
 import { step } from "../support/step.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 import { workbookOf } from "../support/workbooks.js";
+import { filledButton, showStep, takeStep } from "./chair-page.js";
 import { type Browsers, describeInBrowser, openBrowsers } from "./environment.js";
 
 const MEMBERS =
@@ -124,14 +125,15 @@ describeInBrowser("a commission of 12 members on an empty server", () => {
     });
 
     await step("all twelve vote", async () => {
-      await press("Vote on the text");
-      await press("Open the vote", page.getByRole("dialog"));
+      await filledButton(page, /^Discuss/).waitFor();
+      await showStep(page, "Vote");
+      await takeStep(page, "Vote on the text");
       await phone.getByRole("radio", { name: "Yes" }).check();
       await press(/^Send vote/, phone);
       const [ballot] = await server.sql<{ id: string }>("SELECT id FROM ballot");
       for (const one of others) await expectSuccess(one.mutate("castVote", { ballotId: ballot!.id, choice: "FOR" }));
       await page.locator("#delegations-title", { hasText: /\b12 of 12/ }).waitFor();
-      await press(/^Close the vote …/);
+      await press("Close the vote");
       await press("Announce the result");
       await phone.getByText("Adopted").first().waitFor();
     });

@@ -1,10 +1,11 @@
-// Covers: domain/joining/ features/joining/ pages/facilitator/joining.tsx pages/hall/taking-part pages/join/
+// Covers: domain/joining/ features/joining/ pages/facilitator/people/ pages/hall/taking-part pages/join/
 // Covers: pages/secretariat/joining/ pages/start/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { startRoundTable } from "../support/joining.js";
 import { step } from "../support/step.js";
 import { change, read, seatsAt } from "../support/structure.js";
+import { openAgenda } from "./chair-page.js";
 import { openDeskPage } from "./desk-navigation.js";
 import {
   describeInBrowser,
@@ -61,7 +62,7 @@ describeInBrowser("starting and joining", () => {
     await page.getByText("All 3 are recognised.").waitFor();
     await press(page, "Start the round table");
     await page.getByText("Phones cannot reach this address.").waitFor();
-    await expectText(page.locator(".agenda"), /1\s+Ports\s+2\s+Owners/);
+    await expectText(await openAgenda(page), /1\s+Ports\s+2\s+Owners/);
     await expectText(page.locator(".delegations"), /Kenya[^]*Senegal[^]*Zambia/);
 
     // After a restart, or with a closed tab.
@@ -175,15 +176,15 @@ describeInBrowser("starting and joining", () => {
 
     const ballotId = await table.openBallot();
     await table.ask("MW", "Late");
-    await press(chair, "2 waiting");
-    const dialog = chair.getByRole("dialog");
-    await expectText(dialog, /New countries wait until the result[^]*Malawi/);
-    await expectCount(dialog.getByRole("button", { name: /^Admit \d/ }), 0);
+    await expectText(chair.locator("#tab-people"), "2");
+    const latecomers = chair.locator(".latecomers");
+    await expectText(latecomers, /New countries wait until the result[^]*Malawi/);
+    await expectCount(latecomers.getByRole("button", { name: /^Admit \d/ }), 0);
     await expectAccessible(chair, "latecomers");
-    await press(dialog, "Admit as alternate");
+    await press(latecomers, "Admit as alternate");
     await table.decide(ballotId);
-    await press(dialog, "Admit 1");
-    await expectText(dialog, "Nobody is waiting");
+    await press(latecomers, "Admit 1");
+    await expectCount(latecomers, 0);
     expect(await seatsAt(table.chair, table.roundTableId)).toEqual(["KE", "MW", "ML", "TG"]);
     await expectCount(chair.locator("img[src=x]"), 0);
   });

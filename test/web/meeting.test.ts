@@ -1,10 +1,11 @@
-// Covers: server/meeting/ domain/joining/ features/joining/ pages/facilitator/joining.tsx pages/hall/taking-part
+// Covers: server/meeting/ domain/joining/ features/joining/ pages/facilitator/people/ pages/hall/taking-part
 // Covers: pages/join/ pages/start/
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
 import { endMeetings, type Meeting, startMeeting } from "../support/meeting.js";
 import { step } from "../support/step.js";
+import { chooseAction, takeStep } from "./chair-page.js";
 import { choose, send, waitForRecordedVote } from "./delegate-round-table.js";
 import { describeInBrowser, expectAccessible, expectCount, expectText, launchBrowser } from "./environment.js";
 import { qrOn } from "./qr-reader.js";
@@ -117,14 +118,13 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
 
     await step("the chair writes a text and opens the vote", async () => {
       await press("Open the meeting");
-      await press("Write one yourself …");
-      await press("Begin the draft");
+      await chair.getByRole("button", { name: "Start with a text" }).click();
       const field = chair.getByRole("textbox", { name: "Text", exact: true });
       await typeInto(field, "Urges members to check every vehicle at their ports.");
-      await press("Show the text to the room");
+      await takeStep(chair, "Show the text to the room …");
       await press("Show the text to the room", chair.getByRole("dialog"));
-      await press("Vote at once");
-      await press("Open the vote");
+      await takeStep(chair, "Agree on paragraph 1");
+      await takeStep(chair, "Vote on the text");
     });
 
     await step("all phones vote, one after its tab was closed", async () => {
@@ -145,11 +145,10 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
     await step("the adopted text can be downloaded as the conclusions", async () => {
       // As long as the page misses a vote, it asks before it closes.
       await chair.getByText("12 of 12 have voted").first().waitFor();
-      await press("Close the vote …");
+      await press("Close the vote");
       await press("Announce the result");
       await expectText(hall.locator("main"), /Adopted/i);
-      await chair.getByText("Other steps").click();
-      await press("Download conclusions and records");
+      await chooseAction(chair, "Meeting", "Download");
       const [download] = await Promise.all([chair.waitForEvent("download"), press("Download as CSV: Conclusions")]);
       expect(readFileSync(await download.path(), "utf8")).toContain("Urges members to check every vehicle");
       await expectCount(chair.locator("main [role=alert]"), 0);

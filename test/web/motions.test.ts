@@ -8,6 +8,7 @@ import { expectSuccess } from "../support/presentation.js";
 import { step } from "../support/step.js";
 import { structured } from "../support/structured-text.js";
 import { recommendationOf } from "../support/texts.js";
+import { chooseAction, showStep, takeStep } from "./chair-page.js";
 import { choose, send, waitForRecordedVote } from "./delegate-round-table.js";
 import {
   describeInBrowser,
@@ -38,8 +39,8 @@ describeInBrowser("motions", () => {
       (await recommendationOf(roundTable.chair, id, "motions { ballot { id } }")).motions.at(-1).ballot.id;
 
     await step("a tie in a separate vote removes a paragraph with its sub-paragraphs", async () => {
-      await chair.getByRole("button", { name: "Motion …" }).click();
-      await dialog.getByRole("radio", { name: "Vote on one part alone" }).check();
+      await showStep(chair, "Vote");
+      await chooseAction(chair, "Vote", "Vote on a part alone …");
       await dialog.getByRole("checkbox", { name: "Asks members" }).check();
       await expectCount(dialog.locator("input[type=checkbox]:checked"), 3);
       await expectText(dialog, "Yes keeps the chosen paragraphs.");
@@ -79,7 +80,8 @@ describeInBrowser("motions", () => {
     });
 
     await step("the dialog of the ballot says what Yes does to a question in the chair's own words", async () => {
-      await chair.getByRole("button", { name: "Vote on the text" }).click();
+      await showStep(chair, "Vote");
+      await chooseAction(chair, "Vote", "Vote on the text …");
       await dialog.getByRole("button", { name: "Consensus, secret ballot …" }).click();
       await dialog.getByRole("textbox", { name: "Question in your own words" }).fill("Shall no action be taken?");
       await expectText(dialog.locator(".notice"), "Yes adopts the whole text.");
@@ -87,7 +89,7 @@ describeInBrowser("motions", () => {
     });
 
     await step("a motion to take no action sets the text aside", async () => {
-      await chair.getByRole("button", { name: "Motion …" }).click();
+      await chooseAction(chair, "Vote", "Vote on setting it aside …");
       await expectText(dialog, "Yes sets the text aside without a vote on it.");
       await expectText(dialog, "Yes needs: Simple majority.");
       await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
@@ -168,26 +170,29 @@ describeInBrowser("motions", () => {
       const change = { recommendationId: id, expectedVersion: currentVersion.number, title: "Ports by day" };
       await expectSuccess(roundTable.heads.get("head-ke")!.mutate("proposeAmendment", change));
       const chair = await visit("facilitator-africa");
-      await expectCount(chair.locator(".questions > [data-current]"), 1);
+      await expectCount(chair.locator(".change[data-next]"), 1);
       await voteAndDeclare(roundTable, (await openMotion(roundTable, id)).ballotId, ["FOR", "FOR", "FOR"]);
+      await chair.getByRole("link", { name: "Result sheet" }).waitFor();
+      await showStep(chair, "Text");
       await expectText(chair.locator(".text-panel"), "Set aside");
-      await expectCount(chair.locator(".questions > [data-current]"), 0);
+      await expectCount(chair.locator(".change[data-next]"), 0);
     });
     expect(environment.errors).toEqual([]);
   }, 120_000);
 
-  it("and votes are offered only once some credentials are accepted", async () => {
+  it("and votes are offered only once some credentials are accepted, and name those that are pending", async () => {
     const conference = await buildConference(environment.server, { africanDelegations: 2 });
     const { id } = await openRoundTable(conference);
     const pending = await environment.server.sql(
-      "UPDATE delegation SET credentials = 'PENDING' WHERE conference_id = $1 RETURNING id",
+      "UPDATE delegation SET credentials = 'PENDING' WHERE conference_id = $1 RETURNING id, country_code",
       [conference.id],
     );
     const code = conference.codes.get("facilitator-africa")!;
     const { page } = await environment.visit(code, `/table/${id}`, { width: 1440 });
+    await showStep(page, "Vote");
     const dialog = page.getByRole("dialog", { name: "No delegation may vote" });
-    await expectText(page.locator(".track"), "No delegation may vote.");
-    expect(await page.locator(".track button").allInnerTexts()).toEqual(["What is missing?"]);
+    await expectText(page.locator(".steps"), "No delegation may vote.");
+    expect(await page.locator(".steps button").allInnerTexts()).toEqual(["What is missing?"]);
     await page.getByRole("button", { name: "What is missing?" }).click();
     await expectText(dialog, "Credentials are pending for Kenya and Zambia.");
     await expectAccessible(page, "no delegation may vote");
@@ -196,14 +201,19 @@ describeInBrowser("motions", () => {
     const { page: desk } = await environment.visit(conference.codes.get("secretariat")!, `/table/${id}`, {
       width: 1440,
     });
+    await showStep(desk, "Vote");
     await desk.getByRole("button", { name: "What is missing?" }).click();
     await desk.getByRole("dialog").getByRole("link", { name: "Delegations" }).click();
     await desk.getByRole("button", { name: "Accept credentials" }).first().waitFor();
 
     const secretariat = await conference.as("secretariat");
-    await secretariat.mutate("acceptCredentials", { delegationIds: pending.map((one) => one.id), reason: "In order." });
+    const kenya = pending.find((one) => one.country_code === "KE");
+    await secretariat.mutate("acceptCredentials", { delegationIds: [kenya!.id], reason: "In order." });
     await dialog.getByRole("button", { name: "Cancel" }).click();
-    await page.getByRole("button", { name: "Vote on the text" }).click();
+    const warning = /No vote until the secretariat accepts their credentials: .?Zambia.?\./;
+    await expectText(page.getByRole("tabpanel"), warning);
+    await takeStep(page, "Vote on the text");
+    await expectText(page.getByRole("dialog"), warning);
     await page.getByRole("button", { name: "Open the vote", exact: true }).click();
     await page.locator(".timing .countdown").waitFor();
   });

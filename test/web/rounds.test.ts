@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { rulesWith } from "../support/rules.js";
+import { openSettings, showStep, takeStep } from "./chair-page.js";
 import { describeInBrowser, expectText, expectTexts, openEnvironment, type TestEnvironment } from "./environment.js";
 
 const MAJORITY = { name: "THREE_FIFTHS", numerator: 3, denominator: 5, base: "CAST", strict: false, citation: "12" };
@@ -37,13 +38,12 @@ describeInBrowser("the facilitator page with rules of its own", () => {
 
   it("offers the majorities that the rules define, and another round after a tie", async () => {
     const { page, context } = await environment.visit(chairCode, `/table/${roundTable.id}`, { width: 1440 });
-    await page.getByRole("button", { name: "Vote on the text" }).click();
-    const dialog = page.getByRole("dialog");
-    await dialog.getByRole("button", { name: "Consensus, secret ballot …" }).click();
-    const majority = dialog.getByRole("combobox", { name: "Majority required" });
+    await showStep(page, "Vote");
+    const settings = await openSettings(page);
+    const majority = page.getByRole("combobox", { name: "Majority required" });
     await majority.selectOption({ label: "At least 3/5 of those voting yes or no" });
-    await expectText(dialog, "To adopt: At least 3/5 of those voting yes or no.");
-    await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
+    await expectText(settings, "To adopt: At least 3/5 of those voting yes or no.");
+    await takeStep(page, "Vote on the text");
     await page.locator(".timing .countdown").waitFor();
 
     const first = await lastBallot();
@@ -52,7 +52,8 @@ describeInBrowser("the facilitator page with rules of its own", () => {
     await page.getByText("3 votes in favour were needed. Rule: At least 3/5 of those voting yes or no.").waitFor();
     await page.getByRole("button", { name: "Announce the result" }).click();
 
-    await page.getByRole("button", { name: "Vote again …" }).click();
+    await takeStep(page, "Vote again …");
+    const dialog = page.getByRole("dialog");
     await dialog.getByRole("button", { name: "Consensus, secret ballot …" }).click();
     await expectText(dialog, "Round 2: another vote on the same question, with the same majority.");
     await expectTexts(majority.locator("option"), ["At least 3/5 of those voting yes or no"]);

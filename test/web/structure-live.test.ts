@@ -5,6 +5,7 @@ import type { Page } from "playwright-core";
 import type { Client } from "../support/client.js";
 import { openServer, type OpenServer } from "../support/server.js";
 import { change } from "../support/structure.js";
+import { chooseAction, showStep } from "./chair-page.js";
 import {
   type Browsers,
   describeInBrowser,
@@ -129,11 +130,12 @@ describeInBrowser("open pages while the structure changes", () => {
   });
 
   it("offers the new default majority in the chair's open dialog", async () => {
-    await pages.chair.getByRole("button", { name: "Vote on the text" }).click();
+    await showStep(pages.chair, "Vote");
+    await chooseAction(pages.chair, "Vote", "Vote on the text …");
     const dialog = pages.chair.getByRole("dialog");
-    await expectText(dialog, "more yes than no");
+    await expectText(dialog, "Simple majority");
     await send("changeRules", { conferenceId, bodies: [{ majority: "TWO_THIRDS" }] });
-    await expectText(dialog, "two thirds of those who vote");
+    await expectText(dialog, /two.thirds/i);
     await dialog.getByRole("button", { name: "Cancel" }).click();
   });
 
@@ -160,7 +162,7 @@ describeInBrowser("open pages while the structure changes", () => {
     await reloaded;
     await pages.chair.getByRole("button", { name: "Vote again …" }).click();
     const dialog = pages.chair.getByRole("dialog");
-    await expectText(dialog, "more yes than no");
+    await expectText(dialog, "Simple majority");
     await dialog.getByRole("button", { name: "Open the vote", exact: true }).waitFor();
     await dialog.getByRole("button", { name: "Cancel" }).click();
   });

@@ -1,6 +1,7 @@
 // Covers: domain/programme/ features/programme/ pages/programme/ pages/secretariat/set-up/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
+import { showTab } from "./chair-page.js";
 import { type DelegateRoundTable, openDelegateRoundTable } from "./delegate-round-table.js";
 import { describeInBrowser, eventually, openEnvironment, type TestEnvironment } from "./environment.js";
 
@@ -49,7 +50,9 @@ describeInBrowser("devices that are set to other time zones than the conference"
     const lyon = COMMENTS.map(([, time]) => time);
     const comments = (page: Page) => page.getByText(`Comment ${COMMENTS.length}`).waitFor();
     const delegate = await timesOn("demo-delegate-ke", roundTable.path, comments);
-    const chair = await timesOn("demo-facilitator-africa", roundTable.path, comments);
+    const chair = await timesOn("demo-facilitator-africa", roundTable.path, (page) =>
+      showTab(page, "comments").then(() => comments(page)),
+    );
     for (const [paris, seoul, bogota, lagos] of [delegate, chair].map((pages) =>
       pages.map((times) => times.toSorted()),
     )) {
@@ -70,7 +73,7 @@ describeInBrowser("devices that are set to other time zones than the conference"
     const inLyon = new Intl.DateTimeFormat("en-GB", { timeZone: "Europe/Paris", timeStyle: "short" });
     const closedAt = inLyon.format(new Date(data.ballot.closedAt as string));
     const chair = await timesOn("demo-facilitator-africa", roundTable.path, (page) =>
-      page.getByText(`Closed at ${closedAt}`).waitFor(),
+      page.locator(".result").getByText(`· ${closedAt}`).waitFor(),
     );
     expect(chair.map((times) => times.at(-1)!.replace(" (Lyon time)", ""))).toEqual(DEVICES.map(() => closedAt));
     const delegate = await timesOn("demo-delegate-zm", roundTable.path, (page) => page.locator(".recorded").waitFor());

@@ -2,6 +2,7 @@
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
+import { takeStep } from "./chair-page.js";
 import { AFRICAN_COUNTRIES, DemoRoundTable } from "./demo-round-table.js";
 import { describeInBrowser, eventually, expectCount, openEnvironment, type TestEnvironment } from "./environment.js";
 import { expectText, screenText } from "./hall-plenary.js";
@@ -74,7 +75,7 @@ describeInBrowser("the turnout on the pages of the chair, the hall and a delegat
     }
     for (const country of VOTERS.slice(0, 5)) await castSecretVote(await roundTable.delegate(country), ballotId, FOR);
     for (const page of [hall, phone]) await expectText(page, /At least 5 of 29/);
-    await chair.getByRole("button", { name: "Close the vote …" }).click();
+    await takeStep(chair, "Close the vote");
     const dialog = chair.getByRole("dialog");
     await dialog.getByText(/^24 have not voted\..*Up to four more may have voted\.$/).waitFor();
     await dialog.getByRole("button", { name: "Keep open" }).click();

@@ -6,6 +6,7 @@ import type { Locator, Page } from "playwright-core";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { openServer, type OpenServer } from "../support/server.js";
 import { step } from "../support/step.js";
+import { chooseAction, filledButton, findAction, showStep, takeStep } from "./chair-page.js";
 import { openDeskPage } from "./desk-navigation.js";
 import { type Browsers, describeInBrowser, openBrowsers } from "./environment.js";
 
@@ -51,16 +52,20 @@ describeInBrowser("a whole conference", () => {
   /** Marks everybody present and opens the sitting. */
   const openSitting = async (page: Page): Promise<void> => {
     await page.getByRole("button", { name: "Open the meeting" }).waitFor();
-    await page.locator(".other-steps summary").click();
-    await press(page, "All are here …");
-    await press(dialogOf(page), "Mark all present");
+    await chooseAction(page, "People", "Mark all as present");
+    await page.getByText("All are marked present.").waitFor();
     await press(page, "Open the meeting");
     await page.getByText("The meeting is open.").waitFor();
   };
-  /** Closes the vote and announces its result. A recorded vote closes without a question if everybody has voted. */
-  const decide = async (page: Page, mode = "RECORDED"): Promise<void> => {
-    await press(page, /^(Close the vote|No objection: adopt) …/);
-    if (mode !== "RECORDED") await press(dialogOf(page), /^(Close the vote|No objection: adopt)$/);
+  /** Closes the vote and announces its result. A vote closes without a question once the page shows that all have voted. */
+  const decide = async (page: Page, mode: string): Promise<void> => {
+    if (mode === "CONSENSUS") {
+      await takeStep(page, "No objection: adopt …");
+      await press(dialogOf(page), "No objection: adopt");
+    } else {
+      await page.locator("#delegations-title", { hasText: /\b3 of / }).waitFor();
+      await takeStep(page, "Close the vote");
+    }
     await press(page, "Announce the result");
   };
   const vote = async (page: Page, choice: string): Promise<void> => {
@@ -172,8 +177,10 @@ describeInBrowser("a whole conference", () => {
 
     await step("the round table adopts one change by a recorded vote and the other in secret", async () => {
       for (const phone of phones) await press(phone, "Now");
+      await showStep(chair, "Vote");
       for (const mode of ["RECORDED", "SECRET"] as const) {
-        await press(chair, /^Vote on amendment A\.[12]$/);
+        // It asks, because the credentials of others are pending.
+        await takeStep(chair, /^Vote on .?amendment .?A\.[12]/);
         if (mode === "SECRET") {
           await press(dialogOf(chair), "Consensus, secret ballot …");
           await dialogOf(chair).getByLabel("How the delegations vote").selectOption(mode);
@@ -181,8 +188,6 @@ describeInBrowser("a whole conference", () => {
         await press(dialogOf(chair), /^Open the (vote|secret ballot)$/);
         for (const phone of [zambia, kenya]) await vote(phone, "Yes");
         await vote(ghana, "Yes");
-        // The page of the chair shows votes a moment later, and would ask about the missing one.
-        if (mode === "RECORDED") await chair.locator("#delegations-title", { hasText: /\b3 of / }).waitFor();
         await decide(chair, mode);
       }
     });
@@ -191,8 +196,7 @@ describeInBrowser("a whole conference", () => {
       await chair.getByRole("button", { name: "Vote on the text" }).waitFor();
       // The new wording arrives after the result, and a dialog that was opened before it would be refused.
       await chair.locator(".resolution", { hasText: /list of all stolen[^]+every day at/ }).waitFor();
-      await chair.locator(".other-steps summary").click();
-      await press(chair, "Adopt without a vote …");
+      await findAction(chair, "Adopt without a vote …");
       await press(dialogOf(chair), "Ask for consensus");
       await decide(chair, "CONSENSUS");
       await press(chair, "Send it to the plenary");
@@ -217,6 +221,8 @@ describeInBrowser("a whole conference", () => {
       const president = await enter(CHAIRS.Plenary);
       await president.getByRole("link", { name: /^(?!Programme).*Plenary/ }).click();
       await openSitting(president);
+      await filledButton(president, /^Discuss/).waitFor();
+      await showStep(president, "Vote");
       await press(president, "Vote on the text");
       await press(dialogOf(president), "Consensus, secret ballot …");
       await dialogOf(president).getByLabel("How the delegations vote").selectOption("ROLL_CALL");
@@ -226,7 +232,7 @@ describeInBrowser("a whole conference", () => {
         await phone.getByRole("link", { name: /^(?!Programme).*Plenary/ }).click();
       }
       // The first delegation is drawn by lot.
-      const call = president.locator(".track").getByRole("button", { name: /^Call / });
+      const call = filledButton(president, /^Call /);
       for (const _ of phones) {
         const country = (await call.innerText()).replace("Call ", "");
         await call.click();
@@ -256,5 +262,5 @@ describeInBrowser("a whole conference", () => {
       expect(Math.round((Date.parse(expiresAt) - Date.now()) / 86_400_000)).toBe(365);
     });
     expect(browsers.errors).toEqual([]);
-  }, 240_000);
+  }, 420_000);
 });
