@@ -70,7 +70,7 @@ describeInBrowser("devices that are set to other time zones than the conference"
     const { data } = await roundTable.chair.send("query B($id: ID!) { ballot(id: $id) { closedAt } }", {
       id: ballotId,
     });
-    const inLyon = new Intl.DateTimeFormat("en-GB", { timeZone: "Europe/Paris", timeStyle: "short" });
+    const inLyon = new Intl.DateTimeFormat("en-GB", { timeZone: "Europe/Paris", timeStyle: "medium" });
     const closedAt = inLyon.format(new Date(data.ballot.closedAt as string));
     const chair = await timesOn("demo-facilitator-africa", roundTable.path, (page) =>
       page.locator(".result").getByText(`· ${closedAt}`).waitFor(),
