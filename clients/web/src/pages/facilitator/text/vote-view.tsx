@@ -30,6 +30,7 @@ export function VoteView({ id }: { readonly id: string }) {
       {toConfirm.map((ballot) => (
         <BallotPanel key={ballot.id} id={ballot.id} />
       ))}
+      {text.state === "FORWARDED" && <p className="notice is-good">{t("textState.FORWARDED")}</p>}
       {last && <BallotPanel id={last.id} menu={menus} />}
       {!last && (
         <>
