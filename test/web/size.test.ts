@@ -12,7 +12,7 @@ import { HALL, LAPTOP, PHONE } from "./drafting-round-table.js";
 import { describeInBrowser, eventually, openEnvironment, type TestEnvironment, type Visit } from "./environment.js";
 import { operationOf } from "./requests.js";
 
-/** Requests and gzipped KB, a fifth above the figures in docs/reference/performance.md. */
+/** Requests and gzipped KB, up to a fifth above the figures in docs/reference/performance.md. */
 const LIMITS = {
   "sign-in": { "scripts and messages": [8, 98], "styles, fonts and pictures": [5, 7] },
   delegate: { "scripts and messages": [16, 214], "styles, fonts and pictures": [8, 20] },

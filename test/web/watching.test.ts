@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
-import { openAgenda, showTab } from "./chair-page.js";
+import { filledButton, openAgenda, showTab } from "./chair-page.js";
 import { type DelegateRoundTable, openDelegateRoundTable, waitForRecordedVote } from "./delegate-round-table.js";
 import { describeInBrowser, expectCount, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
 import { RequestLog } from "./requests.js";
@@ -40,6 +40,7 @@ describeInBrowser("pages that only watch", () => {
     await phone.page.getByRole("button", { name: "Read the text" }).click();
     await showTab(chair.page, "comments");
     await chair.page.locator("ul.remarks").waitFor();
+    await showTab(chair.page, "speakers");
     await phone.page.locator("ul.remarks").waitFor();
     await requestsOf(phone, chair);
 
@@ -49,11 +50,9 @@ describeInBrowser("pages that only watch", () => {
         .comment.id;
     await post("The States.", await post("Who pays?"));
     await kenya.mutate("withdrawComment", { commentId: await post("Never mind.") });
-    for (const place of [phone.page.locator("main"), chair.page.getByRole("tabpanel")])
-      await expectText(place, /Who pays\?[^]*The States\.[^]*comment was withdrawn/);
-    await expectCount(chair.page.locator("#comments .comment"), 3);
+    const comments = /Who pays\?[^]*The States\.[^]*comment was withdrawn/;
+    await shows(phone.page, comments);
     await expectText((await openAgenda(chair.page)).locator("[data-current] .unread"), "2 new");
-    await showTab(chair.page, "speakers");
 
     const agendaItemId = roundTable.itemId;
     const text = { title: "On wells", text: "Urges to dig." };
@@ -64,6 +63,11 @@ describeInBrowser("pages that only watch", () => {
     await kenya.mutate("requestFloor", { agendaItemId, kind: "STATEMENT" });
     await expectText(chair.page.locator(".speakers"), "Kenya");
     expect(await requestsOf(phone, chair)).toEqual([[], []]);
+    await showTab(chair.page, "comments");
+    await expectText(chair.page.getByRole("tabpanel"), comments);
+    await expectCount(chair.page.locator("#comments .comment"), 3);
+    // Read marks follow what the user looks at, after a delay.
+    expect((await chair.log.take()).filter((name) => name !== "CommentsMarkRead")).toEqual([]);
     await phone.page.getByRole("button", { name: "Agenda" }).click();
     await shows(phone.page, "On wells");
     await phone.page.locator(".seat-tabs button").last().click();
@@ -90,8 +94,7 @@ describeInBrowser("pages that only watch", () => {
     const hall = await watch(screen.accessCode, 1920, `/hall/${roundTable.id}`);
     await laptop.page.locator("ul.remarks").first().waitFor();
     await phone.page.locator(".room-now").waitFor();
-    await showTab(chair.page, "comments");
-    await chair.page.locator("#comments").waitFor();
+    await filledButton(chair.page).waitFor();
     await hall.page.locator(".hall header").waitFor();
     await requestsOf(phone, laptop, chair, hall);
 
