@@ -2,6 +2,7 @@ import { describe, expect, it } from "@jest/globals";
 import { nextItem, nextStep, type Situation } from "../../clients/web/src/features/chair/next-step.js";
 import { situationOf } from "../../clients/web/src/features/chair/situation.js";
 import { finishedStages, stageOf } from "../../clients/web/src/features/chair/stage.js";
+import { usualTerms } from "../../clients/web/src/pages/facilitator/ballot/usual-terms.js";
 
 /** An open sitting with nothing left to do. */
 const open: Situation = {
@@ -41,7 +42,10 @@ it.each([
 
 const WAITING_TEXT = { question: "AMENDMENT", isTextWaiting: true, hasText: true } as const;
 const EMPTY = { stage: "ideas", isItemEmpty: true } as const;
-const stopped = (ideaCount: number) => ({ ...EMPTY, breakout: { ...breakout(ideaCount, 2).breakout, isOpen: false } });
+const stopped = (ideaCount: number, topicCount = 2) => ({
+  ...EMPTY,
+  breakout: { ...breakout(ideaCount, topicCount).breakout, isOpen: false },
+});
 
 describe("the filled button", () => {
   it.each<[string, Partial<Situation>, string | null]>([
@@ -54,7 +58,14 @@ describe("the filled button", () => {
     ["it has a break", { sitting: "SUSPENDED", stage: "ideas", breakout: "LOADING" }, "resumeSitting"],
     ["a consensus is asked for", ballot("OPEN", "CONSENSUS"), "adoptByConsensus"],
     ["a vote is open", { ...breakout(9, 2, "OPEN"), ...ballot("OPEN"), hasStrawPoll: true }, "closeVote"],
-    ["the chair looks elsewhere meanwhile", { ...ballot("OPEN"), otherStage: "ideas" }, "closeVote"],
+    ["the chair looks elsewhere meanwhile", { ...ballot("OPEN"), otherStage: "ideas" }, "backToStage"],
+    ["another text is shown", { question: "TEXT", otherStage: "vote", showsOtherText: true }, "toText"],
+    [
+      "a ranking covers a half-voted text",
+      { ...breakout(9, 2, "REPORTED"), question: "TEXT", hasText: true },
+      "toText",
+    ],
+    ["the ideas have stopped at one topic", stopped(9, 1), "writeText"],
     ["a roll call has delegations left", { ...ballot("OPEN", "ROLL_CALL"), isCalling: true }, "callNext"],
     ["everybody has been called", ballot("OPEN", "ROLL_CALL"), "closeVote"],
     ["the countdown is running", ballot("LOCKING"), "countdown"],
@@ -144,4 +155,23 @@ describe("the step of an item, and its ticks", () => {
     const work: any = { item: item(false), text: null, ...change };
     expect([stageOf(work), finishedStages(work)]).toEqual([stage, finished]);
   });
+});
+
+it.each([
+  ["a vote on an amendment", { mode: "SECRET", amendment: { id: "other" } }, { mode: "CONSENSUS" }],
+  ["an objection", { mode: "CONSENSUS", state: "DECLARED" }, { mode: "RECORDED", tallyVisibility: "LIVE" }],
+  ["a cancelled secret ballot", { mode: "SECRET", state: "CANCELLED" }, { mode: "SECRET" }],
+  [
+    "a vote on other terms",
+    { mode: "RECORDED", tallyVisibility: "HIDDEN", majorityRule: { name: "TWO_THIRDS" } },
+    { majority: "TWO_THIRDS", tallyVisibility: "HIDDEN" },
+  ],
+])("the terms of a vote on the text after %s", (_, last, terms) => {
+  const rules: any = {
+    mode: "CONSENSUS",
+    modes: ["CONSENSUS", "RECORDED", "SECRET"],
+    majorities: ["SIMPLE", "TWO_THIRDS"],
+    tallyVisibility: "LIVE",
+  };
+  expect(usualTerms({ ballots: [last] } as any, null, rules)).toMatchObject(terms);
 });

@@ -2,6 +2,7 @@ import { boardSituation } from "../../../clients/web/src/features/breakout/board
 import { breakoutOf } from "../../../clients/web/src/features/breakout/breakout-state.js";
 import { nextItem, nextStep, type Situation } from "../../../clients/web/src/features/chair/next-step.js";
 import { possibleSteps, possibleWriting } from "../../../clients/web/src/features/chair/possible-steps.js";
+import { isUndecided, isWithGroup } from "../../../clients/web/src/features/chair/questions.js";
 import { currentItem, itemDraft, shownWithDraft, whatIsShown } from "../../../clients/web/src/features/chair/shown.js";
 import { nextText, obstacleTo, situationOf } from "../../../clients/web/src/features/chair/situation.js";
 import { stageOf, STAGES } from "../../../clients/web/src/features/chair/stage.js";
@@ -82,7 +83,11 @@ export function nextSteps(page: ChairsPage): Offered[] {
 /** Returns the entries of the menus. */
 export function otherSteps(page: ChairsPage): Offered[] {
   const { roundTable, ballot, text, outline, openPoll, drafts } = page;
-  const may = { ...possibleSteps(roundTable, ballot, text), ...(!ballot && possibleWriting(text)) };
+  const may = {
+    ...plainActions(page),
+    ...possibleSteps(roundTable, ballot, text),
+    ...(!ballot && possibleWriting(text)),
+  };
   const entries = Object.entries(may).flatMap(([name, isPossible]) =>
     isPossible && BUTTONS[name] ? { name, moves: [], ...BUTTONS[name](page) } : [],
   );
@@ -94,6 +99,22 @@ export function otherSteps(page: ChairsPage): Offered[] {
   ]);
   const ofDrafts = ballot ? [] : drafts.map(({ id }) => ({ name: "openDraft", moves: [], opens: id }));
   return [...entries, ...ofDrafts, ...onRows.filter(({ obstacle }) => !obstacle)];
+}
+
+/** Actions whose few conditions stand in the hooks of their menus. They lead the walk into more states. */
+function plainActions({ roundTable, item, ballot, text }: ChairsPage): Record<string, boolean> {
+  const isFree = roundTable.state === "OPEN" && !ballot;
+  const hasItem = isFree && item !== undefined;
+  const hasText = isFree && text && isUndecided(text) && !isWithGroup(text);
+  return {
+    askForIdeas: hasItem && !item.breakout?.isOpen,
+    endBreakout: item?.breakout?.isOpen === true,
+    showPriorities: hasItem && roundTable.kind === "PLENARY",
+    goThrough: hasText,
+    formGroup: hasText && !text.copyFor,
+    endItem: hasItem,
+    endSitting: isFree,
+  };
 }
 
 function draftingButton({ roundTable, text }: ChairsPage, step: drafting.DraftingStep): Offered {
@@ -148,6 +169,7 @@ const BUTTONS: Record<string, Button> = {
   nextItem: (page) => ({ moves: [...finishing(page), ...following(page)], chooses: null }),
   goToItem: ({ shown }) => ({ moves: takingUp(shown.otherItem), chooses: null }),
   backToItem: () => ({ chooses: null }),
+  toText: ({ text }) => ({ chooses: text.id }),
   openDraft: ({ draftId }) => ({ opens: draftId! }),
   nextText: ({ roundTable, text }) => ({ chooses: nextText(roundTable, text)!.id }),
   goThrough: discuss,

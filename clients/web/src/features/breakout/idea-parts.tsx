@@ -16,7 +16,6 @@ const PATHS = {
   GOOD_PRACTICE: "M12 3l2.8 5.8 6.2.9-4.5 4.4 1.1 6.3-5.6-3-5.6 3 1.1-6.3L3 9.7l6.2-.9z",
   REQUEST: "M12 2.5a9.5 9.5 0 1 0 0 19a9.5 9.5 0 1 0 0-19M12 16.5v-9M8 11.5l4-4 4 4",
   plus: "M12 5v14M5 12h14",
-  more: "M5 11.5v1M12 11.5v1M19 11.5v1",
 } as const;
 
 /** Like `Icon`, for the symbols that only the breakout needs. */

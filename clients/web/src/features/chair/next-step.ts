@@ -32,6 +32,8 @@ export interface Situation {
   readonly isTextWaiting?: boolean;
   /** Whether the room goes through the text paragraph by paragraph. */
   readonly isDrafting?: boolean;
+  /** Whether the page shows another text than the one that the round table works on. */
+  readonly showsOtherText?: boolean;
   /** Whether the item has a text that is not withdrawn. */
   readonly hasText?: boolean;
   /** Whether the adopted text can go to the plenary. */
@@ -64,7 +66,7 @@ export type SittingStep =
   | "closeSitting";
 export type BallotStep = "callNext" | "adoptByConsensus" | "closeVote" | "countdown" | "announce";
 export type BreakoutStep = "waitForIdeas" | "groupIdeas" | "askForPriorities" | "closeRanking" | "reportPriorities";
-export type TextStep = "openDraft" | "discuss" | "forward" | "nextText";
+export type TextStep = "toText" | "openDraft" | "discuss" | "forward" | "nextText";
 
 /** "drafting": the paragraph on the screens decides, in `draftingStep()`. */
 export type Step =
@@ -90,9 +92,16 @@ export function nextStep(situation: Situation): Step | null {
   if (situation.mayTakeChair && (!ballot || ballot.state === "CLOSED")) return "takeChair";
   if (sitting === "SCHEDULED") return situation.mayAdmit ? "admit" : "openSitting";
   if (sitting === "SUSPENDED") return "resumeSitting";
-  if (ballot) return ballotStep(ballot, situation.isCalling);
+  if (ballot) return situation.otherStage ? "backToStage" : ballotStep(ballot, situation.isCalling);
   if (situation.hasStrawPoll) return "closeStrawPoll";
-  return situation.hasPoll ? "closePoll" : workStep(situation);
+  return situation.hasPoll ? "closePoll" : inSight(workStep(situation), situation);
+}
+
+/** The button never acts on a text that the chair does not see. "Discuss" shows it. */
+function inSight(step: Step | null, { stage, otherStage = stage, showsOtherText }: Situation): Step | null {
+  const isHidden = otherStage === "ideas" || otherStage === "priorities";
+  const actsOnText = step === "vote" || step === "drafting" || step === "forward";
+  return (actsOnText && isHidden) || (showsOtherText && (actsOnText || step === "discuss")) ? "toText" : step;
 }
 
 function ballotStep({ state, mode }: NonNullable<Situation["ballot"]>, isCalling: boolean): BallotStep {
@@ -141,7 +150,8 @@ function breakoutStep(situation: Situation, breakout: BreakoutSituation | undefi
   if (ranking?.canBeReported && !ranking.isReported) return "reportPriorities";
   if (ranking) return situation.hasText || situation.draft ? null : "writeText";
   if (situation.showsPriorities) return null;
-  if (ideaCount > 0) return topicCount < 2 ? "groupIdeas" : "askForPriorities";
+  if (ideaCount > 0 && topicCount >= 2) return "askForPriorities";
+  if (ideaCount > 0) return isOpen ? "groupIdeas" : "writeText";
   if (isOpen) return "waitForIdeas";
   return situation.isItemEmpty ? "askForIdeas" : null;
 }

@@ -1,26 +1,19 @@
 import { openAmendments } from "../../parts/text/voting-order.js";
 import { allowsConsensus, isUndecided, isWithGroup, obstacleToBallot, takesMotions } from "./questions.js";
-import { currentItem } from "./shown.js";
 import type { Ballot, RoundTable, TextDetails } from "./types.js";
 
 type LiveBallot = Pick<Ballot, "state" | "mode"> | null;
 
-/** Returns which actions of the menus the server accepts now. `ballot` is open, or not announced yet. */
+/** Returns whether the server accepts the actions that need more than `useNeeds()` tells. `ballot` is open, or not announced yet. */
 export function possibleSteps(roundTable: RoundTable, ballot: LiveBallot, text: TextDetails | null) {
   const { state, presidingOfficer, myAdmission } = roundTable;
-  const item = currentItem(roundTable);
   const isOver = state === "CLOSED" || state === "CANCELLED";
   const isFree = state === "OPEN" && ballot === null;
   const takesVotes = ballot?.state === "OPEN" || ballot?.state === "LOCKING";
-  const hasItem = isFree && item !== undefined;
   const open = isFree && text && isUndecided(text) && !isWithGroup(text) ? text : null;
   return {
     noteVote: takesVotes && (ballot.mode === "RECORDED" || ballot.mode === "ROLL_CALL"),
     cancelVote: takesVotes,
-    askForIdeas: hasItem && !item.breakout?.isOpen,
-    endBreakout: !isOver && item?.breakout?.isOpen === true,
-    showPriorities: hasItem && roundTable.kind === "PLENARY",
-    goThrough: open !== null,
     consensus:
       open !== null &&
       allowsConsensus(roundTable) &&
@@ -28,13 +21,9 @@ export function possibleSteps(roundTable: RoundTable, ballot: LiveBallot, text: 
       takesMotions(open) &&
       !obstacleToBallot(roundTable, open, "TEXT"),
     motion: open !== null && takesMotions(open) && !obstacleToBallot(roundTable, open, "MOTION"),
-    formGroup: open !== null && !open.copyFor,
-
-    endItem: hasItem,
     takeChair:
       myAdmission.mayTakeChair && !myAdmission.isPresiding && presidingOfficer !== null && !takesVotes && !isOver,
     allPresent: state === "OPEN" || state === "SCHEDULED",
-    endSitting: isFree,
   };
 }
 

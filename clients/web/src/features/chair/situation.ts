@@ -9,7 +9,7 @@ export function situationOf(
   roundTable: RoundTable,
   ballot: Situation["ballot"],
   text: TextDetails | null,
-  { otherItem, draftedId }: Shown,
+  { otherItem, draftedId, textId, currentTextId }: Shown,
 ): Omit<Situation, "stage"> {
   const item = currentItem(roundTable);
   return {
@@ -21,6 +21,7 @@ export function situationOf(
     showsPriorities: item?.showsPriorityTable,
     otherItem: otherItem?.state,
     question: text && questionOn(text),
+    showsOtherText: textId !== currentTextId,
     isDrafting: draftedId !== undefined,
     isTextWaiting: !!text && !isWithGroup(text) && text.ballots.every(({ isAgreement }) => isAgreement),
     hasText: item?.recommendations.some(({ state }) => state !== "WITHDRAWN") ?? false,

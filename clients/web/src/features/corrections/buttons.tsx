@@ -4,21 +4,19 @@ import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { nameOf } from "../../parts/names.js";
 import { numberOf } from "../../parts/text/voting-order.js";
-import { ProposerDialog, WordingDialog } from "./lazy-dialogs.js";
+import { WordingDialog } from "./lazy-dialogs.js";
 import { WithdrawDialog } from "./withdraw-dialog.js";
 import "./corrections.css";
 
 interface AmendmentButtonsProps {
   readonly amendment: CorrectableFragment;
   readonly textId: string;
-  /** Otherwise the user speaks for the delegation that proposed it. */
-  readonly isStaff: boolean;
 }
 
-/** The ways back from a slip in an open amendment. */
-export function AmendmentButtons({ amendment, textId, isStaff }: AmendmentButtonsProps) {
+/** The ways back from a slip in an open amendment of the user's delegation. */
+export function AmendmentButtons({ amendment, textId }: AmendmentButtonsProps) {
   const openDialog = useDialogs();
-  const { id, state, canBeCorrected, canChangeProposer, kind, proposedBy } = amendment;
+  const { id, state, canBeCorrected, kind, proposedBy } = amendment;
   if (state !== "PROPOSED" && state !== "IN_ORDER") return null;
   const change = `${numberOf(amendment)} (${nameOf(proposedBy)})`;
   const button = (label: string, dialog: (close: () => void) => ReactNode) => (
@@ -31,11 +29,9 @@ export function AmendmentButtons({ amendment, textId, isStaff }: AmendmentButton
       {canBeCorrected &&
         (kind === "ADD" || kind === "REPLACE") &&
         button(t("corrections.correct"), (close) => <WordingDialog id={id} textId={textId} onClose={close} />)}
-      {isStaff &&
-        canChangeProposer &&
-        button(t("corrections.proposer"), (close) => <ProposerDialog id={id} textId={textId} onClose={close} />)}
+
       {button(t("corrections.withdraw"), (close) => (
-        <WithdrawDialog amendment={amendment} isStaff={isStaff} onClose={close} />
+        <WithdrawDialog amendment={amendment} isStaff={false} onClose={close} />
       ))}
     </div>
   );

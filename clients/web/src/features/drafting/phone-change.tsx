@@ -68,7 +68,7 @@ export function ChangeRow({ change, textId, store, viewer }: ChangeRowProps) {
         <EnteredByStaff key={one.id} amendment={one} viewer={viewer} />
       ))}
       {own.map((one) => (
-        <AmendmentButtons key={one.id} amendment={one} textId={textId} isStaff={false} />
+        <AmendmentButtons key={one.id} amendment={one} textId={textId} />
       ))}
     </li>
   );

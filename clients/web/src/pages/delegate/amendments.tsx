@@ -111,7 +111,7 @@ function Actions({ amendment, text, viewer }: ActionsProps) {
         </button>
       )}
       {mayAccept && state === "PROPOSED" && <p className="small quiet">{t("delegate.amendments.acceptLater")}</p>}
-      {mayAct && proposedBy.id === id && <AmendmentButtons amendment={amendment} textId={text.id} isStaff={false} />}
+      {mayAct && proposedBy.id === id && <AmendmentButtons amendment={amendment} textId={text.id} />}
     </>
   );
 }

@@ -44,7 +44,7 @@ export function ProgressProvider({ children }: { readonly children: ReactNode })
     breakout: work.breakout ?? (item?.breakout ? "LOADING" : undefined),
   };
   const showStage = (wanted: Stage): void => {
-    if (wanted === shownStage && place.draftId) return;
+    if (wanted === shownStage && item) return;
     const keepsText = place.textId === textId && (wanted === "text" || wanted === "vote");
     const itemId = (item ? otherItem : roundTable.agendaItems[0])?.id;
     goTo(keepsText ? { textId, stage: wanted } : { itemId, stage: wanted });

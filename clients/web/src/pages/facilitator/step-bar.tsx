@@ -69,6 +69,7 @@ const BUTTONS: Readonly<Record<Exclude<Step, "download">, () => ReactNode>> = {
   reportPriorities: () => <ReportPrioritiesStep />,
   hidePriorities: () => <SittingButton step="hidePriorities" />,
   writeText: () => <WriteTextStep />,
+  toText: () => <TextButton step="toText" />,
   openDraft: () => <TextButton step="openDraft" />,
   showText: () => <ShowTextStep />,
   discuss: () => <TextButton step="discuss" />,

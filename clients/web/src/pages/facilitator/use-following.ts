@@ -1,4 +1,5 @@
-import { useEffect, useRef } from "react";
+import { use, useEffect, useRef } from "react";
+import { BoardContext } from "../../features/breakout/board-context.js";
 import { usePanel } from "../../features/chair/panel-context.js";
 import type { Place } from "../../features/chair/place.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
@@ -7,7 +8,7 @@ import type { Stage } from "../../features/chair/stage.js";
 
 /** Keeps the address in line with the room. `stage` is that of the shown item; null while it loads. */
 export function useFollowing(stage: Stage | null): void {
-  const { roundTable, place, goTo, liveBallotId, otherItem, currentTextId } = useRoundTable();
+  const { roundTable, place, goTo, liveBallotId, otherItem, currentTextId, mayPreside } = useRoundTable();
   const { close } = usePanel();
   const currentId = currentItem(roundTable)?.id;
   const isFollowing = Object.values(place).every((choice) => choice === undefined);
@@ -16,6 +17,12 @@ export function useFollowing(stage: Stage | null): void {
   const follow = (): void => void (place.draftId || goTo({}));
   useChange(roundTable.focus?.recommendationId, follow);
   useChange(roundTable.state === "CLOSED", follow);
+  // A colleague can lead the room on. The chair's button must not then act on what the chair had chosen before.
+  const followAsChair = (): void => void (mayPreside && !otherItem && follow());
+  const { item, breakout } = use(BoardContext) ?? {};
+  useChange(item?.id === currentId && breakout?.ranking?.isOpen && breakout.ranking.id, followAsChair, breakout?.id);
+  useChange(currentItem(roundTable)?.breakout?.isOpen, followAsChair, currentId);
+  useChange(currentId, () => place.itemId ?? place.textId ?? follow());
   useChange(liveBallotId, () => {
     close();
     if (!place.draftId) goTo(place.textId === currentTextId ? { textId: currentTextId } : {}, { replace: true });
@@ -40,11 +47,11 @@ export function useFollowing(stage: Stage | null): void {
   }, [stage, currentId, isFollowing, goTo]);
 }
 
-/** Calls the listener when there is a new value, but not for the one with which the page has loaded. */
-function useChange(value: unknown, listener: () => void): void {
-  const last = useRef(value);
+/** Calls the listener when there is a new value, but not for the first one of the page or of an `owner`. */
+function useChange(value: unknown, listener: () => unknown, owner?: string): void {
+  const last = useRef({ value, owner });
   useEffect(() => {
-    if (value && value !== last.current) listener();
-    last.current = value;
+    if (value && value !== last.current.value && owner === last.current.owner) listener();
+    last.current = { value, owner };
   });
 }

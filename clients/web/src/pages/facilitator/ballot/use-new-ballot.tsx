@@ -14,6 +14,7 @@ import { majorityLabel } from "../../../parts/ballot/majority-label.js";
 import { useDraft } from "../../../parts/use-draft.js";
 import { hasDeadline, majorityFor, termsOf, useRules } from "./ballot-terms.js";
 import { trackOpenings } from "./track-openings.js";
+import { usualTerms } from "./usual-terms.js";
 
 export interface BallotSubject {
   readonly text: TextDetails;
@@ -51,6 +52,8 @@ export function useNewBallot(subject: BallotSubject, firstMode?: BallotMode) {
     if (outcome?.kind === "done") report(t("opening.done"), () => cancel(outcome.success.ballot.id));
     return true;
   };
+  const isUnusuallyVisible =
+    (mode === "RECORDED" || mode === "ROLL_CALL") && tallyVisibility !== terms.rules?.tallyVisibility;
   const summary = [
     mode !== "CONSENSUS" &&
       majorityLabel(
@@ -58,6 +61,7 @@ export function useNewBallot(subject: BallotSubject, firstMode?: BallotMode) {
         ruleSet.majorities.find(({ name }) => name === majority),
       ),
     enumLabel("mode", mode),
+    isUnusuallyVisible && enumLabel("visibility", tallyVisibility),
     hasDeadline(mode) &&
       (minutes.text === "none" ? t("steps.noTimeLimit") : t("agenda.minutes", { count: Number(minutes.text) })),
   ];
@@ -87,20 +91,7 @@ function useTerms({ text, amendmentId }: BallotSubject, firstMode: BallotMode | 
   const minutes = useDraft(`minutes for ${text.id}`, "2");
   const majority = useDraft(`majority for ${amendmentId ?? text.id}`);
   const question = useDraft(`question for ${amendmentId ?? text.id}`);
-  const last = text.ballots.findLast(
-    (ballot) =>
-      !ballot.motion &&
-      !ballot.isAgreement &&
-      ballot.state === "DECLARED" &&
-      (ballot.amendment?.id ?? null) === amendmentId,
-  );
-  const wasObjected = last?.mode === "CONSENSUS" && last.decision?.outcome !== "NO_QUORUM";
-  const usual = [last?.mode, rules?.mode, ...(rules?.modes ?? [])].filter(
-    (candidate) => !wasObjected || candidate !== "CONSENSUS",
-  );
-  const allowed = [mode.text as BallotMode, ...usual].find(
-    (candidate) => candidate && rules?.modes.includes(candidate),
-  );
+  const usual = usualTerms(text, amendmentId, rules);
   const single = [mode, visibility, majority, question];
   return {
     ruleSet,
@@ -108,9 +99,9 @@ function useTerms({ text, amendmentId }: BallotSubject, firstMode: BallotMode | 
     areKnown,
     previous,
     isRepeated: repeated !== undefined,
-    mode: ownMode ?? allowed ?? rules?.mode ?? "RECORDED",
-    majority: previous?.majorityRule?.name ?? (majority.text || majorityFor(amendmentId, rules)),
-    tallyVisibility: (visibility.text || (rules?.tallyVisibility ?? "TURNOUT")) as TallyVisibility,
+    mode: ownMode ?? rules?.modes.find((allowed) => allowed === mode.text) ?? usual.mode,
+    majority: previous?.majorityRule?.name ?? (majority.text || (usual.majority ?? majorityFor(amendmentId, rules))),
+    tallyVisibility: (visibility.text || usual.tallyVisibility) as TallyVisibility,
     minutes,
     question,
     setters: {

@@ -4,7 +4,7 @@ import { useProgress } from "../../../features/chair/progress.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { changesText } from "../../../features/chair/text-query.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
-import { waitsForCredentials } from "../../../features/limits/limits.js";
+import { waitsForCredentials, wouldBeTooLong } from "../../../features/limits/limits.js";
 import { useUnreadable } from "../../../features/translation/unreadable.js";
 import { t } from "../../../messages/messages.js";
 import { Problem } from "../../../parts/problem.js";
@@ -68,7 +68,7 @@ export function VoteStep({ text, amendmentId, change }: VoteStepProps) {
 }
 
 /** How long the button waits to learn of warnings, in milliseconds. Then it asks. */
-const PATIENCE = 5_000;
+const PATIENCE = 15_000;
 
 /** Returns whether the dialog would warn of something; undefined until that is known. */
 function useHasWarnings({ text, amendmentId }: BallotSubject): boolean | undefined {
@@ -85,6 +85,8 @@ function useHasWarnings({ text, amendmentId }: BallotSubject): boolean | undefin
     : text.currentVersion.shiftedReferences;
   if (!quorum.isMet || (!amendmentId && text.waitingProposals.length > 0)) return true;
   if (seats.some(({ isPresent, delegation }) => isPresent && waitsForCredentials(delegation))) return true;
+  const amendment = text.amendments.find(({ id }) => id === amendmentId);
+  if (amendment && wouldBeTooLong({ paragraphs: text.currentVersion.original, amendment })) return true;
   if (!unreadable || !shifted) return hasWaited || undefined;
   return unreadable.length + shifted.length > 0;
 }

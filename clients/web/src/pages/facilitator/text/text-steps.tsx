@@ -27,11 +27,13 @@ import { useDiscussWithUndo } from "./text-actions.js";
 const FITS_BUTTON = 28;
 
 export function TextButton({ step }: { readonly step: TextStep }) {
-  const { roundTable, drafts, chooseDraft, chooseText } = useRoundTable();
+  const { roundTable, currentTextId, drafts, chooseDraft, chooseText } = useRoundTable();
   const { text } = useProgress();
   const opening = useOpening();
   const discuss = useDiscussWithUndo();
   switch (step) {
+    case "toText":
+      return <NextButton label={t("steps.toText")} onPress={() => chooseText(currentTextId)} />;
     case "openDraft":
       return (
         <NextButton label={t("steps.openDraft")} onPress={() => chooseDraft(itemDraft(roundTable, drafts, null)!)} />
