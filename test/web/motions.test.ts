@@ -210,7 +210,7 @@ describeInBrowser("motions", () => {
     const kenya = pending.find((one) => one.country_code === "KE");
     await secretariat.mutate("acceptCredentials", { delegationIds: [kenya!.id], reason: "In order." });
     await dialog.getByRole("button", { name: "Cancel" }).click();
-    const warning = /No vote until the secretariat accepts their credentials: .?Zambia.?\./;
+    const warning = /cannot vote until the secretariat accepts their credentials: .?Zambia.?\./;
     await expectText(page.getByRole("tabpanel"), warning);
     await takeStep(page, "Vote on the text");
     await expectText(page.getByRole("dialog"), warning);

@@ -78,7 +78,7 @@ export function QuestionForm({ item }: { readonly item: Item }) {
       onKeyDown={(event) => event.repeat && event.key === "Enter" && event.preventDefault()}
     >
       <h1>
-        <label htmlFor={id}>{t("board.ask.question")}</label>
+        <label htmlFor={id}>{t(item.presentation ? "board.ask.title" : "board.ask.question")}</label>
       </h1>
       <LimitedInput
         id={id}
