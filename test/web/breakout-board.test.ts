@@ -345,7 +345,7 @@ describeInBrowser("the board of a breakout", () => {
     await page.locator(".stages button").first().click();
     await page.locator(".board").waitFor();
     await expectUsable(page, "the board");
-    await page.locator(".ungrouped .idea").click();
+    await page.locator(".ungrouped .idea-words").click();
     await page.getByRole("listbox").waitFor();
     await expectUsable(page, "the menu");
     await press(page, "Escape");

@@ -101,7 +101,7 @@ function find(groups: readonly ActionGroup[], typed: string): Found[] {
   );
   if (words.length === 0) return all.filter(({ entry }) => !entry.lack);
   const hasWords = (text: string): boolean => words.every((word) => searchable(text).includes(word));
-  const hasPhrase = (text: string): boolean => searchable(text).includes(searchable(typed.trim()));
+  const hasPhrase = (text: string): boolean => ` ${searchable(text)}`.includes(` ${searchable(typed.trim())}`);
   const rankOf = ({ label, hint, home }: Found): number =>
     [hasPhrase(label), hasPhrase(hint), hasWords(label), hasWords(`${label} ${hint} ${home}`)].indexOf(true);
   return all.filter((result) => rankOf(result) >= 0).sort((a, b) => rankOf(a) - rankOf(b));

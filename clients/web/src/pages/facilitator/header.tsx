@@ -17,7 +17,7 @@ const FINDER_KEYS = /Mac|iPad/.test(navigator.userAgent) ? "⌘K" : "Ctrl+K";
 
 /** The meeting with its menu, the search for an action, help, and the user. */
 export function Header() {
-  const { roundTable, mayPreside } = useRoundTable();
+  const { roundTable, mayPreside, item } = useRoundTable();
   const { stage } = useProgress();
   const opening = useOpening();
   const find = opening(Finder, {});
@@ -32,7 +32,15 @@ export function Header() {
       <Menu label={t("page.guide")}>
         {() => (
           <>
-            <a className="button is-plain" href={guideAddress("chair", stage)} target="_blank" rel="noreferrer">
+            <a
+              className="button is-plain"
+              href={guideAddress(
+                "chair",
+                item ? stage : roundTable.state === "SCHEDULED" ? "open-the-meeting" : "end-the-meeting",
+              )}
+              target="_blank"
+              rel="noreferrer"
+            >
               {t("help.step")}
             </a>
             <a className="button is-plain" href={guideAddress("manual")} target="_blank" rel="noreferrer">

@@ -64,7 +64,7 @@ function Beginning({ item }: { readonly item: Item }) {
   const discuss = async (): Promise<void> => {
     show("speakers");
     const input = { agendaItemId: item.id };
-    if (item.speakersList.isOpen) return;
+    document.getElementById("tab-speakers")?.focus();
     if (
       await act(FacilitatorOpenSpeakersListDocument, {
         input: { ...input, seconds: item.speakersList.seconds ?? USUAL_SPEAKING_SECONDS },
@@ -74,6 +74,7 @@ function Beginning({ item }: { readonly item: Item }) {
   };
   return (
     <div className="beginning">
+      {item.speakersList.isOpen && <p className="notice is-good">{t("begin.debate")}</p>}
       <QuestionForm item={item} />
       <h2>{t("begin.otherWay")}</h2>
       <div className="ways">
@@ -81,10 +82,12 @@ function Beginning({ item }: { readonly item: Item }) {
           <Icon name="page" />
           <strong>{t("begin.text")}</strong> <span className="small quiet">{t("begin.textWords")}</span>
         </button>
-        <button type="button" onClick={() => void discuss()}>
-          <Icon name="speaker" />
-          <strong>{t("begin.discuss")}</strong> <span className="small quiet">{t("begin.discussWords")}</span>
-        </button>
+        {!item.speakersList.isOpen && (
+          <button type="button" onClick={() => void discuss()}>
+            <Icon name="speaker" />
+            <strong>{t("begin.discuss")}</strong> <span className="small quiet">{t("begin.discussWords")}</span>
+          </button>
+        )}
       </div>
       <Problem message={draft.problem} />
     </div>

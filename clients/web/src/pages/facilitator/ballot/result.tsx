@@ -5,20 +5,21 @@ import {
   FacilitatorProposeAnnulmentDocument,
   FacilitatorWithdrawAnnulmentDocument,
 } from "../../../api/generated/facilitator-actions.js";
-import { decisionSentence, quorumSentence, ruleSentence } from "../../../parts/ballot/decision-sentences.js";
-import { useTimes } from "../../../parts/app-context.js";
-import { useDialogs } from "../../../parts/dialog.js";
-import { ErrorBoundary } from "../../../parts/error-boundary.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
-import { ReasonDialog } from "../../../parts/reason-dialog.js";
-import { t } from "../../../messages/messages.js";
-import type { Ballot } from "../../../features/chair/types.js";
-import { nameOf } from "../../../parts/names.js";
-import { AddSecondPerson } from "./second-person.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { numberOf, useText } from "../../../features/chair/text-query.js";
+import type { Ballot } from "../../../features/chair/types.js";
+import { t } from "../../../messages/messages.js";
+import { enumLabel, useAction } from "../../../parts/action.js";
+import { useTimes } from "../../../parts/app-context.js";
+import { decisionSentence, quorumSentence, ruleSentence } from "../../../parts/ballot/decision-sentences.js";
+import { useDialogs } from "../../../parts/dialog.js";
+import { ErrorBoundary } from "../../../parts/error-boundary.js";
+import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
+import { ReasonDialog } from "../../../parts/reason-dialog.js";
 import { Proof } from "./proof.js";
+import { AddSecondPerson } from "./second-person.js";
+import { useQuestion } from "./use-question.js";
 
 /** The result of a ballot: the sentence for the chair to read out, the votes, the rule and the quorum. */
 export function Result({ ballot, children: votes }: { readonly ballot: Ballot; readonly children: ReactNode }) {
@@ -73,13 +74,14 @@ const WORD = "\0";
 /** The result as the chair reads it out: what was decided, and the votes. */
 function Verdict({ ballot }: { readonly ballot: Ballot }): ReactNode {
   const { text } = useText(ballot.recommendation.id);
+  const question = useQuestion(ballot);
   const decision = ballot.decision!;
   const { outcome, tally } = decision;
   const isByMajority = ballot.mode !== "CONSENSUS" && (outcome === "ADOPTED" || outcome === "NOT_ADOPTED");
   if (ballot.motion || !text || !tally || !isByMajority)
     return (
       <>
-        {(ballot.motion || ballot.state === "CLOSED") && <bdi>{ballot.localQuestion}</bdi>}{" "}
+        {(ballot.motion || ballot.state === "CLOSED") && <bdi>{ballot.motion ? ballot.localQuestion : question}</bdi>}{" "}
         <strong>{decisionSentence(decision, ballot)}</strong>
       </>
     );

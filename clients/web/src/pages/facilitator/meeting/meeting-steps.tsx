@@ -11,10 +11,12 @@ import { currentItem } from "../../../features/chair/shown.js";
 import type { Item } from "../../../features/chair/types.js";
 import { useAct } from "../../../features/chair/use-act.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
+import { someOf } from "../../../features/drafting/labels.js";
 import { useReportDownload } from "../../../features/ending/use-report-download.js";
 import { ClosePollDialog } from "../../../features/presentation/close-poll-dialog.js";
 import { ReopenButton } from "../../../features/structure/reopen-button.js";
 import { t, type Values } from "../../../messages/messages.js";
+import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { CloseSittingDialog } from "./sitting-dialogs.js";
 import { firstItem, useAgendaMoves } from "./use-agenda-moves.js";
@@ -49,10 +51,24 @@ export function SittingButton({ step }: { readonly step: SittingStep }) {
   return (
     <NextButton
       label={label}
-      note={first && <p className="quiet">{t("steps.itemOpensToo", numbered(first))}</p>}
+      note={
+        first ? (
+          <p className="quiet">{t("steps.itemOpensToo", numbered(first))}</p>
+        ) : (
+          (step === "nextItem" || step === "closeSitting") && <SpeakersLeft />
+        )
+      }
       onPress={run}
     />
   );
+}
+
+/** Those whom the end of the item would cut off. */
+function SpeakersLeft() {
+  const { roundTable } = useRoundTable();
+  const turns = [roundTable.speaker, ...(currentItem(roundTable)?.speakersList.queue ?? [])];
+  const names = turns.flatMap((turn) => (turn ? nameOf(turn.delegation) : []));
+  return names.length > 0 && <p className="notice is-warning">{t("steps.speakersLeft", { names: someOf(names) })}</p>;
 }
 
 export function DownloadStep() {

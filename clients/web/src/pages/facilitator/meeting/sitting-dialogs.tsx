@@ -157,7 +157,13 @@ export function CloseSittingDialog({ finishedId, onClose }: Closable & Finishing
       }
     >
       <Unfinished finishedId={finishedId} />
-      <p>{t("closeSitting.explanation")}</p>
+      <p>
+        {t(
+          roundTable.conference.myParticipation?.isSecretariat
+            ? "closeSitting.ownExplanation"
+            : "closeSitting.explanation",
+        )}
+      </p>
       {roundTable.agendaItems.some(({ presentation }) => presentation) && (
         <TooFewAnswers roundTableId={roundTable.id} />
       )}
