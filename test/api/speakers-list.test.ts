@@ -64,7 +64,7 @@ async function speak(country: string, kind = "STATEMENT", more: object = {}): Pr
 async function readList({ chair, id } = roundTable, agendaItemId = currentItemId): Promise<any> {
   const delegation = "delegation { organisation country { code } }";
   const query = `query Q($id: ID!) { roundTable(id: $id) { speaker { state ${delegation} }
-    agendaItems { id speakersList { isOpen seconds policy queue { position reason kind ${delegation} } } } } }`;
+    agendaItems { id speakersList { isOpen seconds policy speechCount queue { position reason kind ${delegation} } } } } }`;
   const { speaker, agendaItems } = (await chair.send(query, { id })).data.roundTable;
   const { speakersList } = agendaItems.find((item: any) => item.id === agendaItemId);
   const name = (one: any): string => one.delegation.country?.code ?? one.delegation.organisation;
@@ -101,6 +101,16 @@ describe("the speakers' list of an agenda item", () => {
     ] as const)
       expect(await (await conference.as(ref)).mutate("requestFloor", request)).toMatchObject({ code });
     expect(await callSpeaker()).toMatchObject({ code: "INVALID_STATE" });
+  });
+
+  it("counts the speeches that are over", async () => {
+    await openList();
+    await speak("zm");
+    await change(roundTable.chair, "skipSpeaker", (await requestFloor("ca")).intervention.id);
+    const id = await startSpeaking("ke");
+    expect(await readList()).toMatchObject({ speechCount: 1, queue: [] });
+    await change(roundTable.chair, "endSpeech", id);
+    expect(await readList()).toMatchObject({ speechCount: 2 });
   });
 
   it("opens with the speaking time of the rules, and accepts each request once", async () => {

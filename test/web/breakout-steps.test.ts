@@ -1,10 +1,17 @@
-// Covers: domain/breakout/ features/breakout/
+// Covers: domain/breakout/ features/breakout/ features/chair/ pages/facilitator/use-following.ts
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { openRanking } from "../support/breakout.js";
 import { BreakoutRoundTable } from "./breakout-round-table.js";
-import { filledButton, showStep, takeStep } from "./chair-page.js";
+import { filledButton, openSettings, showStep, takeStep, undo } from "./chair-page.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
-import { describeInBrowser, expectValue, openEnvironment, type TestEnvironment } from "./environment.js";
+import {
+  describeInBrowser,
+  expectCount,
+  expectText,
+  expectValue,
+  openEnvironment,
+  type TestEnvironment,
+} from "./environment.js";
 
 describeInBrowser("the steps of the chair during a breakout", () => {
   let environment: TestEnvironment;
@@ -36,5 +43,47 @@ describeInBrowser("the steps of the chair during a breakout", () => {
     await filledButton(page, "Agree on paragraph 1").waitFor();
     await expectValue(() => table.read("isOpen"), { isOpen: false });
     expect(environment.errors).toEqual([]);
+  });
+
+  it("keep the minutes over Undo", async () => {
+    await table.nextItem();
+    const { page } = await table.visit("demo-facilitator-africa", { width: 1440, height: 900 });
+    await (await openSettings(page)).getByRole("combobox").selectOption("15");
+    await takeStep(page, "Ask for ideas");
+    await page.locator(".board-timer").waitFor();
+    await undo(page);
+    await filledButton(page, "Ask for ideas").waitFor();
+    await expectText(page.locator(".step-settings > summary"), "15");
+  });
+
+  it("follow a colleague who leads the room on", async () => {
+    await table.nextItem();
+    await table.openBreakout();
+    for (const title of ["Borders", "Training"]) await table.createTopic(title);
+    const { page } = await table.visit("demo-facilitator-africa", { width: 1440, height: 900 });
+    const shown = page.locator(".stages [aria-current=step]");
+    await page.getByRole("heading", { name: "Borders" }).waitFor();
+    await showStep(page, "Vote");
+    await expectText(shown, "Vote");
+    const rankingId = await openRanking(table.demo.chair, table.breakoutId);
+    await expectText(shown, "Priorities");
+    await table.asChair("closeRanking", { rankingId });
+  });
+
+  it("lead from a plain debate to the next item, and name who still waits to speak", async () => {
+    await table.nextItem();
+    const item = { agendaItemId: table.itemId };
+    const { page } = await table.visit("demo-facilitator-africa", { width: 1440, height: 900 });
+    await page.getByRole("button", { name: "Just discuss" }).click();
+    await filledButton(page, /^Next: item/).waitFor();
+    await table.asDelegate("ke", "requestFloor", { ...item, kind: "STATEMENT" });
+    const warning = page.locator(".step-note .is-warning");
+    await expectText(warning, /waiting to speak.*Kenya/);
+    for (const name of ["Close the list", "Give the floor to Kenya", "Start the clock", "End the speech"])
+      await page.getByRole("button", { name }).click();
+    await expectCount(warning, 0);
+    await expectText(filledButton(page), "Next: item");
+    await page.reload();
+    await expectText(filledButton(page), "Next: item");
   });
 });

@@ -142,6 +142,14 @@ export class SpeakersListResolver {
   interventions(@Root() { item }: SpeakersListObject, @Ctx() context: Context): Promise<Intervention[]> {
     return context.load(load.interventionsOf, item.id);
   }
+
+  @shareable
+  @FieldResolver(() => Int, {
+    description: "How many interventions on the agenda item are DONE, without points of order.",
+  })
+  speechCount(@Root() { item }: SpeakersListObject, @Ctx() context: Context): Promise<number> {
+    return context.load(load.speechCountOf, item.id);
+  }
 }
 
 @Resolver(() => AgendaItem)

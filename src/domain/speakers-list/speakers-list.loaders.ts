@@ -15,6 +15,17 @@ export const interventionsOf = rowsBy(Intervention, "agendaItemId", {
   orderBy: "number",
 });
 
+export async function speechCountOf(reader: Reader, itemIds: readonly string[]): Promise<number[]> {
+  const rows: { id: string; count: number }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT agenda_item_id AS id, count(*)::int AS count FROM intervention
+       WHERE agenda_item_id = ANY($1) AND state = 'DONE' AND kind <> 'POINT_OF_ORDER' GROUP BY agenda_item_id`,
+      [itemIds],
+    ),
+  );
+  return orderByKey(itemIds, rows, (row) => row.id).map((row) => row?.count ?? 0);
+}
+
 export async function speakersListSettings(
   reader: Reader,
   itemIds: readonly string[],

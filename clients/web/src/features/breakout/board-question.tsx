@@ -29,6 +29,7 @@ export function useNewQuestion() {
     expected: earlier?.questionLocale ?? writingLanguage(roundTable),
     present,
   });
+  // It stays when the question is asked, because the server forgets a timer that Undo has ended.
   const minutes = useDraft(`minutes of ${item?.id}`, "5");
   const names = useDraft(`names of ${item?.id}`, earlier?.hidesNames ? "hidden" : "shown");
   return { question, language, minutes, names };
@@ -43,7 +44,7 @@ function useAsk(): () => Promise<void> {
     const asked = question.text.trim() && { question: question.text.trim(), locale: language.locale };
     const breakoutId = await openIdeas({ ...asked, hidesNames: names.text === "hidden" });
     if (!breakoutId) return;
-    for (const field of [question, language, minutes, names]) field.remove();
+    for (const field of [question, language, names]) field.remove();
     const seconds = 60 * Number(minutes.text);
     if (seconds > 0)
       await act(BoardSetBreakoutTimerDocument, { input: { breakoutId, seconds, idempotencyKey: idempotencyKey() } });

@@ -34,7 +34,7 @@ export function situationOf(
 }
 
 const hasDebate = ({ speaker }: RoundTable, { speakersList }: Item): boolean =>
-  speaker !== null || speakersList.isOpen || speakersList.queue.length > 0;
+  speaker !== null || speakersList.isOpen || speakersList.queue.length + speakersList.speechCount > 0;
 
 /** Returns why the server would refuse a step, although it is the next one. */
 export function obstacleTo(step: Step, roundTable: RoundTable, text: TextDetails | null): Obstacle | null {
