@@ -1,7 +1,9 @@
 import { describe, expect, it } from "@jest/globals";
 import { draftingOf, type Text } from "../../clients/web/src/features/drafting/drafting-state.js";
 import { draftingStep } from "../../clients/web/src/features/drafting/drafting-step.js";
+import { headingOf } from "../../clients/web/src/features/drafting/labels.js";
 import { leadInOf, outlineOf } from "../../clients/web/src/features/drafting/outline.js";
+import { setLanguage } from "../../clients/web/src/messages/messages.js";
 
 const ids = (...all: string[]) => all.map((id) => ({ id }));
 const line = (id: string, more: object = {}) => ({
@@ -162,4 +164,18 @@ it("shows a sub-paragraph with the paragraphs whose sentence it continues", () =
   const outline = outlineOf(draftingIn({ lines: levels.map((level, index) => line(`${index}`, { level })) }));
   const leadIns = outline.passages.map((passage) => leadInOf(outline, passage).map(({ key }) => key));
   expect(leadIns).toEqual([[], [], ["1"], ["1"], ["1", "3"]]);
+});
+
+it("heads a change in several places with its new words, and keeps a deletion apart from them", async () => {
+  Object.defineProperty(globalThis, "document", { value: { documentElement: {} }, configurable: true });
+  await setLanguage("en");
+  const pieces = Object.entries({ Urges: "Invites", not: "", ten: "five" }).map(([text, after]) => ({
+    text,
+    options: [{ text: after, amendments: ids("a") }],
+  }));
+  const { focus } = outlineOf(draftingIn({ lines: [line("1", { pieces })], amendments: [open("a")] }));
+  expect(headingOf(focus!.changes[0]!)).toEqual({
+    words: "Invites … five · Delete “not”",
+    note: "instead of “Urges … ten”",
+  });
 });

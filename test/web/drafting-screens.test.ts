@@ -315,6 +315,10 @@ describeInBrowser("the drafting screens", () => {
     await filledButton(chair, "Agree on paragraph 12").waitFor();
     await room.replace("ml", 12, "Decides", "Agrees");
     await expectValue(() => isWhollyInSight(chair.locator(".change-card")), true);
+    for (const country of PRESENT.slice(0, 9)) await room.replace(country, 12, "next", `next ${country}`);
+    // A deletion comes first in the voting order, and its card is the last.
+    await room.amend("sn", { kind: "DELETE", paragraphId: (await room.paragraph(12)).paragraphId });
+    await expectValue(() => isWhollyInSight(chair.locator("[data-next]", { hasText: "Senegal" })), true);
   });
 
   it("show brackets of all kinds, also in Arabic", async () => {
@@ -354,6 +358,7 @@ describeInBrowser("the drafting screens", () => {
       expect([name, await page.evaluate(direction)]).toEqual([name, "ltr"]);
       await expectUsable(page, name);
     }
+    expect((await pages.narrow.getByRole("banner").boundingBox())!.height).toBeLessThan(60);
     await pages.hall.context().close();
   });
 

@@ -3,7 +3,7 @@ import { type Key, t, type Values } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import type { Amendment, Bracketed } from "./drafting-state.js";
-import { type Change, type Edit, type Passage, wordingOf } from "./outline.js";
+import { type Change, type Edit, groupBy, type Passage, wordingOf } from "./outline.js";
 
 /** The most characters of a wording that a button quotes, and that a row of positions shows. */
 const FITS_BUTTON = 24;
@@ -32,11 +32,10 @@ export function nameOfChange({ amendment, edits, elsewhere }: Change): string {
 
 /** Returns the two lines that head the positions on a change. */
 export function headingOf({ amendment, edits, elsewhere }: Change): { words: string; note: string } {
-  const described = edits.map(describe);
-  const joined = (part: 0 | 1, separator: string): string =>
-    [...new Set(described.map((one) => one[part]))].filter(Boolean).join(separator);
+  const described = combined(edits).map(describe);
+  const joined = (part: 0 | 1): string => [...new Set(described.map((one) => one[part]))].filter(Boolean).join(" · ");
   const notes = [
-    shortened(joined(1, " · "), FITS_ROW),
+    shortened(joined(1), FITS_ROW),
     amendment.parent && t("drafting.edit.subAmendment"),
     elsewhere.length > 0 &&
       t("drafting.edit.elsewhere", {
@@ -46,9 +45,19 @@ export function headingOf({ amendment, edits, elsewhere }: Change): { words: str
     amendment.isReworded && t("drafting.edit.reworded"),
   ];
   return {
-    words: shortened(joined(0, " … "), FITS_ROW) || numberOf(amendment),
+    words: shortened(joined(0), FITS_ROW) || numberOf(amendment),
     note: notes.filter(Boolean).join(" · "),
   };
+}
+
+/** Makes one edit of all that replace words, one of all that add words, and so on. */
+function combined(edits: readonly Edit[]): Edit[] {
+  const groups = groupBy(edits, ({ kind, before, after }) => `${kind} ${!before.trim()} ${!after.trim()}`);
+  return [...groups.values()].map((group) => {
+    const wordsOf = (side: "before" | "after"): string =>
+      [...new Set(group.map((edit) => edit[side].trim()))].join(" … ");
+    return { ...group[0]!, before: wordsOf("before"), after: wordsOf("after") };
+  });
 }
 
 function describe({ kind, before, after }: Edit): readonly [words: string, note: string] {

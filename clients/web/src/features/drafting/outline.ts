@@ -147,7 +147,7 @@ function changedWords({ pieces }: Words): Pick<Edit, "before" | "after"> {
   return { before: wordsOf("DELETE"), after: wordsOf("INSERT") };
 }
 
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): Map<string, Item[]> {
+export function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): Map<string, Item[]> {
   const groups = new Map<string, Item[]>();
   for (const item of items) if (!groups.get(keyOf(item))?.push(item)) groups.set(keyOf(item), [item]);
   return groups;

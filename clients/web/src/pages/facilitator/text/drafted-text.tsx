@@ -7,7 +7,9 @@ import { DraftingGroups } from "../../../features/drafting-group/groups.js";
 import { PassageState } from "../../../features/drafting/brackets.js";
 import { useDesk } from "../../../features/drafting/chair-context.js";
 import { QuotedBrackets } from "../../../features/drafting/commented-text.js";
+import { draftingStep } from "../../../features/drafting/drafting-step.js";
 import { numberIn } from "../../../features/drafting/labels.js";
+import type { Outline } from "../../../features/drafting/outline.js";
 import { TitleNote } from "../../../features/drafting/reading.js";
 import { Unreadable } from "../../../features/translation/unreadable.js";
 import { t } from "../../../messages/messages.js";
@@ -25,7 +27,7 @@ export function DraftedText() {
   const { mayPreside } = useRoundTable();
   const details = useProgress().shownText;
   const actionsOf = useParagraphActions();
-  useKeepInSight(focus?.id, focus?.changes.length);
+  useKeepInSight(outline);
   return (
     <>
       <Corrected text={text} paragraphId={null} />
@@ -65,17 +67,25 @@ export function DraftedText() {
   );
 }
 
-/** Scrolls to a paragraph that comes into focus. Its new cards follow, unless the user is busy with something else. */
-function useKeepInSight(focusId: string | undefined, changeCount: number | undefined): void {
-  const shownId = useRef<string>(undefined);
+/**
+ * Scrolls to a paragraph that comes into focus. Its cards follow, unless the user is busy with something else. If they do not
+ * all fit, the one that the filled button concerns has precedence.
+ */
+function useKeepInSight(outline: Outline): void {
+  const [focusId, changeCount] = [outline.focus?.id, outline.focus?.changes.length];
+  const step = draftingStep(outline);
+  const nextId = "change" in step && step.change.amendment.id;
+  const shown = useRef<{ focusId: typeof focusId; nextId: typeof nextId }>(undefined);
   useEffect(() => {
-    const isNew = shownId.current !== focusId;
-    shownId.current = focusId;
+    const [isNew, isNextNew] = [shown.current?.focusId !== focusId, shown.current?.nextId !== nextId];
+    shown.current = { focusId, nextId };
     const element = document.getElementById(`passage-${focusId}`);
     if (!element) return;
     const main = element.closest("main")!;
-    const [{ top, height }, frame] = [element.getBoundingClientRect(), main.getBoundingClientRect()];
-    const isWatched = top >= frame.top && top < frame.bottom && !main.querySelector(".menu[open]");
-    if (isNew || isWatched) element.scrollIntoView({ block: height > frame.height ? "start" : "nearest" });
-  }, [focusId, changeCount]);
+    const [{ top, bottom, height }, frame] = [element.getBoundingClientRect(), main.getBoundingClientRect()];
+    const isWatched = bottom > frame.top && top < frame.bottom && !main.querySelector(".menu[open]");
+    if (!isNew && !isWatched) return;
+    if (isNew || top >= frame.top) element.scrollIntoView({ block: height > frame.height ? "start" : "nearest" });
+    if (isNew || isNextNew) element.querySelector("[data-next]")?.scrollIntoView({ block: "nearest" });
+  }, [focusId, changeCount, nextId]);
 }
