@@ -52,6 +52,13 @@ describeInBrowser("corrections in a breakout", () => {
     await phone.getByText("A topic that you chose was deleted.").waitFor();
     await phone.getByRole("link", { name: "A topic that your delegation chose as a priority was deleted" }).waitFor();
     await expectUsable(chair, "the open ranking");
+
+    await phone.getByRole("checkbox", { name: "A" }).check();
+    await table.asChair("closeRanking", { rankingId: (await table.read("ranking { id }")).ranking.id });
+    await table.asChair("closeBreakout", { breakoutId: table.breakoutId });
+    await phone.locator(".unsent").waitFor();
+    await table.asChair("closeAgendaItem", { agendaItemId: table.itemId });
+    await phone.locator(".unsent").waitFor({ state: "detached" });
   });
 
   it("tell a phone with hidden names that an idea has become its own, and keep words that it could not send", async () => {

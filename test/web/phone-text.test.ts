@@ -85,6 +85,14 @@ describeInBrowser("a text on the delegate page", () => {
     await button(phone.getByRole("dialog"), "Close").click();
     await button(phone, "Propose a change").click();
     await phone.getByLabel("Your wording").fill("Urges bureaus to connect all posts;");
+    const { paragraphId, expectedVersion } = await room.paragraph(1);
+    await room.table.asChair("markParagraph", {
+      recommendationId: room.textId,
+      paragraphId,
+      expectedVersion,
+      isAgreed: true,
+    });
+    await expectInSight(phone.getByText("Your change would open it again."));
     await phone.route("**/graphql", async (route) => {
       if (!route.request().postData()?.includes("proposeAmendment")) return route.continue();
       await route.fetch();

@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from "react";
+import { type FormEvent, type ReactNode, useState } from "react";
 import { DelegateProposeAmendmentDocument } from "../../api/generated/delegate.js";
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
@@ -17,6 +17,8 @@ interface AmendmentFormProps {
   readonly text: Text;
   /** The paragraph with which the amendment begins, or the id of the text for its title. */
   readonly paragraphId: string;
+  /** Stands above the button that sends. */
+  readonly warning?: ReactNode;
   /** Called with the id of the amendment or the proposal, or null if none was proposed. */
   readonly onClose: (amendmentId: string | null) => void;
 }
@@ -25,7 +27,7 @@ interface AmendmentFormProps {
 const MAX_PARTS = 50;
 
 /** Begins in the language of the page, if that is a working language. A deletion has no words, so it needs no desk. */
-export default function AmendmentForm({ text, paragraphId, onClose }: AmendmentFormProps) {
+export default function AmendmentForm({ text, paragraphId, warning, onClose }: AmendmentFormProps) {
   const { originalLocale, languages } = text.currentVersion;
   const { parts, setParts, remove } = useParts(paragraphId);
   const choice = useDraft(`amendment language ${paragraphId}`, locale());
@@ -41,12 +43,19 @@ export default function AmendmentForm({ text, paragraphId, onClose }: AmendmentF
   };
   if (!mayUseOwn || choice.text === originalLocale)
     return (
-      <OriginalForm text={text} paragraphId={paragraphId} onClose={close} onOwn={mayUseOwn ? choice.remove : null} />
+      <OriginalForm
+        text={text}
+        paragraphId={paragraphId}
+        warning={warning}
+        onClose={close}
+        onOwn={mayUseOwn ? choice.remove : null}
+      />
     );
   return (
     <OwnLanguageForm
       text={text}
       part={part}
+      warning={warning}
       onKind={(kind) => setParts([{ ...part, kind }])}
       onOriginal={() => choice.write(originalLocale)}
       onClose={(id) => (id !== null && remove(), close(id))}
@@ -54,13 +63,12 @@ export default function AmendmentForm({ text, paragraphId, onClose }: AmendmentF
   );
 }
 
+interface OriginalFormProps extends AmendmentFormProps {
+  readonly onOwn: (() => void) | null;
+}
+
 /** Proposes to change, split, delete or add paragraphs, or to change the title. It marks the words that change. */
-function OriginalForm({
-  text,
-  paragraphId,
-  onClose,
-  onOwn,
-}: AmendmentFormProps & { readonly onOwn: (() => void) | null }) {
+function OriginalForm({ text, paragraphId, warning, onClose, onOwn }: OriginalFormProps) {
   const { currentVersion: version, id, title } = text;
   const { parts, setParts, key, touch, remove } = useParts(paragraphId);
   const { drafts } = useApp().session;
@@ -104,6 +112,7 @@ function OriginalForm({
       ))}
       {parts.length < MAX_PARTS && <FurtherPart text={text} parts={parts} onAdd={(part) => change([...parts, part])} />}
       <div className="slip">
+        {warning}
         {key !== "" && <p className="small quiet">{t("delegate.propose.private")}</p>}
         <Problem message={propose.problem} />
         <button type="submit" className="button is-main is-wide is-tall" disabled={propose.isBusy || isIncomplete}>

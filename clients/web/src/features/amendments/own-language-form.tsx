@@ -1,4 +1,4 @@
-import { type FormEvent, useId } from "react";
+import { type FormEvent, type ReactNode, useId } from "react";
 import { SendProposalDocument } from "../../api/generated/proposals.js";
 import type { Locale } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
@@ -17,6 +17,7 @@ interface OwnLanguageFormProps {
   readonly text: Text;
   /** A replacement or a new paragraph. */
   readonly part: Part;
+  readonly warning: ReactNode;
   readonly onKind: (kind: Part["kind"]) => void;
   readonly onOriginal: () => void;
   /** Called with the id of the proposal, or null if none was sent. */
@@ -24,7 +25,7 @@ interface OwnLanguageFormProps {
 }
 
 /** Proposes one change in the language of the page, starting from the translation. The desk words it. */
-export function OwnLanguageForm({ text, part, onKind, onOriginal, onClose }: OwnLanguageFormProps) {
+export function OwnLanguageForm({ text, part, warning, onKind, onOriginal, onClose }: OwnLanguageFormProps) {
   const { kind, paragraphId } = part;
   const { originalLocale, paragraphs } = text.currentVersion;
   const isTitle = paragraphId === text.id;
@@ -80,6 +81,7 @@ export function OwnLanguageForm({ text, part, onKind, onOriginal, onClose }: Own
         ))}
       </div>
       <div className="slip">
+        {warning}
         {draft.key !== "" && <p className="small quiet">{t("delegate.propose.private")}</p>}
         <Problem message={problem} />
         <button type="submit" className="button is-main is-wide is-tall" disabled={isBusy || isUnchanged}>

@@ -7,13 +7,13 @@ import { useIdeaDraft } from "./idea-form.js";
 import type { Participant } from "./participant.js";
 import { useTicks } from "./use-ticks.js";
 
-/** What the user had typed or ticked when a breakout ended and left the screen. */
-export function Unsent({ breakoutId }: { readonly breakoutId: string }) {
+/** What the user had typed or ticked when a breakout ended. Ticks matter only while its item is the current one. */
+export function Unsent({ breakoutId, isCurrent }: { readonly breakoutId: string; readonly isCurrent: boolean }) {
   const ticks = useDraft(ticksDraft(breakoutId));
   return (
     <>
       <UnsentIdea name={ideaDraft(breakoutId)} why={t("breakout.unsent.ended")} />
-      {ticks.text !== "" && (
+      {isCurrent && ticks.text !== "" && (
         <div className="notice is-warning unsent" role="status">
           <p>{t("breakout.rank.notCounted")}</p>
           <button type="button" className="button is-small" onClick={ticks.remove}>

@@ -56,7 +56,7 @@ export function Laptop({ outline, store, viewer, read }: LaptopProps) {
       </Paragraphs>
       <div className="drafting-sheet" tabIndex={-1}>
         {amending.value ? (
-          <Proposal textId={text.id} paragraphId={amending.value} onClose={amending.close} />
+          <Proposal outline={outline} paragraphId={amending.value} onClose={amending.close} />
         ) : (
           <>
             <ItemLine viewer={viewer} />

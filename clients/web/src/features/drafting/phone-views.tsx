@@ -24,16 +24,21 @@ export function Back({ outline: { focus }, onClick }: { readonly outline: Outlin
   );
 }
 
-export function Proposal({
-  textId,
-  paragraphId,
-  onClose,
-}: {
-  textId: string;
-  paragraphId: string;
-  onClose: () => void;
-}) {
-  const { data, error, refetch } = useText(textId);
+interface ProposalProps {
+  readonly outline: Outline;
+  readonly paragraphId: string;
+  readonly onClose: () => void;
+}
+
+/** The form hides the text, so it says when the room has agreed on its paragraph. */
+export function Proposal({ outline: { text, passages }, paragraphId, onClose }: ProposalProps) {
+  const { data, error, refetch } = useText(text.id);
   if (!data?.recommendation) return <Loading error={error} retry={refetch} />;
-  return <AmendmentForm text={data.recommendation} paragraphId={paragraphId} onClose={onClose} />;
+  const passage = passages.find(({ id }) => id === paragraphId);
+  const warning = passage?.isAgreed && (
+    <p className="notice is-warning" role="status">
+      {t("drafting.agreedAlready", { number: numberIn(passage) })}
+    </p>
+  );
+  return <AmendmentForm text={data.recommendation} paragraphId={paragraphId} warning={warning} onClose={onClose} />;
 }

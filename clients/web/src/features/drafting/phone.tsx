@@ -100,7 +100,7 @@ function Reading({ outline, store, viewer }: { outline: Outline; store: TextStor
     if (followedId && isWhole) section.current?.querySelector(".drafting-shown")?.scrollIntoView({ block });
     else scrollTo(0, 0);
   }, [followedId, isWhole, block, amendedId]);
-  if (amendedId) return <Proposal textId={text.id} paragraphId={amendedId} onClose={close} />;
+  if (amendedId) return <Proposal outline={outline} paragraphId={amendedId} onClose={close} />;
   return (
     <section className="drafting-phone" ref={section} aria-label={wordingOf(text.negotiatingText.title)}>
       <div className="drafting-above">

@@ -2,7 +2,7 @@ import type { ComponentProps } from "react";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { ideaDraft, ticksDraft } from "../../features/breakout/draft-names.js";
-import { isOver, maySpeakForDelegation, type RoundTable } from "../../features/delegation/viewer.js";
+import { currentItem, isOver, maySpeakForDelegation, type RoundTable } from "../../features/delegation/viewer.js";
 import { PhoneBreakout } from "../../features/breakout/phone.js";
 import { Unsent } from "../../features/breakout/unsent.js";
 
@@ -23,11 +23,12 @@ export function Breakout(props: Omit<ComponentProps<typeof PhoneBreakout>, "mayS
 export function UnsentOfBreakouts({ roundTable }: { readonly roundTable: RoundTable }) {
   const isWriting = useIsWriting();
   const ids = roundTable.agendaItems.flatMap(({ breakout }) => (breakout?.isOpen === false ? [breakout.id] : []));
+  const currentId = isOver(roundTable) ? undefined : currentItem(roundTable)?.breakout?.id;
   return ids
     .filter((id) => isWriting(ideaDraft(id)) || isWriting(ticksDraft(id)))
     .map((id) => (
       <ErrorBoundary key={id}>
-        <Unsent breakoutId={id} />
+        <Unsent breakoutId={id} isCurrent={id === currentId} />
       </ErrorBoundary>
     ));
 }
