@@ -107,6 +107,8 @@ describe("the speakers' list of an agenda item", () => {
     await openList();
     await speak("zm");
     await change(roundTable.chair, "skipSpeaker", (await requestFloor("ca")).intervention.id);
+    const point = (await requestFloor("ng", "POINT_OF_ORDER")).intervention;
+    await change(roundTable.chair, "ruleOnPointOfOrder", point.id, { isUpheld: false, ruling: "We go on." });
     const id = await startSpeaking("ke");
     expect(await readList()).toMatchObject({ speechCount: 1, queue: [] });
     await change(roundTable.chair, "endSpeech", id);

@@ -1,5 +1,5 @@
 // Covers: domain/breakout/ features/breakout/ features/chair/ pages/facilitator/use-following.ts
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import { openRanking } from "../support/breakout.js";
 import { BreakoutRoundTable } from "./breakout-round-table.js";
 import { filledButton, openSettings, showStep, takeStep, undo } from "./chair-page.js";
@@ -20,6 +20,7 @@ describeInBrowser("the steps of the chair during a breakout", () => {
     environment = await openEnvironment();
     table = await BreakoutRoundTable.open(environment, AFRICAN_COUNTRIES.slice(0, 30));
   });
+  afterEach(() => expect(environment.errors).toEqual([]));
   afterAll(() => environment?.close());
 
   it("lead from a text back to the priorities, and from the report to the text, which ends the ideas", async () => {
@@ -42,7 +43,6 @@ describeInBrowser("the steps of the chair during a breakout", () => {
     await takeStep(page, "Discuss “Connect the posts”");
     await filledButton(page, "Agree on paragraph 1").waitFor();
     await expectValue(() => table.read("isOpen"), { isOpen: false });
-    expect(environment.errors).toEqual([]);
   });
 
   it("keep the minutes over Undo", async () => {
@@ -74,7 +74,7 @@ describeInBrowser("the steps of the chair during a breakout", () => {
     await table.nextItem();
     const item = { agendaItemId: table.itemId };
     const { page } = await table.visit("demo-facilitator-africa", { width: 1440, height: 900 });
-    await page.getByRole("button", { name: "Just discuss" }).click();
+    await page.getByRole("button", { name: "Just discuss" }).dblclick({ delay: 200 });
     await filledButton(page, /^Next: item/).waitFor();
     await table.asDelegate("ke", "requestFloor", { ...item, kind: "STATEMENT" });
     const warning = page.locator(".step-note .is-warning");

@@ -373,6 +373,10 @@ describeInBrowser("the drafting screens", () => {
     await expectText(filledButton(chair), "Discuss");
     await expectText(chair.locator(".resolution"), "Invites bureaus");
     await expectCount(chair.getByText(messagesOf("pages", "en")["text.lastVote"]!), 0);
+    // A consensus that the chair has asked for is one, and its sentence names the amendment.
+    const terms = { amendmentId: await room.replace("gh", 1, "six", "nine"), mode: "CONSENSUS" };
+    await room.table.demo.closeBallot(await room.table.demo.openBallot(room.textId, terms));
+    await expectText(chair.locator(".verdict"), /^Amendment .*A\.2.*Ghana/);
     await hall.context().close();
   });
 

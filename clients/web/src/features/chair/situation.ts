@@ -27,14 +27,15 @@ export function situationOf(
     hasText: item?.recommendations.some(({ state }) => state !== "WITHDRAWN") ?? false,
     mayForward: roundTable.kind === "REGIONAL" && text?.state === "ADOPTED" && Boolean(text.forwardingTargets?.length),
     hasNextText: nextText(roundTable, text) !== undefined,
-    isItemEmpty: item !== undefined && !item.presentation && !hasDebate(roundTable, item),
+    isItemEmpty:
+      item !== undefined && !item.presentation && !isDebating(roundTable, item) && item.speakersList.speechCount === 0,
     hasCurrentItem: item !== undefined,
     hasNextItem: nextItem(roundTable.agendaItems) !== undefined,
   };
 }
 
-const hasDebate = ({ speaker }: RoundTable, { speakersList }: Item): boolean =>
-  speaker !== null || speakersList.isOpen || speakersList.queue.length + speakersList.speechCount > 0;
+export const isDebating = ({ speaker }: RoundTable, { speakersList }: Item): boolean =>
+  speaker !== null || speakersList.isOpen || speakersList.queue.length > 0;
 
 /** Returns why the server would refuse a step, although it is the next one. */
 export function obstacleTo(step: Step, roundTable: RoundTable, text: TextDetails | null): Obstacle | null {

@@ -5,6 +5,7 @@ import { isKey, t } from "../../messages/messages.js";
 import type { Closable } from "../../parts/form-dialog.js";
 import { searchable } from "../../parts/names.js";
 import { type ActionGroup, useAllActions } from "./all-actions.js";
+import { hasPhrase } from "./has-phrase.js";
 
 interface Found {
   readonly key: string;
@@ -101,8 +102,9 @@ function find(groups: readonly ActionGroup[], typed: string): Found[] {
   );
   if (words.length === 0) return all.filter(({ entry }) => !entry.lack);
   const hasWords = (text: string): boolean => words.every((word) => searchable(text).includes(word));
-  const hasPhrase = (text: string): boolean => ` ${searchable(text)}`.includes(` ${searchable(typed.trim())}`);
   const rankOf = ({ label, hint, home }: Found): number =>
-    [hasPhrase(label), hasPhrase(hint), hasWords(label), hasWords(`${label} ${hint} ${home}`)].indexOf(true);
+    [hasPhrase(label, typed), hasPhrase(hint, typed), hasWords(label), hasWords(`${label} ${hint} ${home}`)].indexOf(
+      true,
+    );
   return all.filter((result) => rankOf(result) >= 0).sort((a, b) => rankOf(a) - rankOf(b));
 }

@@ -18,7 +18,8 @@ const FINDER_KEYS = /Mac|iPad/.test(navigator.userAgent) ? "⌘K" : "Ctrl+K";
 /** The meeting with its menu, the search for an action, help, and the user. */
 export function Header() {
   const { roundTable, mayPreside, item } = useRoundTable();
-  const { stage } = useProgress();
+  const { stage, situation } = useProgress();
+  const isAtEnd = roundTable.state === "CLOSED" || (roundTable.state !== "SCHEDULED" && !situation.hasNextItem);
   const opening = useOpening();
   const find = opening(Finder, {});
   useShortcuts(find);
@@ -34,10 +35,7 @@ export function Header() {
           <>
             <a
               className="button is-plain"
-              href={guideAddress(
-                "chair",
-                item ? stage : roundTable.state === "SCHEDULED" ? "open-the-meeting" : "end-the-meeting",
-              )}
+              href={guideAddress("chair", item ? stage : isAtEnd ? "end-the-meeting" : "open-the-meeting")}
               target="_blank"
               rel="noreferrer"
             >

@@ -10,6 +10,7 @@ import { Board } from "../../features/breakout/board.js";
 import { useNeeds } from "../../features/chair/actions.js";
 import { usePanel } from "../../features/chair/panel-context.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { isDebating } from "../../features/chair/situation.js";
 import type { Item } from "../../features/chair/types.js";
 import { useAct } from "../../features/chair/use-act.js";
 import { BesideBreakout } from "../../features/presentation/beside-breakout.js";
@@ -58,6 +59,7 @@ export function IdeasView({ item }: { readonly item: Item }) {
 }
 
 function Beginning({ item }: { readonly item: Item }) {
+  const { roundTable } = useRoundTable();
   const draft = useNewDraft();
   const { show } = usePanel();
   const { act, send, report } = useAct();
@@ -74,7 +76,6 @@ function Beginning({ item }: { readonly item: Item }) {
   };
   return (
     <div className="beginning">
-      {item.speakersList.isOpen && <p className="notice is-good">{t("begin.debate")}</p>}
       <QuestionForm item={item} />
       <h2>{t("begin.otherWay")}</h2>
       <div className="ways">
@@ -82,7 +83,9 @@ function Beginning({ item }: { readonly item: Item }) {
           <Icon name="page" />
           <strong>{t("begin.text")}</strong> <span className="small quiet">{t("begin.textWords")}</span>
         </button>
-        {!item.speakersList.isOpen && (
+        {isDebating(roundTable, item) ? (
+          <p className="notice is-good">{t("begin.debate")}</p>
+        ) : (
           <button type="button" onClick={() => void discuss()}>
             <Icon name="speaker" />
             <strong>{t("begin.discuss")}</strong> <span className="small quiet">{t("begin.discussWords")}</span>

@@ -78,17 +78,19 @@ function Verdict({ ballot }: { readonly ballot: Ballot }): ReactNode {
   const decision = ballot.decision!;
   const { outcome, tally } = decision;
   const isByMajority = ballot.mode !== "CONSENSUS" && (outcome === "ADOPTED" || outcome === "NOT_ADOPTED");
+  const amendment = text?.amendments.find(({ id }) => id === ballot.amendment?.id);
+  const change =
+    amendment && t("verdict.amendment", { number: numberOf(amendment), name: nameOf(amendment.proposedBy) });
+  // The question on a change points to words that the result does not show.
+  const about = ballot.motion ? ballot.localQuestion : change ? `${change}.` : question;
   if (ballot.motion || !text || !tally || !isByMajority)
     return (
       <>
-        {(ballot.motion || ballot.state === "CLOSED") && <bdi>{ballot.motion ? ballot.localQuestion : question}</bdi>}{" "}
+        {(ballot.motion || ballot.state === "CLOSED") && <bdi>{about}</bdi>}{" "}
         <strong>{decisionSentence(decision, ballot)}</strong>
       </>
     );
-  const amendment = text.amendments.find(({ id }) => id === ballot.amendment?.id);
-  const subject = amendment
-    ? t("verdict.amendment", { number: numberOf(amendment), name: nameOf(amendment.proposedBy) })
-    : t("verdict.text", { title: text.title });
+  const subject = change ?? t("verdict.text", { title: text.title });
   const word = t(`verdict.word.${outcome}`);
   const [before, after] = t(`verdict.${outcome}`, { subject, word: WORD, ...tally }).split(WORD);
   return (

@@ -75,17 +75,19 @@ function useKeepInSight(outline: Outline): void {
   const [focusId, changeCount] = [outline.focus?.id, outline.focus?.changes.length];
   const step = draftingStep(outline);
   const nextId = "change" in step && step.change.amendment.id;
-  const shown = useRef<{ focusId: typeof focusId; nextId: typeof nextId }>(undefined);
+  const shown = useRef<{ focusId: typeof focusId; changeCount: typeof changeCount }>(undefined);
   useEffect(() => {
-    const [isNew, isNextNew] = [shown.current?.focusId !== focusId, shown.current?.nextId !== nextId];
-    shown.current = { focusId, nextId };
+    const [isNew, hasOtherCards] = [shown.current?.focusId !== focusId, shown.current?.changeCount !== changeCount];
+    shown.current = { focusId, changeCount };
     const element = document.getElementById(`passage-${focusId}`);
     if (!element) return;
     const main = element.closest("main")!;
     const [{ top, bottom, height }, frame] = [element.getBoundingClientRect(), main.getBoundingClientRect()];
     const isWatched = bottom > frame.top && top < frame.bottom && !main.querySelector(".menu[open]");
-    if (!isNew && !isWatched) return;
-    if (isNew || top >= frame.top) element.scrollIntoView({ block: height > frame.height ? "start" : "nearest" });
-    if (isNew || isNextNew) element.querySelector("[data-next]")?.scrollIntoView({ block: "nearest" });
+    if (isNew || (isWatched && hasOtherCards && top >= frame.top))
+      element.scrollIntoView({ block: height > frame.height ? "start" : "nearest" });
+    // A tap on any phone can make another card the next, which must not move the page under the chair's hand.
+    if (isNew || (isWatched && !main.matches(":hover, :focus-within")))
+      element.querySelector("[data-next]")?.scrollIntoView({ block: "nearest" });
   }, [focusId, changeCount, nextId]);
 }
