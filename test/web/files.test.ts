@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { openBreakout } from "../support/breakout.js";
 import { picture } from "../support/emblems.js";
 import { step } from "../support/step.js";
+import { showTab } from "./chair-page.js";
 import { DemoRoundTable } from "./demo-round-table.js";
 import {
   describeInBrowser,
@@ -76,6 +77,7 @@ describeInBrowser("files and the summary record", () => {
     await step("the comments are downloaded below the text", async () => {
       await (await roundTable.delegate("ao")).mutate("postComment", { recommendationId: textId, body: "Well put." });
       await page.goto(new URL(`/en/table/${roundTable.id}/text/${textId}`, page.url()).href);
+      await showTab(page, "comments");
       await page.getByText("Download the comments").click();
       const [file] = await Promise.all([page.waitForEvent("download"), press("Download as CSV: All comments")]);
       expect(readFileSync(await file.path(), "utf8")).toContain("AO,Angola,,Well put.");

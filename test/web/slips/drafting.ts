@@ -5,6 +5,7 @@ import { step } from "../../support/step.js";
 import { chooseAction, filledButton, openMenu } from "../chair-page.js";
 import { button, changeOn, LAPTOP, PHONE, agreeAloud } from "../drafting-round-table.js";
 import { expectAccessible, expectNoSidewaysScroll } from "../environment.js";
+import { operationOf } from "../requests.js";
 import { choose, mend, type Sitting, typeInto } from "./sitting.js";
 
 const PARAGRAPHS = [
@@ -170,12 +171,20 @@ async function mendText({ chair, phone, hall }: Screens): Promise<void> {
     },
     4,
   );
+  // Undo concerns the correction that the chair sees, also while the details of the text are still on their way.
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await chair.route("**/graphql", async (route) => {
+    if (operationOf(route.request())?.name === "FacilitatorText") await released;
+    await route.continue();
+  });
   await correct("Paragraph 2", (field) => typeInto(field, PARAGRAPHS[2]!.replace(";", "!")));
-  await see(hall, /meeting; meeting!/);
+  await onAllScreens(/meeting; meeting!/);
   await mend("a wrong correction", chair, async () => {
     await chooseAction(chair, "Text", "Undo the correction");
     await hall.getByText(/meeting!/).waitFor({ state: "detached" });
   });
+  release();
   await mend("the chair's compromise", chair, async () => {
     await chooseAction(chair, "Paragraph 1", "Propose as the chair …");
     await typeInto(dialog(chair).getByRole("textbox"), wording.replace("six", "four"));

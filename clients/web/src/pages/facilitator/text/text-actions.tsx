@@ -100,7 +100,9 @@ export function useChangeable(): Lack {
 
 /** Returns the action, if the last change of the text was an editorial correction. */
 function useUndoCorrection(): ChairAction | undefined {
-  const text = useProgress().shownText;
+  const { shownText } = useProgress();
+  // The chair reads the live text, which can be ahead of the other.
+  const text = use(DeskContext)?.outline.text ?? shownText;
   const lack = useChangeable();
   const { act, report } = useAct();
   if (!text || text.editorialCorrections.at(-1)?.version !== text.currentVersion.number) return undefined;
