@@ -17,12 +17,18 @@ export interface WebApp {
   /** After a response within this many milliseconds, it stops asking for the time. */
   readonly shortTrip: number;
   readonly repeatsAdmission: boolean;
+  readonly showsTextOnBallot: boolean;
 }
 
 /** Reads it from a checkout. Versions without `SHORT_TRIP` always ask five times, and ask twice for the admission. */
 export function readWebApp(root: string): WebApp {
   const found = /SHORT_TRIP = (\d+)/.exec(readFileSync(join(root, "clients/web/src/live/clock.ts"), "utf8"));
-  return { shortTrip: Number(found?.[1] ?? 0), repeatsAdmission: found === null };
+  const operations = readFileSync(join(root, "schema/operations/web/delegate.graphql"), "utf8");
+  return {
+    shortTrip: Number(found?.[1] ?? 0),
+    repeatsAdmission: found === null,
+    showsTextOnBallot: operations.includes("query DelegateVotedText"),
+  };
 }
 
 const CLOCK_SAMPLES = 5;
@@ -59,7 +65,7 @@ export class Page {
   async showBallot(id: string, textId: string): Promise<void> {
     this.stopTranslations();
     await this.device.send(`${this.role}Ballot`, { id, locale: this.device.locale });
-    if (this.role === "Delegate")
+    if (this.role === "Delegate" && this.app.showsTextOnBallot)
       await this.device.send("DelegateVotedText", { id: textId, locale: this.device.locale, paragraphLimit: 7 });
   }
 
