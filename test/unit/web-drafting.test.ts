@@ -166,16 +166,16 @@ it("shows a sub-paragraph with the paragraphs whose sentence it continues", () =
   expect(leadIns).toEqual([[], [], ["1"], ["1"], ["1", "3"]]);
 });
 
-it("heads a change in several places with its new words, and keeps a deletion apart from them", async () => {
+it("heads a change in several places with what it deletes, adds and replaces", async () => {
   Object.defineProperty(globalThis, "document", { value: { documentElement: {} }, configurable: true });
   await setLanguage("en");
-  const pieces = Object.entries({ Urges: "Invites", not: "", ten: "five" }).map(([text, after]) => ({
+  const pieces = Object.entries({ Urges: "Invites", not: "", "": "all", ten: "five" }).map(([text, after]) => ({
     text,
     options: [{ text: after, amendments: ids("a") }],
   }));
   const { focus } = outlineOf(draftingIn({ lines: [line("1", { pieces })], amendments: [open("a")] }));
   expect(headingOf(focus!.changes[0]!)).toEqual({
-    words: "Invites … five · Delete “not”",
+    words: "Delete “not” · Add “all” · Invites … five",
     note: "instead of “Urges … ten”",
   });
 });

@@ -32,7 +32,7 @@ export function nameOfChange({ amendment, edits, elsewhere }: Change): string {
 
 /** Returns the two lines that head the positions on a change. */
 export function headingOf({ amendment, edits, elsewhere }: Change): { words: string; note: string } {
-  const described = combined(edits).map(describe);
+  const described = combined(edits).map((edit, _, all) => describe(edit, all.length > 1));
   const joined = (part: 0 | 1): string => [...new Set(described.map((one) => one[part]))].filter(Boolean).join(" · ");
   const notes = [
     shortened(joined(1), FITS_ROW),
@@ -50,19 +50,22 @@ export function headingOf({ amendment, edits, elsewhere }: Change): { words: str
   };
 }
 
-/** Makes one edit of all that replace words, one of all that add words, and so on. */
+/** Makes one edit of all that replace words, one of all that add words, and so on. Replacements come last, beside their note. */
 function combined(edits: readonly Edit[]): Edit[] {
   const groups = groupBy(edits, ({ kind, before, after }) => `${kind} ${!before.trim()} ${!after.trim()}`);
-  return [...groups.values()].map((group) => {
+  const all = [...groups.values()].map((group): Edit => {
     const wordsOf = (side: "before" | "after"): string =>
       [...new Set(group.map((edit) => edit[side].trim()))].join(" … ");
     return { ...group[0]!, before: wordsOf("before"), after: wordsOf("after") };
   });
+  const replaces = ({ before, after }: Edit): number => (before && after ? 1 : 0);
+  return all.sort((a, b) => replaces(a) - replaces(b));
 }
 
-function describe({ kind, before, after }: Edit): readonly [words: string, note: string] {
+function describe({ kind, before, after }: Edit, isOneOfSeveral: boolean): readonly [words: string, note: string] {
   const [old, words] = [shortened(before.trim(), FITS_ROW / 2), after.trim()];
   if (kind === "deleted" || kind === "moved") return [t(`drafting.edit.${kind}`), ""];
+  if (isOneOfSeveral && kind === "words" && words && !old) return [t("drafting.edit.with", { words }), ""];
   const shown = words || (old ? t("drafting.edit.without", { words: old }) : "");
   const note = kind === "words" ? "" : t(`drafting.edit.${kind}`);
   const instead = words && old ? t("drafting.edit.instead", { words: old }) : "";
