@@ -114,13 +114,14 @@ describe("the filled button", () => {
     [{}, null, "askForIdeas"],
     [{}, {}, "closeSitting"],
     [{ presentation: {} }, null, "closeSitting"],
-    [{ speakersList: { isOpen: true, queue: [] } }, null, "closeSitting"],
-    [{ speakersList: { isOpen: false, queue: [{}] } }, null, "closeSitting"],
+    [{ speakersList: { isOpen: true, queue: [], speechCount: 0 } }, null, "closeSitting"],
+    [{ speakersList: { isOpen: false, queue: [{}], speechCount: 0 } }, null, "closeSitting"],
+    [{ speakersList: { isOpen: false, queue: [], speechCount: 1 } }, null, "closeSitting"],
   ])("on an item with %j and the speaker %j", (ofItem, speaker, step) => {
     const item = {
       state: "UNDER_DISCUSSION",
       recommendations: [],
-      speakersList: { isOpen: false, queue: [] },
+      speakersList: { isOpen: false, queue: [], speechCount: 0 },
       ...ofItem,
     };
     const roundTable: any = { state: "OPEN", openStrawPoll: null, speaker, agendaItems: [item] };
