@@ -82,7 +82,7 @@ describeInBrowser("motions", () => {
     await step("the dialog of the ballot says what Yes does to a question in the chair's own words", async () => {
       await showStep(chair, "Vote");
       await chooseAction(chair, "Vote", "Vote on the text …");
-      await dialog.getByRole("button", { name: "Consensus, secret ballot …" }).click();
+      await dialog.getByRole("button", { name: "Decide in another way …" }).click();
       await dialog.getByRole("textbox", { name: "Question in your own words" }).fill("Shall no action be taken?");
       await expectText(dialog.locator(".notice"), "Yes adopts the whole text.");
       await dialog.getByRole("button", { name: "Cancel" }).click();

@@ -54,7 +54,7 @@ describeInBrowser("the facilitator page with rules of its own", () => {
 
     await takeStep(page, "Vote again …");
     const dialog = page.getByRole("dialog");
-    await dialog.getByRole("button", { name: "Consensus, secret ballot …" }).click();
+    await dialog.getByRole("button", { name: "Decide in another way …" }).click();
     await expectText(dialog, "Round 2: another vote on the same question, with the same majority.");
     await expectTexts(majority.locator("option"), ["At least 3/5 of those voting yes or no"]);
     await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
