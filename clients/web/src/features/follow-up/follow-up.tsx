@@ -13,7 +13,7 @@ interface FollowUpProps {
 
 /** The conclusions of all editions with the actions of the own country, and the progress by region. */
 export function FollowUp({ conference, reload }: FollowUpProps) {
-  const { id, followUp: editions, mayReportProgress, myParticipation } = conference;
+  const { id, followUp: editions, mayReportProgress, myParticipation, regions } = conference;
   // Only one form is open at a time, so that the page has one filled button.
   const [openForm, setOpenForm] = useState("");
   const isSecretariat = myParticipation?.isSecretariat === true;
@@ -36,7 +36,9 @@ export function FollowUp({ conference, reload }: FollowUpProps) {
               key={conclusion.id}
               conferenceId={id}
               conclusion={conclusion}
-              forms={mayReportProgress ? { open: openForm, setOpen: setOpenForm } : null}
+              forms={
+                mayReportProgress ? { open: openForm, setOpen: setOpenForm, hasRegions: regions.length > 0 } : null
+              }
               reload={reload}
             />
           ))}

@@ -22,7 +22,9 @@ export function OwnAction({ action, forms, reload }: OwnActionProps) {
       ) : (
         <ActionText action={action} />
       )}
-      {forms?.open === report && <ReportForm name={report} action={action} onClose={close} reload={reload} />}
+      {forms?.open === report && (
+        <ReportForm name={report} action={action} hasRegions={forms.hasRegions} onClose={close} reload={reload} />
+      )}
       {forms && ![change, report].includes(forms.open) && (
         <p className="row-of-buttons">
           <button type="button" className="button" onClick={() => forms.setOpen(report)}>

@@ -15,17 +15,19 @@ interface ReportFormProps {
   /** The name of the draft. */
   readonly name: string;
   readonly action: Action;
+  readonly hasRegions: boolean;
   readonly onClose: () => void;
   readonly reload: () => void;
 }
 
 /** A progress report: the status, who may read it, and words if there are any. The readers are those of the last report. */
-export function ReportForm({ name, action, onClose, reload }: ReportFormProps) {
+export function ReportForm({ name, action, hasRegions, onClose, reload }: ReportFormProps) {
   const last = action.reports[0];
   const present = [last?.status ?? "IN_PROGRESS", last?.audience ?? "SECRETARIAT", ""];
   const draft = useDraft(name, JSON.stringify(present));
   const [status, audience, text] = JSON.parse(draft.text) as [ReportedStatus, ReportAudience, string];
   const write = (...values: [ReportedStatus, ReportAudience, string]): void => draft.write(JSON.stringify(values));
+  const audiences = hasRegions || audience === "REGION" ? AUDIENCES : AUDIENCES.filter((other) => other !== "REGION");
   const report = useAction(DelegateReportProgressDocument);
   const send = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
@@ -59,7 +61,7 @@ export function ReportForm({ name, action, onClose, reload }: ReportFormProps) {
       </fieldset>
       <fieldset>
         <legend>{t("followUp.readers")}</legend>
-        {AUDIENCES.map((one) => (
+        {audiences.map((one) => (
           <label key={one} className="follow-up-choice">
             <input
               type="radio"

@@ -9,4 +9,6 @@ export type Action = Conclusion["myActions"][number];
 export interface Forms {
   readonly open: string;
   readonly setOpen: (name: string) => void;
+  /** Whether a report can be shared with a region. */
+  readonly hasRegions: boolean;
 }

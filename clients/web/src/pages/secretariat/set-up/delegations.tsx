@@ -17,6 +17,7 @@ export function Delegations() {
   const { conference, delegations, mayRearrange, onChanged } = useStructure();
   const [search, setSearch] = useState("");
   const found = useFound(search);
+  const searchLabel = t(conference.regions.length > 0 ? "structure.find" : "structure.findWithoutRegions");
   const add = (close: () => void) => (
     <AddDelegationDialog conferenceId={conference.id} onAdded={onChanged} onClose={close} />
   );
@@ -30,8 +31,8 @@ export function Delegations() {
           <Icon name="search" />
           <input
             type="search"
-            aria-label={t("structure.find")}
-            placeholder={t("structure.find")}
+            aria-label={searchLabel}
+            placeholder={searchLabel}
             value={search}
             onChange={({ target }) => setSearch(target.value)}
           />

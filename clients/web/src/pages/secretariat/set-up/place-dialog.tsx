@@ -12,7 +12,7 @@ import { HallScreenDialog } from "./hall-screen-dialog.js";
 import { RegionDialog, RemoveRegionDialog } from "./region-dialogs.js";
 import { NewRoundTableDialog, RemoveRoundTableDialog, RenameRoundTableDialog } from "./round-table-dialogs.js";
 import { RoundTableSeatsDialog } from "./seat-dialogs.js";
-import { nameOfRegion, type Region, type RoundTable, titleOf, useStructure } from "./structure.js";
+import { isLoneRoundTable, nameOfRegion, type Region, type RoundTable, titleOf, useStructure } from "./structure.js";
 import { ReopeningNote } from "../../../features/structure/reopening-note.js";
 import { ReopenButton } from "../../../features/structure/reopen-button.js";
 
@@ -46,8 +46,11 @@ function Facts({ roundTable: { id, kind, state, startsAt, quorum } }: OfRoundTab
   const { conference, seats } = useStructure();
   const times = useTimes();
   const size = t("place.size", { count: seats.get(id)?.size ?? 0, quorum: quorum.requiredCount });
-  const isAlone = conference.roundTables.length === 1 && conference.regions.length === 0;
-  const facts = [!isAlone && enumLabel("tableKind", kind), size, startsAt && times.moment(startsAt)];
+  const facts = [
+    !isLoneRoundTable(conference) && enumLabel("tableKind", kind),
+    size,
+    startsAt && times.moment(startsAt),
+  ];
   return (
     <p>
       <span className="state-mark" data-state={state}>

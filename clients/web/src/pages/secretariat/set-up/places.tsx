@@ -13,14 +13,15 @@ export function Places() {
   const { conference, delegations, seats, mayRearrange } = useStructure();
   const { regions, roundTables } = conference;
   const bare = regions.filter(({ id }) => !roundTables.some(({ region }) => region?.id === id));
+  const title = t(regions.length > 0 ? "place.title" : "stage.roundTables");
   const describe = ({ id, state, quorum }: RoundTable): string => {
     const size = t("place.size", { count: seats.get(id)?.size ?? 0, quorum: quorum.requiredCount });
     return state === "SCHEDULED" ? size : `${size} · ${enumLabel("tableState", state)}`;
   };
   return (
-    <section aria-label={t("place.title")}>
+    <section aria-label={title}>
       <div className="structure-heading">
-        <h2>{t("place.title")}</h2>
+        <h2>{title}</h2>
       </div>
       <div className="sheet">
         {roundTables.length + bare.length === 0 && <p className="structure-empty quiet">{t("place.none")}</p>}

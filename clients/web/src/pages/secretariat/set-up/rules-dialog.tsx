@@ -18,7 +18,7 @@ import {
   toRulesInput,
   valuesOf,
 } from "./rules-values.js";
-import { useStructure } from "./structure.js";
+import { rulesInUse, useStructure } from "./structure.js";
 
 const SHIPPED = [
   { code: "ROTUNDA-GENERIC", label: "form.rulesGeneric", words: "form.rulesGenericWords" },
@@ -34,7 +34,7 @@ interface FieldsProps {
 export function RulesDialog({ onClose }: Closable) {
   const { conference, onChanged } = useStructure();
   const mutate = useSend();
-  const [ruleSet] = useState(conference.ruleSet);
+  const [ruleSet] = useState(() => rulesInUse(conference));
   const first = valuesOf(ruleSet);
   const [values, setValues] = useState(first);
   const [basedOn, setBasedOn] = useState("");
@@ -97,13 +97,18 @@ function BallotFields({ ruleSet, values: { bodies }, set }: FieldsProps & { read
   };
   return (
     <FieldGroup name="bodies" label={t("rules.ballots")}>
-      <SelectField
-        name="bodies.kind"
-        label={t("rules.scope")}
-        options={[["", t("rules.allKinds")], ...bodies.map(({ kind }): Option => [kind, enumLabel("tableKind", kind)])]}
-        value={scope}
-        onChange={setScope}
-      />
+      {bodies.length > 1 && (
+        <SelectField
+          name="bodies.kind"
+          label={t("rules.scope")}
+          options={[
+            ["", t("rules.allKinds")],
+            ...bodies.map(({ kind }): Option => [kind, enumLabel("tableKind", kind)]),
+          ]}
+          value={scope}
+          onChange={setScope}
+        />
+      )}
       <div className="change-row">{BODY_KEYS.slice(0, 2).map(field)}</div>
       {BODY_KEYS.slice(2).map(field)}
     </FieldGroup>

@@ -5,12 +5,13 @@ import { Icon } from "../../../parts/icon.js";
 import { DialogButton } from "./dialog-button.js";
 import { RulesDialog } from "./rules-dialog.js";
 import { labelOf, sentencesOf, valuesOf } from "./rules-values.js";
-import { titleOf, useStructure } from "./structure.js";
+import { isLoneRoundTable, rulesInUse, titleOf, useStructure } from "./structure.js";
 
 /** The rules as sentences, with an example of the quorum. */
 export function Rules() {
   const { conference, mayRearrange } = useStructure();
-  const { ruleSet, roundTables } = conference;
+  const { roundTables } = conference;
+  const ruleSet = rulesInUse(conference);
   const { measure } = ruleSet.quorum;
   const [quorum, ...others] = sentencesOf(valuesOf(ruleSet));
   const example = roundTables.find(({ kind }) => kind === "PLENARY") ?? roundTables[0];
@@ -41,7 +42,7 @@ export function Rules() {
           {ruleSet.bodies.map((body) => (
             <li key={body.kind}>
               {t(body.hasLanguageGate ? "rule.bodyGated" : "rule.body", {
-                body: enumLabel("tableKind", body.kind),
+                body: isLoneRoundTable(conference) ? t("rule.votes") : enumLabel("tableKind", body.kind),
                 mode: labelOf("mode", body.mode, ruleSet),
                 majority: labelOf("majority", body.majority, ruleSet),
                 shown: labelOf("tallyVisibility", body.tallyVisibility, ruleSet),

@@ -31,6 +31,17 @@ export function useStructure(): Structure {
   return structure;
 }
 
+/** Whether the conference is one round table. It is stored as a plenary, but no screen calls it so. */
+export const isLoneRoundTable = ({ roundTables, regions }: SetUpConference): boolean =>
+  roundTables.length === 1 && regions.length === 0;
+
+/** The rules, at a lone round table without those for other kinds of round tables. */
+export function rulesInUse(conference: SetUpConference): SetUpConference["ruleSet"] {
+  const { ruleSet, roundTables } = conference;
+  if (!isLoneRoundTable(conference)) return ruleSet;
+  return { ...ruleSet, bodies: ruleSet.bodies.filter(({ kind }) => kind === roundTables[0]!.kind) };
+}
+
 /** The title of a conference or a round table in the language of the page. */
 export const titleOf = (titled: SetUpConference | RoundTable): string => titled[language()];
 
