@@ -103,6 +103,11 @@ describe("the filled button", () => {
     ["the chair skips to a waiting one", { ...breakout(9, 1), ...WAITING_TEXT, otherStage: "text" }, "discuss"],
     ["the chair skips to the vote", { ...WAITING_TEXT, isDrafting: true, otherStage: "vote" }, "vote"],
     ["there is nothing to vote on", { ...EMPTY, otherStage: "vote" }, "backToStage"],
+    [
+      "there is only a draft to vote on",
+      { ...breakout(9, 2, "CLOSED"), draft: "WAITING", otherStage: "vote" },
+      "openDraft",
+    ],
     ["there is nothing to rank", { ...breakout(9, 1), otherStage: "priorities" }, "backToStage"],
     ["the chair wants ideas after all", { ...WAITING_TEXT, otherStage: "ideas" }, "askForIdeas"],
     ["the chair looks back at them", { ...breakout(9, 2, "CLOSED"), otherStage: "ideas" }, "backToStage"],

@@ -141,7 +141,7 @@ function stepThatBegins(
     case "text":
       return situation.stage === "vote" ? null : (textStep(situation) ?? "writeText");
     case "vote":
-      return situation.question && "vote";
+      return situation.question ? "vote" : situation.draft && !situation.hasText ? "openDraft" : null;
   }
 }
 

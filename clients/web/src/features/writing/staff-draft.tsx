@@ -4,18 +4,22 @@ import { Dialog, useDialogs } from "../../parts/dialog.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { Loading } from "../../parts/loading.js";
 import { useRoundTable } from "../chair/round-table-context.js";
-import { useReportChange } from "../chair/undo.js";
+import { useReportChange, useUndo } from "../chair/undo.js";
 import { useDiscuss } from "../chair/use-discuss.js";
 import { Unreadable } from "../translation/unreadable.js";
 import { ColleaguesEdits } from "./colleagues-edits.js";
 import { DraftEditor } from "./draft-editor.js";
+import { useIsEdited } from "./use-edit.js";
 import { type PrivateDraft, useDraftWork, usePrivateDraft } from "./use-private-draft.js";
 
 /** A private draft of the staff on the facilitator page. */
 export function StaffDraft({ id, menu }: { readonly id: string; readonly menu: ReactNode }) {
   const { roundTable, mayPreside, chooseDraft } = useRoundTable();
   const openDialog = useDialogs();
-
+  const { report } = useUndo();
+  const isEdited = useIsEdited(id);
+  // The Undo of a new draft discards it, which must not take typed words with it.
+  useEffect(() => void (isEdited && report(null)), [isEdited, report]);
   const itemOf = (draft: PrivateDraft) => roundTable.agendaItems.find((item) => item.id === draft.agendaItemId);
   /** The chair finds the step in the bar, if the item is under discussion. */
   const needsButton = (draft: PrivateDraft): boolean =>
@@ -23,7 +27,6 @@ export function StaffDraft({ id, menu }: { readonly id: string; readonly menu: R
   return (
     <DraftEditor
       id={id}
-
       onDiscarded={() => chooseDraft(null)}
       head={(draft) => (
         <header className="lead">

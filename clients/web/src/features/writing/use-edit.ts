@@ -22,7 +22,7 @@ export const inputOf = ({ text, corrections }: CorrectedText) => ({ text, correc
  */
 export function useEdit(id: string, saved: Saved) {
   const stored = useDraft(`base of ${id}`);
-  const isChanged = [useDraft(`title ${id}`), useCorrectedText(useDraft(`text ${id}`))].some(({ key }) => key !== "");
+  const isChanged = useIsEdited(id);
   const storedBase = useMemo(() => (stored.text ? (JSON.parse(stored.text) as Saved) : null), [stored.text]);
   // Without a stored base, nobody knows what the edit would undo. The server refuses version 0, and the user is asked.
   const base = !isChanged ? saved : (storedBase ?? { ...saved, version: 0 });
@@ -58,6 +58,11 @@ export function useEdit(id: string, saved: Saved) {
       if (outcome?.kind === "done") clear();
     },
   };
+}
+
+/** Returns whether the user has typed something that is not saved. */
+export function useIsEdited(id: string): boolean {
+  return [useDraft(`title ${id}`), useCorrectedText(useDraft(`text ${id}`))].some(({ key }) => key !== "");
 }
 
 function useConflicts() {

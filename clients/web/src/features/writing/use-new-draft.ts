@@ -6,7 +6,7 @@ import { useSend } from "../../parts/use-send.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 
-/** Begins an empty chair's text as a private draft and opens it. This can be undone until somebody has saved words in it. */
+/** Begins an empty chair's text as a private draft and opens it. This can be undone until somebody writes in it. */
 export function useNewDraft() {
   const { roundTable, chooseDraft } = useRoundTable();
   const action = useAction(WritingCreateDraftDocument);

@@ -45,6 +45,8 @@ export function ProgressProvider({ children }: { readonly children: ReactNode })
   };
   const showStage = (wanted: Stage): void => {
     if (wanted === shownStage && item) return;
+    const draft = wanted === "text" && !textId && shown.drafts.find(({ agendaItemId }) => agendaItemId === item?.id);
+    if (draft) return shown.chooseDraft(draft.id);
     const keepsText = place.textId === textId && (wanted === "text" || wanted === "vote");
     const itemId = (item ? otherItem : roundTable.agendaItems[0])?.id;
     goTo(keepsText ? { textId, stage: wanted } : { itemId, stage: wanted });

@@ -76,11 +76,12 @@ function TextLead() {
 }
 
 export function NoText({ item }: { readonly item: Item }) {
+  const hasDraft = useRoundTable().drafts.some(({ agendaItemId }) => agendaItemId === item.id);
   return (
     <header className="lead">
       <h1 dir="auto">{item.title}</h1>
       <TextChoice />
-      <p className="lead-note">{t("text.none")}</p>
+      <p className="lead-note">{t(hasDraft ? "text.onlyDraft" : "text.none")}</p>
     </header>
   );
 }
