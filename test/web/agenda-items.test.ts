@@ -1,12 +1,13 @@
 // Covers: domain/round-table/ features/chair/ pages/facilitator/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
-import { chooseAction, filledButton, openAgenda, showStep, takeStep } from "./chair-page.js";
+import { chooseAction, filledButton, openAgenda, showStep, takeStep, undo } from "./chair-page.js";
 import { AFRICAN_COUNTRIES, DemoRoundTable } from "./demo-round-table.js";
 import {
   describeInBrowser,
   expectAccessible,
   expectText,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -90,6 +91,29 @@ describeInBrowser("going through the agenda", () => {
     await page.getByRole("dialog").getByRole("button", { name: "End the meeting …" }).click();
     await expectText(page.getByRole("dialog"), /3 items are not finished\s*First\s*Second\s*Third/);
     await expectText(page.getByRole("dialog"), /texts are not decided\s*On the first item\s*On the second item/);
+    await page.context().close();
+  });
+
+  it("reopens a finished or postponed item at once, and Undo restores both items", async () => {
+    await act("takeUpAgendaItem", 3);
+    await act("deferAgendaItem", 3);
+    await act("takeUpAgendaItem", 1);
+    const before = await items();
+    const page = await visit("demo-facilitator-africa");
+    for (const position of [3, 4]) {
+      await (
+        await openAgenda(page)
+      )
+        .getByRole("button")
+        .nth(position - 1)
+        .click();
+      await chooseAction(page, "Item", `Go to item ${position}`);
+      await expectText(page.locator(".last-change"), `Item ${position} is open.`);
+      await undo(page);
+      await expectValue(items, before);
+      await expectText(filledButton(page), /^Discuss.*On the first item/);
+    }
+    await act("reopenAgendaItem", 3);
     await page.context().close();
   });
 

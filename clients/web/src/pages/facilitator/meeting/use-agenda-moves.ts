@@ -61,13 +61,16 @@ export function useAgendaMoves(): AgendaMoves {
       const opening = isPending
         ? act(FacilitatorTakeUpAgendaItemDocument, on(item))
         : act(FacilitatorReopenAgendaItemDocument, on(item));
-      const undo = () => {
+      const undo = async () => {
         goTo({});
-        return current
-          ? send(FacilitatorTakeUpAgendaItemDocument, on(current))
-          : send(FacilitatorSuspendAgendaItemDocument, on(item));
+        const resume = () => send(FacilitatorTakeUpAgendaItemDocument, on(current!));
+        if (isPending) return current ? resume() : send(FacilitatorSuspendAgendaItemDocument, on(item));
+        const left = await (item.state === "DEFERRED"
+          ? send(FacilitatorDeferAgendaItemDocument, on(item))
+          : send(FacilitatorCloseAgendaItemDocument, on(item)));
+        return current && left.kind === "done" ? resume() : left;
       };
-      if (await opening) report(t("steps.itemIsOpen", { number: item.position }), isPending ? undo : null);
+      if (await opening) report(t("steps.itemIsOpen", { number: item.position }), undo);
     },
     postpone: async () => {
       if (!(await act(FacilitatorDeferAgendaItemDocument, on(current!)))) return;
