@@ -182,7 +182,7 @@ describeInBrowser("a whole conference", () => {
         // It asks, because the credentials of others are pending.
         await takeStep(chair, /^Vote on .?amendment .?A\.[12]/);
         if (mode === "SECRET") {
-          await press(dialogOf(chair), "Consensus, secret ballot …");
+          await press(dialogOf(chair), "Decide in another way …");
           await dialogOf(chair).getByLabel("How the delegations vote").selectOption(mode);
         }
         await press(dialogOf(chair), /^Open the (vote|secret ballot)$/);
@@ -224,7 +224,7 @@ describeInBrowser("a whole conference", () => {
       await filledButton(president, /^Discuss/).waitFor();
       await showStep(president, "Vote");
       await press(president, "Vote on the text");
-      await press(dialogOf(president), "Consensus, secret ballot …");
+      await press(dialogOf(president), "Decide in another way …");
       await dialogOf(president).getByLabel("How the delegations vote").selectOption("ROLL_CALL");
       await press(dialogOf(president), "Open the roll call");
       for (const phone of phones) {
@@ -240,6 +240,8 @@ describeInBrowser("a whole conference", () => {
         await vote({ Zambia: zambia, Kenya: kenya, Ghana: ghana }[country]!, "Yes");
       }
       await decide(president, "ROLL_CALL");
+      await showStep(president, "Text");
+      await president.getByText("Endorsed by the plenary").waitFor();
     });
 
     await step("the secretariat publishes the conclusions, and a delegate reads them", async () => {

@@ -69,3 +69,6 @@ function hasOperativeParagraph({ currentVersion: { paragraphs } }: TextDetails):
   );
   return first !== undefined && first.level !== "ANNEX";
 }
+
+export const isAdopted = ({ state }: Pick<Text, "state">): boolean =>
+  state === "ADOPTED" || state === "FORWARDED" || state === "ENDORSED";

@@ -10,14 +10,9 @@ import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { MissingPage } from "../frame/missing-page.js";
 import { type GoTo, type Place, usePlace } from "./place.js";
 import { currentItem, type Shown, shownWithDraft, whatIsShown } from "./shown.js";
-import type { Item, RoundTable, Seat, Text } from "./types.js";
+import type { Item, RoundTable, Seat } from "./types.js";
 
 export type { Item, RoundTable, Seat, Text } from "./types.js";
-
-const DECIDED: readonly string[] = ["ADOPTED", "NOT_ADOPTED", "FORWARDED", "ENDORSED", "DEFERRED"];
-
-/** Whether the round table has decided on the text. */
-export const isDecided = ({ state }: Pick<Text, "state">): boolean => DECIDED.includes(state);
 
 interface RoundTableContextValue extends Shown {
   readonly roundTable: RoundTable;

@@ -5,7 +5,8 @@ import { useTimerActions } from "../../features/breakout/board-timer.js";
 import { action, type ChairAction, unless, useNeeds } from "../../features/chair/actions.js";
 import { usePanel } from "../../features/chair/panel-context.js";
 import { useProgress } from "../../features/chair/progress.js";
-import { isDecided, useRoundTable } from "../../features/chair/round-table-context.js";
+import { isAdopted } from "../../features/chair/questions.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { useOpening } from "../../features/chair/use-opening.js";
 import { DeskContext } from "../../features/drafting/chair-context.js";
 import { numberIn } from "../../features/drafting/labels.js";
@@ -78,7 +79,6 @@ function useSignposts(): ActionGroup[] {
   const { show } = usePanel();
   const needs = useNeeds();
   const hasResult = shownText?.ballots.some(({ state }) => state === "DECLARED");
-  const isAdopted = shownText !== null && isDecided(shownText);
   const openAgenda = (): void => {
     const button = document.querySelector<HTMLElement>(".item-menu > summary")!;
     button.focus();
@@ -92,7 +92,9 @@ function useSignposts(): ActionGroup[] {
     { home: t("stage.ideas"), actions: [action("toIdeas", null, () => showStage("ideas"))] },
     {
       home: t("stage.text"),
-      actions: [action("toCorrigendum", unless(isAdopted, "notAdopted"), () => showStage("text"))],
+      actions: [
+        action("toCorrigendum", unless(shownText && isAdopted(shownText), "notAdopted"), () => showStage("text")),
+      ],
     },
     { home: t("stage.vote"), actions: [action("toResults", unless(hasResult, "noResult"), () => showStage("vote"))] },
     { home: t("panel.people"), actions: [action("toPeople", null, () => show("people"))] },

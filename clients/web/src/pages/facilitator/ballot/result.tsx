@@ -132,7 +132,8 @@ function Annulment({ ballot, mayPreside }: { readonly ballot: Ballot; readonly m
   const withdraw = useAction(FacilitatorWithdrawAnnulmentDocument);
   const openDialog = useDialogs();
   const { annulment } = ballot;
-  const isOwn = useRoundTable().roundTable.conference.myParticipation?.id === annulment?.proposedBy.id;
+  const { state, conference } = useRoundTable().roundTable;
+  const isOwn = conference.myParticipation?.id === annulment?.proposedBy.id;
   const problem = confirm.problem ?? withdraw.problem;
   const input = { ballotId: ballot.id };
   if (annulment && !annulment.confirmedAt)
@@ -172,6 +173,7 @@ function Annulment({ ballot, mayPreside }: { readonly ballot: Ballot; readonly m
         {t("annulment.done", { reason: annulment.reason })}
       </p>
     );
+  if (state === "CLOSED") return <p className="small quiet">{t("annulment.ended")}</p>;
   return (
     <button
       type="button"

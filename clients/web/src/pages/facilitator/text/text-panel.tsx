@@ -1,4 +1,5 @@
 import { ProposalsOfText } from "../../../features/amendments/waiting-proposals.js";
+import { isAdopted } from "../../../features/chair/questions.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { TextDetails } from "../../../features/chair/types.js";
 import { News } from "../../../features/comments/news.js";
@@ -36,7 +37,7 @@ export function TextPanel({ text }: { readonly text: TextDetails }) {
 /** They also stand above the result, because a link to an adopted text leads there. */
 export function Corrigenda({ text, ...props }: { readonly text: TextDetails; readonly hidesOffer?: boolean }) {
   const { conference } = useRoundTable().roundTable;
-  const canHaveAny = /^(ADOPTED|ENDORSED|FORWARDED)$/.test(text.state) || text.originCorrigenda.length > 0;
+  const canHaveAny = isAdopted(text) || text.originCorrigenda.length > 0;
   return canHaveAny && <StaffCorrigenda textId={text.id} conferenceId={conference.id} {...props} />;
 }
 
@@ -48,9 +49,13 @@ const Authors = ({ text }: { readonly text: TextDetails }) => (
     {text.sponsors.length > 1 && (
       <> · {t("text.sponsors", { names: list(text.sponsors.map(({ delegation }) => nameOf(delegation))) })}</>
     )}
-    {text.state !== "PROPOSED" && <> · {enumLabel("textState", text.state)}</>}
+    {text.state !== "PROPOSED" && <> · {stateOf(text)}</>}
   </p>
 );
+
+/** The API also calls a text endorsed that the plenary, or a lone round table, has written itself. */
+const stateOf = ({ state, origins }: TextDetails): string =>
+  state === "ENDORSED" && origins.length > 0 ? t("text.endorsed") : enumLabel("textState", state);
 
 /** A text of the plenary comes from the round tables that have adopted it, whoever proposed it there. */
 function originOf({ origins, isChairsText, proposedBy }: TextDetails): string {
