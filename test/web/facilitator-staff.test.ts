@@ -192,7 +192,7 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     await dialog.getByLabel("It continues at").fill("14:00");
     await dialog.getByRole("button", { name: "Take a break" }).click();
     await page.getByRole("button", { name: "Resume the meeting" }).waitFor();
-    await delegate.page.getByText(/The meeting continues: .*14:00/).waitFor();
+    await delegate.page.getByText(/The meeting is paused\. The meeting continues: .*14:00/).waitFor();
     await undo(page);
     await delegate.context.close();
     await page.getByRole("button", { name: "Vote on the text" }).waitFor();

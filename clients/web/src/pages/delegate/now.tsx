@@ -57,9 +57,10 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
   );
   return (
     <>
-      {roundTable.resumesAt && (
+      {roundTable.state === "SUSPENDED" && (
         <p className="notice" role="status">
-          {t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}
+          <strong>{t("page.paused")}</strong>{" "}
+          {roundTable.resumesAt && t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}
         </p>
       )}
       {mustCheckIn && <CheckIn viewer={viewer} />}

@@ -48,7 +48,9 @@ export function sceneOf(
   const drafted = focusedText(roundTable);
   const since = drafted ? Math.max(now - RESULT_WHILE_DRAFTING, draftedAt) : now - RESULT_DURATION;
   const declared = over?.state === "DECLARED" ? declaredAt(over.id) : null;
-  const isNew = over && (declared === null || Date.parse(declared) > since);
+  // After a cancelled vote, the room would take the result before it for that of this one.
+  const isLatest = item && over === latest(ballotsOf(item));
+  const isNew = over && isLatest && (declared === null || Date.parse(declared) > since);
   if (isNew) return { kind: "ballot", ballotId: over.id };
   if (drafted) return { kind: "drafting", textId: drafted.id, title: drafted.title };
   if (item?.showsPriorityTable) return { kind: "regions" };
