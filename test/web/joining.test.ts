@@ -79,6 +79,7 @@ describeInBrowser("starting and joining", () => {
     const table = await startRoundTable(environment.server);
     const { page: chair } = await environment.visit(table.accessCode, `/table/${table.roundTableId}`);
     const phone = await visit("/en/programme");
+    const entries = await phone.evaluate("history.length");
 
     await step("the joining code in the field for access codes, with a typing error", async () => {
       await phone.locator("form.code-form input").fill(`${table.code.slice(0, 5)}a`.toLowerCase());
@@ -126,6 +127,7 @@ describeInBrowser("starting and joining", () => {
       expect(await seatsAt(table.chair, table.roundTableId)).toEqual([]);
       await press(chair, "Admit 1");
       await expectText(phone.locator("header.strip"), "Nigeria");
+      expect(await phone.evaluate("history.length")).toBe(entries); // so Back leads to no form for a code
     });
     await step("somebody whose delegation is withdrawn can ask again", async () => {
       const { seats } = await read(table.chair, "roundTable", table.roundTableId, "seats { delegation { id } }");
@@ -205,6 +207,20 @@ describeInBrowser("starting and joining", () => {
         (await read(table.chair, "conference", table.conferenceId, "staff { displayName isSecretariat }")).staff[1],
       { displayName: "Colleague", isSecretariat: true },
     );
+  });
+
+  it("the set-up of a lone round table changes its rules without a word of a plenary or of regional tables", async () => {
+    const table = await startRoundTable(environment.server);
+    const { page } = await environment.visit(table.accessCode, `/conference/${table.conferenceId}/set-up`);
+    await press(page, "Change the rules");
+    const dialog = page.getByRole("dialog");
+    await dialog.getByLabel("Way of voting").selectOption("ROLL_CALL");
+    expect(await dialog.textContent()).not.toMatch(/plenary|region/i);
+    await press(dialog, "See what changes");
+    await dialog.getByText("All round tables").waitFor();
+    await press(dialog, "Change the rules");
+    await page.getByText(/^Votes: .*Roll-call/).waitFor();
+    expect((await page.locator("main").innerText()).match(/.*(plenary|region).*/gi)).toEqual(["Add a region"]);
   });
 
   it("the secretariat of a full conference admits somebody without a badge, and the hall says how to take part", async () => {

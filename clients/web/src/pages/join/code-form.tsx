@@ -14,7 +14,7 @@ export function CodeForm({ tried = "", problem }: { readonly tried?: string; rea
     // People also paste the whole link.
     const code = typed.replace(/.*\/join\//, "").replaceAll(/[^\p{L}\p{N}-]/gu, "");
     if (code === tried) location.reload();
-    else navigate(`/join/${encodeURIComponent(code)}`);
+    else navigate(`/join/${encodeURIComponent(code)}`, { replace: true }); // Back from the meeting must not ask for it again
   };
   return (
     <form onSubmit={submit}>

@@ -55,7 +55,7 @@ export function AccessCodeForm({ session, code: fromLink, typed: code, onType, i
     event.preventDefault();
     // No access code has only six letters.
     const letters = code.replaceAll(/[\s-]/g, "");
-    if (/^[a-z]{6}$/i.test(letters)) navigate(`/join/${letters}`);
+    if (/^[a-z]{6}$/i.test(letters)) navigate(`/join/${letters}`, { replace: true });
     else void signIn(codeIn(code));
   };
   return (
