@@ -5,7 +5,7 @@ import { endMeetings } from "../support/meeting.js";
 import { step } from "../support/step.js";
 import { filledButton, named } from "./chair-page.js";
 import { choose, send } from "./delegate-round-table.js";
-import { describeInBrowser, expectCount, expectText, launchBrowser } from "./environment.js";
+import { describeInBrowser, expectCount, expectText, expectValue, launchBrowser } from "./environment.js";
 import { Room, type Way } from "./four-steps/room.js";
 import { countInSight, isWhollyInSight } from "./in-sight.js";
 
@@ -67,7 +67,10 @@ describeInBrowser("the chair's four steps, from an empty meeting", () => {
       const { item, question, ideas, topics, sentences, numbers } = WORDS[way.language];
       const locale = way.language.toUpperCase();
       const isLaptop = !way.isByKeyboard;
-      const expectStep = (name: string) => expectText(chair.locator(".stages [aria-current=step]"), t(`stage.${name}`));
+      const expectStep = async (name: string): Promise<void> => {
+        await expectText(chair.locator(".stages [aria-current=step]"), t(`stage.${name}`));
+        await room.expectHelp(name);
+      };
       const vote = async (where: string): Promise<void> => {
         for (const [index, phone] of phones.entries()) {
           await choose(phone, index < 2 ? "FOR" : "AGAINST");
@@ -95,6 +98,7 @@ describeInBrowser("the chair's four steps, from an empty meeting", () => {
         for (const country of ["SN", "ZM", "KE"]) await room.join(country);
         await filledButton(chair, t("joining.admit", { count: 3 })).waitFor();
         await room.inspect("the lobby");
+        await room.expectHelp("open-the-meeting");
         await room.takeStep(t("joining.admit", { count: 3 }));
         await room.takeStep(t("action.openMeeting"));
         await chair.evaluate("counts = { clicks: 0, dialogs: 0 }");
@@ -135,16 +139,16 @@ describeInBrowser("the chair's four steps, from an empty meeting", () => {
         await room.inspect("the priorities");
       });
 
-      await step("Back shows the step before, also after a reload", async () => {
-        const counts = await chair.evaluate("JSON.stringify(counts)");
-        await chair.goBack();
-        await chair.reload();
-        await filledButton(chair, t("steps.backTo", { step: t("stage.priorities") })).waitFor();
-        await expectStep("ideas");
-        await chair.goForward();
-        await expectStep("priorities");
-        await chair.evaluate(`counts = ${counts as string}`);
-      });
+      await step("Back shows the step before, also after a reload", () =>
+        room.withoutCounting(async () => {
+          await chair.goBack();
+          await chair.reload();
+          await filledButton(chair, t("steps.backTo", { step: t("stage.priorities") })).waitFor();
+          await expectStep("ideas");
+          await chair.goForward();
+          await expectStep("priorities");
+        }),
+      );
 
       await step("two sentences", async () => {
         await room.takeStep(t("steps.writeText"));
@@ -152,11 +156,20 @@ describeInBrowser("the chair's four steps, from an empty meeting", () => {
         await editor.waitFor();
         await filledButton(chair, t("steps.typeText")).waitFor();
         await chair.keyboard.insertText(sentences.join("\n\n"));
+        await filledButton(chair, `${t("steps.showText")} …`).waitFor();
+        // Undo would discard the draft with these words.
+        await chair.locator(".last-change button").waitFor({ state: "detached", timeout: 2_000 });
         if (isLaptop) {
           const lines = await editor.evaluate((field: any) => (field.clientHeight - 16) / 24);
           expect([lines >= 12, await isWhollyInSight(editor)]).toEqual([true, true]);
         }
         await room.inspect("the editor");
+        await room.withoutCounting(async () => {
+          await room.showStep("vote");
+          await expectText(chair.locator("main"), t("text.onlyDraft"));
+          await room.showStep("text");
+          await expectValue(() => chair.locator("main textarea").inputValue(), sentences.join("\n\n"));
+        });
         await room.takeStep(`${t("steps.showText")} …`);
         await room.confirm(t("steps.showText"));
         await expectText(chair.locator(".in-focus"), sentences[0]);
@@ -208,10 +221,12 @@ describeInBrowser("the chair's four steps, from an empty meeting", () => {
         await room.confirm(t("closeSitting.send"));
         await expectText(chair.locator(".ending"), sentences[0].replace(numbers[0], adopted));
         for (const page of [chair, phones[0]!]) await expectText(page.locator(".ending"), topics[1]);
-
         await room.inspect("the ending");
+        await room.expectHelp("end-the-meeting");
         const [download] = await Promise.all([chair.waitForEvent("download"), room.press(filledButton(chair))]);
         expect(download.suggestedFilename()).toMatch(/\.pdf$/);
+        await room.showStep("vote");
+        await expectText(chair.locator(".after-result"), t("annulment.ended"));
       });
 
       expect([...room.places]).toHaveLength(1);

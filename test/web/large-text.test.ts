@@ -1,6 +1,7 @@
 // Covers: parts/ features/comments/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
+import { issueCorrigendum } from "../support/corrigenda.js";
 import { step } from "../support/step.js";
 import { structured } from "../support/structured-text.js";
 import { filledButton, showStep } from "./chair-page.js";
@@ -115,6 +116,19 @@ describeInBrowser(`a text of ${PARAGRAPHS} paragraphs with ${AMENDMENTS} amendme
       await showStep(page, "Vote");
       await filledButton(page, "Vote on amendment A.1").waitFor();
     });
+    await look("a warning before the limit of characters", CHAIR, table, async (page) => {
+      const warning = page.getByText("With this change, the text would be too long.");
+      await expectCount(page.locator(".change"), AMENDMENTS);
+      await expectCount(warning, 0);
+      await page.route("**/graphql", async (route) => {
+        if (route.request().postDataJSON().operationName !== "FacilitatorText") return route.continue();
+        const json = await (await route.fetch()).json();
+        json.data.recommendation.currentVersion.original[0].text = "word ".repeat(120_000);
+        return route.fulfill({ json });
+      });
+      await page.reload();
+      await warning.first().waitFor();
+    });
     await look("facilitator in Arabic", CHAIR, table, (page) => expectWholeText(page, ARABIC_LABELS), {
       language: "ar",
     });
@@ -216,6 +230,9 @@ describeInBrowser(`a text of ${PARAGRAPHS} paragraphs with ${AMENDMENTS} amendme
     await look("follow-up", "demo-delegate-zm", `${conference}/follow-up`, async (page) => {
       await page.locator("summary", { hasText: TITLE }).click();
       await expectWholeText(page);
+      const secretariat = await environment.client("demo-secretariat");
+      await issueCorrigendum(secretariat, plenary.chair, recommendationId, { title: `${TITLE} for 2020` });
+      await page.getByRole("heading", { name: `${TITLE} for 2020` }).waitFor();
     });
     await look("record", CHAIR, `${conference}/record/${plenary.id}`, (page) =>
       page

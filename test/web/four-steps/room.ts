@@ -6,7 +6,7 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { Client } from "../../support/client.js";
 import { type Meeting, startMeeting } from "../../support/meeting.js";
 import { filledButton, named } from "../chair-page.js";
-import { expectAccessible, expectNoSidewaysScroll } from "../environment.js";
+import { expectAccessible, expectNoSidewaysScroll, expectValue } from "../environment.js";
 import { isWhollyInSight } from "../in-sight.js";
 
 export interface Way {
@@ -14,6 +14,9 @@ export interface Way {
   readonly viewport: { width: number; height: number };
   readonly isByKeyboard: boolean;
 }
+
+/** In Arabic, the word for a sitting is also part of that for the chair. */
+const JARGON = /plenary|region|sitting|breakout|(?<!رئاسة )الجلسة|إقليم|المناطق/i;
 
 const COUNTING = `
   window.counts = { clicks: 0, dialogs: 0 };
@@ -104,8 +107,33 @@ export class Room {
     await this.press(button);
   }
 
+  showStep(name: string): Promise<void> {
+    return this.press(this.chair.locator(".stages").getByRole("button", { name: this.t(`stage.${name}`) }));
+  }
+
+  /** For a detour that the item does not need. */
+  async withoutCounting(detour: () => Promise<void>): Promise<void> {
+    const counts = await this.chair.evaluate<string>("JSON.stringify(counts)");
+    await detour();
+    await this.chair.evaluate(`counts = ${counts}`);
+  }
+
   confirm(label: string): Promise<void> {
     return this.press(this.chair.getByRole("dialog").getByRole("button", named(label)));
+  }
+
+  /** Expects that "Help" leads to this heading of the chair's guide, in the language of the page. */
+  async expectHelp(anchor: string): Promise<void> {
+    const menu = this.chair.locator(".menu", {
+      has: this.chair.locator("> summary", { hasText: this.t("page.guide") }),
+    });
+    // The menu closes when the page moves the focus.
+    const readLink = () => menu.evaluate((details: any) => ((details.open = true), details.querySelector("a")?.href));
+    let address = "";
+    await expectValue(async () => (address = (await readLink()) ?? "").split("#")[1], anchor);
+    await menu.evaluate((details: any) => (details.open = false));
+    const guide = await (await fetch(address)).text();
+    expect(guide).toMatch(new RegExp(`<main [^>]*lang="${this.way.language}"[^]*<h2 id="${anchor}"`));
   }
 
   /** Checks the screen with axe, and each of its menus. The clicks of a script are not counted. */
@@ -116,11 +144,10 @@ export class Room {
       await menu.evaluate((details: any) => (details.open = true));
       await menu.locator(".menu-card").waitFor();
       expect(await menu.locator(".menu-card :is(button, a, summary):visible").count()).toBeLessThanOrEqual(8);
-      expect(await menu.innerText()).not.toMatch(/plenary|region/i);
+      expect(await menu.innerText()).not.toMatch(JARGON);
       await menu.evaluate((details: any) => (details.open = false));
     }
-    for (const page of [this.chair, ...this.phones])
-      expect(await page.locator("body").innerText()).not.toMatch(/plenary|region|sitting|breakout/i);
+    for (const page of [this.chair, ...this.phones]) expect(await page.locator("body").innerText()).not.toMatch(JARGON);
   }
 
   private async open(url: string, viewport: Way["viewport"]): Promise<Page> {
