@@ -157,8 +157,11 @@ describeInBrowser("the chair's four steps, from an empty meeting", () => {
         await filledButton(chair, t("steps.typeText")).waitFor();
         await chair.keyboard.insertText(sentences.join("\n\n"));
         await filledButton(chair, `${t("steps.showText")} …`).waitFor();
-        // Undo would discard the draft with these words.
-        await chair.locator(".last-change button").waitFor({ state: "detached", timeout: 2_000 });
+        // Undo would discard these words. It also ends by itself, so the test waits only for the effects of this frame.
+        await chair.evaluate(
+          "new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done))))",
+        );
+        expect(await chair.locator(".last-change button").count()).toBe(0);
         if (isLaptop) {
           const lines = await editor.evaluate((field: any) => (field.clientHeight - 16) / 24);
           expect([lines >= 12, await isWhollyInSight(editor)]).toEqual([true, true]);
