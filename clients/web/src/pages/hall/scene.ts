@@ -48,7 +48,7 @@ export function sceneOf(
   const drafted = focusedText(roundTable);
   const since = drafted ? Math.max(now - RESULT_WHILE_DRAFTING, draftedAt) : now - RESULT_DURATION;
   const declared = over?.state === "DECLARED" ? declaredAt(over.id) : null;
-  // After a cancelled vote, the room would take the result before it for that of this one.
+  // An earlier result must not return after a cancelled vote, because the room would read it as the outcome of that vote.
   const isLatest = item && over === latest(ballotsOf(item));
   const isNew = over && isLatest && (declared === null || Date.parse(declared) > since);
   if (isNew) return { kind: "ballot", ballotId: over.id };
