@@ -40,6 +40,7 @@ const TITLES = {
   documents: ["Documents", "Notes for the summary record."],
   "text-files": ["Word and PDF files", "Reading texts and amendments from files."],
   "conference-import": ["Importing a conference", "Creating a conference from a conference file."],
+  split: ["Splitting by region", "Sending the plenary into its regions, and bringing everybody back."],
   joining: ["Starting and joining", "Starting one round table, and letting people join it with a QR code."],
   structure: [
     "The structure",

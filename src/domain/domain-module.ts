@@ -1,6 +1,6 @@
 import type { GraphQLSchema } from "graphql";
 import type { EventDeclaration } from "../event-log/declared-event.js";
-import type { Transactions } from "../event-log/transactions.js";
+import type { Transaction, Transactions } from "../event-log/transactions.js";
 import type { IdentityProvider } from "../platform/auth/identity-provider.js";
 import type { Keys } from "../platform/auth/keys.js";
 import type { Database } from "../platform/database/database.js";
@@ -34,6 +34,8 @@ export interface DomainModule {
 /** What later modules do in the transaction of an earlier one, which may not import them. The last module runs first. */
 export interface Hooks {
   readonly onConferenceChange: ConferenceChangeHook;
+  /** Runs before the conference is locked, and may lock its round tables. */
+  readonly onConferenceClose: (tx: Transaction, conferenceId: string, hooks: Hooks) => Promise<void>;
   readonly onSittingEnd: SittingEndHook;
   readonly onItemEnd: AgendaItemHook;
   readonly onItemReopen: AgendaItemHook;

@@ -146,6 +146,7 @@ export const REASONS = {
   PARAGRAPH_ORDER: "Preambular paragraphs must come before the operative ones.",
   PARAGRAPHS_DIFFER: "The translation must have the same paragraphs as the original.",
   PLENARY_ONLY: "This is possible only in the plenary.",
+  PLENARY_SPLIT: "The regions are meeting. Bring them back with returnToPlenary first.",
   TEXT_CHANGED: "The text that the amendment would change no longer exists.",
   TEXT_FROM_OTHER_ROUND_TABLES: "The text comes from other recommendations and changes only by amendments.",
   TOO_MANY_AMENDMENTS: "The recommendation has the maximum number of amendments.",

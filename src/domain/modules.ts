@@ -31,6 +31,7 @@ import { roundTableModule } from "./round-table/module.js";
 import { searchModule } from "./search/module.js";
 import { singleSignOnModule } from "./single-sign-on/module.js";
 import { speakersListModule } from "./speakers-list/module.js";
+import { splitModule } from "./split/module.js";
 import { strawPollsModule } from "./straw-polls/module.js";
 import { structureModule } from "./structure/module.js";
 import { textFilesModule } from "./text-files/module.js";
@@ -85,6 +86,7 @@ export const MODULES: readonly DomainModule[] = [
   textFilesModule,
   conferenceImportModule,
   structureModule,
+  splitModule,
   joiningModule,
   webhooksModule,
   rehearsalModule,

@@ -32,6 +32,7 @@ export function createServices(
 
 const HOOKS: Hooks = {
   onConferenceChange: runAll((hooks) => hooks.onConferenceChange),
+  onConferenceClose: runAll((hooks) => hooks.onConferenceClose),
   onSittingEnd: runAll((hooks) => hooks.onSittingEnd),
   onItemEnd: runAll((hooks) => hooks.onItemEnd),
   onItemReopen: runAll((hooks) => hooks.onItemReopen),

@@ -1,16 +1,14 @@
 import type { Reader } from "../../platform/database/database.js";
 import { columnsOf, forEachKey, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import type { PageRequest } from "../../platform/graphql/connection.js";
-import { type Context, orderByKey } from "../../platform/graphql/context.js";
+import { orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { presentDelegationIds } from "../round-table/quorum-status.js";
 import { Breakout } from "./breakout.entity.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { Idea, IdeaSupport, IdeaWording } from "./idea.entity.js";
-import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.entity.js";
-import { priorityTableOf } from "./priority-table.rules.js";
-import type { PriorityTable } from "./priority-table.types.js";
+import { PriorityReport, ReportedTopic } from "./priority-report.entity.js";
 import { Ranking, RankingAnswer } from "./ranking.entity.js";
 
 export const breakoutById = rowBy(Breakout, "id");
@@ -48,18 +46,6 @@ export const reportOfRanking = rowBy(PriorityReport, "rankingId");
 export const currentReportOf = rowBy(PriorityReport, "breakoutId", { where: "is_current" });
 export const reportedTopicById = rowBy(ReportedTopic, "id");
 export const reportedTopicsOf = rowsBy(ReportedTopic, "reportId", { orderBy: "position" });
-export const reportsTo = rowsBy(PriorityReport, "plenaryId", {
-  join: "JOIN round_table ON round_table.id = priority_report.round_table_id",
-  where: "is_current",
-  orderBy: "round_table.code, priority_report.breakout_id",
-});
-const arrangedRowsOf = rowsBy(ArrangedRow, "roundTableId", { orderBy: "id" });
-
-export async function loadPriorityTable(context: Context, plenaryId: string): Promise<PriorityTable> {
-  const reports = await context.load(reportsTo, plenaryId);
-  const topics = await Promise.all(reports.map(({ id }) => context.load(reportedTopicsOf, id)));
-  return priorityTableOf(reports, topics, await context.load(arrangedRowsOf, plenaryId));
-}
 
 /** Returns a batch function that counts rows. `from` is the SQL after FROM, in which `k.id` is the key. */
 function countBy(name: string, from: string) {

@@ -27,9 +27,7 @@ export class BreakoutService {
       requireChair(admission, "Asking for ideas");
       requireNotOver(roundTable);
       requireItemNotOver(item);
-      const id = (await tx.findOneBy(Breakout, { agendaItemId }))?.id ?? (await createBreakout(tx, item));
-      const breakout = await lockBreakoutRow(tx, id);
-      return breakout.isOpen ? changeSettings(tx, breakout, input) : openBreakout(tx, breakout, input);
+      return openBreakoutOf(tx, item, input);
     });
   }
 
@@ -50,6 +48,17 @@ export class BreakoutService {
       return tx.findOneByOrFail(Breakout, { id: breakout.id });
     });
   }
+}
+
+/** The caller must have locked the round table, and with a shared lock also the item. */
+export async function openBreakoutOf(
+  tx: Transaction,
+  item: AgendaItem,
+  input: BreakoutSettingsInput,
+): Promise<Breakout> {
+  const id = (await tx.findOneBy(Breakout, { agendaItemId: item.id }))?.id ?? (await createBreakout(tx, item));
+  const breakout = await lockBreakoutRow(tx, id);
+  return breakout.isOpen ? changeSettings(tx, breakout, input) : openBreakout(tx, breakout, input);
 }
 
 /** Closes the breakouts of a round table that ends. The caller must have locked it. */
@@ -80,7 +89,8 @@ async function openBreakout(tx: Transaction, breakout: Breakout, input: Breakout
   return tx.findOneByOrFail(Breakout, { id: breakout.id });
 }
 
-async function closeBreakout(tx: Transaction, breakout: Breakout): Promise<void> {
+/** Closes a locked breakout with its open ranking. */
+export async function closeBreakout(tx: Transaction, breakout: Breakout): Promise<void> {
   await clearScreens(tx, breakout);
   await closeOpenRanking(tx, breakout);
   await tx.update(Breakout, { id: breakout.id }, { isOpen: false, resumesWithItem: false });

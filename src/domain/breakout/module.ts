@@ -27,8 +27,10 @@ import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.en
 import { PriorityReportService } from "./priority-report.service.js";
 import * as tableEvents from "./priority-table.events.js";
 import {
+  AgendaItemPrioritiesResolver,
   PriorityReportResolver,
   PriorityRowResolver,
+  PriorityTableResolver,
   ReportedTopicResolver,
   RoundTablePrioritiesResolver,
 } from "./priority-table.fields.js";
@@ -85,6 +87,8 @@ export const breakoutModule: DomainModule = {
       new ReportableRankingResolver(),
       new RankedTopicResolver(),
       new RoundTablePrioritiesResolver(),
+      new AgendaItemPrioritiesResolver(),
+      new PriorityTableResolver(),
       new PriorityReportResolver(),
       new ReportedTopicResolver(),
       new PriorityRowResolver(),

@@ -1,7 +1,7 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { findIn } from "../../platform/graphql/row-loaders.js";
+import { findIn, loadsIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -20,7 +20,7 @@ import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.en
 import { PriorityTableChangedEvent } from "./priority-table.events.js";
 import type { Ranking } from "./ranking.entity.js";
 import type { ReportPrioritiesInput } from "./ranking.inputs.js";
-import { headingsOf, isOutdated, type Load } from "./report-contents.js";
+import { countLimitedReports, headingsOf, isOutdated } from "./report-contents.js";
 import { followingTitles } from "./row-titles.js";
 
 /** Reports the result of a ranking to the plenary, as a copy. */
@@ -37,12 +37,8 @@ export class PriorityReportService {
       const { roundTable, admission } = await lockWithPlenary(tx, viewer, seen.roundTableId, plenaryId);
       const breakout = await lockBreakoutRow(tx, seen.breakoutId);
       requireChair(admission, "Reporting to the plenary");
-      const read: Load = (rows, key) => findIn(tx, rows, key);
-      const existing = await tx.findOne(PriorityReport, {
-        where: { rankingId },
-        order: { isCurrent: "DESC", id: "DESC" },
-      });
-      if (existing && !(input.replacesOutdated && (await isOutdated(read, existing)))) return existing;
+      const existing = await findReport(tx, rankingId);
+      if (existing && !(input.replacesOutdated && (await isOutdated(loadsIn(tx), existing)))) return existing;
       if (!plenaryId || plenaryId === roundTable.id)
         return refuseState("NO_PLENARY", roundTable.kind, "This round table has no plenary to report to.", [
           roundTable,
@@ -50,30 +46,58 @@ export class PriorityReportService {
       requireNotOver(await tx.findOneByOrFail(RoundTable, { id: plenaryId }));
       const ranking = await requireReportable(tx, breakout, rankingId);
       if (existing) await limitRate(tx, admission, "ideas", RATES.ideas);
-      const earlier = await findIn(tx, load.currentReportOf, breakout.id);
-      if (earlier) await tx.update(PriorityReport, { id: earlier.id }, { isCurrent: false });
-      const count = await tx.countBy(PriorityReport, { plenaryId, roundTableId: roundTable.id, isCurrent: true });
+      const count = await countLimitedReports(loadsIn(tx), plenaryId, breakout);
       requireRoom("QUOTA_REACHED", count, QUOTAS.reportsOfRoundTable, "A round table can report on {quota} items.");
-
-      const reportId = uuidv7();
-      const answerCount = (await findIn(tx, load.answerCounts, rankingId))!;
-      await tx.insert(PriorityReport, {
-        id: reportId,
-        roundTableId: roundTable.id,
-        plenaryId,
-        breakoutId: breakout.id,
-        rankingId,
-        isCurrent: true,
-        priorityCount: ranking.priorityCount,
-        answerCount,
-        ...(await headingsOf(read, breakout.id)),
-      });
-      await copyTopics(tx, ranking, reportId, earlier);
-      tx.publish(PrioritiesReportedEvent, roundTable.id, { ...keysOf(breakout), rankingId, reportId, answerCount });
-      tx.publish(PriorityTableChangedEvent, plenaryId, { change: "REPORT", reportId });
-      return tx.findOneByOrFail(PriorityReport, { id: reportId });
+      return writeReport(tx, breakout, ranking, plenaryId);
     });
   }
+}
+
+/**
+ * Reports the newest closed ranking that has answers, unless the plenary has it already in the same words. Returns whether
+ * there is one. The caller must have locked the breakout and, for writing, the plenary.
+ */
+export async function reportAnsweredRanking(tx: Transaction, breakout: Breakout, plenaryId: string): Promise<boolean> {
+  for (const ranking of (await findIn(tx, load.rankingsOf, breakout.id))!) {
+    if (!ranking.result || (await findIn(tx, load.answerCounts, ranking.id)) === 0) continue;
+    const existing = await findReport(tx, ranking.id);
+    if (!existing?.isCurrent || (await isOutdated(loadsIn(tx), existing)))
+      await writeReport(tx, breakout, ranking, plenaryId);
+    return true;
+  }
+  return false;
+}
+
+function findReport(tx: Transaction, rankingId: string): Promise<PriorityReport | null> {
+  return tx.findOne(PriorityReport, { where: { rankingId }, order: { isCurrent: "DESC", id: "DESC" } });
+}
+
+async function writeReport(
+  tx: Transaction,
+  breakout: Breakout,
+  ranking: Ranking,
+  plenaryId: string,
+): Promise<PriorityReport> {
+  const { id: rankingId, roundTableId, priorityCount } = ranking;
+  const earlier = await findIn(tx, load.currentReportOf, breakout.id);
+  if (earlier) await tx.update(PriorityReport, { id: earlier.id }, { isCurrent: false });
+  const reportId = uuidv7();
+  const answerCount = (await findIn(tx, load.answerCounts, rankingId))!;
+  await tx.insert(PriorityReport, {
+    id: reportId,
+    roundTableId,
+    plenaryId,
+    breakoutId: breakout.id,
+    rankingId,
+    isCurrent: true,
+    priorityCount,
+    answerCount,
+    ...(await headingsOf(loadsIn(tx), breakout.id)),
+  });
+  await copyTopics(tx, ranking, reportId, earlier);
+  tx.publish(PrioritiesReportedEvent, roundTableId, { ...keysOf(breakout), rankingId, reportId, answerCount });
+  tx.publish(PriorityTableChangedEvent, plenaryId, { change: "REPORT", reportId });
+  return tx.findOneByOrFail(PriorityReport, { id: reportId });
 }
 
 async function requireReportable(tx: Transaction, breakout: Breakout, rankingId: string): Promise<Ranking> {

@@ -4,7 +4,7 @@ import { actorForEveryone, actorForNobody } from "../round-table/actor.policy.js
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
-import { loadPriorityTable } from "./breakout.loaders.js";
+import { loadPriorityTable } from "./priority-table.loaders.js";
 import { PriorityTable } from "./priority-table.types.js";
 
 /** The payload says what has changed, for the audit trail. The actor can be the chair of another round table. */

@@ -5,8 +5,11 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { consultationById, themeById } from "../consultation/consultation.loaders.js";
 import { visibleThemes } from "../consultation/consultation.policy.js";
 import { Theme } from "../consultation/theme.entity.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
-import { loadPriorityTable, reportedTopicsOf } from "./breakout.loaders.js";
+import { agendaItemById, agendaOf } from "../round-table/round-table.loaders.js";
+import { reportedTopicsOf } from "./breakout.loaders.js";
+import { loadPriorityTable, loadTableOfItem, loadTableOutsideSplits } from "./priority-table.loaders.js";
 import { PriorityReport, ReportedTopic } from "./priority-report.entity.js";
 import { PriorityRow, PriorityTable } from "./priority-table.types.js";
 import { titleLocale } from "./title-locale.js";
@@ -16,10 +19,47 @@ export class RoundTablePrioritiesResolver {
   @shareable
   @FieldResolver(() => PriorityTable, {
     nullable: true,
-    description: "The priorities of all regions; null unless this is the plenary.",
+    description:
+      "The priorities of all regions: those on the item under discussion if it was split by region, and otherwise those that were reported outside splits. Null unless this is the plenary.",
   })
   priorityTable(@Root() { id, kind }: RoundTable, @Ctx() context: Context): Promise<PriorityTable> | null {
     return kind === RoundTableKind.PLENARY ? loadPriorityTable(context, id) : null;
+  }
+
+  @shareable
+  @FieldResolver(() => [PriorityTable], {
+    description:
+      "All tables of the plenary that have a report: that of the reports outside splits, then one for each item that was split. Empty for other round tables.",
+  })
+  async priorityTables(@Root() { id, kind }: RoundTable, @Ctx() context: Context): Promise<PriorityTable[]> {
+    if (kind !== RoundTableKind.PLENARY) return [];
+    const ofItems = (await context.load(agendaOf, id)).map((item) => loadTableOfItem(context, item));
+    const tables = await Promise.all([loadTableOutsideSplits(context, id), ...ofItems]);
+    return tables.flatMap((table) => (table?.reports.length ? table : []));
+  }
+}
+
+@Resolver(() => AgendaItem)
+export class AgendaItemPrioritiesResolver {
+  @shareable
+  @FieldResolver(() => PriorityTable, {
+    nullable: true,
+    description: "The priorities that the regions have reported on this item; null unless it was split by region.",
+  })
+  priorityTable(@Root() item: AgendaItem, @Ctx() context: Context): Promise<PriorityTable | null> {
+    return loadTableOfItem(context, item);
+  }
+}
+
+@Resolver(() => PriorityTable)
+export class PriorityTableResolver {
+  @shareable
+  @FieldResolver(() => AgendaItem, {
+    nullable: true,
+    description: "The item that was split; null for the table of the reports outside splits.",
+  })
+  async agendaItem(@Root() { agendaItemId }: PriorityTable, @Ctx() context: Context): Promise<AgendaItem | null> {
+    return agendaItemId === null ? null : context.load(agendaItemById, agendaItemId);
   }
 }
 

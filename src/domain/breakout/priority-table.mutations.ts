@@ -4,7 +4,7 @@ import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
-import { loadPriorityTable } from "./breakout.loaders.js";
+import { loadPriorityTable } from "./priority-table.loaders.js";
 import {
   CreatePriorityRowInput,
   DeletePriorityRowInput,

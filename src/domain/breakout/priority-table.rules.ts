@@ -6,7 +6,7 @@ export function priorityTableOf(
   reports: PriorityReport[],
   topics: readonly (readonly ReportedTopic[])[],
   arranged: readonly ArrangedRow[],
-): PriorityTable {
+): Omit<PriorityTable, "agendaItemId"> {
   const rows = new Map<string, PriorityRow>();
   const addRow = (
     { id, title, titleTranslations }: ArrangedRow | ReportedTopic,

@@ -2,7 +2,7 @@ import type { Transaction, Transactions } from "../../event-log/transactions.js"
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import { findIn } from "../../platform/graphql/row-loaders.js";
+import { findIn, loadsIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { ConsultationState } from "../consultation/consultation.entity.js";
@@ -18,6 +18,7 @@ import { reportById, reportedTopicById } from "./breakout.loaders.js";
 import { ArrangedRow, ReportedTopic } from "./priority-report.entity.js";
 import { PriorityTableChangedEvent, PriorityTableShownEvent } from "./priority-table.events.js";
 import type { CreatePriorityRowInput, RenamePriorityRowInput } from "./priority-table.inputs.js";
+import { loadPriorityTable } from "./priority-table.loaders.js";
 import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 
 /** Arranges the plenary's table of all regions. The methods that change its rows return the id of the plenary. */
@@ -35,17 +36,9 @@ export class PriorityTableService {
       if (await claimIdempotencyKey(tx, viewer, "createPriorityRow", key, values, id)) return plenaryId;
       requireArranging(access);
       const heading = await readHeading(tx, access.roundTable, input);
-      const count = await tx.countBy(ArrangedRow, { roundTableId: plenaryId });
+      const count = await countArrangedRows(tx, plenaryId);
       requireRoom("QUOTA_REACHED", count, QUOTAS.priorityRows, "The secretariat can arrange {quota} rows.");
-
-      await tx.insert(ArrangedRow, { id, roundTableId: plenaryId, ...heading });
-      for (const topicId of new Set(topicIds)) await place(tx, await findTopic(tx, topicId, plenaryId), id);
-      tx.publish(PriorityTableChangedEvent, plenaryId, {
-        change: "ROW_CREATED",
-        rowId: id,
-        topicIds,
-        title: heading.title,
-      });
+      await addRow(tx, { id, roundTableId: plenaryId, ...heading }, topicIds);
       return plenaryId;
     });
   }
@@ -83,9 +76,7 @@ export class PriorityTableService {
       requireArranging(await lockRoundTable(tx, viewer, plenaryId, "write"));
       const topic = await findTopic(tx, topicId, plenaryId);
       if (rowId && !(await tx.existsBy(ArrangedRow, { id: rowId, roundTableId: plenaryId }))) refuse(new NotFound());
-      if (topic.rowId === rowId) return plenaryId;
-      await place(tx, topic, rowId);
-      tx.publish(PriorityTableChangedEvent, plenaryId, { change: "TOPIC_PLACED", rowId, topicIds: [topicId] });
+      if (topic.rowId !== rowId) await moveTopic(tx, plenaryId, topic, rowId);
       return plenaryId;
     });
   }
@@ -98,11 +89,40 @@ export class PriorityTableService {
       requirePlenary(roundTable);
       if (item.showsPriorityTable === isShown) return item;
       requireNotOver(roundTable);
-      await tx.update(AgendaItem, { id: agendaItemId }, { showsPriorityTable: isShown });
-      tx.publish(PriorityTableShownEvent, roundTable.id, { agendaItemId, isShown });
+      await showTable(tx, item, isShown);
       return tx.findOneByOrFail(AgendaItem, { id: agendaItemId });
     });
   }
+}
+
+// The caller of the next three must have locked the plenary.
+
+export async function addRow(tx: Transaction, row: ArrangedRow, topicIds: string[]): Promise<void> {
+  const { id: rowId, roundTableId: plenaryId, title } = row;
+  await tx.insert(ArrangedRow, row);
+  for (const topicId of new Set(topicIds)) await place(tx, await findTopic(tx, topicId, plenaryId), rowId);
+  tx.publish(PriorityTableChangedEvent, plenaryId, { change: "ROW_CREATED", rowId, topicIds, title });
+}
+
+export async function moveTopic(
+  tx: Transaction,
+  plenaryId: string,
+  topic: ReportedTopic,
+  rowId: string | null,
+): Promise<void> {
+  await place(tx, topic, rowId);
+  tx.publish(PriorityTableChangedEvent, plenaryId, { change: "TOPIC_PLACED", rowId, topicIds: [topic.id] });
+}
+
+export async function showTable(tx: Transaction, item: AgendaItem, isShown: boolean): Promise<void> {
+  await tx.update(AgendaItem, { id: item.id }, { showsPriorityTable: isShown });
+  tx.publish(PriorityTableShownEvent, item.roundTableId, { agendaItemId: item.id, isShown });
+}
+
+/** The quota holds for each table. */
+async function countArrangedRows(tx: Transaction, plenaryId: string): Promise<number> {
+  const { rows } = await loadPriorityTable(loadsIn(tx), plenaryId);
+  return rows.filter(({ isArranged }) => isArranged).length;
 }
 
 function requireArranging({ admission, roundTable }: RoundTableAccess): void {

@@ -18,7 +18,8 @@ export class PriorityRow {
   themeId!: string | null;
 
   @Field(() => Boolean, {
-    description: "True if the secretariat has created the row. A topic that is in no such row has a row of its own.",
+    description:
+      "True if the secretariat has created the row, or returnToPlenary for equal titles. A topic that is in no such row has a row of its own.",
   })
   isArranged!: boolean;
 
@@ -36,6 +37,8 @@ export class PriorityRow {
 @guard(inherited)
 @shareable
 export class PriorityTable {
+  agendaItemId!: string | null;
+
   @Field(() => [PriorityReport], { description: "The columns: the latest report of each breakout, by region." })
   reports!: PriorityReport[];
 

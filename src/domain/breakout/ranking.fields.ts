@@ -40,7 +40,7 @@ export class RankingResolver {
   })
   async isReportOutdated(@Root() ranking: Ranking, @Ctx() context: Context): Promise<boolean> {
     const report = ranking.result && (await context.load(load.currentReportOf, ranking.breakoutId));
-    return report?.rankingId === ranking.id && isOutdated((rows, key) => context.load(rows, key), report);
+    return report?.rankingId === ranking.id && isOutdated(context, report);
   }
 
   @shareable

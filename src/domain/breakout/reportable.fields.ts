@@ -3,7 +3,8 @@ import type { Context } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { openPlenaryOf, roundTableById } from "../round-table/round-table.loaders.js";
-import { latestRankingOf, reportsTo } from "./breakout.loaders.js";
+import { breakoutById, latestRankingOf } from "./breakout.loaders.js";
+import { countLimitedReports } from "./report-contents.js";
 import { Ranking } from "./ranking.entity.js";
 
 @Resolver(() => Ranking)
@@ -21,8 +22,8 @@ export class ReportableRankingResolver {
     const { conferenceId } = (await context.load(roundTableById, roundTableId))!;
     const plenary = await context.load(openPlenaryOf, conferenceId);
     if (!plenary || plenary.id === roundTableId) return false;
-    const reports = await context.load(reportsTo, plenary.id);
-    const others = reports.filter((one) => one.roundTableId === roundTableId && one.breakoutId !== breakoutId);
-    return others.length < QUOTAS.reportsOfRoundTable;
+    const breakout = (await context.load(breakoutById, breakoutId))!;
+    const count = await countLimitedReports(context, plenary.id, breakout);
+    return count < QUOTAS.reportsOfRoundTable;
   }
 }

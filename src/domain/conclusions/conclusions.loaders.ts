@@ -67,22 +67,23 @@ export async function documentOf(
   });
 }
 
-const ADOPTED_BY_ONLY_ROUND_TABLE = `(
+const ADOPTED_PROVISIONALLY = `(
   SELECT t.conference_id, r.id AS recommendation_id, (row_number() OVER (PARTITION BY t.id ORDER BY r.number))::int AS position
   FROM round_table t JOIN recommendation r ON r.round_table_id = t.id
   WHERE t.conference_id = ANY($1) AND t.kind = 'PLENARY' AND r.state = 'ADOPTED' AND r.removed_at IS NULL
-    AND NOT EXISTS (SELECT FROM round_table o WHERE o.conference_id = t.conference_id AND o.kind NOT IN ('PLENARY', 'DRAFTING_GROUP'))
+    AND (NOT EXISTS (SELECT FROM round_table o WHERE o.conference_id = t.conference_id AND o.kind NOT IN ('PLENARY', 'DRAFTING_GROUP'))
+      OR EXISTS (SELECT FROM agenda_item i JOIN agenda_item c ON c.plenary_item_id = i.id WHERE i.round_table_id = t.id))
     AND NOT EXISTS (SELECT FROM conclusions WHERE conference_id = t.conference_id AND published_at IS NOT NULL))`;
 
 /**
- * Returns what the plenary has adopted as a document, for each conference that has no other round table and has published
- * nothing. Null for the others, and until a text is adopted.
+ * Returns what the plenary has adopted as a document, for each conference that has published nothing, and either has no
+ * other round table or has split an item. Null for the others, and until a text is adopted.
  */
 export async function provisionalDocumentOf(
   reader: Reader,
   conferenceIds: readonly string[],
 ): Promise<(ArrangedConclusions | null)[]> {
-  const rows: ItemRow[] = await reader.read((tx) => tx.query(itemsIn(ADOPTED_BY_ONLY_ROUND_TABLE), [conferenceIds]));
+  const rows: ItemRow[] = await reader.read((tx) => tx.query(itemsIn(ADOPTED_PROVISIONALLY), [conferenceIds]));
   if (rows.length === 0) return conferenceIds.map(() => null);
   const editions = orderByKey(conferenceIds, await reader.read((tx) => editionsOf(tx, conferenceIds)), ({ id }) => id);
   const conclusions = { version: 0, publishedAt: null, hash: null, paragraphsHash: null };

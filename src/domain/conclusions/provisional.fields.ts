@@ -11,7 +11,7 @@ export class ProvisionalConclusionsResolver {
   @FieldResolver(() => ConclusionsObject, {
     nullable: true,
     description:
-      "What the plenary has adopted so far, in the order of its symbols, as a document that nobody has to arrange. Its `version` is 0. Null if the conference has other round tables than the plenary and drafting groups, if nothing is adopted, once conclusions are published, and for people who are not admitted to the plenary.",
+      "What the plenary has adopted so far, in the order of its symbols, as a document that nobody has to arrange. Its `version` is 0. Null if the conference has other round tables than the plenary and drafting groups and has split no item by region, if nothing is adopted, once conclusions are published, and for people who are not admitted to the plenary.",
   })
   provisionalConclusions(@Root() { id }: Conference, @Ctx() context: Context): Promise<ConclusionsObject | null> {
     return provisionalConclusionsFor(context, id);

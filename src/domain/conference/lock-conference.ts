@@ -19,12 +19,23 @@ export async function lockConference(
   conferenceId: string,
   action: string,
 ): Promise<Conference> {
+  const id = await requireSecretariat(tx, viewer, conferenceId, action);
+  joinLine(tx, id);
+  return tx.findOneOrFail(Conference, { where: { id }, lock: { mode: "for_no_key_update" } });
+}
+
+/** The checks of `lockConference()`. Returns the id of the conference. */
+export async function requireSecretariat(
+  tx: EntityManager,
+  viewer: Viewer,
+  conferenceId: string,
+  action: string,
+): Promise<string> {
   const id = requireId(conferenceId);
   const participation = await tx.findOneBy(Participation, { accountId: viewer.accountId, conferenceId: id });
   if (!participation) return refuse(new NotFound());
   if (!mayManage(participation)) refuseViewer("SECRETARIAT_ONLY", `${action} is only for the secretariat.`);
-  joinLine(tx, id);
-  return tx.findOneOrFail(Conference, { where: { id }, lock: { mode: "for_no_key_update" } });
+  return id;
 }
 
 /**

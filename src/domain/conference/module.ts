@@ -50,7 +50,9 @@ export const conferenceModule: DomainModule = {
     resolvers: [
       new ConferenceResolver(),
       new ConferenceMutations(
-        new ConferenceService(transactions, hooks.onConferenceChange),
+        new ConferenceService(transactions, hooks.onConferenceChange, (tx, id) =>
+          hooks.onConferenceClose(tx, id, hooks),
+        ),
         new ConferenceAccessCodeService(transactions, codes),
       ),
       new ApiTokenMutations(new ConferenceApiTokenService(transactions, apiTokens)),

@@ -25,7 +25,7 @@ export class LocalizedName {
   }
 }
 
-const inAllLanguages = (nameIn: (locale: Locale) => string): LocalizedName[] =>
+export const inAllLanguages = (nameIn: (locale: Locale) => string): LocalizedName[] =>
   Object.values(Locale).map((locale) => new LocalizedName(locale, nameIn(locale)));
 
 @Resolver(() => Region)

@@ -18,7 +18,7 @@ export const REFUSED_FIELDS: readonly { readonly advice: string; readonly fields
   {
     advice: "depends on the viewer. Load it with the query `roundTable`.",
     fields: [
-      ...fieldsOf("AgendaItem", "unreadCount"),
+      ...fieldsOf("AgendaItem", "unreadCount regionalItems"),
       ...fieldsOf("Annulment", "mayConfirm"),
       ...fieldsOf("AudienceQuestion", "mergedInto"),
       ...fieldsOf("Ballot", "hasVoted receipt"),

@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import type { Transactions } from "../../event-log/transactions.js";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
@@ -66,30 +66,48 @@ export class ForwardingService {
       const plenary = await tx.findOneByOrFail(RoundTable, { id: plenaryId });
       requireNotOver(plenary);
       const item = await findAgendaItem(tx, plenaryId, itemId);
-      const source = await readSource(tx, recommendation);
-      await createText(tx, {
-        id: copyId,
-        roundTable: plenary,
-        agendaItemId: item.id,
-        title: source.title,
-        titleTranslations: source.titleTranslations,
-        outdatedTitles: recommendation.outdatedTitles,
-        locale: source.locale as Locale,
-        text: assemble(
-          allParagraphs([source]).map((paragraph) => [paragraph]),
-          source.locale,
-        ),
-        proposedById: recommendation.proposedById,
-        by: admission.participationId,
-        relation: LineageRelation.FORWARDED,
-        sources: [source],
-      });
-      await changeState(tx, [id], RecommendationState.FORWARDED);
-      tx.publish(RecommendationForwardedEvent, roundTable.id, { recommendationId: id });
-      tx.publish(RecommendationReceivedEvent, plenaryId, { recommendationId: copyId });
+      await forwardText(tx, recommendation, { plenary, item, by: admission.participationId }, copyId);
       return readForwardResult(tx, viewer, id, copyId);
     });
   }
+}
+
+/** Where a text goes, and the participation of the person who sends it. */
+interface Destination {
+  readonly plenary: RoundTable;
+  readonly item: AgendaItem;
+  readonly by: string;
+}
+
+/** Forwards an adopted text. The caller must have locked its round table, its row and, for writing, the plenary. */
+export async function forwardText(
+  tx: Transaction,
+  recommendation: Recommendation,
+  { plenary, item, by }: Destination,
+  copyId = uuidv7(),
+): Promise<void> {
+  const { id, roundTableId } = recommendation;
+  const source = await readSource(tx, recommendation);
+  await createText(tx, {
+    id: copyId,
+    roundTable: plenary,
+    agendaItemId: item.id,
+    title: source.title,
+    titleTranslations: source.titleTranslations,
+    outdatedTitles: recommendation.outdatedTitles,
+    locale: source.locale as Locale,
+    text: assemble(
+      allParagraphs([source]).map((paragraph) => [paragraph]),
+      source.locale,
+    ),
+    proposedById: recommendation.proposedById,
+    by,
+    relation: LineageRelation.FORWARDED,
+    sources: [source],
+  });
+  await changeState(tx, [id], RecommendationState.FORWARDED);
+  tx.publish(RecommendationForwardedEvent, roundTableId, { recommendationId: id });
+  tx.publish(RecommendationReceivedEvent, plenary.id, { recommendationId: copyId });
 }
 
 function requireAdopted(recommendation: Recommendation): void {

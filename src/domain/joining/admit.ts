@@ -13,15 +13,16 @@ import { REASONS } from "../error-reason.enums.js";
 import { lockOwnAccount } from "../identity/open-sessions.js";
 import { type HashedCode, insertHashedCodes } from "../identity/write-access-codes.js";
 import { refuseInput, refuseState } from "../refusals.js";
-import { RoundTable } from "../round-table/round-table.entity.js";
+import { isOver } from "../round-table/access.js";
+import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
+import { checkInDelegates } from "../round-table/set-presence.js";
 import { addDelegations } from "../structure/add-delegations.js";
 import { findOwn, requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
-import { checkInAdmitted } from "./check-in-admitted.js";
 import { JoinRequest } from "./join-request.entity.js";
 import { JoinObstacle } from "./joining.enums.js";
 import { JoinRequestAdmittedEvent } from "./joining.events.js";
 import type { AdmitJoinRequestsInput } from "./joining.inputs.js";
-import { delegationsByCountry, obstaclesOf } from "./joining.loaders.js";
+import { delegationsByCountry, obstaclesOf, regionFor, regionsForNewCountries } from "./joining.loaders.js";
 import { JOINING_LIMITS } from "./joining.rules.js";
 import { lockRequests } from "./lock-requests.js";
 
@@ -49,8 +50,16 @@ export async function admit(change: StructureChange, input: AdmitJoinRequestsInp
   if (waiting.length === 0) return chosen;
   requireConferenceNotClosed(change);
   const delegates = await addDelegates(change, waiting, input.function ?? DelegateFunction.HEAD);
-  if (roundTable) await checkInAdmitted(tx, roundTable, delegates);
+  if (roundTable) await checkIn(change, roundTable, delegates);
   return tx.find(JoinRequest, { where: { id: In(chosen.map(({ id }) => id)) }, order: { askedAt: "ASC", id: "ASC" } });
+}
+
+/** Whoever arrives in the plenary while the regions meet is checked in at their region too. */
+async function checkIn(change: StructureChange, roundTable: RoundTable, delegates: readonly Delegate[]): Promise<void> {
+  const isSplit = roundTable.kind === RoundTableKind.PLENARY && roundTable.splitItemId !== null;
+  const places = isSplit ? change.roundTables.filter(({ splitItemId }) => splitItemId !== null) : [roundTable];
+  const delegateIds = delegates.map(({ id }) => id);
+  for (const place of places) if (!isOver(place)) await checkInDelegates(change.tx, place.id, delegateIds);
 }
 
 const REASON_OF = {
@@ -127,9 +136,12 @@ async function delegationsFor(
 ): Promise<{ delegations: Delegation[]; addedIds: Set<string> }> {
   const conferenceId = change.conference.id;
   const known = (await findIn(change.tx, delegationsByCountry, conferenceId))!;
-  const missing = requests.flatMap(({ countryCode }) => (known.has(countryCode) ? [] : { countryCode }));
+  const regions = (await findIn(change.tx, regionsForNewCountries, conferenceId))!;
+  const missing = requests.flatMap(({ countryCode }) =>
+    known.has(countryCode) ? [] : { countryCode, regionId: regionFor(countryCode, regions)?.id ?? null },
+  );
   const added = missing.length
-    ? await addDelegations(change, { conferenceId, delegations: missing, dryRun: false })
+    ? await addDelegations(change, { conferenceId, delegations: missing, dryRun: false }, { needsRegion: false })
     : [];
   for (const delegation of added) known.set(delegation.countryCode!, delegation);
   return {

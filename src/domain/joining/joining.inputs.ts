@@ -48,7 +48,7 @@ export class OpenJoiningInput extends CloseJoiningInput {
   @Field(() => Boolean, {
     nullable: true,
     description:
-      "Whether countries without a delegation can ask. This is not possible with regional round tables. By default it keeps its value, which is false at first.",
+      "Whether countries without a delegation can ask. If the conference has regional round tables, a new country gets the region with the code that `suggestedRegions` has for it, or none. By default it keeps its value, which is false at first.",
   })
   allowsNewCountries?: boolean | null;
 

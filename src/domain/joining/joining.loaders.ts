@@ -1,24 +1,25 @@
 import { type EntityManager, In } from "typeorm";
 import type { Reader } from "../../platform/database/database.js";
-import { orderByKey } from "../../platform/graphql/context.js";
+import { groupByKey, orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
 import { alpha3, countryNames } from "../conference/country-names.rules.js";
 import { Country } from "../conference/country.types.js";
 import { Delegation, TAKING_PART } from "../conference/delegations/delegation.entity.js";
+import { Region } from "../conference/region.entity.js";
+import { suggestedRegionCode } from "../conference/suggested-regions.rules.js";
 import { JoinRequest } from "./join-request.entity.js";
 import type { Joining } from "./joining.entity.js";
 import { JoinObstacle } from "./joining.enums.js";
 import type { Titled } from "./joining.types.js";
 
-/** Joining as it works now: it ends with its code and its conference, and a new country cannot choose its region. */
+/** Joining as it works now: it ends with its code and its conference. */
 export type JoiningState = Joining & Titled & { readonly hasExpired: boolean };
 
 const JOININGS = `
   SELECT j.conference_id AS "conferenceId", j.code, j.link_key AS "linkKey", j.expires_at AS "expiresAt",
     j.expires_at <= now() AS "hasExpired", j.is_open AND j.expires_at > now() AND c.state <> 'CLOSED' AS "isOpen",
-    j.allows_new_countries AND NOT EXISTS (SELECT FROM round_table WHERE conference_id = c.id AND region_id IS NOT NULL)
-      AS "allowsNewCountries", c.title, c.title_translations AS "titleTranslations"
+    j.allows_new_countries AS "allowsNewCountries", c.title, c.title_translations AS "titleTranslations"
   FROM joining j JOIN conference c ON c.id = j.conference_id`;
 
 /** Null for a conference in which joining was never opened. */
@@ -60,6 +61,17 @@ export function countryFor(code: string, delegations: ReadonlyMap<string, Delega
   return new Country(code, alpha3(code)!, delegations.get(code)?.countryNames ?? countryNames(code), null);
 }
 
+/** The regions of each conference that has a regional round table. Without one, a new country gets no region. */
+export const regionsForNewCountries = rowsBy(Region, "conferenceId", {
+  where: "EXISTS (SELECT FROM round_table WHERE conference_id = region.conference_id AND region_id IS NOT NULL)",
+  orderBy: "code",
+});
+
+/** A new country gets the region that has the code of its suggested one. */
+export function regionFor(countryCode: string, regions: readonly Region[]): Region | undefined {
+  return regions.find(({ code }) => code === suggestedRegionCode(countryCode));
+}
+
 interface CountryRow {
   conferenceId: string;
   countryCode: string;
@@ -68,7 +80,8 @@ interface CountryRow {
   /** Its withdrawn delegation would come back with these credentials. */
   hadCredentials: boolean;
   hasPeople: boolean;
-  hasBallot: boolean;
+  /** Where a ballot is not declared yet: the ids of regions, and null for the plenary. */
+  votingAt: (string | null)[];
 }
 
 const WAITING_COUNTRIES = `
@@ -78,9 +91,9 @@ const WAITING_COUNTRIES = `
       WHERE c.id = r.conference_id AND c.requires_credentials AND w.country_code = r.country_code
         AND w.withdrawn_at IS NOT NULL AND w.credentials <> 'PENDING') AS "hadCredentials",
     EXISTS (SELECT FROM delegate WHERE delegation_id = d.id AND withdrawn_at IS NULL) AS "hasPeople",
-    d.id IS NULL AND EXISTS (SELECT FROM round_table t JOIN ballot b ON b.round_table_id = t.id
-      WHERE t.conference_id = r.conference_id AND t.kind = 'PLENARY' AND b.state IN ('OPEN', 'LOCKING', 'CLOSED')
-        AND NOT EXISTS (SELECT FROM decision WHERE ballot_id = b.id AND eligible = 0)) AS "hasBallot"
+    ARRAY(SELECT t.region_id FROM round_table t JOIN ballot b ON b.round_table_id = t.id
+      WHERE t.conference_id = r.conference_id AND t.kind IN ('PLENARY', 'REGIONAL') AND b.state IN ('OPEN', 'LOCKING', 'CLOSED')
+        AND NOT EXISTS (SELECT FROM decision WHERE ballot_id = b.id AND eligible = 0)) AS "votingAt"
   FROM join_request r
   LEFT JOIN delegation d ON d.conference_id = r.conference_id AND d.country_code = r.country_code AND d.withdrawn_at IS NULL
   WHERE r.conference_id = ANY($1) AND r.${CURRENT} AND NOT r.is_admitted GROUP BY 1, 2, d.id`;
@@ -92,16 +105,20 @@ export async function obstaclesOf(
 ): Promise<Map<string, JoinObstacle | null>[]> {
   const rows: CountryRow[] = await reader.read((tx) => tx.query(WAITING_COUNTRIES, [conferenceIds]));
   const joinings = await joiningOf(reader, conferenceIds);
-  const byConference = groupBy(rows, ({ conferenceId }) => conferenceId);
-  return conferenceIds.map(
-    (id, index) =>
-      new Map((byConference.get(id) ?? []).map((row) => [row.countryCode, obstacleOf(row, joinings[index]!)])),
+  const regions = await regionsForNewCountries(reader, conferenceIds);
+  return groupByKey(conferenceIds, rows, ({ conferenceId }) => conferenceId).map(
+    (own, index) => new Map(own.map((row) => [row.countryCode, obstacleOf(row, joinings[index]!, regions[index]!)])),
   );
 }
 
-function obstacleOf(country: CountryRow, { allowsNewCountries }: JoiningState): JoinObstacle | null {
+function obstacleOf(
+  country: CountryRow,
+  { allowsNewCountries }: JoiningState,
+  regions: readonly Region[],
+): JoinObstacle | null {
   if (!country.hasDelegation && (!allowsNewCountries || country.hadCredentials)) return JoinObstacle.NO_DELEGATION;
-  if (country.hasBallot) return JoinObstacle.BALLOT;
+  const places = [null, regionFor(country.countryCode, regions)?.id];
+  if (!country.hasDelegation && country.votingAt.some((place) => places.includes(place))) return JoinObstacle.BALLOT;
   if (country.hasPeople) return JoinObstacle.COUNTRY_HAS_PEOPLE;
   return country.requestCount > 1 ? JoinObstacle.SEVERAL_REQUESTS : null;
 }

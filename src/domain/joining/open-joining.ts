@@ -1,7 +1,6 @@
 import type { EntityManager } from "typeorm";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { expiryOrDefault } from "../conference/access-codes.service.js";
-import { refuseInput } from "../refusals.js";
 import {
   claimKey,
   publishToAll,
@@ -18,16 +17,10 @@ import { lockJoining } from "./lock-requests.js";
 
 /** Opens joining, or changes it while it is open. */
 export async function openJoining(change: StructureChange, input: OpenJoiningInput): Promise<void> {
-  const { tx, roundTables } = change;
+  const { tx } = change;
   const conferenceId = change.conference.id;
   if (await claimKey(change, "openJoining", input, conferenceId)) return;
   requireConferenceNotClosed(change);
-  if (input.allowsNewCountries && roundTables.some(({ regionId }) => regionId !== null))
-    refuseInput(
-      "VALUES_CONFLICT",
-      "allowsNewCountries",
-      "A new country needs a region, because the conference has regional round tables. Add it with addDelegations.",
-    );
   await lockJoining(tx, conferenceId);
   const earlier = await findIn(tx, joiningOf, conferenceId);
   const keepsCode = earlier && !earlier.hasExpired && !input.replacesCode;

@@ -108,7 +108,7 @@ function requireCountries({ countryCodes }: StartRoundTableInput): string[] {
   return codes;
 }
 
-/** The generic rules, but the plenary can vote on a text that is not translated. */
+/** The generic rules, but the plenary can vote on a text that is not translated. Regions decide by the same method. */
 function rulesFor(method: DecisionMethod): RuleSet {
   const { bodies } = GENERIC_RULE_SET;
   const usual = method === DecisionMethod.CONSENSUS && ({ mode: "CONSENSUS", majority: "CONSENSUS" } as const);
@@ -117,6 +117,10 @@ function rulesFor(method: DecisionMethod): RuleSet {
     code: "ROTUNDA-ROUND-TABLE",
     title: "Rotunda's rules for one round table",
     citation: "Rotunda's own default; not the official rules of any organisation.",
-    bodies: { ...bodies, PLENARY: { ...bodies.PLENARY, languageGate: false, ...usual } },
+    bodies: {
+      ...bodies,
+      REGIONAL: { ...bodies.REGIONAL, ...usual },
+      PLENARY: { ...bodies.PLENARY, languageGate: false, ...usual },
+    },
   };
 }

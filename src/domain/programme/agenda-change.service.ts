@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { type EntityManager, In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { FOREIGN_KEY_VIOLATION, sqlState } from "../../platform/database/errors.js";
@@ -50,7 +51,7 @@ export class AgendaChangeService {
       const earlierId = await claimIdempotencyKey(tx, viewer, "addAgendaItem", key, asJson(input), item.id);
       if (earlierId) return (await tx.findOneBy(AgendaItem, { id: earlierId })) ?? refuse(new NotFound());
       requireNotOver(agenda.roundTable);
-      requireRoom("QUOTA_REACHED", agenda.items.length, MOST.agendaItems, "An agenda can have {quota} items.");
+      requireRoomForItem(agenda);
       await saveAgenda(tx, agenda, withItemAt(agenda.items, item, input.position));
       return tx.findOneByOrFail(AgendaItem, { id: item.id });
     });
@@ -89,6 +90,27 @@ export class AgendaChangeService {
   }
 }
 
+/**
+ * Returns the copy of a plenary's item on the agenda of a locked round table. Adds it as the last item, or gives an earlier
+ * copy the present titles.
+ */
+export async function copyItemTo(tx: Transaction, roundTable: RoundTable, original: AgendaItem): Promise<AgendaItem> {
+  const agenda = { roundTable, items: await itemsOf(tx, roundTable.id) };
+  const { id: plenaryItemId, title, titleTranslations, kind } = original;
+  const earlier = agenda.items.find((item) => item.plenaryItemId === plenaryItemId);
+  if (earlier?.title === title && isDeepStrictEqual(earlier.titleTranslations, titleTranslations)) return earlier;
+  if (!earlier) requireRoomForItem(agenda);
+  const copy = {
+    ...(earlier ?? toItem(roundTable.id, { title, kind }, null)),
+    title,
+    titleTranslations,
+    plenaryItemId,
+  };
+  const others = agenda.items.filter((item) => item !== earlier);
+  await saveAgenda(tx, agenda, withItemAt(others, copy, earlier?.position));
+  return tx.findOneByOrFail(AgendaItem, { id: copy.id });
+}
+
 interface LockedAgenda {
   readonly roundTable: RoundTableAccess["roundTable"];
   readonly items: readonly AgendaItem[];
@@ -97,7 +119,15 @@ interface LockedAgenda {
 async function lockAgenda(tx: EntityManager, viewer: Viewer, roundTableId: string): Promise<LockedAgenda> {
   const { roundTable, admission } = await lockRoundTable(tx, viewer, roundTableId, "write");
   requireChair(admission, "Changing the agenda");
-  return { roundTable, items: await tx.find(AgendaItem, { where: { roundTableId }, order: { position: "ASC" } }) };
+  return { roundTable, items: await itemsOf(tx, roundTableId) };
+}
+
+function itemsOf(tx: EntityManager, roundTableId: string): Promise<AgendaItem[]> {
+  return tx.find(AgendaItem, { where: { roundTableId }, order: { position: "ASC" } });
+}
+
+function requireRoomForItem({ items }: LockedAgenda): void {
+  requireRoom("QUOTA_REACHED", items.length, MOST.agendaItems, "An agenda can have {quota} items.");
 }
 
 /** Stores the items in this order, and removes the others. */
@@ -157,6 +187,7 @@ function toItem(roundTableId: string, request: ItemValues, earlier: AgendaItem |
     minutes,
     sittingId: sittingId == null ? null : requireId(sittingId),
     showsPriorityTable: earlier?.showsPriorityTable ?? false,
+    plenaryItemId: earlier?.plenaryItemId ?? null,
   });
 }
 

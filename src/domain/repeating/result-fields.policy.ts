@@ -2,7 +2,7 @@ import type { Context } from "../../platform/graphql/context.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { ballotById } from "../ballot/ballot.loaders.js";
-import { loadPriorityTable } from "../breakout/breakout.loaders.js";
+import { loadPriorityTable } from "../breakout/priority-table.loaders.js";
 import { documentOf } from "../conclusions/conclusions.loaders.js";
 import { ConclusionsObject } from "../conclusions/conclusions.types.js";
 import { participationById, participationIn } from "../conference/conference.loaders.js";

@@ -115,9 +115,12 @@ export function requireNotOver({
   state,
   isConferenceClosed,
 }: Pick<RoundTableAccess["roundTable"], "id" | "state" | "isConferenceClosed">): void {
-  if (state === RoundTableState.CLOSED || state === RoundTableState.CANCELLED)
-    refuseState("ROUND_TABLE_STATE", state, `The round table is ${state}.`, [{ id }]);
+  if (isOver({ state })) refuseState("ROUND_TABLE_STATE", state, `The round table is ${state}.`, [{ id }]);
   if (isConferenceClosed) refuseState("CONFERENCE_STATE", "CLOSED", "The conference is CLOSED.");
+}
+
+export function isOver({ state }: Pick<RoundTable, "state">): boolean {
+  return state === RoundTableState.CLOSED || state === RoundTableState.CANCELLED;
 }
 
 /** Whether an agenda item is CLOSED or DEFERRED. No text may be moved to such an item until it is reopened. */

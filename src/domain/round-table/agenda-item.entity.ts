@@ -53,6 +53,10 @@ registerEnumType(AgendaItemState, {
 @Unique(["id", "roundTableId"])
 @ForeignKey(() => Sitting, ["sittingId", "roundTableId"], ["id", "roundTableId"])
 @Index("agenda_item_one_under_discussion", ["roundTableId"], { unique: true, where: "state = 'UNDER_DISCUSSION'" })
+@Index("agenda_item_one_copy", ["plenaryItemId", "roundTableId"], {
+  unique: true,
+  where: "plenary_item_id IS NOT NULL",
+})
 @Check("agenda_item_position", "position > 0")
 @Check("agenda_item_minutes", "minutes > 0")
 @Check("agenda_item_kind", "kind IN ('INFORMATION', 'DISCUSSION', 'DECISION')")
@@ -102,4 +106,9 @@ export class AgendaItem {
   })
   @Column({ type: "boolean", default: false })
   showsPriorityTable!: boolean;
+
+  /** The plenary's item of which a split has made this copy. */
+  @ForeignKey(() => AgendaItem)
+  @Column({ type: "uuid", nullable: true })
+  plenaryItemId!: string | null;
 }

@@ -26,8 +26,8 @@ import {
 const { PENDING, UNDER_DISCUSSION, CLOSED, DEFERRED } = AgendaItemState;
 
 /**
- * Sets a closed or deferred item to PENDING because a decision taken under it was annulled. The caller must hold the write
- * lock of the round table.
+ * Sets a closed or deferred item to PENDING, for example because a decision taken under it was annulled. The caller must
+ * hold the write lock of the round table.
  */
 export async function returnToAgenda(tx: Transaction, agendaItemId: string): Promise<void> {
   const item = await tx.findOneByOrFail(AgendaItem, { id: agendaItemId });
@@ -51,15 +51,7 @@ export class AgendaService {
   async takeUp(viewer: Viewer, agendaItemId: string): Promise<AgendaItem> {
     return this.withLockedItem(viewer, agendaItemId, async (tx, { roundTable }, item) => {
       requireOpen(roundTable);
-      if (item.state === UNDER_DISCUSSION) return item;
-      if (item.state !== PENDING)
-        refuseState(
-          "AGENDA_ITEM_STATE",
-          item,
-          `The agenda item is ${item.state}. Use reopenAgendaItem to discuss it again.`,
-        );
-      await requireNoOpenBallot(tx, roundTable.id, item.state);
-      return startDiscussion(tx, item, AgendaItemTakenUpEvent);
+      return takeUpItem(tx, item);
     });
   }
 
@@ -87,28 +79,19 @@ export class AgendaService {
       if (item.state === UNDER_DISCUSSION) return item;
       if (item.state === PENDING)
         refuseState("AGENDA_ITEM_STATE", item, "The agenda item is PENDING. Use takeUpAgendaItem to discuss it.");
-      await requireNoOpenBallot(tx, roundTable.id, item.state);
-      await requireConclusionsUnpublished(tx, roundTable);
-      const reopened = await startDiscussion(tx, item, AgendaItemReopenedEvent);
-      await this.onItemReopen(tx, item.id);
-      return reopened;
+      return reopenItem(tx, roundTable, item, this.onItemReopen);
     });
   }
 
   close(viewer: Viewer, agendaItemId: string): Promise<AgendaItem> {
-    return this.end(viewer, agendaItemId, CLOSED, AgendaItemClosedEvent);
+    return this.end(viewer, agendaItemId, CLOSED);
   }
 
   defer(viewer: Viewer, agendaItemId: string): Promise<AgendaItem> {
-    return this.end(viewer, agendaItemId, DEFERRED, AgendaItemDeferredEvent);
+    return this.end(viewer, agendaItemId, DEFERRED);
   }
 
-  private async end(
-    viewer: Viewer,
-    agendaItemId: string,
-    to: AgendaItemState,
-    kind: EventClass<{ agendaItemId: string }>,
-  ): Promise<AgendaItem> {
+  private async end(viewer: Viewer, agendaItemId: string, to: EndState): Promise<AgendaItem> {
     return this.withLockedItem(viewer, agendaItemId, async (tx, { roundTable }, item) => {
       requireOpen(roundTable);
       if (item.state !== UNDER_DISCUSSION)
@@ -118,10 +101,7 @@ export class AgendaService {
           `The agenda item is ${item.state}. It must be UNDER_DISCUSSION for this.`,
         );
       await requireNoOpenBallot(tx, roundTable.id, item.state);
-      await tx.update(AgendaItem, { id: item.id }, { state: to });
-      await this.onItemEnd(tx, item.id);
-      tx.publish(kind, roundTable.id, { agendaItemId: item.id });
-      return { ...item, state: to };
+      return endItem(tx, item, to, this.onItemEnd);
     });
   }
 
@@ -137,6 +117,49 @@ export class AgendaService {
       return work(tx, access, item);
     });
   }
+}
+
+// The caller of the next three must hold the write lock of the round table.
+
+export async function takeUpItem(tx: Transaction, item: AgendaItem): Promise<AgendaItem> {
+  if (item.state === UNDER_DISCUSSION) return item;
+  if (item.state !== PENDING)
+    refuseState(
+      "AGENDA_ITEM_STATE",
+      item,
+      `The agenda item is ${item.state}. Use reopenAgendaItem to discuss it again.`,
+    );
+  await requireNoOpenBallot(tx, item.roundTableId, item.state);
+  return startDiscussion(tx, item, AgendaItemTakenUpEvent);
+}
+
+/** Puts a closed or deferred item under discussion. */
+export async function reopenItem(
+  tx: Transaction,
+  roundTable: RoundTable,
+  item: AgendaItem,
+  onItemReopen: AgendaItemHook,
+): Promise<AgendaItem> {
+  await requireNoOpenBallot(tx, roundTable.id, item.state);
+  await requireConclusionsUnpublished(tx, roundTable);
+  const reopened = await startDiscussion(tx, item, AgendaItemReopenedEvent);
+  await onItemReopen(tx, item.id);
+  return reopened;
+}
+
+type EndState = AgendaItemState.CLOSED | AgendaItemState.DEFERRED;
+
+export async function endItem(
+  tx: Transaction,
+  item: AgendaItem,
+  to: EndState,
+  onItemEnd: AgendaItemHook,
+): Promise<AgendaItem> {
+  await tx.update(AgendaItem, { id: item.id }, { state: to });
+  await onItemEnd(tx, item.id);
+  const kind = to === CLOSED ? AgendaItemClosedEvent : AgendaItemDeferredEvent;
+  tx.publish(kind, item.roundTableId, { agendaItemId: item.id });
+  return { ...item, state: to };
 }
 
 /** Puts an item under discussion instead of the current one, which becomes PENDING. `kind` is the kind of the event. */

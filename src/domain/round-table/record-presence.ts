@@ -63,37 +63,6 @@ export async function recordPresence(
   return outcomes;
 }
 
-/**
- * Checks out everybody at the end of a sitting, because people check in for each sitting. The round table must be locked for
- * writing. The chair does it, so it also concerns people whom the round table no longer admits as delegates.
- */
-export async function checkOutEverybody(tx: Transaction, roundTableId: string): Promise<void> {
-  const checkedIn: { delegate_id: string; newest: number; is_accredited: boolean }[] = await tx.query(
-    `SELECT ${columnsOf(tx, Seat, "s")}, r.delegate_id, max(r.number) AS newest, ${ACCREDITED_DELEGATION} AS is_accredited
-     FROM seat s JOIN delegation d ON d.id = s.delegation_id JOIN presence_record r ON r.seat_id = s.id
-     WHERE s.round_table_id = $1 AND s.ended_at IS NULL GROUP BY s.id, d.id, r.delegate_id HAVING max(r.number) % 2 = 1 ORDER BY s.id`,
-    [roundTableId],
-  );
-  const people = checkedIn.map((row) => ({ ...row, seat: toEntity(tx, Seat, row) }));
-  let status = await quorumStatusOf(tx, roundTableId);
-  for (const [index, { seat, is_accredited: isAccredited }] of people.entries()) {
-    const before = status;
-    const isPresent = people[index + 1]?.seat.id === seat.id; // somebody else of the delegation is still checked in
-    const isMember = seat.delegationKind === DelegationKind.MEMBER;
-    if (!isPresent) status = withDelegation(status, { isMember, isAccredited }, -1);
-    publishPresence(tx, seat, { isCheckIn: false, isPresent }, before, status);
-  }
-  const records = people.map(({ seat, delegate_id: delegateId, newest }) => ({
-    seatId: seat.id,
-    delegationId: seat.delegationId,
-    delegateId,
-    number: newest + 1,
-    note: null,
-    recordedBy: tx.actorId!,
-  }));
-  await insertPresenceRecords(tx, "SESSION_END", records);
-}
-
 /** Checks one request. If it changes the state of the delegate, adds the change to `changes`. */
 function checkRequest(person: AdmittedPerson | undefined, request: PresenceRequest, changes: PresenceChange[]): Seat {
   const delegate = requireDelegate(person);

@@ -44,6 +44,7 @@ registerEnumType(RoundTableState, {
 @Unique(["id", "conferenceId"])
 @ForeignKey(() => Region, ["regionId", "conferenceId"], ["id", "conferenceId"])
 @ForeignKey(() => Participation, ["presidingId", "conferenceId"], ["id", "conferenceId"])
+@ForeignKey("agenda_item", ["splitItemId", "id"], ["id", "roundTableId"])
 @Index("round_table_one_plenary", ["conferenceId"], { unique: true, where: "kind = 'PLENARY'" })
 @Check("round_table_region_iff_regional", "(kind = 'REGIONAL') = (region_id IS NOT NULL)")
 @Check("round_table_code_form", "code ~ '^[A-Z]{2,6}$'")
@@ -109,4 +110,8 @@ export class RoundTable {
   /** The vice-chair who has the chair; null while the facilitator presides. */
   @Column({ type: "uuid", nullable: true })
   presidingId!: string | null;
+
+  /** While the regions meet: at the plenary the item that was split, and at a region that takes part its copy. */
+  @Column({ type: "uuid", nullable: true })
+  splitItemId!: string | null;
 }

@@ -92,6 +92,12 @@ export const agendaOf = rowsBy(AgendaItem, "roundTableId", { orderBy: "position"
 
 export const agendaItemById = rowBy(AgendaItem, "id");
 
+/** The copies that splits have made of each item of the plenary, in the order of their round tables. */
+export const copiesOfItem = rowsBy(AgendaItem, "plenaryItemId", {
+  join: "JOIN round_table ON round_table.id = agenda_item.round_table_id",
+  orderBy: "round_table.position",
+});
+
 /** Current appointments at each round table. */
 export const appointmentsOf = rowsBy(Appointment, "roundTableId", { where: "ended_at IS NULL", orderBy: "id" });
 

@@ -3,15 +3,16 @@ import type { Transaction, Transactions } from "../../event-log/transactions.js"
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference, ConferenceState } from "../conference/conference.entity.js";
-import { isMet } from "../conference/quorum.rules.js";
+import { isMet, type QuorumCount } from "../conference/quorum.rules.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
+import { REASONS } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
 import { AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
 import { requireFuture } from "./future-time.js";
 import { lockRoundTable, requireChair, requireNoOpenBallot } from "./access.js";
-import { checkOutEverybody } from "./record-presence.js";
-import { RoundTable, RoundTableState } from "./round-table.entity.js";
+import { checkOutEverybody } from "./set-presence.js";
+import { RoundTable, RoundTableKind, RoundTableState } from "./round-table.entity.js";
 import { quorumStatusOf } from "./quorum-status.js";
 import { QuorumNotMet } from "./round-table.errors.js";
 import {
@@ -22,14 +23,6 @@ import {
   RoundTableResumedEvent,
   RoundTableSuspendedEvent,
 } from "./round-table.events.js";
-
-interface SittingChange {
-  readonly from: readonly RoundTableState[];
-  readonly to: RoundTableState;
-  readonly publish: (tx: Transaction, roundTableId: string) => void;
-  readonly resumesAt?: Date | null;
-  readonly prepare?: (tx: Transaction, roundTable: RoundTable) => Promise<void>;
-}
 
 /** Runs when a round table becomes SUSPENDED, CLOSED or CANCELLED (`state`). Later modules use it. */
 export type SittingEndHook = (tx: Transaction, roundTableId: string, state: RoundTableState) => Promise<void>;
@@ -48,95 +41,98 @@ export class SittingService {
   ) {}
 
   open(viewer: Viewer, id: string): Promise<RoundTable> {
-    return this.changeState(viewer, id, {
-      from: [SCHEDULED],
-      to: OPEN,
-      publish: (tx, topicId) => tx.publish(RoundTableOpenedEvent, topicId, {}),
-      prepare: async (tx, roundTable) =>
-        requireQuorum(tx, roundTable, await requireConferenceInSession(tx, roundTable)),
+    return this.change(viewer, id, SCHEDULED, async (tx, roundTable) => {
+      const lacking = await lackingQuorum(tx, roundTable);
+      if (lacking) refuse(new QuorumNotMet(lacking.present, lacking.required, lacking.base), [roundTable]);
+      return openSitting(tx, roundTable);
     });
   }
 
   /** Makes an open round table SCHEDULED again. Throws `InvalidState` if it has begun its work. */
   undoOpening(viewer: Viewer, id: string): Promise<RoundTable> {
-    return this.changeState(viewer, id, {
-      from: [OPEN],
-      to: SCHEDULED,
-      publish: (tx, topicId) => tx.publish(RoundTableOpeningUndoneEvent, topicId, {}),
-      prepare: async (tx, roundTable) => {
-        await requireNoWorkDone(tx, roundTable);
-        await endDiscussion(tx, roundTable);
-      },
+    return this.change(viewer, id, OPEN, async (tx, roundTable) => {
+      await requireNoWorkDone(tx, roundTable);
+      await endDiscussion(tx, roundTable);
+      tx.publish(RoundTableOpeningUndoneEvent, roundTable.id, {});
+      return setState(tx, roundTable, SCHEDULED);
     });
   }
 
   /** `resumesAt`: when the round table is expected to resume. `endsSitting`: checks out everybody. */
   suspend(viewer: Viewer, id: string, resumesAt: Date | null, endsSitting: boolean): Promise<RoundTable> {
-    return this.changeState(viewer, id, {
-      from: [OPEN],
-      to: SUSPENDED,
-      publish: (tx, topicId) => tx.publish(RoundTableSuspendedEvent, topicId, {}),
-      resumesAt,
-      prepare: async (tx, roundTable) => {
-        await requireFuture(tx, "resumesAt", resumesAt);
-        await requireNoOpenBallot(tx, roundTable.id, roundTable.state);
-        if (endsSitting) await checkOutEverybody(tx, roundTable.id);
-      },
+    return this.change(viewer, id, OPEN, async (tx, roundTable) => {
+      await requireFuture(tx, "resumesAt", resumesAt);
+      await requireNoOpenBallot(tx, roundTable.id, roundTable.state);
+      if (endsSitting) await checkOutEverybody(tx, roundTable.id);
+      return suspendSitting(tx, roundTable, resumesAt, this.onSittingEnd);
     });
   }
 
   resume(viewer: Viewer, id: string): Promise<RoundTable> {
-    return this.changeState(viewer, id, {
-      from: [SUSPENDED],
-      to: OPEN,
-      publish: (tx, topicId) => tx.publish(RoundTableResumedEvent, topicId, {}),
-      prepare: async (tx, roundTable) => void (await requireConferenceInSession(tx, roundTable)),
+    return this.change(viewer, id, SUSPENDED, async (tx, roundTable) => {
+      requireNotSplit(roundTable);
+      await requireConferenceInSession(tx, roundTable);
+      return openSitting(tx, roundTable);
     });
   }
 
   /** Closes the round table and sets the agenda item under discussion to PENDING. Throws `InvalidState` if a ballot is open. */
   close(viewer: Viewer, id: string): Promise<RoundTable> {
-    return this.changeState(viewer, id, {
-      from: [OPEN],
-      to: CLOSED,
-      publish: (tx, topicId) => tx.publish(RoundTableClosedEvent, topicId, {}),
-      prepare: async (tx, roundTable) => {
-        await requireNoOpenBallot(tx, roundTable.id, roundTable.state);
-        await endDiscussion(tx, roundTable);
-      },
+    return this.change(viewer, id, OPEN, async (tx, roundTable) => {
+      await requireNoOpenBallot(tx, roundTable.id, roundTable.state);
+      await endSitting(tx, roundTable, this.onSittingEnd);
+      return { ...roundTable, state: CLOSED, resumesAt: null };
     });
   }
 
   /** Cancels a SCHEDULED round table. Its subscriptions complete with this event. */
   cancel(viewer: Viewer, id: string, reason: string): Promise<RoundTable> {
     const text = requireText("reason", reason, 500);
-    return this.changeState(viewer, id, {
-      from: [SCHEDULED],
-      to: CANCELLED,
+    return this.change(viewer, id, SCHEDULED, async (tx, roundTable) => {
+      await this.onSittingEnd(tx, roundTable.id, CANCELLED);
       // The topic ends, so that its subscriptions complete.
-      publish: (tx, topicId) => tx.publish(RoundTableCancelledEvent, topicId, { reason: text }, { ends: true }),
+      tx.publish(RoundTableCancelledEvent, roundTable.id, { reason: text }, { ends: true });
+      return setState(tx, roundTable, CANCELLED);
     });
   }
 
-  private async changeState(viewer: Viewer, roundTableId: string, change: SittingChange): Promise<RoundTable> {
+  private async change(
+    viewer: Viewer,
+    roundTableId: string,
+    from: RoundTableState,
+    work: (tx: Transaction, roundTable: RoundTable) => Promise<RoundTable>,
+  ): Promise<RoundTable> {
     const id = requireId(roundTableId);
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, id, "write");
       requireChair(admission, "Running the sitting");
-      if (!change.from.includes(roundTable.state))
+      if (roundTable.state !== from)
         refuseState(
           "ROUND_TABLE_STATE",
           roundTable,
-          `The round table is ${roundTable.state}. It must be ${change.from.join(" or ")} for this.`,
+          `The round table is ${roundTable.state}. It must be ${from} for this.`,
         );
-      await change.prepare?.(tx, roundTable);
-      const { to, resumesAt = null } = change;
-      if (to === SUSPENDED || to === CLOSED || to === CANCELLED) await this.onSittingEnd(tx, id, to);
-      await tx.update(RoundTable, { id }, { state: to, resumesAt, closedAt: to === CLOSED ? NOW : null });
-      change.publish(tx, id);
-      return { ...roundTable, state: to, resumesAt };
+      return work(tx, roundTable);
     });
   }
+}
+
+/** Opens a SCHEDULED round table, or resumes a SUSPENDED one. The caller must have its exclusive lock. */
+export function openSitting(tx: Transaction, roundTable: RoundTable): Promise<RoundTable> {
+  tx.publish(roundTable.state === SCHEDULED ? RoundTableOpenedEvent : RoundTableResumedEvent, roundTable.id, {});
+  return setState(tx, roundTable, OPEN);
+}
+
+/** Suspends an OPEN round table. The caller must have its exclusive lock, and have checked that no ballot is open. */
+export async function suspendSitting(
+  tx: Transaction,
+  roundTable: RoundTable,
+  resumesAt: Date | null,
+  onSittingEnd: SittingEndHook,
+): Promise<RoundTable> {
+  await onSittingEnd(tx, roundTable.id, SUSPENDED);
+  tx.publish(RoundTableSuspendedEvent, roundTable.id, {});
+  return setState(tx, roundTable, SUSPENDED, resumesAt);
 }
 
 /**
@@ -148,8 +144,25 @@ export async function endSitting(tx: Transaction, roundTable: RoundTable, onSitt
   if (state === CLOSED || state === CANCELLED) return;
   await endDiscussion(tx, roundTable);
   await onSittingEnd(tx, id, CLOSED);
-  await tx.update(RoundTable, { id }, { state: CLOSED, resumesAt: null, closedAt: NOW });
+  await setState(tx, roundTable, CLOSED);
   tx.publish(RoundTableClosedEvent, id, {});
+}
+
+/** Throws `InvalidState` for a plenary whose regions are meeting. */
+export function requireNotSplit(roundTable: RoundTable): void {
+  const { id, kind, splitItemId } = roundTable;
+  if (kind === RoundTableKind.PLENARY && splitItemId)
+    refuseState("PLENARY_SPLIT", roundTable, REASONS.PLENARY_SPLIT, [{ id }, { id: splitItemId }]);
+}
+
+async function setState(
+  tx: EntityManager,
+  roundTable: RoundTable,
+  state: RoundTableState,
+  resumesAt: Date | null = null,
+): Promise<RoundTable> {
+  await tx.update(RoundTable, { id: roundTable.id }, { state, resumesAt, closedAt: state === CLOSED ? NOW : null });
+  return { ...roundTable, state, resumesAt };
 }
 
 /** Makes the agenda item under discussion PENDING. */
@@ -171,12 +184,16 @@ async function requireNoWorkDone(tx: EntityManager, { id, state }: RoundTable): 
     refuseState("ROUND_TABLE_STATE", state, "The round table has begun its work. Suspend it instead.", [{ id }]);
 }
 
-/** Throws `QuorumNotMet` if the rules require a quorum for opening a sitting and too few delegations are present. */
-async function requireQuorum(tx: EntityManager, roundTable: RoundTable, { ruleSetId }: Conference): Promise<void> {
+/**
+ * Returns the count if the rules require a quorum for opening a sitting and too few delegations are present. Throws
+ * `InvalidState` unless the conference is in session.
+ */
+export async function lackingQuorum(tx: EntityManager, roundTable: RoundTable): Promise<QuorumCount | null> {
+  const { ruleSetId } = await requireConferenceInSession(tx, roundTable);
   const { rules } = await tx.findOneByOrFail(RuleSet, { id: ruleSetId });
-  if (!rules.quorum.at.includes("OPEN_SITTING")) return;
+  if (!rules.quorum.at.includes("OPEN_SITTING")) return null;
   const { quorum } = await quorumStatusOf(tx, roundTable.id);
-  if (!isMet(quorum)) refuse(new QuorumNotMet(quorum.present, quorum.required, quorum.base), [roundTable]);
+  return isMet(quorum) ? null : quorum;
 }
 
 async function requireConferenceInSession(tx: EntityManager, roundTable: RoundTable): Promise<Conference> {

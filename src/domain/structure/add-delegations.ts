@@ -26,8 +26,15 @@ import { claimKey, publishToAll, requireConferenceNotClosed, type StructureChang
 import { DelegationsAddedEvent } from "./structure.events.js";
 import { requireNotSentByToken, requireTokenAdmitsNobody } from "./token-limits.js";
 
-/** Adds delegations with their seats, and returns them in the order of the input. */
-export async function addDelegations(change: StructureChange, input: AddDelegationsInput): Promise<Delegation[]> {
+/**
+ * Adds delegations with their seats, and returns them in the order of the input. With `needsRegion: false`, a member can
+ * come without a region although the conference has regional round tables.
+ */
+export async function addDelegations(
+  change: StructureChange,
+  input: AddDelegationsInput,
+  { needsRegion = true } = {},
+): Promise<Delegation[]> {
   const { tx, conference } = change;
   const conferenceId = conference.id;
   requireLength("delegations", input.delegations, MOST.delegations);
@@ -45,6 +52,7 @@ export async function addDelegations(change: StructureChange, input: AddDelegati
     const field = `delegations.${index}`;
     const earlier = known.get(identityOf(represented[index]!));
     const delegation = toDelegation(conference, one, represented[index]!, field, earlier);
+    if (!needsRegion && one.regionId == null) return { ...delegation, regionId: null };
     const regionId = requireRegion(change, regions, `${field}.regionId`, {
       kind: delegation.kind,
       regionId: one.regionId,

@@ -1,5 +1,6 @@
-import { Not } from "typeorm";
+import { In, Not } from "typeorm";
 import { canonicalJson } from "../../platform/kernel/json.js";
+import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
 import { CHAIR_POSITION, Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
@@ -9,10 +10,12 @@ import { recordBureaus } from "../consultation/record-bureaus.js";
 import { asJson } from "../identity/idempotency.js";
 import { refuseInput } from "../refusals.js";
 import { type RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
+import { checkedInAt, checkInDelegates } from "../round-table/set-presence.js";
 import { requireCountryValues } from "./add-delegations.js";
 import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
 import type { ChangeDelegationInput } from "./delegations.inputs.js";
 import { requireRegion } from "./require-seatable.js";
+import { roundTableDuringSplit } from "./round-table-during-split.js";
 import { requireLine } from "./require-values.js";
 import {
   claimKey,
@@ -76,7 +79,7 @@ async function requireOrganisation(
     : name;
 }
 
-/** An observer keeps its seats at the round tables of other regions. */
+/** An observer keeps its seats at the round tables of other regions. During a split, people stay checked in. */
 async function moveSeat(change: StructureChange, delegation: Delegation, formerRegionId: string | null): Promise<void> {
   const regional = change.roundTables.filter(({ regionId }) => regionId !== null);
   const isLeft = ({ regionId }: RoundTable): boolean =>
@@ -84,8 +87,15 @@ async function moveSeat(change: StructureChange, delegation: Delegation, formerR
   const isJoined = ({ regionId, state }: RoundTable): boolean =>
     regionId === delegation.regionId && state !== RoundTableState.CANCELLED;
   const toRequest = ({ id }: RoundTable): SeatRequest => ({ roundTableId: id, delegation });
+  const from = roundTableDuringSplit(change, formerRegionId);
+  const people = from ? await checkedInAt(change.tx, [from.id]) : [];
   await beginAndEndSeats(change, {
     begin: regional.filter(isJoined).map(toRequest),
     end: regional.filter(isLeft).map(toRequest),
   });
+  const to = roundTableDuringSplit(change, delegation.regionId);
+  if (!to) return;
+  const own = await change.tx.findBy(Delegate, { id: In(people), delegationId: delegation.id });
+  const delegateIds = own.map(({ id }) => id);
+  await checkInDelegates(change.tx, to.id, delegateIds);
 }

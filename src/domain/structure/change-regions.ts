@@ -24,11 +24,19 @@ import {
 import { RegionChangedEvent, RegionCreatedEvent, RegionRemovedEvent } from "./structure.events.js";
 
 export async function createRegion(change: StructureChange, input: CreateRegionInput): Promise<Region> {
-  const { tx, conference } = change;
   const id = uuidv7();
   const earlierId = await claimKey(change, "createRegion", input, id);
   if (earlierId) return findOwn(change, Region, earlierId);
   requireConferenceNotClosed(change);
+  return addRegion(change, input, id);
+}
+
+export async function addRegion(
+  change: StructureChange,
+  input: Pick<CreateRegionInput, "name" | "nameTranslations" | "code">,
+  id = uuidv7(),
+): Promise<Region> {
+  const { tx, conference } = change;
   const others = await tx.findBy(Region, { conferenceId: conference.id });
   requireRoom("QUOTA_REACHED", others.length, MOST.regions, "A conference can have {quota} regions.");
   const names = requireNames(conference, input, {}, others);

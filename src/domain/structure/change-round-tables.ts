@@ -46,11 +46,20 @@ import {
 } from "./structure.events.js";
 
 export async function createRoundTable(change: StructureChange, input: CreateRoundTableInput): Promise<RoundTable> {
-  const { tx, conference, roundTables } = change;
   const id = uuidv7();
   const earlierId = await claimKey(change, "createRoundTable", input, id);
   if (earlierId) return findOwn(change, RoundTable, earlierId);
   requireConferenceNotClosed(change);
+  const roundTable = await addRoundTable(change, input, id);
+  publishToAll(change, RoundTablesChangedEvent, {});
+  return roundTable;
+}
+
+type NewRoundTable = Omit<CreateRoundTableInput, "conferenceId" | "idempotencyKey">;
+
+/** The caller tells the other round tables. */
+export async function addRoundTable(change: StructureChange, input: NewRoundTable, id = uuidv7()): Promise<RoundTable> {
+  const { tx, conference, roundTables } = change;
   const count = roundTables.length - change.groups.length;
   requireRoom("QUOTA_REACHED", count, MOST.roundTables, "A conference can have {quota} round tables.");
   const title = requireLine("title", input.title, LENGTHS.title);
@@ -80,13 +89,12 @@ export async function createRoundTable(change: StructureChange, input: CreateRou
   );
   tx.auditNew(ROUND_TABLE_CONTENT, id);
   tx.publish(RoundTableCreatedEvent, id, {}, { rechecks: [...(await admittedAt(tx, [id])).get(id)!.keys()] });
-  publishToAll(change, RoundTablesChangedEvent, {});
   return tx.findOneByOrFail(RoundTable, { id });
 }
 
 async function requireKind(
   change: StructureChange,
-  input: CreateRoundTableInput,
+  input: NewRoundTable,
 ): Promise<{ kind: RoundTableKind; region: Region | null }> {
   const { tx, conference, roundTables } = change;
   const { REGIONAL, PLENARY, PANEL } = RoundTableKind;
@@ -195,7 +203,7 @@ export async function changeSeats(change: StructureChange, input: ChangeSeatsInp
 }
 
 /** Returns delegations that take part in the conference, in their order. */
-async function requireDelegations(
+export async function requireDelegations(
   { tx, conference }: StructureChange,
   field: string,
   given: readonly string[],

@@ -13,7 +13,7 @@ import type { AccessCodeService } from "../identity/access-code.service.js";
 import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
-import type { RoundTable } from "../round-table/round-table.entity.js";
+import { RoundTable } from "../round-table/round-table.entity.js";
 import type { Consequences } from "./consequences.types.js";
 
 /** A running change of the structure. The conference and all its round tables are locked. */
@@ -39,6 +39,12 @@ export interface FormedGroup {
   readonly id: string;
   readonly parentId: string;
   readonly isReturned: boolean;
+}
+
+/** Returns the change with the round tables as they are now. Those that it has created count as locked. */
+export async function withPresentRoundTables(change: StructureChange): Promise<StructureChange> {
+  const where = { conferenceId: change.conference.id };
+  return { ...change, roundTables: await change.tx.find(RoundTable, { where, order: { position: "ASC", id: "ASC" } }) };
 }
 
 /** Returns an object of the conference. Throws `NotFound` for all others. */

@@ -15,6 +15,7 @@ import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
 import { findAdmission, lockAllRoundTables } from "../round-table/access.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { afterCountdowns } from "./after-countdowns.js";
 import { Consequences } from "./consequences.types.js";
@@ -23,7 +24,13 @@ import { StructureRecordedEvent } from "./structure.events.js";
 
 /** The object that a mutation names: its type and its id. */
 type Subject = readonly [
-  type: typeof Conference | typeof Region | typeof Delegation | typeof RoundTable | typeof Participation,
+  type:
+    | typeof Conference
+    | typeof Region
+    | typeof Delegation
+    | typeof RoundTable
+    | typeof Participation
+    | typeof AgendaItem,
   id: string,
 ];
 
@@ -74,14 +81,22 @@ async function requireSecretariatFor(
   const { conferenceId } = actor;
   if (type === Conference && id !== conferenceId) refuse(new NotFound());
   if (actor.isSecretariat) return actor;
-  const isVisible =
-    type === Conference ||
-    (type === RoundTable
-      ? await findAdmission(tx, viewer, id)
-      : await tx.existsBy<{ id: string; conferenceId: string }>(type, { id, conferenceId }));
-  return isVisible
+  return (await isVisible(tx, viewer, [type, id], conferenceId))
     ? refuseViewer("SECRETARIAT_ONLY", `${ACTION} is only for the secretariat.`)
     : refuse(new NotFound());
+}
+
+async function isVisible(
+  tx: EntityManager,
+  viewer: Viewer,
+  [type, id]: Subject,
+  conferenceId: string,
+): Promise<boolean> {
+  if (type === Conference) return true;
+  if (type !== RoundTable && type !== AgendaItem)
+    return tx.existsBy<{ id: string; conferenceId: string }>(type, { id, conferenceId });
+  const roundTableId = type === RoundTable ? id : (await tx.findOneBy(AgendaItem, { id }))?.roundTableId;
+  return roundTableId !== undefined && (await findAdmission(tx, viewer, roundTableId)) !== null;
 }
 
 function groupsOf(tx: EntityManager, conferenceId: string): Promise<FormedGroup[]> {

@@ -1,6 +1,7 @@
 import type { FindOperator } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
+import type { RoundTable } from "../round-table/round-table.entity.js";
 import { TranslationClaim, Translator } from "./desk.entity.js";
 import { TranslatorAssignedEvent, TranslatorDismissedEvent } from "./desk.events.js";
 
@@ -15,6 +16,24 @@ export async function assignTranslator(
     [roundTableId, participationId],
   );
   if (added.length > 0) tx.publish(TranslatorAssignedEvent, conferenceId, { roundTableId, participationId });
+}
+
+/** Gives a new round table the translators of the plenary, and its delegates the languages in which they read there. */
+export async function copyDesk(tx: Transaction, plenary: RoundTable, roundTableId: string): Promise<void> {
+  const translators = await tx.find(Translator, {
+    where: { roundTableId: plenary.id },
+    order: { participationId: "ASC" },
+  });
+  for (const { participationId } of translators)
+    await assignTranslator(tx, plenary.conferenceId, { roundTableId, participationId });
+  await tx.query(
+    `INSERT INTO reading_language (round_table_id, participation_id, locale)
+     SELECT s.round_table_id, l.participation_id, l.locale FROM reading_language l
+     JOIN delegate d ON d.participation_id = l.participation_id AND d.withdrawn_at IS NULL
+     JOIN seat s ON s.delegation_id = d.delegation_id AND s.round_table_id = $2 AND s.ended_at IS NULL
+     WHERE l.round_table_id = $1`,
+    [plenary.id, roundTableId],
+  );
 }
 
 /** Ends the assignments of people, at one round table or at all. Returns whether there was one. */

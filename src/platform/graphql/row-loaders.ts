@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Reader } from "../database/database.js";
 import { anyOf, columnsOf, queryPrepared, toEntity } from "../database/prepared-statements.js";
-import { groupByKey, joinKey, orderByKey, splitKeys } from "./context.js";
+import { type Context, groupByKey, joinKey, orderByKey, splitKeys } from "./context.js";
 
 type Column<Row> = keyof Row & string;
 /** One column, or two that identify a row together. */
@@ -43,6 +43,14 @@ export async function findIn<Row>(
 ): Promise<Row | null> {
   const [row] = await rowsByKey({ read: (work) => work(tx) }, [key]);
   return row ?? null;
+}
+
+/** What a function needs that reads for a request or in a transaction. */
+export type Loads = Pick<Context, "load">;
+
+/** Reads in a transaction, without batches or a cache. */
+export function loadsIn(tx: EntityManager): Loads {
+  return { load: async (rowsByKey, key) => (await rowsByKey({ read: (work) => work(tx) }, [key]))[0]! };
 }
 
 /** Like `findIn`, for several keys. Returns the rows that exist by key, and costs no statement without a key. */

@@ -9,16 +9,16 @@ import { pagesOf, type Query, referenceOf, ROUND_TABLE, type RoundTableData, rou
 /** More regions continue in a further table, because the page is too narrow. */
 const REGIONS_IN_TABLE = 5;
 
-/** The plenary's table of topics by region. */
+/** The plenary's tables of topics by region. */
 export async function readPriorities(query: Query, locale: Locale): Promise<Document> {
   const plenary = await query<RoundTable>(PRIORITIES);
-  const table = plenary.priorityTable ?? refuse(new NotFound());
-  const { reports } = table;
-  const rows = filledRows(table);
+  if (plenary.kind !== "PLENARY") refuse(new NotFound());
+  const { priorityTables: tables } = plenary;
   const wording = new Wording(locale, plenary.conference.timeZone);
   const blocks: Block[] = [
     ...optionalBlock("small", plenary.state !== "CLOSED" && wording.text("record.provisional")),
-    ...priorityTableBlocks(table, wording),
+    ...optionalBlock("small", tables.length === 0 && wording.text("priorities.none")),
+    ...tables.flatMap((table) => priorityTableBlocks(table, wording)),
   ];
   const symbol = `${roundTableReferenceOf(plenary)}/PRI`;
   return {
@@ -26,24 +26,28 @@ export async function readPriorities(query: Query, locale: Locale): Promise<Docu
     pages: pagesOf(wording, { title: wording.text("priorities.title"), symbol }, plenary, blocks),
     data: {
       columns: ["subject", "total", "region", "question", "topic", "rank", "count", "answer_count"],
-      rows: rows.flatMap(({ title: subject, total, cells }) =>
-        reports.flatMap(({ name: region, question, answerCount }, index) => {
-          const cell = cells[index];
-          return cell ? [{ subject, total, region, question, ...cell, answer_count: answerCount }] : [];
-        }),
+      rows: tables.flatMap((table) =>
+        filledRows(table).flatMap(({ title: subject, total, cells }) =>
+          table.reports.flatMap(({ name: region, question, answerCount }, index) => {
+            const cell = cells[index];
+            return cell ? [{ subject, total, region, question, ...cell, answer_count: answerCount }] : [];
+          }),
+        ),
       ),
     },
   };
 }
 
 export function priorityTableBlocks(table: PriorityTable, wording: Wording): Block[] {
-  const { reports } = table;
+  const { reports, agendaItem: item } = table;
+  const heading = item && wording.text("record.item", { number: item.position, title: item.title });
   const blocks: Block[] = [
+    ...optionalBlock("subheading", heading),
     ...reports.map((report): Block => ({ kind: "paragraph", text: wording.text("priorities.report", report) })),
-    { kind: "small", text: wording.text(reports.length > 0 ? "priorities.legend" : "priorities.none") },
+    { kind: "small", text: wording.text("priorities.legend") },
   ];
   for (let first = 0; first < reports.length; first += REGIONS_IN_TABLE)
-    blocks.push(tableOf(wording, { reports, rows: filledRows(table) }, first));
+    blocks.push(tableOf(wording, { ...table, rows: filledRows(table) }, first));
   return blocks;
 }
 
@@ -64,20 +68,23 @@ function tableOf(wording: Wording, { reports, rows }: PriorityTable, first: numb
   };
 }
 
-export const PRIORITY_TABLE = `priorityTable {
+export const PRIORITY_TABLES = `priorityTables {
+  agendaItem { position title(locale: $locale) }
   reports { name(locale: $locale) question(locale: $locale) answerCount }
   rows { title(locale: $locale) total cells { topic: title(locale: $locale) rank count } }
 }`;
 
 const PRIORITIES = parse(`query ($id: ID!, $locale: Locale!) {
-  roundTable(id: $id) { ${ROUND_TABLE} ${PRIORITY_TABLE} }
+  roundTable(id: $id) { kind ${ROUND_TABLE} ${PRIORITY_TABLES} }
 }`);
 
 interface RoundTable extends RoundTableData {
-  priorityTable: PriorityTable | null;
+  kind: string;
+  priorityTables: PriorityTable[];
 }
 
 export interface PriorityTable {
+  agendaItem: { position: number; title: string } | null;
   reports: { name: string; question: string; answerCount: number }[];
   rows: { title: string; total: number; cells: ({ topic: string; rank: number; count: number } | null)[] }[];
 }

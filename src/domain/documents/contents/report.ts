@@ -7,7 +7,7 @@ import { type BreakoutData, RANKING } from "./breakout-data.js";
 import { rankingBlocks } from "./breakout-report.js";
 import { CORRIGENDA, type CorrigendumData, notesOn } from "./corrigenda.js";
 import { type LabelledParagraph, paragraphBlock } from "./paragraph-block.rules.js";
-import { PRIORITY_TABLE, type PriorityTable, priorityTableBlocks } from "./priorities.js";
+import { PRIORITY_TABLES, type PriorityTable, priorityTableBlocks } from "./priorities.js";
 import { pagesOf, type Query, ROUND_TABLE, type RoundTableData, roundTableReferenceOf } from "./query.js";
 
 /** What a round table agreed. It names no delegation and no person. */
@@ -15,10 +15,10 @@ export async function readReport(query: Query, locale: Locale): Promise<Document
   const roundTable = await query<RoundTable>(PRIORITIES);
   // Not in one query: together they could pass the limit of rows.
   const { recommendations: texts } = await query<{ recommendations: Text[] }>(TEXTS);
-  const { state, conference, agendaItems, priorityTable } = roundTable;
+  const { state, conference, agendaItems, priorityTables } = roundTable;
   const wording = new Wording(locale, conference.timeZone);
   const rankings = agendaItems.flatMap((item) => itemBlocks(item, wording));
-  const regions = priorityTable?.reports.length ? priorityTableBlocks(priorityTable, wording) : [];
+  const regions = priorityTables.flatMap((table) => priorityTableBlocks(table, wording));
   const adopted = texts.flatMap((text) => adoptedBlocks(text, wording));
   const titlesOf = (...states: string[]): Block[] =>
     texts
@@ -76,7 +76,7 @@ function adoptedBlocks({ symbol, state, decision, correctedText, corrigenda }: T
 
 const PRIORITIES = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
-    ${ROUND_TABLE} ${PRIORITY_TABLE}
+    ${ROUND_TABLE} ${PRIORITY_TABLES}
     agendaItems { position state title(locale: $locale) breakout { report { reportedAt } ${RANKING} } }
   }
 }`);
@@ -92,7 +92,7 @@ const TEXTS = parse(`query ($id: ID!, $locale: Locale!) {
 }`);
 
 interface RoundTable extends RoundTableData {
-  priorityTable: PriorityTable | null;
+  priorityTables: PriorityTable[];
   agendaItems: Item[];
 }
 

@@ -1,9 +1,11 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { textIn } from "../../../platform/graphql/locale.js";
 import * as load from "../../breakout/breakout.loaders.js";
+import { loadTableOfItem, loadTableOutsideSplits } from "../../breakout/priority-table.loaders.js";
+import type { PriorityTable } from "../../breakout/priority-table.types.js";
 import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { type RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
-import { agendaOf } from "../../round-table/round-table.loaders.js";
+import { agendaOf, copiesOfItem } from "../../round-table/round-table.loaders.js";
 import type { Wording } from "../wording.js";
 import type { SummarySentence } from "./summary-record.types.js";
 
@@ -42,8 +44,8 @@ export async function breakoutSentences(
 }
 
 /**
- * Returns the plenary's table as sentences if it belongs to this section: that of the first item that shows the table, or
- * else the first section, whose `item` is null.
+ * Returns the plenary's table that belongs to this section as sentences. An item that was split has its own. That of the other
+ * reports belongs to the first other item that shows it, or else to the first section, whose `item` is null.
  */
 export async function priorityTableSentences(
   context: Context,
@@ -52,9 +54,9 @@ export async function priorityTableSentences(
   item: AgendaItem | null,
 ): Promise<SummarySentence[]> {
   if (roundTable.kind !== RoundTableKind.PLENARY) return [];
-  const agenda = await context.load(agendaOf, roundTable.id);
-  if (agenda.find(({ showsPriorityTable }) => showsPriorityTable)?.id !== item?.id) return [];
-  const { reports, rows } = await load.loadPriorityTable(context, roundTable.id);
+  const table = await tableOfSection(context, roundTable.id, item);
+  if (!table) return [];
+  const { reports, rows } = table;
   const { locale } = wording;
   const names = reports.map(({ name, nameTranslations }) => textIn(locale, name, nameTranslations));
   return [
@@ -73,4 +75,17 @@ export async function priorityTableSentences(
         return { source: roundTable, text: [text, ...places].join(" ") };
       }),
   ];
+}
+
+async function tableOfSection(
+  context: Context,
+  plenaryId: string,
+  item: AgendaItem | null,
+): Promise<PriorityTable | null> {
+  const own = item && (await loadTableOfItem(context, item));
+  if (own) return own;
+  const showing = (await context.load(agendaOf, plenaryId)).filter(({ showsPriorityTable }) => showsPriorityTable);
+  const copies = await Promise.all(showing.map(({ id }) => context.load(copiesOfItem, id)));
+  const first = showing.find((_, index) => copies[index]!.length === 0);
+  return first?.id === item?.id ? loadTableOutsideSplits(context, plenaryId) : null;
 }

@@ -1,0 +1,79 @@
+import type { Transaction } from "../../event-log/transactions.js";
+import { requireText } from "../../platform/graphql/input.js";
+import { openBreakoutOf } from "../breakout/breakout.service.js";
+import { MAX_TITLE_LENGTH } from "../breakout/titles.js";
+import type { Hooks } from "../domain-module.js";
+import { copyItemTo } from "../programme/agenda-change.service.js";
+import { refuseInput } from "../refusals.js";
+import { isItemOver, requireOpen } from "../round-table/access.js";
+import type { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { reopenItem, returnToAgenda, takeUpItem } from "../round-table/agenda.service.js";
+import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
+import { checkedInAt, checkInDelegates } from "../round-table/set-presence.js";
+import { lackingQuorum, openSitting, requireNotSplit, suspendSitting } from "../round-table/sitting.service.js";
+import { requireBallotsDeclared } from "../structure/affected-round-tables.js";
+import { publishToAll, type StructureChange, withPresentRoundTables } from "../structure/structure-change.js";
+import { findPlenaryItem } from "./find-plenary-item.js";
+import { namingRegion } from "./naming-region.js";
+import { prepareRegions } from "./prepare-regions.js";
+import { SplitChangedEvent } from "./split.events.js";
+import { MAX_MINUTES, type SplitByRegionInput } from "./split.inputs.js";
+
+export async function splitByRegion(
+  change: StructureChange,
+  input: SplitByRegionInput,
+  hooks: Hooks,
+): Promise<AgendaItem> {
+  const { tx } = change;
+  const { item, plenary } = await findPlenaryItem(change, input.agendaItemId);
+  const resumesAt = await timeAfter(tx, input.minutes);
+  const payload = { isSplit: true, plenaryItemId: item.id };
+  if (plenary.splitItemId === item.id) {
+    if (!resumesAt) return item;
+    await tx.update(RoundTable, { id: plenary.id }, { resumesAt });
+    publishToAll(change, SplitChangedEvent, payload);
+    return item;
+  }
+  if (input.question != null) requireText("question", input.question, MAX_TITLE_LENGTH);
+  requireNotSplit(plenary);
+  requireOpen(plenary);
+  await requireBallotsDeclared(tx, [plenary.id]);
+
+  const takenUp = await takeUpItem(tx, item);
+  await suspendSitting(tx, plenary, resumesAt, hooks.onSittingEnd);
+  await tx.update(RoundTable, { id: plenary.id }, { splitItemId: item.id });
+  const regions = await prepareRegions(change, plenary, input.regions);
+  const regionIds = regions.map(({ id }) => id);
+  await requireBallotsDeclared(tx, regionIds);
+  const people = await checkedInAt(tx, [plenary.id]);
+  for (const region of regions)
+    await namingRegion(region, async () => {
+      await checkInDelegates(tx, region.id, people);
+      const copy = await beginItem(tx, region, item, hooks);
+      await openBreakoutOf(tx, copy, input);
+      await tx.update(RoundTable, { id: region.id }, { splitItemId: copy.id });
+    });
+  publishToAll(await withPresentRoundTables(change), SplitChangedEvent, payload);
+  return takenUp;
+}
+
+async function timeAfter(tx: Transaction, minutes: number | null | undefined): Promise<Date | null> {
+  if (minutes == null) return null;
+  if (minutes < 1 || minutes > MAX_MINUTES)
+    refuseInput("VALUE_OUT_OF_RANGE", "minutes", `Send 1 to ${MAX_MINUTES} minutes.`);
+  const [{ at }]: [{ at: Date }] = await tx.query("SELECT clock_timestamp() + make_interval(mins => $1) AS at", [
+    minutes,
+  ]);
+  return at;
+}
+
+/** Opens the round table, and puts its copy of the item under discussion. If it lacks the quorum to open, the copy waits. */
+async function beginItem(tx: Transaction, region: RoundTable, item: AgendaItem, hooks: Hooks): Promise<AgendaItem> {
+  const copy = await copyItemTo(tx, region, item);
+  if (region.state === RoundTableState.SCHEDULED && (await lackingQuorum(tx, region))) {
+    await returnToAgenda(tx, copy.id);
+    return copy;
+  }
+  if (region.state !== RoundTableState.OPEN) await openSitting(tx, region);
+  return isItemOver(copy) ? reopenItem(tx, region, copy, hooks.onItemReopen) : takeUpItem(tx, copy);
+}

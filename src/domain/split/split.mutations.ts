@@ -1,0 +1,56 @@
+import { Resolver } from "type-graphql";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import type { Hooks } from "../domain-module.js";
+import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { RoundTableNotOpen } from "../round-table/round-table.errors.js";
+import { FOR_SECRETARIAT, REFUSALS } from "../structure/structure-results.js";
+import type { StructureService } from "../structure/structure.service.js";
+import { returnToPlenary } from "./return-to-plenary.js";
+import { splitByRegion } from "./split-by-region.js";
+import { ReturnToPlenaryInput, SplitByRegionInput } from "./split.inputs.js";
+
+const SplitByRegion = mutationResult(
+  "splitByRegion",
+  "The regions are meeting.",
+  { agendaItem: [AgendaItem, "The item of the plenary. Its `regionalItems` lead to the regions."] },
+  [...REFUSALS, RoundTableNotOpen],
+);
+
+const ReturnToPlenary = mutationResult(
+  "returnToPlenary",
+  "The regions are not meeting on this item.",
+  { agendaItem: [AgendaItem, "The item of the plenary, with the regions' `priorityTable` and texts."] },
+  [...REFUSALS, RoundTableNotOpen],
+);
+
+/** Sending the plenary into its regions, and bringing everybody back. */
+@Resolver()
+export class SplitMutations {
+  constructor(
+    private readonly structure: StructureService,
+    private readonly hooks: Hooks,
+  ) {}
+
+  @mutation(
+    SplitByRegion,
+    `Suspends the open plenary and lets each region meet on one of its items. It creates the regions and round tables that are missing, checks people in there, copies the item and asks for ideas. It is refused while one of these round tables has an undeclared ballot. Repeating it for the running split changes only \`minutes\`. ${FOR_SECRETARIAT}`,
+  )
+  async splitByRegion(@input(SplitByRegionInput) input: SplitByRegionInput, @currentViewer viewer: Viewer) {
+    const agendaItem = await this.structure.change(viewer, [AgendaItem, input.agendaItemId], (change) =>
+      splitByRegion(change, input, this.hooks),
+    );
+    return SplitByRegion.success({ agendaItem });
+  }
+
+  @mutation(
+    ReturnToPlenary,
+    `Ends a split and resumes the plenary. It closes the regions' ideas and rankings, reports their priorities, forwards their adopted texts and checks people in at the plenary. Undecided texts stay in their regions. It is refused while a region has an undeclared ballot, and changes nothing for an item that is not split. ${FOR_SECRETARIAT}`,
+  )
+  async returnToPlenary(@input(ReturnToPlenaryInput) input: ReturnToPlenaryInput, @currentViewer viewer: Viewer) {
+    const agendaItem = await this.structure.change(viewer, [AgendaItem, input.agendaItemId], (change) =>
+      returnToPlenary(change, input, this.hooks),
+    );
+    return ReturnToPlenary.success({ agendaItem });
+  }
+}
