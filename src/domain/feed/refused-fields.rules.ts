@@ -47,7 +47,7 @@ export const REFUSED_FIELDS: readonly { readonly advice: string; readonly fields
       ...fieldsOf("PriorityRow", "theme"),
       ...fieldsOf("Ranking", "canBeReported"),
       ...fieldsOf("Recommendation", "conclusions forwardingTargets origins derived lineage"),
-      ...fieldsOf("Region", "roundTable"),
+      ...fieldsOf("Region", "roundTable meetingRoom"),
       ...fieldsOf("Sitting", "bilateralTablesInUse"),
       ...fieldsOf("Theme", "delegations agendaItems"),
       ...fieldsOf("VersionLanguage", "outdatedElsewhere"),

@@ -8,10 +8,11 @@ import { Region } from "../conference/region.entity.js";
 import { inAllLanguages, LocalizedName } from "../conference/region.fields.js";
 import { SUGGESTED_REGIONS } from "../conference/suggested-regions.rules.js";
 import { viewerOf } from "../identity/viewer.policy.js";
+import { nextSittingsOf } from "../programme/programme.loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import { agendaItemById, copiesOfItem, roundTableById } from "../round-table/round-table.loaders.js";
+import { agendaItemById, copiesOfItem, openPlenaryOf, roundTableById } from "../round-table/round-table.loaders.js";
 import { meetingOfRegion, ownRoundTableId } from "./split.loaders.js";
 
 @ObjectType({ description: "A region that Rotunda suggests. It is not the official region of any organisation." })
@@ -63,6 +64,16 @@ export class RegionSplitResolver {
   async isMeeting(@Root() { id }: Region, @Ctx() context: Context): Promise<boolean> {
     return (await context.load(meetingOfRegion, id)) !== null;
   }
+
+  @shareable
+  @FieldResolver(() => String, {
+    nullable: true,
+    description: "Where the region meets during a split: the `room` of its round table. Otherwise null.",
+  })
+  async meetingRoom(@Root() { id }: Region, @Ctx() context: Context): Promise<string | null> {
+    const roundTable = await context.load(meetingOfRegion, id);
+    return roundTable && ((await context.load(nextSittingsOf, roundTable.id))[0]?.room ?? null);
+  }
 }
 
 @Resolver(() => RoundTable)
@@ -75,6 +86,16 @@ export class RoundTableSplitResolver {
   })
   async splitItem(@Root() { splitItemId }: RoundTable, @Ctx() context: Context): Promise<AgendaItem | null> {
     return splitItemId === null ? null : context.load(agendaItemById, splitItemId);
+  }
+
+  @shareable
+  @FieldResolver(() => Date, {
+    nullable: true,
+    description:
+      "When the regions are expected back, which is the plenary's `resumesAt`; null if no time is set, and whenever `splitItem` is null.",
+  })
+  async splitEndsAt(@Root() { splitItemId, conferenceId }: RoundTable, @Ctx() context: Context): Promise<Date | null> {
+    return splitItemId === null ? null : ((await context.load(openPlenaryOf, conferenceId))?.resumesAt ?? null);
   }
 }
 

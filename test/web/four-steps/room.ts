@@ -15,8 +15,8 @@ export interface Way {
   readonly isByKeyboard: boolean;
 }
 
-/** In Arabic, the word for a sitting is also part of that for the chair. */
-const JARGON = /plenary|region|sitting|breakout|(?<!رئاسة )الجلسة|إقليم|المناطق/i;
+/** In Arabic, the word for a sitting is also part of that for the chair. Only the offer to split may speak of regions. */
+const JARGON = /plenary|(?<!by |each )region|sitting|breakout|(?<!رئاسة )الجلسة|إقليم|(?<!حسب )المناطق/i;
 
 const COUNTING = `
   window.counts = { clicks: 0, dialogs: 0 };
@@ -33,7 +33,8 @@ export class Room {
   /** Where the filled button was, each time that it was pressed. */
   readonly places = new Set<string>();
   chair!: Page;
-  private meeting!: Meeting;
+  meeting!: Meeting;
+  private code: string | undefined;
   private readonly messages;
 
   constructor(
@@ -56,8 +57,8 @@ export class Room {
   }
 
   async join(country: string): Promise<void> {
-    const code = (await this.chair.locator(".joining-code").first().textContent())!.replace(" ", "");
-    const phone = await this.open(new URL(`/join/${code}`, this.meeting.link).href, { width: 390, height: 750 });
+    this.code ??= (await this.chair.locator(".joining-code").first().textContent())!.replace(" ", "");
+    const phone = await this.open(new URL(`/join/${this.code}`, this.meeting.link).href, { width: 390, height: 750 });
     const delegate = new Client(this.meeting.url);
     phone.on(
       "request",
@@ -150,7 +151,7 @@ export class Room {
     for (const page of [this.chair, ...this.phones]) expect(await page.locator("body").innerText()).not.toMatch(JARGON);
   }
 
-  private async open(url: string, viewport: Way["viewport"]): Promise<Page> {
+  async open(url: string, viewport: Way["viewport"]): Promise<Page> {
     const context = await this.browser.newContext({ viewport, locale: this.way.language });
     context.on("weberror", (event) => this.errors.push(event.error().stack ?? event.error().message));
     await context.addInitScript(COUNTING);

@@ -1,11 +1,13 @@
 import { lazy, Suspense, useEffect, useState } from "react";
 import { MyAdmissionDocument } from "../api/generated/session.js";
+import { tryToStore } from "../api/try-to-store.js";
 import { t } from "../messages/messages.js";
 import { causeOf } from "../parts/failure.js";
 import { useQuery } from "../parts/use-query.js";
 import { LoadingPage } from "../parts/page-loading.js";
 import { Strip } from "../parts/strip.js";
 import { MissingPage } from "../features/frame/missing-page.js";
+import { OtherPageContext } from "../features/moving/other-page-context.js";
 
 const Facilitator = lazy(() => import("./facilitator/facilitator.js"));
 const Delegate = lazy(() => import("./delegate/delegate.js"));
@@ -13,7 +15,7 @@ export const Hall = lazy(() => import("./hall/hall.js"));
 
 /**
  * Opens the page of a round table that fits the user: the facilitator page for staff, the delegate page for delegates,
- * the hall screen for observers.
+ * the hall screen for observers. Staff with a seat can change between the first two.
  */
 export function RoundTablePage(props: {
   readonly id: string;
@@ -32,13 +34,18 @@ export function RoundTablePage(props: {
     if (!admission) return;
     setPage(admission.standing === "STAFF" ? "facilitator" : admission.standing === "DELEGATE" ? "delegate" : "hall");
   }, [admission]);
+  const [isAtSeat, change] = useOwnSeat(id);
+  const hasBoth = page === "facilitator" && Boolean(admission?.delegation);
+  const shown = hasBoth && isAtSeat ? "delegate" : page;
   // Without a boundary here, this component would be suspended too, and send its query again afterwards.
   if (page)
     return (
       <Suspense fallback={<LoadingPage />}>
-        {page === "facilitator" && <Facilitator id={id} />}
-        {page === "delegate" && <Delegate {...props} />}
-        {page === "hall" && <Hall id={id} />}
+        <OtherPageContext value={hasBoth ? change : null}>
+          {shown === "facilitator" && <Facilitator id={id} />}
+          {shown === "delegate" && <Delegate {...props} />}
+          {shown === "hall" && <Hall id={id} />}
+        </OtherPageContext>
       </Suspense>
     );
   if (fetching || admission) return <LoadingPage />;
@@ -57,3 +64,16 @@ export function RoundTablePage(props: {
     </>
   );
 }
+
+/** Returns whether the user has chosen the delegation's page, and a function that changes this. A reload keeps it. */
+function useOwnSeat(id: string): readonly [boolean, () => void] {
+  const [seatAt, setSeatAt] = useState(() => sessionStorage.getItem(SEAT_KEY));
+  const change = (): void => {
+    const next = seatAt === id ? "" : id;
+    tryToStore(sessionStorage, SEAT_KEY, next);
+    setSeatAt(next);
+  };
+  return [seatAt === id, change];
+}
+
+const SEAT_KEY = "rotunda.own-seat";

@@ -113,7 +113,9 @@ function inputMessage(general: string, values: Values): string {
   return detail ? message : withEnglish(message, String(cause));
 }
 
-function labelOf({ symbol, title, question, ballot }: Record<string, unknown>): string[] {
+function labelOf({ symbol, title, question, ballot, roundTable }: Record<string, unknown>): string[] {
+  // Only what acts on several round tables asks where an object is.
+  if (roundTable) return labelOf(roundTable as Record<string, unknown>);
   if (ballot) return labelOf(ballot as Record<string, unknown>);
   const label = title ?? question ?? symbol;
   return typeof label === "string" ? [label] : [];

@@ -82,7 +82,13 @@ export function usePriorityActions(): ChairAction[] {
     ),
     ...whileOpen,
     ...(roundTable.kind === "REGIONAL"
-      ? [action("sendPriorities", needs.chair ?? unsent, opening(ReportDialog, { rankingId: ranking?.id ?? "" }))]
+      ? [
+          action(
+            "sendPriorities",
+            needs.chair ?? needs.noSplit ?? unsent,
+            opening(ReportDialog, { rankingId: ranking?.id ?? "" }),
+          ),
+        ]
       : []),
     ...(hasRegions || !isShown ? [action(isShown ? "showRegions" : "hideRegions", leads, toggleTable)] : []),
   ];

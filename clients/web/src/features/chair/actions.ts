@@ -28,7 +28,7 @@ export const unless = (isGiven: unknown, lack: Lack): Lack => (isGiven ? null : 
 export const labelOfAction = ({ name, values }: ChairAction): string => t(`action.${name}`, values);
 
 /** Returns what many actions need, each as null if it is given. `free`: the meeting is open, and nobody votes. */
-export function useNeeds(): Record<"chair" | "notOver" | "open" | "noVote" | "free" | "item", Lack> {
+export function useNeeds(): Record<"chair" | "notOver" | "open" | "noVote" | "free" | "item" | "noSplit", Lack> {
   const { roundTable, mayPreside, liveBallotId, item } = useRoundTable();
   const notOver = unless(roundTable.state !== "CLOSED" && roundTable.state !== "CANCELLED", "ended");
   const open = notOver ?? unless(roundTable.state === "OPEN", "notOpen");
@@ -40,5 +40,6 @@ export function useNeeds(): Record<"chair" | "notOver" | "open" | "noVote" | "fr
     noVote,
     free: open ?? noVote,
     item: unless(item?.state === "UNDER_DISCUSSION", "otherItem"),
+    noSplit: unless(!roundTable.splitItem, "split"),
   };
 }

@@ -3,6 +3,8 @@ import type { AgendaItemState, BallotMode, BallotState, RoundTableState } from "
 /** Everything that decides which step comes next. */
 export interface Situation {
   readonly sitting: RoundTableState;
+  /** While the regions meet: whether this is the plenary, or a region that takes part. */
+  readonly split?: "PLENARY" | "REGION" | undefined;
   /** Whether nobody presides and the viewer may take the chair. */
   readonly mayTakeChair: boolean;
   /** The ballot that is open, or whose result is not announced yet. */
@@ -30,6 +32,8 @@ export interface Situation {
   readonly question: "AGAIN" | "AMENDMENT" | "TEXT" | null;
   /** Whether the text waits: it is not on the screens, and nobody has voted on any of it. */
   readonly isTextWaiting?: boolean;
+  /** Whether a region has sent the text. */
+  readonly isTextFromRegion?: boolean;
   /** Whether the room goes through the text paragraph by paragraph. */
   readonly isDrafting?: boolean;
   /** Whether the page shows another text than the one that the round table works on. */
@@ -75,6 +79,8 @@ export type Step =
   | BreakoutStep
   | TextStep
   | "admit"
+  | "bringBack"
+  | "awaitReturn"
   | "closeStrawPoll"
   | "askForIdeas"
   | "writeText"
@@ -88,8 +94,9 @@ export function nextStep(situation: Situation): Step | null {
   const { sitting, ballot } = situation;
   if (sitting === "CANCELLED") return null;
   if (sitting === "CLOSED") return "download";
-  // The chair cannot change while a ballot is open.
-  if (situation.mayTakeChair && (!ballot || ballot.state === "CLOSED")) return "takeChair";
+  if (situation.split === "PLENARY") return "bringBack";
+  // The chair cannot change while a ballot is open. A region needs none, and a delegate who presided could not vote.
+  if (situation.mayTakeChair && !situation.split && (!ballot || ballot.state === "CLOSED")) return "takeChair";
   if (sitting === "SCHEDULED") return situation.mayAdmit ? "admit" : "openSitting";
   if (sitting === "SUSPENDED") return "resumeSitting";
   if (ballot) return situation.otherStage ? "backToStage" : ballotStep(ballot, situation.isCalling);
@@ -120,7 +127,8 @@ function workStep(situation: Situation): Step | null {
   if (otherItem) return "backToItem";
   if (breakout?.ranking?.isOpen) return "closeRanking";
   if (situation.draft === "OPEN") return "showText";
-  if (situation.showsPriorities && (breakout?.isOpen || situation.question)) return "hidePriorities";
+  if (situation.showsPriorities && (breakout?.isOpen || situation.question))
+    return situation.question && situation.isTextWaiting && situation.isTextFromRegion ? "discuss" : "hidePriorities";
   if (situation.breakout === "LOADING" && (otherStage ?? stage) === "ideas") return null;
   if (otherStage) return stepThatBegins(otherStage, situation, breakout) ?? "backToStage";
   const ofIdeas = stage === "ideas" || stage === "priorities" ? breakoutStep(situation, breakout) : null;
@@ -147,7 +155,7 @@ function stepThatBegins(
 
 function breakoutStep(situation: Situation, breakout: BreakoutSituation | undefined): Step | null {
   const { ranking, isOpen, ideaCount = 0, topicCount = 0 } = breakout ?? {};
-  if (ranking?.canBeReported && !ranking.isReported) return "reportPriorities";
+  if (ranking?.canBeReported && !ranking.isReported && !situation.split) return "reportPriorities";
   if (ranking) return situation.hasText || situation.draft ? null : "writeText";
   if (situation.showsPriorities) return null;
   if (ideaCount > 0 && topicCount >= 2) return "askForPriorities";
@@ -156,17 +164,19 @@ function breakoutStep(situation: Situation, breakout: BreakoutSituation | undefi
   return situation.isItemEmpty ? "askForIdeas" : null;
 }
 
-function textStep({ question, isDrafting, isTextWaiting, mayForward, draft }: Situation): Step | null {
+function textStep({ question, isDrafting, isTextWaiting, mayForward, draft, split }: Situation): Step | null {
   if (question === "AGAIN") return "vote";
   if (isDrafting) return "drafting";
   if (question) return isTextWaiting ? "discuss" : "vote";
-  if (mayForward) return "forward";
+  if (mayForward && !split) return "forward";
   return draft ? "openDraft" : null;
 }
 
 /** Going on to the next item, or ending the meeting, also finishes the item under discussion. */
-export function followingStep({ hasNextText, hasNextItem }: Situation): Step {
+export function followingStep({ hasNextText, hasNextItem, split }: Situation): Step {
   if (hasNextText) return "nextText";
+  // The return sends the region's priorities and texts, and finishes its item.
+  if (split) return "awaitReturn";
   return hasNextItem ? "nextItem" : "closeSitting";
 }
 

@@ -14,6 +14,7 @@ export function situationOf(
   const item = currentItem(roundTable);
   return {
     sitting: roundTable.state,
+    split: splitOf(roundTable),
     mayTakeChair: roundTable.presidingOfficer === null && roundTable.myAdmission.mayTakeChair,
     ballot,
     isCalling: false,
@@ -24,6 +25,7 @@ export function situationOf(
     showsOtherText: textId !== currentTextId,
     isDrafting: draftedId !== undefined,
     isTextWaiting: !!text && !isWithGroup(text) && text.ballots.every(({ isAgreement }) => isAgreement),
+    isTextFromRegion: Boolean(text?.origins.length),
     hasText: item?.recommendations.some(({ state }) => state !== "WITHDRAWN") ?? false,
     mayForward: roundTable.kind === "REGIONAL" && text?.state === "ADOPTED" && Boolean(text.forwardingTargets?.length),
     hasNextText: nextText(roundTable, text) !== undefined,
@@ -33,6 +35,9 @@ export function situationOf(
     hasNextItem: nextItem(roundTable.agendaItems) !== undefined,
   };
 }
+
+export const splitOf = ({ splitItem, kind }: RoundTable): Situation["split"] =>
+  splitItem ? (kind === "PLENARY" ? "PLENARY" : "REGION") : undefined;
 
 export const isDebating = ({ speaker }: RoundTable, { speakersList }: Item): boolean =>
   speaker !== null || speakersList.isOpen || speakersList.queue.length > 0;

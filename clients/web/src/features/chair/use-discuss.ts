@@ -1,6 +1,9 @@
 import { BoardCloseBreakoutDocument, BoardOpenBreakoutDocument } from "../../api/generated/breakout-board.js";
 import { DraftingEndFocusDocument } from "../../api/generated/drafting.js";
-import { FacilitatorFocusParagraphDocument } from "../../api/generated/facilitator-actions.js";
+import {
+  FacilitatorFocusParagraphDocument,
+  FacilitatorShowPriorityTableDocument,
+} from "../../api/generated/facilitator-actions.js";
 import { FacilitatorOpenParagraphsDocument } from "../../api/generated/facilitator.js";
 import { queryServer } from "../../live/repeated-queries.js";
 import type { Outcome } from "../../parts/action.js";
@@ -30,7 +33,11 @@ export function useDiscuss(): (recommendationId: string) => Promise<(() => Promi
     // The end of a breakout would close an open ranking for good.
     const endsIdeas = typeof breakout === "object" && breakout.isOpen && !breakout.ranking?.isOpen;
     if (endsIdeas) await send(BoardCloseBreakoutDocument, { input: { breakoutId: item.breakout!.id } });
+    const showTable = (isShown: boolean): Promise<unknown> =>
+      send(FacilitatorShowPriorityTableDocument, { input: { agendaItemId: item.id, isShown } });
+    if (item.showsPriorityTable) await showTable(false);
     return async () => {
+      if (item.showsPriorityTable) await showTable(true);
       if (endsIdeas) await send(BoardOpenBreakoutDocument, { input: { agendaItemId: item.id } });
       if (!before) return send(DraftingEndFocusDocument, { input: { roundTableId: roundTable.id } });
       return send(FacilitatorFocusParagraphDocument, {

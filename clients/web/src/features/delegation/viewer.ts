@@ -120,9 +120,13 @@ export const currentItem = ({ agendaItems }: RoundTable): Item | undefined =>
 export const draftedText = (roundTable: RoundTable): Item["recommendations"][number] | undefined =>
   isVoting(roundTable) ? undefined : focusedText(roundTable);
 
-/** Returns the item under discussion if its breakout is open. A ballot and drafting go first. */
+/**
+ * Returns the item under discussion if its breakout is open. A ballot and drafting go first. A region that lacks the quorum to
+ * open collects ideas all the same.
+ */
 export function breakoutItem(roundTable: RoundTable): Item | undefined {
-  const item = currentItem(roundTable);
+  const { state, agendaItems, splitItem } = roundTable;
+  const item = state === "SCHEDULED" ? agendaItems.find(({ id }) => id === splitItem?.id) : currentItem(roundTable);
   return item?.breakout?.isOpen && !isVoting(roundTable) && !focusedText(roundTable) ? item : undefined;
 }
 

@@ -54,15 +54,19 @@ export function resultOf({ decision, state, corrigenda }: Text): string {
     .join(" · ");
 }
 
-function rankingsOf({ id, agendaItems, priorityTable }: RoundTable): Ranking[] {
+function rankingsOf({ id, agendaItems, priorityTables }: RoundTable): Ranking[] {
   const own = agendaItems.flatMap(({ id, title, breakout }) => {
     if (!breakout?.ranking?.result) return [];
     const { answerCount, result } = breakout.ranking;
     return { id, title, answerCount, topics: highest(result.map(({ topic, count }) => ({ ...topic, count }))) };
   });
-  if (!priorityTable) return own;
-  const topics = highest(priorityTable.rows.map((row) => ({ ...row, count: row.total })));
-  return [...own, { id, title: t("priorities.title"), answerCount: priorityTable.answerCount, topics }];
+  const ofRegions = priorityTables.map(({ agendaItem, answerCount, rows }) => ({
+    id: `${id} ${agendaItem?.id}`,
+    title: agendaItem ? t("split.prioritiesOn", { title: agendaItem.title }) : t("priorities.title"),
+    answerCount,
+    topics: highest(rows.map((row) => ({ ...row, count: row.total }))),
+  }));
+  return [...own, ...ofRegions];
 }
 
 /** Equal counts share a rank. A topic that nobody named is no priority. */

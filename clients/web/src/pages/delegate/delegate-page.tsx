@@ -24,6 +24,7 @@ import { Tabs } from "./tabs.js";
 import { TextTab, useShownText } from "./text-tab.js";
 import { useAsked } from "./use-asked.js";
 import { type Layout, useReading } from "./use-reading.js";
+import { MoveNotices } from "../../features/moving/move-notices.js";
 import { LatestNotice } from "../../features/notices/latest-notice.js";
 import { Agenda } from "./agenda.js";
 
@@ -84,6 +85,7 @@ export function DelegatePage({
       <main className="room" data-layout={layout} hidden={showsFloor && !isWide}>
         {!(hasEnded && showsNow) && <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>}
         <LatestNotice conferenceId={roundTable.conference.id} canVote={canVote} ballot={newest} />
+        <MoveNotices roundTable={roundTable} isVoting={opened !== null} />
         {showsNow && (
           <section className="room-now" ref={now} tabIndex={-1}>
             {!hasEnded && <StrawPoll id={strawPollId} viewer={viewer} />}

@@ -11,8 +11,11 @@ import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { PageLoading } from "../../parts/page-loading.js";
 import { currentBallots, type Viewer, viewerIn } from "../../features/delegation/viewer.js";
 import { DelegatePage } from "./delegate-page.js";
-import { useColleagueNames, useDelegateFeed } from "./use-delegate-feed.js";
+import { useDelegateFeed, useOwnChanges } from "./use-delegate-feed.js";
 import { useReadingLanguage } from "./use-reading-language.js";
+import { OtherPage } from "../../features/moving/other-page.js";
+import { useMoving } from "../../features/moving/use-moving.js";
+import { useMinutesLeft } from "../../parts/use-minutes-left.js";
 import { Bell } from "../../features/notices/bell.js";
 
 /**
@@ -33,17 +36,20 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   const { error, phase, ended } = useFeedState();
   const data = useRoundTableData(DelegateRoundTableDocument);
   const viewer = data && viewerIn(data);
-  useColleagueNames(viewer?.delegation.delegates);
+  useOwnChanges(viewer);
+  useMoving(viewer?.roundTable);
+  const title = useTitle(viewer?.roundTable);
   useReadingLanguage();
   if (viewer && (ended === "REVOKED" || ended === "NOT_FOUND")) return <SeatEnded viewer={viewer} />;
   return (
     <TimesProvider conference={viewer?.roundTable.conference}>
       <div className="delegate" data-phase-of-room={phase}>
-        <StatusStrip title={viewer?.roundTable.title ?? ""} who={viewer ? nameOf(viewer.delegation) : "…"}>
+        <StatusStrip title={title} who={viewer ? nameOf(viewer.delegation) : "…"}>
           {viewer && (
             <Bell conferenceId={viewer.roundTable.conference.id} ballotId={currentBallots(viewer.roundTable)[0]} />
           )}
         </StatusStrip>
+        <OtherPage words={t("moving.atSeat")} label={t("moving.lead")} />
         {viewer ? (
           <DelegatePage viewer={viewer} linkedText={textId} />
         ) : (
@@ -58,6 +64,13 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
       </div>
     </TimesProvider>
   );
+}
+
+/** In a region, the title also says how much time is left. */
+function useTitle(roundTable: Viewer["roundTable"] | undefined): string {
+  const count = useMinutesLeft(roundTable?.splitEndsAt);
+  const title = roundTable?.title ?? "";
+  return count === null ? title : `${title} · ${t("split.shortTimeLeft", { count })}`;
 }
 
 function SeatEnded({ viewer }: { readonly viewer: Viewer }) {

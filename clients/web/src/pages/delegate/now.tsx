@@ -20,10 +20,12 @@ import {
   draftedText,
   hasEnding,
   isOver,
+  type Item,
   type RoundTable,
   type Viewer,
 } from "../../features/delegation/viewer.js";
 import { PriorityTable } from "../../features/priority-table/shown-table.js";
+import { TextsToDecide } from "../../features/priority-table/texts-to-decide.js";
 import { AudiencePresentation } from "../../features/presentation/audience.js";
 import { PhoneDrafting } from "../../features/drafting/phone.js";
 
@@ -50,6 +52,7 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
   const { ids, leave } = useBallotCards(roundTable);
   if (hasEnding(roundTable)) return <Ended roundTable={roundTable} read={read} />;
   const mustCheckIn = !seat?.isPresent && !isOver(roundTable);
+  const isSplit = roundTable.kind === "PLENARY" && roundTable.splitItem !== null;
   const cardOf = (id: string, index = 0) => (
     <ErrorBoundary key={id}>
       <BallotCard id={id} viewer={viewer} besideId={besideId} isBelowOther={index > 0} read={read} />
@@ -59,7 +62,7 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
     <>
       {roundTable.state === "SUSPENDED" && (
         <p className="notice" role="status">
-          <strong>{t("page.paused")}</strong>{" "}
+          <strong>{t(isSplit ? "split.meeting" : "page.paused")}</strong>{" "}
           {roundTable.resumesAt && t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}
         </p>
       )}
@@ -72,7 +75,8 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
         </button>
       )}
       {texts && <p className="notice">{t("page.textsLeftOut")}</p>}
-      {item?.showsPriorityTable && <PriorityTable heading="h2" />}
+      {item?.showsPriorityTable && <PriorityTable heading="h2" key={item.id} />}
+      {item?.showsPriorityTable && ids.length === 0 && !drafted && <WaitingTexts item={item} read={read} />}
       {ids.length === 0 && !mustCheckIn && !asking && !drafted && !item?.showsPriorityTable && (
         <Discussion viewer={viewer} read={read} />
       )}
@@ -140,6 +144,12 @@ function Cancellation({ hasCard }: { readonly hasCard: boolean }) {
     return () => clearTimeout(timer);
   }, [isFresh]);
   return isFresh && !hasCard && <p className="notice">{t("delegate.result.cancelled")}</p>;
+}
+
+/** The texts that come after the priorities of the regions. */
+function WaitingTexts({ item, read }: { readonly item: Item } & Pick<NowProps, "read">) {
+  const texts = item.recommendations.filter(({ state }) => state === "PROPOSED");
+  return <TextsToDecide heading={t("split.textsWait", { count: texts.length })} texts={texts} onChoose={read} />;
 }
 
 /** The item under discussion, when nothing is asked of the delegation. */

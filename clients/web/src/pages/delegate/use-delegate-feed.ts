@@ -4,7 +4,8 @@ import {
   DelegateRoundTableDocument,
   DelegateSeatsDocument,
 } from "../../api/generated/delegate.js";
-import type { Delegation } from "../../features/delegation/viewer.js";
+import { OwnRoundTableDocument } from "../../api/generated/session.js";
+import type { Viewer } from "../../features/delegation/viewer.js";
 import { ofType, renamesOneOf } from "../../live/event-subjects.js";
 import type { RoundTableFeed } from "../../live/round-table-feed.js";
 import { locale } from "../../messages/messages.js";
@@ -12,6 +13,7 @@ import { useFeed } from "../../parts/app-context.js";
 import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 
 const changesSeats = ofType(/^(Seats|Delegation)ChangedEvent/);
+const changesPlace = ofType(/^(Split|Delegation)ChangedEvent|^RoundTableCancelled/);
 const changesDetails = ofType(/^(Conference|Rules|RoundTable)ChangedEvent/);
 
 /** Follows a round table for a phone. After a change of the structure, it sends one small query that all phones share. */
@@ -23,15 +25,20 @@ export function useDelegateFeed(id: string): RoundTableFeed | null {
     const variables = { id: feed.roundTableId, locale: locale() };
     feed.queryAfter(changesSeats, DelegateSeatsDocument, variables);
     feed.queryAfter(changesDetails, DelegateDetailsDocument, variables);
+    feed.queryAfter(changesPlace, OwnRoundTableDocument, { locale: locale() });
   }, [feed]);
   return feed;
 }
 
-/** Loads the page again when the name of somebody in the own delegation is corrected. */
-export function useColleagueNames(delegates: Delegation["delegates"] | undefined): void {
+/** Loads the page again when the name of somebody in the own delegation is corrected, or the user gets a function. */
+export function useOwnChanges(viewer: Viewer | null | undefined): void {
   const feed = useFeed();
+  const [delegates, ownId] = [viewer?.delegation.delegates, viewer?.participationId];
   useLayoutEffect(() => {
     const people = delegates?.map(({ participation }) => participation) ?? [];
-    return feed.onEvent((event) => renamesOneOf(event, people) && feed.restart());
-  }, [feed, delegates]);
+    return feed.onEvent((event) => {
+      const isAppointed = event.__typename === "AdmissionGrantedEvent" && event.participation.id === ownId;
+      if (isAppointed || renamesOneOf(event, people)) feed.restart();
+    });
+  }, [feed, delegates, ownId]);
 }

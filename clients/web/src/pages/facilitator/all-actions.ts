@@ -16,6 +16,7 @@ import { titleOf } from "../../parts/topic-title.js";
 import { useVoteActions } from "./ballot/vote-actions.js";
 import { useItemActions, useMeetingActions, useOwnActions, usePauseActions } from "./meeting/meeting-actions.js";
 import { usePeopleActions } from "./people/people-actions.js";
+import { useShowsWall } from "./regions/use-shows-wall.js";
 import { ShortcutsDialog } from "./shortcuts.js";
 import { useChangeActions } from "./text/change-actions.js";
 import { nameOfAmendment } from "./text/change-details.js";
@@ -78,6 +79,7 @@ function useSignposts(): ActionGroup[] {
   const { showStage, shownText } = useProgress();
   const { show } = usePanel();
   const needs = useNeeds();
+  const showsWall = useShowsWall();
   const hasResult = shownText?.ballots.some(({ state }) => state === "DECLARED");
   const openAgenda = (): void => {
     const button = document.querySelector<HTMLElement>(".item-menu > summary")!;
@@ -87,7 +89,13 @@ function useSignposts(): ActionGroup[] {
   return [
     {
       home: t("agenda.title"),
-      actions: [action("toAgenda", unless(roundTable.agendaItems.length, "otherItem"), openAgenda)],
+      actions: [
+        action(
+          "toAgenda",
+          unless(!showsWall, "split") ?? unless(roundTable.agendaItems.length, "otherItem"),
+          openAgenda,
+        ),
+      ],
     },
     { home: t("stage.ideas"), actions: [action("toIdeas", null, () => showStage("ideas"))] },
     {

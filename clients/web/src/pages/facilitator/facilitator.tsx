@@ -1,4 +1,4 @@
-import { useEffect } from "react";
+import { lazy, Suspense, useEffect } from "react";
 import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.js";
 import { BoardProvider } from "../../features/breakout/board-provider.js";
 import { PanelProvider, usePanel } from "../../features/chair/panel-context.js";
@@ -12,12 +12,16 @@ import { Announcements } from "./announcements.js";
 import { Header } from "./header.js";
 import { JoiningProvider } from "./people/joining.js";
 import { ProgressProvider } from "./progress-provider.js";
+import { SplitBar } from "./regions/split-bar.js";
+import { useShowsWall } from "./regions/use-shows-wall.js";
 import { SidePanel } from "./side-panel.js";
 import { StageBar } from "./stage-bar.js";
 import { StepBar } from "./step-bar.js";
 import { DeskProvider } from "./text/desk-provider.js";
 import { Work } from "./work.js";
 import "./facilitator.css";
+
+const SplitWall = lazy(() => import("./regions/split-wall.js"));
 
 /** The chair's page: one frame for ideas, priorities, text and vote. Other staff see it without its steps. */
 export default function Facilitator({ id }: { readonly id: string }) {
@@ -47,17 +51,27 @@ export default function Facilitator({ id }: { readonly id: string }) {
   );
 }
 
-/** Its areas never move. */
+/** Its areas never move. While the regions meet, the wall takes the place of steps, work and panel. */
 function Frame() {
   const { phase } = useFeedState();
   const { isOpen } = usePanel();
+  const showsWall = useShowsWall();
   return (
     <div className="facilitator" data-phase-of-room={phase} data-panel-open={isOpen || undefined}>
       <Announcements />
       <Header />
-      <StageBar />
-      <Work />
-      <SidePanel />
+      <SplitBar showsWall={showsWall} />
+      {showsWall ? (
+        <Suspense fallback={null}>
+          <SplitWall />
+        </Suspense>
+      ) : (
+        <>
+          <StageBar />
+          <Work />
+          <SidePanel />
+        </>
+      )}
       <StepBar />
     </div>
   );

@@ -21,6 +21,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { USUAL_SPEAKING_SECONDS } from "./people/speakers.js";
+import { useSplitAction } from "./regions/split-action.js";
 import { TextChoice } from "./text/text-choice.js";
 
 /** The step "Ideas": the board, or how the item can begin. A presentation stands here too. */
@@ -61,6 +62,7 @@ export function IdeasView({ item }: { readonly item: Item }) {
 function Beginning({ item }: { readonly item: Item }) {
   const { roundTable } = useRoundTable();
   const draft = useNewDraft();
+  const split = useSplitAction();
   const { show } = usePanel();
   const { act, send, report } = useAct();
   const discuss = async (): Promise<void> => {
@@ -79,6 +81,12 @@ function Beginning({ item }: { readonly item: Item }) {
       <QuestionForm item={item} />
       <h2>{t("begin.otherWay")}</h2>
       <div className="ways">
+        {!split.lack && (
+          <button type="button" onClick={() => void split.run()}>
+            <Icon name="people" />
+            <strong>{t("split.title")}</strong> <span className="small quiet">{t("begin.splitWords")}</span>
+          </button>
+        )}
         <button type="button" onClick={() => void draft.begin(item.id, item.title, null)}>
           <Icon name="page" />
           <strong>{t("begin.text")}</strong> <span className="small quiet">{t("begin.textWords")}</span>

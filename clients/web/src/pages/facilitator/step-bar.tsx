@@ -21,6 +21,7 @@ import { ObstacleStep } from "./ballot/obstacle.js";
 import { NextVoteStep } from "./ballot/vote-step.js";
 import { DownloadStep, SittingButton } from "./meeting/meeting-steps.js";
 import { AdmitStep } from "./people/joining.js";
+import { AwaitReturnStep, BringBackStep } from "./regions/split-steps.js";
 import { DraftingButton, ShowTextStep, TextButton } from "./text/text-steps.js";
 
 /** The bar at the bottom: what has just happened, the settings of the next step, and the filled button. */
@@ -54,6 +55,8 @@ function NextStep() {
 const BUTTONS: Readonly<Record<Exclude<Step, "download">, () => ReactNode>> = {
   takeChair: () => <SittingButton step="takeChair" />,
   admit: () => <AdmitStep />,
+  bringBack: () => <BringBackStep />,
+  awaitReturn: () => <AwaitReturnStep />,
   openSitting: () => <SittingButton step="openSitting" />,
   resumeSitting: () => <SittingButton step="resumeSitting" />,
   goToItem: () => <SittingButton step="goToItem" />,

@@ -17,6 +17,7 @@ export function useFollowing(stage: Stage | null): void {
   const follow = (): void => void (place.draftId || goTo({}));
   useChange(roundTable.focus?.recommendationId, follow);
   useChange(roundTable.state === "CLOSED", follow);
+  useChange(roundTable.splitItem?.id, () => (close(), goTo({})));
   // A colleague can lead the room on. The chair's button must not then act on what the chair had chosen before.
   const followAsChair = (): void => void (mayPreside && !otherItem && follow());
   const { item, breakout } = use(BoardContext) ?? {};

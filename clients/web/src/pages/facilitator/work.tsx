@@ -8,7 +8,7 @@ import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { Ending } from "../../features/ending/ending.js";
 import { countTexts } from "../../features/limits/limits.js";
 import { QuotaWarning } from "../../features/limits/warnings.js";
-import { PriorityTable } from "../../features/priority-table/shown-table.js";
+import { MoveNotices } from "../../features/moving/move-notices.js";
 import { LatestStrawPoll } from "../../features/straw-poll/chair.js";
 import { ReopeningNote } from "../../features/structure/reopening-note.js";
 import { t } from "../../messages/messages.js";
@@ -22,6 +22,7 @@ import { Agenda } from "./meeting/agenda.js";
 import { ElsewhereNotice } from "./meeting/other-item.js";
 import { Preparation } from "./meeting/preparation.js";
 import { Gathering, useIsGathering } from "./people/joining.js";
+import { RegionsResults } from "./regions/regions-results.js";
 import { StaffDraft } from "./text/lazy-dialogs.js";
 import { NoText, ShownText } from "./text/shown-text.js";
 import { TextChoice } from "./text/text-choice.js";
@@ -41,6 +42,7 @@ export function Work() {
   const showsText = ballotId ? textId !== currentTextId : stage === "text" && !draftId;
   return (
     <main className="facilitator-main" ref={main} tabIndex={0}>
+      <MoveNotices roundTable={roundTable} isVoting={liveBallotId !== null} />
       {texts && <p className="notice is-warning">{t("page.textsLeftOut")}</p>}
       {roundTable.resumesAt && (
         <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
@@ -89,7 +91,6 @@ function LiveBallot({ id }: { readonly id: string }) {
 function StageView() {
   const { roundTable, item, draftId, textId } = useRoundTable();
   const { stage } = useProgress();
-  const { conference } = roundTable;
   if (draftId && stage === "text")
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
@@ -102,12 +103,7 @@ function StageView() {
     return (
       <>
         <BoardRanking />
-        {item.showsPriorityTable && (
-          <PriorityTable
-            heading="h2"
-            arrangeIn={conference.myParticipation?.isSecretariat ? conference.id : undefined}
-          />
-        )}
+        {roundTable.kind === "PLENARY" && <RegionsResults item={item} />}
       </>
     );
   if (!textId) return <NoText item={item} />;

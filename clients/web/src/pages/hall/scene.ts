@@ -7,7 +7,7 @@ type Item = HallRoundTable["agendaItems"][number];
 
 /** What the hall screen shows. It depends only on the state of the round table, so a reloaded screen shows the same. */
 export type Scene =
-  | { readonly kind: "welcome" | "idle" | "speaker" | "regions" }
+  | { readonly kind: "welcome" | "idle" | "speaker" | "regions" | "split" }
   | { readonly kind: "closed" | "cancelled" | "suspended" }
   | { readonly kind: "item"; readonly item: Item }
   | { readonly kind: "breakout"; readonly item: Item }
@@ -41,6 +41,7 @@ export function sceneOf(
   if (roundTable.state === "SCHEDULED") return { kind: "welcome" };
   if (roundTable.state === "CLOSED") return { kind: "closed" };
   if (roundTable.state === "CANCELLED") return { kind: "cancelled" };
+  if (roundTable.kind === "PLENARY" && roundTable.splitItem) return { kind: "split" };
   if (roundTable.state === "SUSPENDED") return { kind: "suspended" };
   const item = items.findLast(({ state }) => state === "UNDER_DISCUSSION");
   const last = item && latest(ballotsOf(item).filter(({ state }) => state === "CLOSED" || state === "DECLARED"));

@@ -16,6 +16,7 @@ import { DraftingScene } from "../../features/drafting/scene.js";
 import { PauseScene, TakingPartLine } from "./taking-part.js";
 import { EndingScene } from "./ending-scene.js";
 import { RegionsScene } from "./regions-scene.js";
+import { SplitScene } from "./split-scene.js";
 
 /** A scene with all data that it needs. */
 export interface HallContent {
@@ -72,7 +73,9 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
     case "drafting":
       return <DraftingScene id={scene.textId} roundTable={roundTable} key={scene.textId} />;
     case "regions":
-      return <RegionsScene roundTable={roundTable} />;
+      return <RegionsScene roundTable={roundTable} key={currentItemId(roundTable)} />;
+    case "split":
+      return <SplitScene roundTable={roundTable} />;
     case "closed":
       return <EndingScene roundTable={roundTable} />;
     case "text":
@@ -85,6 +88,10 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
       return <PauseScene kind={scene.kind} roundTable={roundTable} />;
   }
 }
+
+/** An item that was split has a table of priorities of its own. */
+const currentItemId = ({ agendaItems }: HallRoundTable): string | undefined =>
+  agendaItems.find(({ state }) => state === "UNDER_DISCUSSION")?.id;
 
 /** An agenda item without a text, or with several. */
 function ItemScene({ item }: { readonly item: Extract<Scene, { kind: "item" }>["item"] }) {

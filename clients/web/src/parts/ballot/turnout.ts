@@ -53,7 +53,7 @@ export function turnoutOf(ballot: CountedBallot, seats: Iterable<Seat>): RoomTur
 }
 
 /** Returns "27 of 35 have voted". A rounded turnout is never given as an exact number. */
-export function turnoutSentence({ voted, expected, isRounded }: RoomTurnout): string {
+export function turnoutSentence({ voted, expected, isRounded }: Omit<RoomTurnout, "absent" | "ineligible">): string {
   const key = !isRounded ? "tally.voted" : voted > 0 ? "tally.votedAtLeast" : "tally.canVote";
   return t(key, { voted: number(voted), eligible: number(expected) });
 }

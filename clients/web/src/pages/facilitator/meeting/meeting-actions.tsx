@@ -16,6 +16,7 @@ import { locale, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useSplitAction } from "../regions/split-action.js";
 import { HallScreenDialog } from "./hall-screen-dialog.js";
 import { CloseSittingDialog, EndTodayDialog, SuspendDialog } from "./sitting-dialogs.js";
 import { useAgendaMoves } from "./use-agenda-moves.js";
@@ -40,7 +41,7 @@ export function useMeetingActions(): ChairAction[] {
     ),
     state === "SCHEDULED"
       ? action("openMeeting", mayOpen, moves.open)
-      : action("pauseOrEnd", needs.chair ?? needs.free, opening(PauseDialog, {})),
+      : action("pauseOrEnd", needs.chair ?? needs.noSplit ?? needs.free, opening(PauseDialog, {})),
   ];
 }
 
@@ -48,7 +49,7 @@ export function usePauseActions(): ChairAction[] {
   const { roundTable } = useRoundTable();
   const needs = useNeeds();
   const opening = useOpening();
-  const lack = needs.chair ?? needs.free;
+  const lack = needs.chair ?? needs.noSplit ?? needs.free;
   return [
     action("takeBreak", lack, opening(SuspendDialog, { roundTable })),
     action("endToday", lack, opening(EndTodayDialog, { roundTable })),
@@ -101,10 +102,11 @@ export function useItemActions(): ChairAction[] {
   const hasPolls = item && data?.node && "strawPolls" in data.node && data.node.strawPolls.length > 0;
   const leads = needs.chair ?? needs.free;
   return [
+    useSplitAction(),
     action("quickPoll", leads ?? (item?.state === "PENDING" ? null : needs.item), opening(AskDialog, { agendaItemId })),
     action("earlierPolls", unless(hasPolls, "noPoll"), opening(EarlierDialog, { agendaItemId })),
-    action("finishItem", leads ?? needs.item, moves.goOn),
-    action("postponeItem", leads ?? needs.item, moves.postpone),
+    action("finishItem", needs.noSplit ?? leads ?? needs.item, moves.goOn),
+    action("postponeItem", needs.noSplit ?? leads ?? needs.item, moves.postpone),
     ...(otherItem ? [action("goToItem", leads, () => moves.goToItem(otherItem), { number: otherItem.position })] : []),
   ];
 }

@@ -20,10 +20,12 @@ import { HallScreenDialog } from "../meeting/hall-screen-dialog.js";
 
 /** Follows joining for a chair who also belongs to the secretariat. Others of the secretariat have a page for it. */
 export function JoiningProvider({ children }: { readonly children: ReactNode }) {
-  const { id, conference, myAdmission } = useRoundTable().roundTable;
+  const { id, conference, myAdmission, splitItem } = useRoundTable().roundTable;
+  // From the plenary, a latecomer gets into the right region.
+  const checkInAt = (splitItem && conference.myRoundTable?.id) ?? id;
   const admits =
     Boolean(conference.myParticipation?.isSecretariat) && (myAdmission.isPresiding || myAdmission.mayTakeChair);
-  const { joining, reload } = useLoadedJoining(conference.id, id, admits);
+  const { joining, reload } = useLoadedJoining(conference.id, checkInAt, admits);
   const feed = useFeed();
   useEffect(
     () => feed.onEvent(({ __typename }) => admits && __typename.startsWith("Joining") && reload()),

@@ -12,20 +12,21 @@ import { useQuery } from "../../../parts/use-query.js";
 import { locale, t } from "../../../messages/messages.js";
 import { LoadingContent } from "../../../parts/loading.js";
 import { Empty } from "../../../parts/empty.js";
-import { RoundTableRow } from "./round-table-row.js";
+import { RoundTableRow, type WatchedSitting } from "./round-table-row.js";
 import { shareSubscription } from "./share-subscription.js";
 import { TaskGroup, type TaskGroupProps } from "./task-group.js";
-import { findTasks, groupTasks, type Sitting } from "./tasks.js";
+import { findTasks, groupTasks } from "./tasks.js";
 import type { Conference, Delegation } from "../parts/types.js";
+import { Wall } from "../../../features/wall/wall.js";
 import { ReopenButton } from "../../../features/structure/reopen-button.js";
 
-/** All round tables at a glance, and what needs the secretariat now. The tasks come last, so that no row moves when one arises. */
+/** The regions that are meeting, all round tables at a glance, and what needs the secretariat now. The tasks come last, so that no row moves when one arises. */
 export function Overview({ conference }: { readonly conference: Conference }) {
   const variables = { id: conference.id };
   const [{ data, error }, refetch] = useQuery({ query: SecretariatRoundTablesDocument, variables });
-  const [sittings, setSittings] = useState<ReadonlyMap<string, Sitting>>(new Map());
+  const [sittings, setSittings] = useState<ReadonlyMap<string, WatchedSitting>>(new Map());
   const update = useCallback(
-    (sitting: Sitting) => setSittings((earlier) => new Map(earlier).set(sitting.id, sitting)),
+    (sitting: WatchedSitting) => setSittings((earlier) => new Map(earlier).set(sitting.id, sitting)),
     [],
   );
   const now = useNow();
@@ -33,11 +34,12 @@ export function Overview({ conference }: { readonly conference: Conference }) {
   const { roundTables, ruleSet } = data?.conference ?? {};
   const people = usePeople(conference.id);
   const found = roundTables?.flatMap(({ id }) => sittings.get(id) ?? []) ?? [];
+  const isSecretariat = Boolean(conference.myParticipation?.isSecretariat);
   const isComplete = people !== null && found.length === roundTables?.length;
   return (
     <>
       <h1>{t("lobby.title")}</h1>
-      {conference.state === "CLOSED" && conference.myParticipation?.isSecretariat && (
+      {conference.state === "CLOSED" && isSecretariat && (
         <p className="notice desk-buttons">
           {t("lobby.ended")}
           <ReopenButton kind="conference" id={conference.id} name={conference.title} />
@@ -45,6 +47,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
       )}
       {!roundTables && <LoadingContent error={error} retry={() => refetch()} />}
       {roundTables?.length === 0 && <Empty title={t("overview.noTable")}>{t("overview.noTableWords")}</Empty>}
+      <Wall regions={found.filter(({ isOnWall }) => isOnWall)} mayAppoint={isSecretariat} />
       {roundTables && roundTables.length > 0 && (
         <div className="sheet">
           <table className="list glance">
@@ -54,7 +57,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
                 <RoundTableRow
                   key={id}
                   id={id}
-                  appointsIn={conference.myParticipation?.isSecretariat ? conference.id : null}
+                  appointsIn={isSecretariat ? conference.id : null}
                   needsTranslations={ruleSet!.bodies.some((one) => one.kind === kind && one.hasLanguageGate)}
                   now={now}
                   transport={transport}
@@ -127,12 +130,6 @@ function Columns() {
         <th scope="col">{t("glance.agenda")}</th>
         <th scope="col">{t("glance.speaker")}</th>
         <th scope="col">{t("glance.now")}</th>
-        <th scope="col" className="glance-new">
-          {t("glance.ideas")}
-        </th>
-        <th scope="col" className="glance-new">
-          {t("glance.comments")}
-        </th>
         <td />
       </tr>
     </thead>

@@ -1,6 +1,5 @@
 import { SecretariatBallotDocument } from "../../../api/generated/secretariat.js";
 import type { SecretariatRoundTableQuery } from "../../../api/generated/types.js";
-import { number } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import { useApp, useFeedState, useTimes } from "../../../parts/app-context.js";
@@ -8,7 +7,6 @@ import { turnoutOf, turnoutSentence } from "../../../parts/ballot/turnout.js";
 import { Countdown } from "../../../parts/countdown.js";
 import { Icon } from "../../../parts/icon.js";
 import { nameOf } from "../../../parts/names.js";
-import { useUnread } from "../../../features/unread/unread-store.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 
 export type RoundTable = NonNullable<SecretariatRoundTableQuery["roundTable"]>;
@@ -21,10 +19,7 @@ interface CellProps {
 
 /** What the overview shows of a round table beside its name. On a phone, `data-label` replaces the heading of the column. */
 export function RoundTableCells({ roundTable, isPlanned }: CellProps) {
-  const unread = useUnread();
-  const { agendaItems, state, speaker, presentCount } = roundTable;
-  const countIn = (subjects: readonly { readonly id: string }[]): number =>
-    subjects.reduce((sum, { id }) => sum + unread.idsOf(id).length, 0);
+  const { state, speaker, presentCount } = roundTable;
   return (
     <>
       <td className="number" data-label={t("glance.presence")}>
@@ -39,23 +34,7 @@ export function RoundTableCells({ roundTable, isPlanned }: CellProps) {
       <td>
         <Now roundTable={roundTable} isPlanned={isPlanned} />
       </td>
-      <NewCount label={t("glance.ideas")} count={countIn(agendaItems)} />
-      <NewCount
-        label={t("glance.comments")}
-        count={countIn(agendaItems.flatMap(({ recommendations }) => recommendations))}
-      />
     </>
-  );
-}
-
-/** The API names at most 100 unread ideas of an item, and as many comments on a text. */
-const MAX_COUNT = 99;
-
-function NewCount({ label, count }: { readonly label: string; readonly count: number }) {
-  return (
-    <td className="glance-new number" data-label={label}>
-      {count > 0 && <b dir="ltr">{count > MAX_COUNT ? `${number(MAX_COUNT)}+` : number(count)}</b>}
-    </td>
   );
 }
 
@@ -89,6 +68,7 @@ function Now({ roundTable, isPlanned }: CellProps) {
   const ballot = ballots.find((one) => one.state === "OPEN" || one.state === "LOCKING");
   if (ballot) return <OpenBallot id={ballot.id} />;
   if (ballots.some((one) => one.state === "CLOSED")) return t("glance.result");
+  if (state === "SUSPENDED" && roundTable.splitItem && !roundTable.region) return t("split.meeting");
   if (state === "SUSPENDED")
     return resumesAt
       ? t("page.resumesAt", { at: times.start(resumesAt, clock.now()) })

@@ -16,6 +16,9 @@ import type { shareSubscription } from "./share-subscription.js";
 import { isDue, type Sitting } from "./tasks.js";
 import { ReopenButton } from "../../../features/structure/reopen-button.js";
 
+/** A round table as the tasks and the wall need it. */
+export type WatchedSitting = Sitting & { readonly isOnWall: boolean; readonly isSplit: boolean };
+
 interface RowProps {
   readonly id: string;
   /** The conference, if the user may appoint chairs. */
@@ -25,7 +28,7 @@ interface RowProps {
   readonly now: number;
   /** The subscription that all rows share. */
   readonly transport: ReturnType<typeof shareSubscription>;
-  readonly onChange: (sitting: Sitting) => void;
+  readonly onChange: (sitting: WatchedSitting) => void;
 }
 
 /**
@@ -71,7 +74,7 @@ function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
   if (!roundTable)
     return (
       <tr>
-        <td colSpan={8}>{error ? causeOf(error) : t("page.loading")}</td>
+        <td colSpan={6}>{error ? causeOf(error) : t("page.loading")}</td>
       </tr>
     );
   const name = nameOfRoundTable(roundTable);
@@ -113,14 +116,18 @@ function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
 
 const nameOfRoundTable = ({ region, title }: RoundTable): string => region?.name ?? title;
 
-function sittingOf(roundTable: RoundTable, translations: SecretariatTranslationsQuery | undefined): Sitting {
+function sittingOf(roundTable: RoundTable, translations: SecretariatTranslationsQuery | undefined): WatchedSitting {
+  const isSplit = roundTable.splitItem !== null;
   const texts = translations?.roundTable?.agendaItems.flatMap(({ recommendations }) => recommendations) ?? [];
   return {
     id: roundTable.id,
     name: nameOfRoundTable(roundTable),
     state: roundTable.state,
     startsAt: roundTable.startsAt,
-    hasChair: roundTable.presidingOfficer !== null,
+    isOnWall: roundTable.region !== null && (isSplit || roundTable.state === "OPEN"),
+    isSplit,
+    // The secretariat runs the regions of a split.
+    hasChair: roundTable.presidingOfficer !== null || isSplit,
     hasAgenda: roundTable.agendaItems.length > 0,
     quorum: roundTable.quorum,
     untranslated: texts

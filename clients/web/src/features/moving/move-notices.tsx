@@ -1,0 +1,67 @@
+import "./moving.css";
+import { useState } from "react";
+import { Link } from "wouter";
+import { t } from "../../messages/messages.js";
+import { UnsentWords } from "../../parts/unsent-words.js";
+import { useDraft } from "../../parts/use-draft.js";
+import { showsWay } from "./destination.js";
+import { changeMoves, readMoves } from "./moves.js";
+import type { MovingRoundTable } from "./use-moving.js";
+
+interface MoveNoticesProps {
+  readonly roundTable: MovingRoundTable & { readonly title: string; readonly room: string | null };
+  /** Whether the user has to vote, which goes first. */
+  readonly isVoting: boolean;
+}
+
+/** Where the page has arrived, what the user was typing when it moved, and the way to where the others are. */
+export function MoveNotices({ roundTable, isVoting }: MoveNoticesProps) {
+  const { id, conference } = roundTable;
+  const [, draw] = useState({});
+  const { arrivedAt, left } = readMoves(conference.id);
+  const own = conference.myRoundTable;
+  const close = (): void => {
+    changeMoves(conference.id, { arrivedAt: null });
+    draw({});
+  };
+  if (isVoting) {
+    if (arrivedAt) changeMoves(conference.id, { arrivedAt: null });
+    return null;
+  }
+  return (
+    <>
+      {own && showsWay(roundTable, own) && (
+        <p className="notice moved">
+          {t(own.kind === "REGIONAL" ? "moving.regionMeets" : "moving.plenaryMeets")}
+          <Link className="button is-small" href={`/table/${own.id}`}>
+            {t("moving.goTo", { title: own.title })}
+          </Link>
+        </p>
+      )}
+      {arrivedAt === id && own?.id === id && <Arrival roundTable={roundTable} onClose={close} />}
+      {left.map(({ name, roundTableId }) => roundTableId !== id && <LeftWords key={name} name={name} />)}
+    </>
+  );
+}
+
+function Arrival({ roundTable, onClose }: Pick<MoveNoticesProps, "roundTable"> & { readonly onClose: () => void }) {
+  const { kind, title, room } = roundTable;
+  const isRegion = kind === "REGIONAL";
+  return (
+    <div className="notice moved is-arrival" role="status">
+      <div>
+        <strong>{isRegion ? t("moving.inRegion", { title }) : t("moving.back")}</strong>
+        {room && <strong>{t("moving.room", { room })}</strong>}
+        {isRegion && <p className="small">{t("moving.whoReads")}</p>}
+      </div>
+      <button type="button" className="button is-small" onClick={onClose}>
+        {t("page.close")}
+      </button>
+    </div>
+  );
+}
+
+function LeftWords({ name }: { readonly name: string }) {
+  const { text, remove } = useDraft(name);
+  return text !== "" && <UnsentWords text={text} why={t("moving.unsent")} onDiscard={remove} />;
+}

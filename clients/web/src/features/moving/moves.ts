@@ -1,0 +1,38 @@
+import type { Drafts } from "../../api/drafts.js";
+import { tryToStore } from "../../api/try-to-store.js";
+
+/** What a tab remembers of the moves between plenary and region. It outlasts a reload. */
+export interface Moves {
+  /** The user's own round table, as last seen. */
+  readonly ownId: string | null;
+  /** Where the last move led, until the user has read that. */
+  readonly arrivedAt: string | null;
+  /** The drafts that the user was writing at a move. */
+  readonly left: readonly { readonly name: string; readonly roundTableId: string }[];
+}
+
+const NONE: Moves = { ownId: null, arrivedAt: null, left: [] };
+
+const keyOf = (conferenceId: string): string => `rotunda.moves.${conferenceId}`;
+
+export function readMoves(conferenceId: string): Moves {
+  try {
+    return { ...NONE, ...(JSON.parse(sessionStorage.getItem(keyOf(conferenceId)) ?? "{}") as Partial<Moves>) };
+  } catch {
+    return NONE;
+  }
+}
+
+export function changeMoves(conferenceId: string, change: Partial<Moves>): void {
+  tryToStore(sessionStorage, keyOf(conferenceId), JSON.stringify({ ...readMoves(conferenceId), ...change }));
+}
+
+/**
+ * Returns the names of the drafts with words for a round table: those of the fields on the page, and ideas, comments and
+ * texts on its objects. A tab that has just been loaded shows no field yet.
+ */
+export function draftsOn(drafts: Drafts, objectIds: readonly string[]): string[] {
+  const shown = [...document.querySelectorAll("textarea")].map(({ name }) => name);
+  const named = objectIds.flatMap((id) => [`idea ${id}`, `comment ${id}`, `text ${id}`]);
+  return [...new Set([...shown, ...named])].filter((name) => drafts.get(name)?.text.trim());
+}

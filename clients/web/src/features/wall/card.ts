@@ -1,0 +1,88 @@
+import type { LiveRegionSubscription } from "../../api/generated/types.js";
+import type { Stage } from "../chair/stage.js";
+
+export type Region = LiveRegionSubscription["table"];
+type Text = NonNullable<Region["item"]>["recommendations"][number];
+export type Ideas = NonNullable<NonNullable<Region["ideas"]>["breakout"]>;
+type Topics = NonNullable<NonNullable<Region["ranking"]>["breakout"]>;
+export type Comment = NonNullable<Region["comments"]>["recommendations"][number]["comments"]["nodes"][number];
+export type Ballot = Region["ballots"]["nodes"][number];
+
+/** The paragraph that a card quotes. `number` is set while the room is at it. */
+export interface Quote {
+  readonly title: string;
+  readonly number: string | null;
+  readonly words: string;
+}
+
+/** What a card of the wall shows. */
+export type Card =
+  | { readonly kind: "idle" }
+  | { readonly kind: "ideas"; readonly ideas: Ideas }
+  | { readonly kind: "ranking"; readonly ranking: NonNullable<Topics["ranking"]>; readonly topics: Topics["topics"] }
+  | { readonly kind: "text"; readonly quote: Quote; readonly comments: readonly Comment[] }
+  | {
+      readonly kind: "vote";
+      readonly ballot: Ballot;
+      /** Undefined once the ballot is closed. */
+      readonly votes: Region["openBallots"][number] | undefined;
+      readonly quote: Quote | null;
+    }
+  | { readonly kind: "result"; readonly text: Text; readonly ballot: Ballot | undefined; readonly quote: Quote };
+
+/** Returns what a region is doing, in the order in which its own screens show things. */
+export function cardOf(region: Region): Card {
+  const texts = (region.item ?? region.ownItem)?.recommendations ?? [];
+  const ideas = (region.ideas ?? region.ownIdeas)?.breakout;
+  const { ranking, topics = [] } = (region.ranking ?? region.ownRanking)?.breakout ?? {};
+  const [ballot] = region.ballots.nodes;
+  const voted = texts.find(({ id }) => id === ballot?.recommendation.id);
+  if (ballot && ["OPEN", "LOCKING", "CLOSED"].includes(ballot.state)) {
+    const votes = region.openBallots.find(({ id }) => id === ballot.id);
+    return { kind: "vote", ballot, votes, quote: voted ? quoteOf(voted) : null };
+  }
+  const undecided = texts.filter(({ state }) => state === "PROPOSED" || state === "UNDER_CONSIDERATION");
+  const focused = undecided.find(({ id }) => id === region.focus?.recommendation.id);
+  if (focused) return textCard(region, focused, true);
+  if (ranking?.isOpen) return { kind: "ranking", ranking, topics };
+  const waiting = undecided.find(({ state }) => state === "UNDER_CONSIDERATION") ?? undecided[0];
+  if (waiting) return textCard(region, waiting, false);
+  const decided = voted ?? texts.at(-1);
+  if (decided) {
+    const isOnWhole = voted && ballot?.state === "DECLARED" && !ballot.amendment && !ballot.motion;
+    return { kind: "result", text: decided, ballot: isOnWhole ? ballot : undefined, quote: quoteOf(decided) };
+  }
+  if (ranking) return { kind: "ranking", ranking, topics };
+  return ideas ? { kind: "ideas", ideas } : { kind: "idle" };
+}
+
+/** A vote on a change belongs to the step of the text. */
+export function stageOfCard(card: Card): Stage | null {
+  if (card.kind === "vote") return card.ballot.amendment ? "text" : "vote";
+  return ({ idle: null, ideas: "ideas", ranking: "priorities", text: "text", result: "vote" } as const)[card.kind];
+}
+
+/** While the room is at a paragraph, comments on other paragraphs are left out. */
+function textCard(region: Region, text: Text, isFocused: boolean): Card {
+  const { paragraphId, recommendation } = (isFocused && region.focus) || {};
+  const { paragraphs = [], original = [] } = recommendation?.currentVersion ?? {};
+  const place = paragraphs.findIndex((paragraph) => paragraph.paragraphId === paragraphId);
+  const paragraph = paragraphs[place];
+  const quote = paragraph
+    ? { title: text.title, number: paragraph.number, words: paragraph.text ?? original[place]?.text ?? "" }
+    : quoteOf(text);
+  const all = (region.comments ?? region.ownComments)?.recommendations.find(({ id }) => id === text.id)?.comments.nodes;
+  const comments = (all ?? []).filter(
+    (comment) => comment.body !== null && (!paragraph || !comment.paragraphId || comment.paragraphId === paragraphId),
+  );
+  return { kind: "text", quote, comments: comments.toReversed() };
+}
+
+/** The first operative paragraph says more than the preamble. One that is not translated is quoted in the original. */
+function quoteOf({ title, currentVersion: { paragraphs, original } }: Text): Quote {
+  const place = Math.max(
+    0,
+    paragraphs.findIndex(({ kind }) => kind === "OPERATIVE"),
+  );
+  return { title, number: null, words: paragraphs[place]?.text ?? original[place]?.text ?? "" };
+}

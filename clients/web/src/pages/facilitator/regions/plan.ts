@@ -1,0 +1,96 @@
+import type { Locale, SplitPlanQuery, SplitRegionInput } from "../../../api/generated/types.js";
+import { sortByName } from "../../../parts/names.js";
+
+type Conference = NonNullable<SplitPlanQuery["conference"]>;
+export type Delegation = Conference["delegations"][number];
+
+/** A region in the dialog. */
+export interface PlannedRegion {
+  /** The id of a region that exists, the code of a suggested one, or the name of a new one. */
+  readonly key: string;
+  readonly name: string;
+  readonly delegations: readonly Delegation[];
+  readonly memberCount: number;
+  /** Whether its round table is closed or cancelled. */
+  readonly isOver: boolean;
+  /** What creates it; null if it exists. */
+  readonly input: Omit<SplitRegionInput, "delegationIds"> | null;
+}
+
+/** What the user has changed. `moves` has the key of a region by the id of a delegation, or null for the plenary. */
+export interface Choices {
+  readonly moves: Readonly<Record<string, string | null>>;
+  readonly newNames: readonly string[];
+}
+
+export interface Plan {
+  /** Whether the conference gets its regions now. */
+  readonly isFirst: boolean;
+  readonly regions: readonly PlannedRegion[];
+  /** The regions that will meet. */
+  readonly meeting: readonly PlannedRegion[];
+  readonly staying: readonly Delegation[];
+  /** The delegations that leave a region that exists, or get one. */
+  readonly moved: readonly { readonly delegationId: string; readonly regionId: string | null }[];
+}
+
+/** Returns who goes where: into the conference's own regions or, if it has none, into the suggested ones. */
+export function planOf(
+  { regions: own, delegations: all }: Conference,
+  suggested: SplitPlanQuery["suggestedRegions"],
+  { moves, newNames }: Choices,
+  locale: Locale,
+): Plan {
+  const isFirst = own.length === 0;
+  const delegations = sortByName(
+    all.filter(({ withdrawnAt }) => withdrawnAt === null),
+    (delegation) => delegation,
+  );
+  const suggestions = new Map(suggested.flatMap(({ code, countryCodes }) => countryCodes.map((one) => [one, code])));
+  const usualKey = ({ region, country }: Delegation): string | null =>
+    (isFirst ? suggestions.get(country?.code ?? "") : region?.id) ?? null;
+  const keyOf = (delegation: Delegation): string | null =>
+    delegation.id in moves ? moves[delegation.id]! : usualKey(delegation);
+  const regions = (isFirst ? newRegions(suggested, newNames, locale) : own.map(existingRegion)).map((region) => {
+    const inside = delegations.filter((delegation) => keyOf(delegation) === region.key);
+    return { ...region, delegations: inside, memberCount: inside.filter(({ kind }) => kind === "MEMBER").length };
+  });
+  const moved = isFirst ? [] : delegations.filter((delegation) => keyOf(delegation) !== usualKey(delegation));
+  return {
+    isFirst,
+    regions,
+    meeting: regions.filter(({ memberCount, isOver }) => memberCount > 0 && !isOver),
+    staying: delegations.filter((delegation) => keyOf(delegation) === null),
+    moved: moved.map((delegation) => ({ delegationId: delegation.id, regionId: keyOf(delegation) })),
+  };
+}
+
+/** Empty suggested regions are created too, so that latecomers find theirs. */
+export function regionsInput({ isFirst, regions }: Plan): SplitRegionInput[] | null {
+  if (!isFirst) return null;
+  return regions
+    .filter(({ input, delegations }) => input!.code || delegations.length > 0)
+    .map(({ input, delegations }) => ({ ...input!, delegationIds: delegations.map(({ id }) => id) }));
+}
+
+export const keyOfNewRegion = (name: string): string => `new ${name}`;
+
+type EmptyRegion = Omit<PlannedRegion, "delegations" | "memberCount">;
+
+function existingRegion({ id, name, roundTable }: Conference["regions"][number]): EmptyRegion {
+  return { key: id, name, isOver: roundTable?.state === "CLOSED" || roundTable?.state === "CANCELLED", input: null };
+}
+
+function newRegions(
+  suggested: SplitPlanQuery["suggestedRegions"],
+  newNames: readonly string[],
+  locale: Locale,
+): EmptyRegion[] {
+  const ofSuggestions = suggested.map(({ code, names }) => {
+    const { name } = names.find((one) => one.locale === locale)!;
+    const nameTranslations = names.map((one) => ({ locale: one.locale, text: one.name }));
+    return { key: code, name, isOver: false, input: { code, name, nameTranslations } };
+  });
+  const added = newNames.map((name) => ({ key: keyOfNewRegion(name), name, isOver: false, input: { name } }));
+  return [...ofSuggestions, ...added];
+}

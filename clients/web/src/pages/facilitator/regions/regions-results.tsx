@@ -1,0 +1,59 @@
+import { ItemPrioritiesDocument } from "../../../api/generated/priority-table.js";
+import { TextsFromRegionsDocument } from "../../../api/generated/regions.js";
+import { isUndecided } from "../../../features/chair/questions.js";
+import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import type { Item } from "../../../features/chair/types.js";
+import { regionCount } from "../../../features/priority-table/regions.js";
+import { PageTable, PriorityTable } from "../../../features/priority-table/shown-table.js";
+import { TextsToDecide } from "../../../features/priority-table/texts-to-decide.js";
+import { ofType } from "../../../live/event-subjects.js";
+import { list } from "../../../messages/formats.js";
+import { locale, t } from "../../../messages/messages.js";
+import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+
+/** What the regions have brought to an item of the plenary: their priorities, and the texts that wait for endorsement. */
+export function RegionsResults({ item }: { readonly item: Item }) {
+  const { conference } = useRoundTable().roundTable;
+  if (conference.regions.length === 0 && !item.showsPriorityTable) return null;
+  const isOnScreens = item.showsPriorityTable && item.state === "UNDER_DISCUSSION";
+  return (
+    <>
+      {isOnScreens ? (
+        <PriorityTable heading="h2" arrangeIn={conference.myParticipation?.isSecretariat ? conference.id : undefined} />
+      ) : (
+        <OwnTable item={item} />
+      )}
+      <TextsToEndorse item={item} />
+    </>
+  );
+}
+
+/** The chair can look at the table of a split without putting it on the screens. */
+function OwnTable({ item }: { readonly item: Item }) {
+  const variables = { id: item.id, locale: locale() };
+  const { data } = useRoundTableQuery(ItemPrioritiesDocument, variables, {
+    changedBy: ofType(/^PriorityTableChanged/),
+  });
+  if (data?.node?.__typename !== "AgendaItem") return null;
+  const table = data.node.priorityTable;
+  if (!table) return item.showsPriorityTable && <PriorityTable heading="h2" />;
+  return (
+    <section className="regions-part">
+      <h2>{t("priorities.ofRegions", { count: regionCount(table) })}</h2>
+      <PageTable table={table} />
+    </section>
+  );
+}
+
+function TextsToEndorse({ item }: { readonly item: Item }) {
+  const { chooseText } = useRoundTable();
+  const { data } = useRoundTableQuery(
+    TextsFromRegionsDocument,
+    { id: item.id, locale: locale() },
+    { changedBy: ofType(/^Recommendations?(Received|Merged)/), pause: item.recommendations.length === 0 },
+  );
+  const texts = (data?.node?.__typename === "AgendaItem" ? data.node.recommendations : [])
+    .filter((text) => isUndecided(text) && text.origins.length > 0)
+    .map(({ id, title, origins }) => ({ id, title, from: list(origins.map(({ bodyTitle }) => bodyTitle)) }));
+  return <TextsToDecide heading={t("split.toEndorse", { count: texts.length })} texts={texts} onChoose={chooseText} />;
+}

@@ -1,0 +1,80 @@
+import { use, useEffect } from "react";
+import { Link } from "wouter";
+import { FacilitatorOwnVoteDocument } from "../../../api/generated/facilitator.js";
+import { BoardContext } from "../../../features/breakout/board-context.js";
+import { usePanel } from "../../../features/chair/panel-context.js";
+import { useProgress } from "../../../features/chair/progress.js";
+import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { OtherPage } from "../../../features/moving/other-page.js";
+import { useMoving } from "../../../features/moving/use-moving.js";
+import { ofBallot } from "../../../live/event-subjects.js";
+import { t } from "../../../messages/messages.js";
+import { useFeed, useFeedState } from "../../../parts/app-context.js";
+import { Icon } from "../../../parts/icon.js";
+import { useMinutesLeft } from "../../../parts/use-minutes-left.js";
+import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+
+/** Stands above the steps: the way to the wall with the time left, and for staff with a seat the way to their delegation. */
+export function SplitBar({ showsWall }: { readonly showsWall: boolean }) {
+  const { roundTable } = useRoundTable();
+  const hasSeat = roundTable.myAdmission.delegation !== null;
+  // The secretariat goes from region to region by hand.
+  useMoving(roundTable.conference.myParticipation?.isSecretariat ? undefined : roundTable);
+  return (
+    <div className="split-bar">
+      {roundTable.splitItem && !showsWall && <WayToWall />}
+      {hasSeat && <OwnSeat />}
+    </div>
+  );
+}
+
+function WayToWall() {
+  const { roundTable } = useRoundTable();
+  const { close } = usePanel();
+  const count = useMinutesLeft(roundTable.splitEndsAt);
+  const own = roundTable.conference.myRoundTable;
+  if (own?.kind !== "PLENARY" && count === null) return null;
+  return (
+    <div className="own-seat">
+      {own?.kind === "PLENARY" && (
+        <Link className="button is-small is-plain" href={`/table/${own.id}`} onClick={close}>
+          <Icon name="back" /> {t("split.allRegions")}
+        </Link>
+      )}
+      {count !== null && <p>{t("split.shortTimeLeft", { count })}</p>}
+    </div>
+  );
+}
+
+/** Calls the user to the delegation's page when the room waits for it. */
+function OwnSeat() {
+  const { roundTable, liveBallotId, isVoting, mayPreside } = useRoundTable();
+  const { ballot } = useProgress();
+  const { ranking, answer } = use(BoardContext)?.breakout ?? {};
+  const id = isVoting && !roundTable.myAdmission.isPresiding ? liveBallotId : null;
+  const { data } = useRoundTableQuery(
+    FacilitatorOwnVoteDocument,
+    { id: id ?? "" },
+    { pause: id === null, changedBy: ofBallot(id, /^Admitted/) },
+  );
+  useStayingAsDelegate();
+  const ownId = roundTable.myAdmission.delegation!.id;
+  const hasVoted =
+    data?.ballot?.hasVoted || ballot?.eligibleDelegations.some((one) => one.delegation.id === ownId && one.hasVoted);
+  if (id && data?.ballot?.id === id && data.ballot.isEligible && !hasVoted) {
+    const isConsensus = ballot?.mode === "CONSENSUS";
+    const words = t(isConsensus ? "moving.mayObject" : "moving.notVoted");
+    return <OtherPage isAsked words={words} label={t(isConsensus ? "moving.toSeat" : "delegate.bar.vote")} />;
+  }
+  if (ranking?.isOpen && (answer?.rankingId !== ranking.id || answer.topicIds?.length === 0))
+    return <OtherPage isAsked words={t("moving.notRanked")} label={t("delegate.bar.answer")} />;
+  const keepsVote = mayPreside && !roundTable.myAdmission.isPresiding;
+  return <OtherPage words={t(keepsVote ? "moving.leads" : "moving.hasSeat")} label={t("moving.toSeat")} />;
+}
+
+/** The end of an appointment ends the subscription. With the seat, the user is still admitted, and gets the delegate page. */
+function useStayingAsDelegate(): void {
+  const feed = useFeed();
+  const isRevoked = useFeedState().ended === "REVOKED";
+  useEffect(() => void (isRevoked && feed.restart()), [feed, isRevoked]);
+}

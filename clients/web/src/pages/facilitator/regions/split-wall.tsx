@@ -1,0 +1,137 @@
+import "./split.css";
+import type { FormEvent } from "react";
+import { SecretariatMakeAnnouncementDocument } from "../../../api/generated/notices.js";
+import { SplitIntoRegionsDocument, SplitRegionsDocument } from "../../../api/generated/regions.js";
+import { PlainDialog } from "../../../features/chair/plain-dialog.js";
+import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { useAct } from "../../../features/chair/use-act.js";
+import { useOpening } from "../../../features/chair/use-opening.js";
+import { writingLanguage } from "../../../features/chair/writing-language.js";
+import { useJoining } from "../../../features/joining/use-joining.js";
+import { AdmitButton, Waiting } from "../../../features/joining/waiting.js";
+import { Wall } from "../../../features/wall/wall.js";
+import { number } from "../../../messages/formats.js";
+import { locale, t } from "../../../messages/messages.js";
+import { useAction } from "../../../parts/action.js";
+import { useFeedState } from "../../../parts/app-context.js";
+import type { Closable } from "../../../parts/form-dialog.js";
+import { LimitedInput } from "../../../parts/limited-field.js";
+import { Loading } from "../../../parts/loading.js";
+import { Problem } from "../../../parts/problem.js";
+import { useDraft } from "../../../parts/use-draft.js";
+import { useMinutesLeft } from "../../../parts/use-minutes-left.js";
+import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+
+const MORE_MINUTES = 5;
+const MAX_MINUTES = 1440;
+
+/** The chair's page of the plenary while the regions meet. */
+export default function SplitWall() {
+  const { roundTable, item } = useRoundTable();
+  const itemId = roundTable.splitItem?.id ?? "";
+  const isSecretariat = Boolean(roundTable.conference.myParticipation?.isSecretariat);
+  const { data, error, refetch } = useRoundTableQuery(SplitRegionsDocument, { id: itemId, locale: locale() });
+  const all = data?.node?.__typename === "AgendaItem" ? data.node.regionalItems : undefined;
+  const copies = all?.filter(({ id, roundTable: { splitItem } }) => splitItem?.id === id);
+  const question = copies?.[0]?.breakout?.question;
+  return (
+    <main className="split-wall" tabIndex={0}>
+      <header>
+        <div>
+          <p className="small">
+            {t("split.meeting")} · {question && <bdi>{item?.title}</bdi>}
+          </p>
+          <h1 dir="auto">{question ?? item?.title}</h1>
+        </div>
+        <Latecomers />
+        <TimeLeft itemId={itemId} mayChange={isSecretariat} />
+      </header>
+      {!copies && <Loading error={error} retry={refetch} />}
+      {copies?.length === 0 && !isSecretariat && <p className="notice">{t("split.noneReadable")}</p>}
+      <Wall
+        regions={copies?.map((copy) => ({ id: copy.roundTable.id, isSplit: true })) ?? []}
+        mayAppoint={isSecretariat}
+      />
+      {isSecretariat && <MessageToAll />}
+    </main>
+  );
+}
+
+function TimeLeft({ itemId, mayChange }: { readonly itemId: string; readonly mayChange: boolean }) {
+  const count = useMinutesLeft(useRoundTable().roundTable.splitEndsAt);
+  const { isCurrent } = useFeedState();
+  const { act } = useAct();
+  const minutes = Math.min((count ?? 0) + MORE_MINUTES, MAX_MINUTES);
+  // After a return that this page has missed, the same mutation would split again.
+  const extend = (): void =>
+    void (isCurrent && act(SplitIntoRegionsDocument, { input: { agendaItemId: itemId, minutes } }));
+  return (
+    <>
+      {count !== null && (
+        <p className="split-time" role="timer" aria-live="off">
+          {count > 0 && <b className="number">{number(count)}</b>} {t("split.minutesLeft", { count })}
+        </p>
+      )}
+      {mayChange && (
+        <button type="button" className="button is-small" aria-disabled={!isCurrent} onClick={extend}>
+          {t("split.moreMinutes", { count: MORE_MINUTES })}
+        </button>
+      )}
+    </>
+  );
+}
+
+function Latecomers() {
+  const count = useJoining()?.requests.length;
+  const open = useOpening()(LatecomersDialog, {});
+  if (!count) return null;
+  return (
+    <button type="button" className="button is-small" onClick={open}>
+      {t("joining.waiting", { count })} …
+    </button>
+  );
+}
+
+function LatecomersDialog({ onClose }: Closable) {
+  const joining = useJoining();
+  return (
+    <PlainDialog title={t("joining.waiting", { count: joining?.requests.length ?? 0 })} onClose={onClose}>
+      {joining && <Waiting joining={joining} />}
+      {joining && <AdmitButton joining={joining} />}
+    </PlainDialog>
+  );
+}
+
+function MessageToAll() {
+  const { roundTable } = useRoundTable();
+  const { report } = useAct();
+  const make = useAction(SecretariatMakeAnnouncementDocument);
+  const conferenceId = roundTable.conference.id;
+  const draft = useDraft(`message to regions ${conferenceId}`);
+  const send = async (event: FormEvent): Promise<void> => {
+    event.preventDefault();
+    const text = draft.text.trim();
+    if (text === "") return;
+    const input = { conferenceId, texts: [{ locale: writingLanguage(roundTable), text }], idempotencyKey: draft.key };
+    if ((await make.run({ input }))?.kind !== "done") return;
+    draft.remove();
+    report(t("split.messageSent"), null);
+  };
+  return (
+    <form className="split-message" onSubmit={(event) => void send(event)}>
+      <LimitedInput
+        limit={500}
+        dir="auto"
+        autoComplete="off"
+        aria-label={t("split.message")}
+        placeholder={t("split.message")}
+        value={draft.text}
+        onChange={({ target }) => draft.write(target.value)}
+      />
+      <button type="submit" className="button" aria-disabled={make.isBusy}>
+        {t("split.sendMessage")}
+      </button>
+      <Problem message={make.problem} />
+    </form>
+  );
+}

@@ -1,0 +1,61 @@
+import "./split-scene.css";
+import { HallRegionsDocument } from "../../api/generated/hall.js";
+import { useHallLanguages } from "../../features/hall/hall-languages.js";
+import { PageNumber } from "../../features/hall/pagination.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
+import { number } from "../../messages/formats.js";
+import { locale, t } from "../../messages/messages.js";
+import { causeOf } from "../../parts/failure.js";
+import { nameOf, sortNames } from "../../parts/names.js";
+import { useMinutesLeft } from "../../parts/use-minutes-left.js";
+import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { Head, pagesOf, usePage } from "./breakout-parts.js";
+
+const REGIONS_ON_PAGE = 5;
+const NAMES_ON_PAGE = 12;
+
+/** Who goes where while the regions meet. The hall may read nothing of what they do. */
+export function SplitScene({ roundTable }: { readonly roundTable: HallRoundTable }) {
+  const variables = { id: roundTable.conference.id, locale: locale() };
+  const { data, error } = useRoundTableQuery(HallRegionsDocument, variables);
+  const languages = useHallLanguages();
+  const count = useMinutesLeft(roundTable.resumesAt);
+  const regions = (data?.conference?.regions ?? [])
+    .filter(({ isMeeting }) => isMeeting)
+    .map(({ delegations, ...region }) => {
+      const names = sortNames(delegations.filter(({ withdrawnAt }) => !withdrawnAt).map(nameOf));
+      return { ...region, names: pagesOf(names, NAMES_ON_PAGE) };
+    });
+  const pages = pagesOf(regions, REGIONS_ON_PAGE).flatMap((shown) =>
+    Array.from({ length: Math.max(1, ...shown.map(({ names }) => names.length)) }, (_, turn) => ({ shown, turn })),
+  );
+  const page = usePage(pages.length);
+  const { shown, turn } = pages[page]!;
+  return (
+    <>
+      <Head title={languages.map(({ t, language }) => ({ text: t("split.meeting"), language }))}>
+        {count !== null && count > 0 && <b>{number(count)}</b>}
+        <br />
+        {count !== null && t("split.minutesLeft", { count })}
+      </Head>
+      {!data && error && <p>{causeOf(error)}</p>}
+      <div className="hall-split">
+        {shown.map(({ id, name, meetingRoom, names }) => (
+          <section key={id}>
+            <h3>
+              <bdi>{name}</bdi> {meetingRoom && <bdi>{meetingRoom}</bdi>}
+            </h3>
+            <ul>
+              {names[turn % names.length]!.map((country) => (
+                <li key={country}>
+                  <bdi>{country}</bdi>
+                </li>
+              ))}
+            </ul>
+          </section>
+        ))}
+      </div>
+      <PageNumber page={page} pages={pages.length} />
+    </>
+  );
+}
