@@ -128,7 +128,7 @@ describe("the GraphQL operations of the web app", () => {
   it.each(shared)("$name is executed once for all subscribers with the same access", ({ name, sent }) => {
     expect(sharingOf(builtSchema, parse(asGraphcacheSends(sent)), name)).toMatchObject({
       isShareable: true,
-      cursorVariable: ["OpenPolls", "LiveText"].includes(name) ? null : "after", // these send states, not events
+      cursorVariable: /^(OpenPolls|Live)/.test(name) ? null : "after", // these send states, not events
     });
   });
 

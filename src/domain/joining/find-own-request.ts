@@ -4,6 +4,7 @@ import { countryNames, type NamesByTag } from "../conference/country-names.rules
 import { countryOf } from "../conference/country.types.js";
 import { VALID_CODE } from "../identity/open-sessions.js";
 import { admissionsOf } from "../round-table/admission.policy.js";
+import { ownRoundTableOf } from "../split/split.loaders.js";
 import { OwnJoinRequest } from "./joining.types.js";
 
 type Row = Omit<OwnJoinRequest, "country"> & {
@@ -21,8 +22,11 @@ const ownRequestOf = (hash: string): string => `
     LEFT JOIN delegation d ON d.conference_id = r.conference_id AND d.country_code = r.country_code
     WHERE r.secret_hash = ${hash} AND r.expires_at > now() AND NOT r.is_admitted
     UNION ALL
-    SELECT a.conference_id, true, NULL, a.display_name, NULL, NULL, (
-      SELECT (array_agg(round_table_id))[1] FROM (${admissionsOf("p.account_id = c.account_id")}) own HAVING count(*) = 1)
+    SELECT a.conference_id, true, NULL, a.display_name, NULL, NULL, coalesce(
+      (SELECT (array_agg(round_table_id))[1] FROM (${admissionsOf("p.account_id = c.account_id")}) own HAVING count(*) = 1),
+      (SELECT id FROM (${ownRoundTableOf("c.account_id", "a.conference_id")}) found WHERE EXISTS (
+        SELECT FROM round_table t JOIN agenda_item i ON i.round_table_id = t.id
+        WHERE t.conference_id = a.conference_id AND i.plenary_item_id IS NOT NULL)))
     FROM access_code c JOIN account a ON a.id = c.account_id WHERE c.code_hash = ${hash} AND ${VALID_CODE}
   ) o JOIN conference f ON f.id = o."conferenceId"`;
 

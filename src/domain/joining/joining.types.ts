@@ -81,7 +81,8 @@ export class OwnJoinRequest implements Titled {
 
   @Field(() => ID, {
     nullable: true,
-    description: "After admission: the round table of the person, if there is exactly one.",
+    description:
+      "After admission: the round table of the person if there is exactly one, or `Conference.myRoundTable` once an item was split by region.",
   })
   roundTableId!: string | null;
 }

@@ -10,15 +10,20 @@ export const meetingOfRegion = rowBy(RoundTable, "regionId", {
   where: "split_item_id IS NOT NULL AND state <> 'CANCELLED'",
 });
 
-// A delegate belongs to the region of the delegation, whatever other seats it has. Staff belong where they are appointed.
+/**
+ * SQL for the round table where an account belongs now; both parameters are SQL. A delegate belongs to the region of the
+ * delegation, whatever other seats it has. Staff belong where they are appointed.
+ */
+export const ownRoundTableOf = (accountId: string, conferenceId: string): string => `
+  SELECT r.id FROM (${admissionsOf(`p.account_id = ${accountId} AND t.conference_id = ${conferenceId}`)}) admission
+  JOIN round_table r ON r.id = admission.round_table_id LEFT JOIN delegation own ON own.id = admission.delegation_id
+  WHERE r.kind = 'PLENARY' OR r.split_item_id IS NOT NULL AND r.state <> 'CANCELLED'
+    AND (admission.seat_id IS NOT NULL AND own.region_id = r.region_id OR admission.roles <> '{}' AND NOT admission.is_secretariat)
+  ORDER BY r.kind = 'PLENARY', coalesce(own.region_id = r.region_id, false) DESC, r.position LIMIT 1`;
+
 const OWN_ROUND_TABLES = forEachKey(
   ["account_id", "conference_id"],
-  `SELECT k.account_id, k.conference_id, r.id
-   FROM (${admissionsOf("p.account_id = k.account_id AND t.conference_id = k.conference_id")}) a
-   JOIN round_table r ON r.id = a.round_table_id LEFT JOIN delegation own ON own.id = a.delegation_id
-   WHERE r.kind = 'PLENARY' OR r.split_item_id IS NOT NULL AND r.state <> 'CANCELLED'
-     AND (a.seat_id IS NOT NULL AND own.region_id = r.region_id OR a.roles <> '{}' AND NOT a.is_secretariat)
-   ORDER BY r.kind = 'PLENARY', coalesce(own.region_id = r.region_id, false) DESC, r.position LIMIT 1`,
+  `SELECT k.account_id, k.conference_id, id FROM (${ownRoundTableOf("k.account_id", "k.conference_id")}) found`,
 );
 
 /** The id of the round table where each account belongs now. A key has the ids of the account and the conference. */

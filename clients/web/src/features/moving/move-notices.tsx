@@ -1,33 +1,27 @@
 import "./moving.css";
-import { useState } from "react";
+import { useEffect } from "react";
 import { Link } from "wouter";
 import { t } from "../../messages/messages.js";
 import { UnsentWords } from "../../parts/unsent-words.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { showsWay } from "./destination.js";
-import { changeMoves, readMoves } from "./moves.js";
+import { changeMoves, useMoves } from "./moves.js";
 import type { MovingRoundTable } from "./use-moving.js";
 
 interface MoveNoticesProps {
   readonly roundTable: MovingRoundTable & { readonly title: string; readonly room: string | null };
-  /** Whether the user has to vote, which goes first. */
+  /** Whether a ballot is open, which goes first. */
   readonly isVoting: boolean;
 }
 
 /** Where the page has arrived, what the user was typing when it moved, and the way to where the others are. */
 export function MoveNotices({ roundTable, isVoting }: MoveNoticesProps) {
   const { id, conference } = roundTable;
-  const [, draw] = useState({});
-  const { arrivedAt, left } = readMoves(conference.id);
+  const { arrivedAt, left } = useMoves(conference.id);
   const own = conference.myRoundTable;
-  const close = (): void => {
-    changeMoves(conference.id, { arrivedAt: null });
-    draw({});
-  };
-  if (isVoting) {
-    if (arrivedAt) changeMoves(conference.id, { arrivedAt: null });
-    return null;
-  }
+  const close = (): void => changeMoves(conference.id, { arrivedAt: null });
+  useEffect(() => void (isVoting && arrivedAt && close()));
+  if (isVoting) return null;
   return (
     <>
       {own && showsWay(roundTable, own) && (

@@ -1,3 +1,4 @@
+import { useSyncExternalStore } from "react";
 import type { Drafts } from "../../api/drafts.js";
 import { tryToStore } from "../../api/try-to-store.js";
 
@@ -15,9 +16,13 @@ const NONE: Moves = { ownId: null, arrivedAt: null, left: [] };
 
 const keyOf = (conferenceId: string): string => `rotunda.moves.${conferenceId}`;
 
+const listeners = new Set<() => void>();
+
+const storedMoves = (conferenceId: string): string => sessionStorage.getItem(keyOf(conferenceId)) ?? "{}";
+
 export function readMoves(conferenceId: string): Moves {
   try {
-    return { ...NONE, ...(JSON.parse(sessionStorage.getItem(keyOf(conferenceId)) ?? "{}") as Partial<Moves>) };
+    return { ...NONE, ...(JSON.parse(storedMoves(conferenceId)) as Partial<Moves>) };
   } catch {
     return NONE;
   }
@@ -25,6 +30,17 @@ export function readMoves(conferenceId: string): Moves {
 
 export function changeMoves(conferenceId: string, change: Partial<Moves>): void {
   tryToStore(sessionStorage, keyOf(conferenceId), JSON.stringify({ ...readMoves(conferenceId), ...change }));
+  for (const listener of listeners) listener();
+}
+
+export function useMoves(conferenceId: string): Moves {
+  useSyncExternalStore(subscribe, () => storedMoves(conferenceId));
+  return readMoves(conferenceId);
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
 }
 
 /**

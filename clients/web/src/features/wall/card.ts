@@ -1,5 +1,5 @@
 import type { LiveRegionSubscription } from "../../api/generated/types.js";
-import type { Stage } from "../chair/stage.js";
+import { type Stage, STAGES } from "../chair/stage.js";
 
 export type Region = LiveRegionSubscription["table"];
 type Text = NonNullable<Region["item"]>["recommendations"][number];
@@ -32,9 +32,9 @@ export type Card =
 
 /** Returns what a region is doing, in the order in which its own screens show things. */
 export function cardOf(region: Region): Card {
-  const texts = (region.item ?? region.ownItem)?.recommendations ?? [];
-  const ideas = (region.ideas ?? region.ownIdeas)?.breakout;
-  const { ranking, topics = [] } = (region.ranking ?? region.ownRanking)?.breakout ?? {};
+  const texts = region.item?.recommendations ?? [];
+  const ideas = region.ideas?.breakout;
+  const { ranking, topics = [] } = region.ranking?.breakout ?? {};
   const [ballot] = region.ballots.nodes;
   const voted = texts.find(({ id }) => id === ballot?.recommendation.id);
   if (ballot && ["OPEN", "LOCKING", "CLOSED"].includes(ballot.state)) {
@@ -62,16 +62,28 @@ export function stageOfCard(card: Card): Stage | null {
   return ({ idle: null, ideas: "ideas", ranking: "priorities", text: "text", result: "vote" } as const)[card.kind];
 }
 
+/** Returns the steps that have a result. One that was skipped has none. */
+export function finishedStagesOf(card: Card, region: Region): Stage[] {
+  const stage = stageOfCard(card);
+  const isFinished: Record<Stage, boolean> = {
+    ideas: stage !== "ideas" && Boolean(region.ideas?.breakout?.ideaCount),
+    priorities: region.ranking?.breakout?.ranking?.isOpen === false,
+    text: stage === "vote",
+    vote: card.kind === "result",
+  };
+  return STAGES.filter((candidate) => isFinished[candidate]);
+}
+
 /** While the room is at a paragraph, comments on other paragraphs are left out. */
 function textCard(region: Region, text: Text, isFocused: boolean): Card {
   const { paragraphId, recommendation } = (isFocused && region.focus) || {};
-  const { paragraphs = [], original = [] } = recommendation?.currentVersion ?? {};
+  const { correctedParagraphs: paragraphs = [], original = [] } = recommendation?.currentVersion ?? {};
   const place = paragraphs.findIndex((paragraph) => paragraph.paragraphId === paragraphId);
   const paragraph = paragraphs[place];
   const quote = paragraph
     ? { title: text.title, number: paragraph.number, words: paragraph.text ?? original[place]?.text ?? "" }
     : quoteOf(text);
-  const all = (region.comments ?? region.ownComments)?.recommendations.find(({ id }) => id === text.id)?.comments.nodes;
+  const all = region.comments?.recommendations.find(({ id }) => id === text.id)?.comments.nodes;
   const comments = (all ?? []).filter(
     (comment) => comment.body !== null && (!paragraph || !comment.paragraphId || comment.paragraphId === paragraphId),
   );
@@ -79,7 +91,7 @@ function textCard(region: Region, text: Text, isFocused: boolean): Card {
 }
 
 /** The first operative paragraph says more than the preamble. One that is not translated is quoted in the original. */
-function quoteOf({ title, currentVersion: { paragraphs, original } }: Text): Quote {
+function quoteOf({ title, currentVersion: { correctedParagraphs: paragraphs, original } }: Text): Quote {
   const place = Math.max(
     0,
     paragraphs.findIndex(({ kind }) => kind === "OPERATIVE"),

@@ -1,6 +1,6 @@
 import { useId, useMemo } from "react";
 import { Link } from "wouter";
-import { LiveRegionDocument } from "../../api/generated/regions.js";
+import { LiveRegionalSittingDocument, LiveRegionDocument } from "../../api/generated/regions.js";
 import type { LiveRegionSubscription } from "../../api/generated/types.js";
 import { Store } from "../../live/stores.js";
 import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
@@ -14,7 +14,7 @@ import { useStore } from "../../parts/use-store.js";
 import { type Stage, STAGES } from "../chair/stage.js";
 import { CardContent } from "./card-content.js";
 import { CardHead } from "./card-head.js";
-import { cardOf, type Region, stageOfCard } from "./card.js";
+import { cardOf, finishedStagesOf, type Region, stageOfCard } from "./card.js";
 import { LeadDialog } from "./lead-dialog.js";
 
 interface RegionCardProps {
@@ -28,9 +28,9 @@ export function RegionCard({ id, isSplit, mayAppoint }: RegionCardProps) {
   const { api } = useApp();
   const heading = useId();
   const store = useMemo(() => {
-    const variables = { id, isSplit, locale: locale() };
+    const query = isSplit ? LiveRegionDocument : LiveRegionalSittingDocument;
     return new Store<LiveRegionSubscription>({
-      subscription: { subscribe: uncachedSubscribe(api), query: LiveRegionDocument, variables },
+      subscription: { subscribe: uncachedSubscribe(api), query, variables: { id, locale: locale() } },
     });
   }, [api, id, isSplit]);
   const { data, error, isBehind, ended } = useStore(store);
@@ -48,7 +48,7 @@ export function RegionCard({ id, isSplit, mayAppoint }: RegionCardProps) {
       <h2 id={heading} dir="auto">
         {name}
       </h2>
-      <Steps stage={stageOfCard(card)} isDone={card.kind === "result"} />
+      <Steps stage={stageOfCard(card)} finished={finishedStagesOf(card, region)} />
       {(isBehind || ended) && (
         <p className="notice is-warning" role="status">
           {t("connection.outdated")}
@@ -72,12 +72,11 @@ export function RegionCard({ id, isSplit, mayAppoint }: RegionCardProps) {
   );
 }
 
-function Steps({ stage, isDone }: { readonly stage: Stage | null; readonly isDone: boolean }) {
-  const place = stage ? STAGES.indexOf(stage) : -1;
+function Steps({ stage, finished }: { readonly stage: Stage | null; readonly finished: readonly Stage[] }) {
   return (
     <ol className="wall-steps" aria-label={t("stage.title")}>
-      {STAGES.map((one, index) => (
-        <li key={one} aria-current={one === stage && "step"} data-passed={isDone || index < place || undefined}>
+      {STAGES.map((one) => (
+        <li key={one} aria-current={one === stage && "step"} data-finished={finished.includes(one) || undefined}>
           {t(`stage.${one}`)}
         </li>
       ))}

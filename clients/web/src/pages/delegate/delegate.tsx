@@ -15,7 +15,7 @@ import { useDelegateFeed, useOwnChanges } from "./use-delegate-feed.js";
 import { useReadingLanguage } from "./use-reading-language.js";
 import { OtherPage } from "../../features/moving/other-page.js";
 import { useMoving } from "../../features/moving/use-moving.js";
-import { useMinutesLeft } from "../../parts/use-minutes-left.js";
+import { useTitleWithTime } from "../../features/moving/use-title-with-time.js";
 import { Bell } from "../../features/notices/bell.js";
 
 /**
@@ -38,7 +38,7 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   const viewer = data && viewerIn(data);
   useOwnChanges(viewer);
   useMoving(viewer?.roundTable);
-  const title = useTitle(viewer?.roundTable);
+  const title = useTitleWithTime(viewer?.roundTable);
   useReadingLanguage();
   if (viewer && (ended === "REVOKED" || ended === "NOT_FOUND")) return <SeatEnded viewer={viewer} />;
   return (
@@ -64,13 +64,6 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
       </div>
     </TimesProvider>
   );
-}
-
-/** In a region, the title also says how much time is left. */
-function useTitle(roundTable: Viewer["roundTable"] | undefined): string {
-  const count = useMinutesLeft(roundTable?.splitEndsAt);
-  const title = roundTable?.title ?? "";
-  return count === null ? title : `${title} · ${t("split.shortTimeLeft", { count })}`;
 }
 
 function SeatEnded({ viewer }: { readonly viewer: Viewer }) {

@@ -3,6 +3,7 @@ import { action } from "../../features/chair/actions.js";
 import { useProgress } from "../../features/chair/progress.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { useOpening } from "../../features/chair/use-opening.js";
+import { useTitleWithTime } from "../../features/moving/use-title-with-time.js";
 import { useMenuNotices } from "../../features/notices/bell.js";
 import { t } from "../../messages/messages.js";
 import { guideAddress } from "../../parts/guides.js";
@@ -52,7 +53,7 @@ export function Header() {
   );
   return (
     <StatusStrip
-      title={roundTable.title}
+      title={useTitleWithTime(roundTable)}
       titleMenu={<ActionMenu subject={t("menu.meeting")} actions={useMeetingActions()} />}
       who={t(mayPreside ? "facilitator.presiding" : "facilitator.staff")}
       tools={tools}

@@ -9,6 +9,7 @@ import { Ending } from "../../features/ending/ending.js";
 import { countTexts } from "../../features/limits/limits.js";
 import { QuotaWarning } from "../../features/limits/warnings.js";
 import { MoveNotices } from "../../features/moving/move-notices.js";
+import { LatestNotice } from "../../features/notices/latest-notice.js";
 import { LatestStrawPoll } from "../../features/straw-poll/chair.js";
 import { ReopeningNote } from "../../features/structure/reopening-note.js";
 import { t } from "../../messages/messages.js";
@@ -36,12 +37,17 @@ export function Work() {
   const { clock } = useApp();
   const times = useTimes();
   const main = useRef<HTMLElement>(null);
+  // The message to all regions must reach those who lead them.
+  const isLead = situation.split === "REGION" && !roundTable.conference.myParticipation?.isSecretariat;
   const ballotId = situation.otherStage ? null : liveBallotId;
   useLayoutEffect(() => main.current?.scrollTo(0, 0), [stage, item?.id, textId, ballotId]);
   // While people vote, another text is shown only below the ballot.
   const showsText = ballotId ? textId !== currentTextId : stage === "text" && !draftId;
   return (
     <main className="facilitator-main" ref={main} tabIndex={0}>
+      {isLead && (
+        <LatestNotice conferenceId={roundTable.conference.id} canVote={liveBallotId !== null} ballot={undefined} />
+      )}
       <MoveNotices roundTable={roundTable} isVoting={liveBallotId !== null} />
       {texts && <p className="notice is-warning">{t("page.textsLeftOut")}</p>}
       {roundTable.resumesAt && (

@@ -36,7 +36,7 @@ function Fact({ scene, roundTable, ballot }: HallContent) {
     );
   if (scene.kind === "ballot" && ballot?.declaredAt) return times.moment(ballot.declaredAt);
   if (scene.kind === "split" && roundTable.resumesAt)
-    return t("split.backAt", { at: times.clock(roundTable.resumesAt) });
+    return t("split.backAt", { at: times.time(roundTable.resumesAt) });
   if (scene.kind === "welcome" || scene.kind === "suspended" || scene.kind === "split") return <TimeOfDay />;
   if (scene.kind === "closed" || scene.kind === "cancelled") return null;
   const item = roundTable.agendaItems.findLast(({ state }) => state === "UNDER_DISCUSSION");

@@ -11,10 +11,9 @@ import { ofBallot } from "../../../live/event-subjects.js";
 import { t } from "../../../messages/messages.js";
 import { useFeed, useFeedState } from "../../../parts/app-context.js";
 import { Icon } from "../../../parts/icon.js";
-import { useMinutesLeft } from "../../../parts/use-minutes-left.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 
-/** Stands above the steps: the way to the wall with the time left, and for staff with a seat the way to their delegation. */
+/** Stands above the steps: the way to the wall, and for staff with a seat the way to their delegation. */
 export function SplitBar({ showsWall }: { readonly showsWall: boolean }) {
   const { roundTable } = useRoundTable();
   const hasSeat = roundTable.myAdmission.delegation !== null;
@@ -31,17 +30,13 @@ export function SplitBar({ showsWall }: { readonly showsWall: boolean }) {
 function WayToWall() {
   const { roundTable } = useRoundTable();
   const { close } = usePanel();
-  const count = useMinutesLeft(roundTable.splitEndsAt);
   const own = roundTable.conference.myRoundTable;
-  if (own?.kind !== "PLENARY" && count === null) return null;
+  if (own?.kind !== "PLENARY") return null;
   return (
     <div className="own-seat">
-      {own?.kind === "PLENARY" && (
-        <Link className="button is-small is-plain" href={`/table/${own.id}`} onClick={close}>
-          <Icon name="back" /> {t("split.allRegions")}
-        </Link>
-      )}
-      {count !== null && <p>{t("split.shortTimeLeft", { count })}</p>}
+      <Link className="button is-small is-plain" href={`/table/${own.id}`} onClick={close}>
+        <Icon name="back" /> {t("split.allRegions")}
+      </Link>
     </div>
   );
 }

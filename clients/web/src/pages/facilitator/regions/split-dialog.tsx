@@ -3,6 +3,7 @@ import { type FormEvent, useId, useState } from "react";
 import { MoveToRegionDocument, SplitIntoRegionsDocument, SplitPlanDocument } from "../../../api/generated/regions.js";
 import { useNewQuestion } from "../../../features/breakout/board-question.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { useReportChange } from "../../../features/chair/undo.js";
 import { locale, t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
 import { Dialog } from "../../../parts/dialog.js";
@@ -22,6 +23,7 @@ const NO_CHOICES = JSON.stringify({ moves: {}, newNames: [] } satisfies Choices)
 export default function SplitDialog({ itemId, onClose }: { readonly itemId: string } & Closable) {
   const { conference } = useRoundTable().roundTable;
   const form = useId();
+  const report = useReportChange();
   const { data, error, reload } = usePolledQuery(SplitPlanDocument, { id: conference.id, itemId, locale: locale() }, 0);
   const stored = useDraft(`regions of ${conference.id}`, NO_CHOICES);
   const choices = JSON.parse(stored.text) as Choices;
@@ -34,6 +36,7 @@ export default function SplitDialog({ itemId, onClose }: { readonly itemId: stri
     if (!plan || isBusy) return;
     if (!(await split(plan))) return reload();
     stored.remove();
+    report(t("split.done"), null);
     onClose();
   };
   return (

@@ -4,6 +4,7 @@ import { NextButton } from "../../../features/chair/next-button.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { t } from "../../../messages/messages.js";
+import { MessageToAll } from "./message-to-all.js";
 
 const ReturnDialog = lazy(() => import("./return-dialog.js"));
 
@@ -12,7 +13,7 @@ export function BringBackStep() {
   const { conference, splitItem } = useRoundTable().roundTable;
   const ask = useOpening()(ReturnDialog, { itemId: splitItem!.id });
   if (!conference.myParticipation?.isSecretariat) return <NextButton label={t("split.awaitSecretariat")} />;
-  return <NextButton label={`${t("split.bringBack")} …`} onPress={ask} />;
+  return <NextButton label={`${t("split.bringBack")} …`} note={<MessageToAll />} onPress={ask} />;
 }
 
 /** The filled button of a region that has finished. */

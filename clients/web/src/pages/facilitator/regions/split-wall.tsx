@@ -1,24 +1,17 @@
 import "./split.css";
-import type { FormEvent } from "react";
-import { SecretariatMakeAnnouncementDocument } from "../../../api/generated/notices.js";
 import { SplitIntoRegionsDocument, SplitRegionsDocument } from "../../../api/generated/regions.js";
 import { PlainDialog } from "../../../features/chair/plain-dialog.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useAct } from "../../../features/chair/use-act.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
-import { writingLanguage } from "../../../features/chair/writing-language.js";
 import { useJoining } from "../../../features/joining/use-joining.js";
 import { AdmitButton, Waiting } from "../../../features/joining/waiting.js";
 import { Wall } from "../../../features/wall/wall.js";
 import { number } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
 import { useFeedState } from "../../../parts/app-context.js";
 import type { Closable } from "../../../parts/form-dialog.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
 import { Loading } from "../../../parts/loading.js";
-import { Problem } from "../../../parts/problem.js";
-import { useDraft } from "../../../parts/use-draft.js";
 import { useMinutesLeft } from "../../../parts/use-minutes-left.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 
@@ -39,7 +32,13 @@ export default function SplitWall() {
       <header>
         <div>
           <p className="small">
-            {t("split.meeting")} · {question && <bdi>{item?.title}</bdi>}
+            {t("split.meeting")}
+            {question && (
+              <>
+                {" "}
+                · <bdi>{item?.title}</bdi>
+              </>
+            )}
           </p>
           <h1 dir="auto">{question ?? item?.title}</h1>
         </div>
@@ -52,7 +51,6 @@ export default function SplitWall() {
         regions={copies?.map((copy) => ({ id: copy.roundTable.id, isSplit: true })) ?? []}
         mayAppoint={isSecretariat}
       />
-      {isSecretariat && <MessageToAll />}
     </main>
   );
 }
@@ -99,39 +97,5 @@ function LatecomersDialog({ onClose }: Closable) {
       {joining && <Waiting joining={joining} />}
       {joining && <AdmitButton joining={joining} />}
     </PlainDialog>
-  );
-}
-
-function MessageToAll() {
-  const { roundTable } = useRoundTable();
-  const { report } = useAct();
-  const make = useAction(SecretariatMakeAnnouncementDocument);
-  const conferenceId = roundTable.conference.id;
-  const draft = useDraft(`message to regions ${conferenceId}`);
-  const send = async (event: FormEvent): Promise<void> => {
-    event.preventDefault();
-    const text = draft.text.trim();
-    if (text === "") return;
-    const input = { conferenceId, texts: [{ locale: writingLanguage(roundTable), text }], idempotencyKey: draft.key };
-    if ((await make.run({ input }))?.kind !== "done") return;
-    draft.remove();
-    report(t("split.messageSent"), null);
-  };
-  return (
-    <form className="split-message" onSubmit={(event) => void send(event)}>
-      <LimitedInput
-        limit={500}
-        dir="auto"
-        autoComplete="off"
-        aria-label={t("split.message")}
-        placeholder={t("split.message")}
-        value={draft.text}
-        onChange={({ target }) => draft.write(target.value)}
-      />
-      <button type="submit" className="button" aria-disabled={make.isBusy}>
-        {t("split.sendMessage")}
-      </button>
-      <Problem message={make.problem} />
-    </form>
   );
 }
