@@ -17,6 +17,7 @@ import { isOver } from "../round-table/access.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { checkInDelegates } from "../round-table/set-presence.js";
 import { addDelegations } from "../structure/add-delegations.js";
+import { checkInAtRegions } from "../structure/check-in-at-regions.js";
 import { findOwn, requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
 import { JoinRequest } from "./join-request.entity.js";
 import { JoinObstacle } from "./joining.enums.js";
@@ -56,10 +57,12 @@ export async function admit(change: StructureChange, input: AdmitJoinRequestsInp
 
 /** Whoever arrives in the plenary while the regions meet is checked in at their region too. */
 async function checkIn(change: StructureChange, roundTable: RoundTable, delegates: readonly Delegate[]): Promise<void> {
-  const isSplit = roundTable.kind === RoundTableKind.PLENARY && roundTable.splitItemId !== null;
-  const places = isSplit ? change.roundTables.filter(({ splitItemId }) => splitItemId !== null) : [roundTable];
+  if (isOver(roundTable)) return;
   const delegateIds = delegates.map(({ id }) => id);
-  for (const place of places) if (!isOver(place)) await checkInDelegates(change.tx, place.id, delegateIds);
+  await checkInDelegates(change.tx, roundTable.id, delegateIds);
+  if (roundTable.kind !== RoundTableKind.PLENARY || roundTable.splitItemId === null) return;
+  const meeting = change.roundTables.filter((other) => other.splitItemId !== null && !isOver(other));
+  await checkInAtRegions(change.tx, meeting, delegateIds);
 }
 
 const REASON_OF = {

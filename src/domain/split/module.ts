@@ -1,6 +1,7 @@
 import type { DomainModule } from "../domain-module.js";
 import { StructureService } from "../structure/structure.service.js";
 import { closeRegionsOfSplits } from "./close-regions-of-splits.js";
+import { leaveSplit } from "./leave-split.js";
 import * as splitEvents from "./split.events.js";
 import {
   AgendaItemSplitResolver,
@@ -14,7 +15,7 @@ import { SplitMutations } from "./split.mutations.js";
 /** A split and a return consist of the usual steps with their events, and happen completely or not at all. */
 export const splitModule: DomainModule = {
   events: [splitEvents],
-  hooks: { onConferenceClose: closeRegionsOfSplits },
+  hooks: { onConferenceClose: closeRegionsOfSplits, onSittingEnd: leaveSplit },
   create: ({ transactions, codes, hooks }) => ({
     resolvers: [
       new SplitMutations(new StructureService(transactions, codes, hooks.onProgrammeChange), hooks),

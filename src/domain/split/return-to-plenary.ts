@@ -18,7 +18,7 @@ import { openSitting, suspendSitting } from "../round-table/sitting.service.js";
 import { requireBallotsDeclared } from "../structure/affected-round-tables.js";
 import { publishToAll, type StructureChange } from "../structure/structure-change.js";
 import { findPlenaryItem } from "./find-plenary-item.js";
-import { namingRegion } from "./naming-region.js";
+import { namingRoundTable } from "./naming-round-table.js";
 import { SplitChangedEvent } from "./split.events.js";
 import type { ReturnToPlenaryInput } from "./split.inputs.js";
 
@@ -36,11 +36,13 @@ export async function returnToPlenary(
 
   let hasPriorities = false;
   for (const region of regions) hasPriorities = (await bringPriorities(tx, region, plenary)) || hasPriorities;
-  for (const region of regions)
-    await namingRegion(region, async () => {
-      for (const text of await lockAdoptedTexts(tx, region.splitItemId!))
-        await forwardText(tx, text, { plenary, item, by: actor.id });
-    });
+  await namingRoundTable(plenary, async () => {
+    for (const region of regions)
+      for (const text of await lockAdoptedTexts(tx, region.splitItemId!)) {
+        const present = await tx.findOneByOrFail(RoundTable, { id: plenary.id }); // each text takes its next number
+        await forwardText(tx, text, { plenary: present, item, by: actor.id });
+      }
+  });
   await bringPeople(tx, regions, plenary);
   for (const region of regions) if (!isOver(region)) await endMeeting(tx, region, hooks);
   await tx.update(RoundTable, { conferenceId: conference.id }, { splitItemId: null });

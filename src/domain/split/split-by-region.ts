@@ -9,12 +9,13 @@ import { isItemOver, requireOpen } from "../round-table/access.js";
 import type { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { reopenItem, returnToAgenda, takeUpItem } from "../round-table/agenda.service.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
-import { checkedInAt, checkInDelegates } from "../round-table/set-presence.js";
+import { checkedInAt } from "../round-table/set-presence.js";
 import { lackingQuorum, openSitting, requireNotSplit, suspendSitting } from "../round-table/sitting.service.js";
 import { requireBallotsDeclared } from "../structure/affected-round-tables.js";
+import { checkInAtRegions } from "../structure/check-in-at-regions.js";
 import { publishToAll, type StructureChange, withPresentRoundTables } from "../structure/structure-change.js";
 import { findPlenaryItem } from "./find-plenary-item.js";
-import { namingRegion } from "./naming-region.js";
+import { namingRoundTable } from "./naming-round-table.js";
 import { prepareRegions } from "./prepare-regions.js";
 import { SplitChangedEvent } from "./split.events.js";
 import { MAX_MINUTES, type SplitByRegionInput } from "./split.inputs.js";
@@ -45,10 +46,9 @@ export async function splitByRegion(
   const regions = await prepareRegions(change, plenary, input.regions);
   const regionIds = regions.map(({ id }) => id);
   await requireBallotsDeclared(tx, regionIds);
-  const people = await checkedInAt(tx, [plenary.id]);
+  await checkInAtRegions(tx, regions, await checkedInAt(tx, [plenary.id]));
   for (const region of regions)
-    await namingRegion(region, async () => {
-      await checkInDelegates(tx, region.id, people);
+    await namingRoundTable(region, async () => {
       const copy = await beginItem(tx, region, item, hooks);
       await openBreakoutOf(tx, copy, input);
       await tx.update(RoundTable, { id: region.id }, { splitItemId: copy.id });

@@ -6,7 +6,7 @@ import { StructureEvent } from "../structure/structure.events.js";
 @roundTableEvent(
   "SPLIT_CHANGED",
   actorForEveryone,
-  "The plenary has split by region, the regions have got another time, or everybody is back. It is the last event of that change. Query `Conference.myRoundTable` to learn where to go.",
+  "The plenary has split by region, the regions have got another time, one of them was cancelled, or everybody is back. It is the last event of a split or a return. Query `Conference.myRoundTable` to learn where to go.",
 )
 export class SplitChangedEvent extends StructureEvent<{ isSplit: boolean; plenaryItemId: string }> {
   @Field(() => Boolean, { description: "Whether the regions are meeting after this event." })

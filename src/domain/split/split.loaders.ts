@@ -6,9 +6,7 @@ import { admissionsOf } from "../round-table/admission.policy.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 
 /** The round table of each region, while it takes part in a split. */
-export const meetingOfRegion = rowBy(RoundTable, "regionId", {
-  where: "split_item_id IS NOT NULL AND state <> 'CANCELLED'",
-});
+export const meetingOfRegion = rowBy(RoundTable, "regionId", { where: "split_item_id IS NOT NULL" });
 
 /**
  * SQL for the round table where an account belongs now; both parameters are SQL. A delegate belongs to the region of the
@@ -17,7 +15,7 @@ export const meetingOfRegion = rowBy(RoundTable, "regionId", {
 export const ownRoundTableOf = (accountId: string, conferenceId: string): string => `
   SELECT r.id FROM (${admissionsOf(`p.account_id = ${accountId} AND t.conference_id = ${conferenceId}`)}) admission
   JOIN round_table r ON r.id = admission.round_table_id LEFT JOIN delegation own ON own.id = admission.delegation_id
-  WHERE r.kind = 'PLENARY' OR r.split_item_id IS NOT NULL AND r.state <> 'CANCELLED'
+  WHERE r.kind = 'PLENARY' OR r.split_item_id IS NOT NULL
     AND (admission.seat_id IS NOT NULL AND own.region_id = r.region_id OR admission.roles <> '{}' AND NOT admission.is_secretariat)
   ORDER BY r.kind = 'PLENARY', coalesce(own.region_id = r.region_id, false) DESC, r.position LIMIT 1`;
 

@@ -34,7 +34,7 @@ export class SplitMutations {
 
   @mutation(
     SplitByRegion,
-    `Suspends the open plenary and lets each region meet on one of its items. It creates the regions and round tables that are missing, checks people in there, copies the item and asks for ideas. It is refused while one of these round tables has an undeclared ballot. Repeating it for the running split changes only \`minutes\`. ${FOR_SECRETARIAT}`,
+    `Suspends the open plenary and lets each region meet on one of its items. It creates the regions and round tables that are missing, checks people in there, copies the item and asks for ideas. It is refused while one of these round tables has an undeclared ballot. For the item that is split already, it changes only \`minutes\`. ${FOR_SECRETARIAT}`,
   )
   async splitByRegion(@input(SplitByRegionInput) input: SplitByRegionInput, @currentViewer viewer: Viewer) {
     const agendaItem = await this.structure.change(viewer, [AgendaItem, input.agendaItemId], (change) =>

@@ -2,8 +2,11 @@ import { DomainError } from "../../platform/graphql/domain-errors.js";
 import { Refusal } from "../../platform/kernel/refusal.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 
-/** Runs steps at the round table of a region. Their refusals are written for one round table, so this adds which. */
-export async function namingRegion<Result>({ id, title }: RoundTable, steps: () => Promise<Result>): Promise<Result> {
+/** Runs steps at one of several round tables. Their refusals say only “the round table”, so this adds which. */
+export async function namingRoundTable<Result>(
+  { id, title }: RoundTable,
+  steps: () => Promise<Result>,
+): Promise<Result> {
   try {
     return await steps();
   } catch (error) {
