@@ -7,6 +7,7 @@ import { variablesOf } from "./variables.mjs";
 /** The groups of the examples menu by file, in the order of the menu. Other files come last, under their own names. */
 const GROUPS = {
   live: "Start here",
+  split: "Splitting by region",
   contract: "The main job",
   joining: "Starting and joining",
   more: "More of the main job",

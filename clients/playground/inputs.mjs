@@ -290,6 +290,7 @@ export const INPUTS = {
   showInBreakout: { ideaId: "<ideaId>" },
   showPriorityTable: { isShown: true },
   signIn: { accessCode: "demo-facilitator-africa" },
+  splitByRegion: { question: "What holds our bureaus back?", minutes: 20 },
   startRehearsal: { delegationCount: 20, speed: 10, seed: 1, agendaItemsPerRoundTable: 1 },
   startRoundTable: { title: "Early warning for coastal towns", chairName: "Maria Santos" },
   submitAnswer: { expectedVersion: 1 },

@@ -29,8 +29,9 @@ export function createRoleSwitch({ signIn, signOut, bar, examples }) {
 
 /** Says whose access code the tabs of a role need. `failure`: why the code of the demo did not work. */
 export function askForCode(bar, role, failure) {
-  const person = `${/^[AEIOU]/.test(role.title) ? "an" : "a"} ${role.title.toLowerCase()}`;
-  const source = role.id === "administrator" ? "The command “admin create-admin” prints one." : "";
+  const noun = role.person ?? role.title.toLowerCase();
+  const person = `${/^[aeiou]/.test(noun) ? "an" : "a"} ${noun}`;
+  const source = noun === "administrator" ? "The command “admin create-admin” prints one." : "";
   const sentences = [failure, `Enter the access code of ${person} and press “Sign in”.`, source, howToRun(role)];
   bar.notice(sentences.filter(Boolean).join(" "), "warning");
   bar.askForCode();

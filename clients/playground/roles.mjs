@@ -1,8 +1,25 @@
 /**
  * The roles of the playground and their tabs, in the order of use. The access codes are the public ones of the demo data. The page uses
- * them only if the server has demo data.
+ * them only if the server has demo data. `person` says who signs in, if the title does not.
  */
 const ROLES = [
+  {
+    id: "split",
+    title: "Split by region",
+    person: "administrator",
+    about: "Starts a meeting, sends it into its regions, watches one live, and brings everybody back",
+    code: "demo-admin",
+    tabs: [
+      "StartRoundTable",
+      "AskToJoin",
+      "JoinRequests",
+      "AdmitJoinRequests",
+      "OpenRoundTable",
+      "SplitByRegion",
+      "LiveRoundTable",
+      "ReturnToPlenary",
+    ],
+  },
   {
     id: "facilitator",
     title: "Facilitator",

@@ -90,6 +90,7 @@ export const VARIABLES = {
   },
   ReadListOfCountries: { text: "Kenya, Zambie, GH" },
   ReadPastedText: { text: "Noting the floods of last year,\n\n1. Recommends sharing tide data." },
+  ReturnToPlenary: { input: { agendaItemId: "<plenaryItemId>" } },
   Search: { text: "border databases" },
   SecretBallotPaper: { id: "<ballotId>" },
   SecretOutcome: { id: "<ballotId>" },

@@ -14,6 +14,10 @@ export const MAIN_OPERATIONS = {
     "mutation/openRoundTable": "Opens the sitting.",
     "mutation/takeUpAgendaItem": "Begins the discussion of an item.",
   },
+  "Split by region": {
+    "mutation/splitByRegion": "Sends the plenary into its regions.",
+    "mutation/returnToPlenary": "Brings everybody back, with priorities and texts.",
+  },
   "Take part": {
     "mutation/checkIn": "Marks a delegation as present.",
     "mutation/proposeRecommendation": "Proposes a text.",

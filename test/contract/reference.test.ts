@@ -34,10 +34,10 @@ describe("the API reference", () => {
     expect(texts).toEqual(["recommendation", "comments", "corrigenda", "forwarding", "conclusions"]);
   });
 
-  it("opens with twenty current operations", () => {
+  it("opens with 22 current operations", () => {
     const [, first] = pages[""]!.split("<h2>");
     const paths = first!.match(/(?<=href="#\/)(query|mutation|subscription)\/\w+/g)!;
-    expect(new Set(paths).size).toBe(20);
+    expect(new Set(paths).size).toBe(22);
     expect(paths.slice(0, 3)).toEqual(["mutation/signIn", "query/regions", "subscription/liveRoundTable"]);
     expect(paths).toContain("mutation/castVote");
     expect(names.filter(({ path, isDeprecated }) => isDeprecated && paths.includes(path))).toEqual([]);

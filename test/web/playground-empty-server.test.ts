@@ -36,6 +36,7 @@ describeInBrowser("the playground of an empty server", () => {
   }
 
   it("leads from the code of `admin create-admin` to a live comment and a live vote", async () => {
+    let adminCode = "";
     const responses = new Map<string, string>();
     const runUpTo = async (last: string): Promise<void> => {
       const tabs = await ide.tabs();
@@ -51,7 +52,8 @@ describeInBrowser("the playground of an empty server", () => {
       );
       expect(await page.getByLabel("Access code").getAttribute("placeholder")).toBeNull();
       const { out } = await runCommand(server, "admin", ["create-admin", "--name", "Ada"]);
-      await page.getByLabel("Access code").fill(out.trim());
+      adminCode = out.trim();
+      await page.getByLabel("Access code").fill(adminCode);
       await page.getByRole("button", { name: "Sign in" }).click();
       await page.getByText("You are Ada").waitFor();
     });
@@ -96,6 +98,20 @@ describeInBrowser("the playground of an empty server", () => {
       await run("LiveRoundTable");
       await ide.answered('"ADOPTED"');
       expect(await ide.answer()).toContain("The secretariat does.");
+    });
+
+    await step("the tabs of “Split by region” lead into a region and back", async () => {
+      await page.locator("#roles summary").click();
+      await page.getByRole("button", { name: /^Split by region/ }).click();
+      await page.getByText(/^Enter the access code of an administrator/).waitFor();
+      await page.getByLabel("Access code").fill(adminCode);
+      await page.getByRole("button", { name: "Sign in" }).click();
+      await page.getByText("You are Ada").waitFor();
+      for (const tab of ["StartRoundTable", "AskToJoin", "JoinRequests", "AdmitJoinRequests", "OpenRoundTable"])
+        await run(tab);
+      expect(await run("SplitByRegion")).toMatch(/"Africa".*"OPEN".*"presentCount": 1/s);
+      expect(await run("LiveRoundTable")).toContain('"Africa"');
+      expect(await run("ReturnToPlenary")).toMatch(/ReturnToPlenarySuccess.*"OPEN"/s);
     });
 
     await step("the editor underlines a missing field, but none that has a default value", async () => {

@@ -12,7 +12,7 @@ const ROLES = readRoles(exampleOperations);
 const tabsOf = (wanted: string): readonly string[] => ROLES.find(({ id }) => id === wanted)!.tabs;
 
 it("every role has four to nine different tabs, the administrator 23, and the build fails without their examples", () => {
-  expect(ROLES.length).toBe(6);
+  expect(ROLES.length).toBe(7);
   for (const { id, tabs } of ROLES) {
     expect(new Set(tabs).size).toBe(tabs.length);
     expect(id === "administrator" ? [23] : [4, 5, 6, 7, 8, 9]).toContain(tabs.length);
@@ -57,9 +57,10 @@ describeInBrowser("choosing a role in a browser", () => {
       await ide.visit();
       await page.locator("#roles summary").focus();
       await page.keyboard.press("Enter");
-      await page.keyboard.press("Tab");
-      await page.keyboard.press("Tab");
-      expect(await focused()).toMatch(/^Delegate/);
+      for (const title of ["Split by region", "Facilitator", "Delegate"]) {
+        await page.keyboard.press("Tab");
+        expect(await focused()).toMatch(new RegExp(`^${title}`));
+      }
       await page.keyboard.press("Enter");
       await hasTabs(tabsOf("delegate"));
       await eventually(async () => (await notice()).startsWith("You are Ms Example. 8 tabs are ready"));
