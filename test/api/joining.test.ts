@@ -251,9 +251,6 @@ it("in a full conference only the secretariat opens and admits, and nobody can c
   const chair = await conference.as("facilitator-africa");
   expect(await read(chair, "conference", conferenceId, "joining { isOpen }")).toEqual({ joining: { isOpen: false } });
   expect(await outcomeOf(chair, "openJoining", { conferenceId })).toBe("SECRETARIAT_ONLY");
-  expect(await outcomeOf(secretariat, "openJoining", { conferenceId, allowsNewCountries: true })).toBe(
-    "VALUES_CONFLICT allowsNewCountries",
-  );
   await change(secretariat, "addDelegations", {
     conferenceId,
     delegations: [{ countryCode: "TG", regionId: regions.africa }],

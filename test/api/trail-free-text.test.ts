@@ -10,6 +10,8 @@ import { openRoundTable, type OpenRoundTable } from "../support/open-round-table
 import { adopt, forward } from "../support/plenary.js";
 import { sendStructureTexts } from "../support/structure-texts.js";
 import { useServer } from "../support/server.js";
+import { openMeeting } from "../support/split.js";
+import { idsByCode } from "../support/structure.js";
 import { tasksOf } from "../support/translation-desk.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
@@ -72,6 +74,7 @@ describe("free text and the audit trail", () => {
   });
   let conference: TestConference;
   let startedId: string;
+  let splitId: string;
   let africa: OpenRoundTable;
   let [secretariat, zambia, kenya]: Client[] = [];
 
@@ -85,6 +88,7 @@ describe("free text and the audit trail", () => {
     [zambia, kenya] = africa.heads.values();
     await accredit();
     await join();
+    await split();
     await present();
     await gatherIdeas();
     await conclude(await draftAndVote());
@@ -99,6 +103,15 @@ describe("free text and the audit trail", () => {
     await send(server.client(), "askToJoin", { code, countryCode: "ZM", name: TEXT });
     await admit(await waiting(), { function: "ADVISER" });
     await send(secretariat!, "closeJoining", { conferenceId });
+  }
+
+  async function split() {
+    const { chair, conferenceId, agendaItemId } = await openMeeting(server, "ZM");
+    const delegationIds = [(await idsByCode(server, conferenceId))("ZM")];
+    const regions = [{ name: TEXT, nameTranslations: TRANSLATIONS, delegationIds }];
+    await send(chair, "splitByRegion", { agendaItemId, regions, question: TEXT });
+    await send(chair, "returnToPlenary", { agendaItemId });
+    splitId = conferenceId;
   }
 
   async function prepare() {
@@ -311,7 +324,7 @@ describe("free text and the audit trail", () => {
   });
 
   it("is readable in the trail only for the fields that docs/trust/audit.md names, and the trail verifies", async () => {
-    const ids = [conference.id, startedId];
+    const ids = [conference.id, startedId, splitId];
     for (const id of ids) expect((await verifiedTrail(server, id)).findings).toEqual([]);
     const entries = await server.sql("SELECT content FROM trail_entry WHERE scope_id = ANY($1)", [ids]);
     const readable = entries.flatMap(({ content }) => [...content.matchAll(MARKS)].map(([, field]) => field));

@@ -16,6 +16,7 @@ import { programFile } from "../support/quick.mjs";
 import { ballotsWithKeys, castSecretVotes, openSecretBallot, readBallot } from "../support/secret-ballots.js";
 import { type OpenServer, openServer } from "../support/server.js";
 import { databaseOnServer } from "../support/services.js";
+import { openMeeting, split } from "../support/split.js";
 
 const TABLES = "SELECT tablename FROM pg_tables WHERE schemaname = 'public'";
 const VOTES = "SELECT ballot_id, delegation_id, choice FROM vote ORDER BY 1, 2";
@@ -72,6 +73,9 @@ function hasPrograms(): boolean {
     await roundTable.chair.mutate("closeBallot", { ballotId });
     openSecret = (await openSecretBallot(roundTable)).ballotId;
     await castSecretVotes(roundTable, openSecret, ["FOR"]);
+    // During a split, round tables and items refer to each other.
+    const meeting = await openMeeting(server, "ZM");
+    await split(meeting.chair, meeting.agendaItemId);
     backup = await runCommand(server, "backup", [file, "--keys", keys]);
   }, 120_000);
   afterAll(async () => {

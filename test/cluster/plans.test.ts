@@ -38,6 +38,8 @@ it("no prepared statement of a sitting reads a whole table when the database has
   const page = { id, locale: "FR", into: "FR", parentId: recommendationId };
   for (const name of ["DelegateRoundTable", "Translations"])
     expect((await heads.get("head-zm")!.send(webOperations.get(name)!, page)).errors).toBeUndefined();
+  const place = "query ($id: ID!) { conference(id: $id) { myRoundTable { id } regions { isMeeting } } }";
+  expect((await heads.get("head-zm")!.send(place, { id: conference.id })).errors).toBeUndefined();
   await watch.until(2 * heads.size);
   await waitForCompleteTrail(server, conference.id);
   const logged = server.logged.filter((line) => line.includes('"statement"')).map((line) => JSON.parse(line));

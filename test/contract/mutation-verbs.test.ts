@@ -9,7 +9,7 @@ import { readReleaseFile } from "../support/releases.js";
 const SYNONYMS = ["delete", "discard", "edit", "make", "rename", "revise", "save", "set"];
 
 /** Add a verb here only for a step of the procedure that no released verb describes. */
-const NEW_VERBS: readonly string[] = [];
+const NEW_VERBS: readonly string[] = ["split"];
 
 const released = mutationsIn(readReleaseFile("0.4.0", "schema.graphql"));
 const verbs = [...released.map(verbOf).filter((verb) => !SYNONYMS.includes(verb)), ...NEW_VERBS];

@@ -22,8 +22,8 @@ const OF_ONE_OWNER = ["versions of a text, when its proposer revises it", "progr
 const FILLED_BY_STAFF = [
   "editorial corrections of a text, with undone ones",
   "topics of an agenda item",
-  "agenda items on which a round table reports to the plenary",
-  "rows that the secretariat arranges in the table of all regions",
+  "agenda items on which a round table reports to the plenary, without those of splits",
+  "rows that the secretariat arranges in a table of priorities",
   "versions of a text with the same original, when a checked translation is replaced",
   "corrigenda to a text, with those that were not issued",
   "straw polls of a round table, with discarded ones",

@@ -15,6 +15,7 @@ import { participationOf } from "../../support/delegations.js";
 import { adopt } from "../../support/plenary.js";
 import { expectSuccess, openPoll } from "../../support/presentation.js";
 import { publishedSchema, someValue } from "../../support/published-schema.js";
+import { openMeeting } from "../../support/split.js";
 import { proposeText } from "../../support/texts.js";
 import { idsNeededBy, validInput, type Values } from "../../support/valid-input.js";
 import { accents, type Case, mutate, type Scene, times } from "./scene.js";
@@ -102,6 +103,10 @@ const EXCEPTIONS: Readonly<Record<string, (scene: Scene) => Prepared | Promise<P
     consultationId: await openConsultation(secretariat, conference.id),
   }),
   setAgendaItemSources: () => ({ themeIds: [] }),
+  splitByRegion: async ({ server }) => {
+    const { chair, agendaItemId } = await openMeeting(server, "ZM");
+    return { sender: chair, agendaItemId, regions: [{ name: "North", delegationIds: [] }] };
+  },
   startRoundTable: ({ administrator }) => ({ sender: administrator }),
 };
 

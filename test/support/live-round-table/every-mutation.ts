@@ -132,16 +132,30 @@ const BALLOTS: Step[] = [
   step("closeRoundTable", {}, { then: { roundTableId: "plenaryId", agendaItemId: "plenaryItemId" } }),
 ];
 
+const AT_AFRICA = { roundTableId: "<africaId>" };
+
+/** Africa meets again, on the item of the plenary. */
+const SPLIT: Step[] = [
+  step("cancelRoundTable", { roundTableId: "<americasId>" }),
+  step("reopenRoundTable", AT_AFRICA),
+  ...each("splitByRegion"),
+  step("splitByRegion", { minutes: 30 }),
+  step("createIdeaTopic", { title: "First" }),
+  ...each("createIdeaTopic openRanking namePriorities returnToPlenary"),
+  step("resumeRoundTable", AT_AFRICA),
+  step("closeRoundTable", AT_AFRICA, { then: { roundTableId: "plenaryId" } }),
+];
+
 const PLENARY: Step[] = [
   ...each("openRoundTable takeUpAgendaItem"),
   ...checkIns,
   step("createPriorityRow", { topicIds: ["<reportedTopicId>"] }),
   ...each("showPriorityTable renamePriorityRow placeReportedTopic deletePriorityRow"),
+  ...SPLIT,
   step("mergeRecommendations", { recommendationIds: ["<forwardedId>", "<earlierForwardedId>"] }),
   ...adoption,
   ...each("arrangeConclusions deferAgendaItem addAgendaItem"),
   ...each("takeUpAgendaItem closeAgendaItem closeRoundTable closeConference reopenConference publishConclusions"),
-  step("cancelRoundTable", { roundTableId: "<americasId>" }),
 ];
 
 /** One conference from its opening to its conclusions. */

@@ -20,6 +20,7 @@ const MAX_VERSION = 10;
 
 /** What later steps need of a result, beside the ids of its objects. */
 const DETAILS: Record<string, string> = {
+  AgendaItem: "regionalItems { breakout { breakoutId: id } }",
   Ballot: "options { optionId: id }",
   Conference: "joining { joiningCode: code } joinRequests { joinRequestId: id }",
   Motion: "ballot { ballotId: id }",

@@ -16,7 +16,7 @@ export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
   rule_set: { proved: "id code version rules", unread: "series_id title citation" },
   round_table: {
     proved: "id conference_id kind region_id code title title_translations",
-    unread: "position state last_recommendation presiding_id resumes_at closed_at agenda_version",
+    unread: "position state last_recommendation presiding_id resumes_at closed_at agenda_version split_item_id",
   },
   delegation: {
     proved: "id conference_id country_code organisation kind country_names region_id bureau withdrawn_at",

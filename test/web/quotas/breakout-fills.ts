@@ -49,7 +49,7 @@ export const BREAKOUT_FILLS: Readonly<Record<string, Fill>> = {
       return () => chair.mutate("createIdeaTopic", { breakoutId: ids["breakout"], title: "Last", locale: "EN" });
     },
   },
-  "agenda items on which a round table reports to the plenary": {
+  "agenda items on which a round table reports to the plenary, without those of splits": {
     pages: [],
     async fill({ server, conference, chair: plenaryChair, ids }, limit) {
       await expectSuccess(plenaryChair.mutate("closeBreakout", { breakoutId: ids["breakout"] }));
@@ -68,7 +68,7 @@ export const BREAKOUT_FILLS: Readonly<Record<string, Fill>> = {
       return report;
     },
   },
-  "rows that the secretariat arranges in the table of all regions": {
+  "rows that the secretariat arranges in a table of priorities": {
     pages: ["record"],
     async fill({ secretariat, plenary }, limit) {
       const create = () => secretariat.mutate("createPriorityRow", { roundTableId: plenary.id, title: "Row" });
