@@ -27,8 +27,8 @@ export function useMoving(roundTable: MovingRoundTable | undefined): void {
   const conferenceId = roundTable?.conference.id;
   // A delegation that is moved to another region loses its seat, and with it the event.
   useEffect(() => {
-    if (ended) void queryServer(api.urql, OwnRoundTableDocument, { locale: locale() }, Infinity);
-  }, [api, ended]);
+    if (ended && conferenceId) void queryServer(api.urql, OwnRoundTableDocument, { locale: locale() }, Infinity);
+  }, [api, ended, conferenceId]);
   useEffect(() => {
     const own = roundTable?.conference.myRoundTable;
     if (!own || !conferenceId) return;

@@ -13,6 +13,7 @@ import type { HallRoundTable } from "../../features/hall/types.js";
 import { sceneOf } from "./scene.js";
 import { type HallContent, Stage } from "./stage.js";
 import { NextSpeakers } from "./speaker-scene.js";
+import { useMoving } from "../../features/moving/use-moving.js";
 import { HallLanguagesProvider, useLoadedLanguages } from "../../features/hall/hall-languages.js";
 
 /** Events that change the list of delegations or the objections. With the declaration, the votes by name become visible. */
@@ -21,6 +22,8 @@ const CHANGES_BALLOT = /^(Admitted|DelegationsPassedOver|ConsensusObjected|Decis
 export function HallScreen({ leave }: { readonly leave: () => void }) {
   useProjector();
   const roundTable = useRoundTable(leave);
+  // An observer delegation follows its region. The screen of a hall stays.
+  useMoving(roundTable?.myAdmission.delegation ? roundTable : undefined);
   const languages = useLoadedLanguages(roundTable?.conference.workingLanguages);
   const { content, contentError } = useHallContent(roundTable);
   const { ended, error = contentError } = useFeedState();
