@@ -35,7 +35,9 @@ export function applyEvent(cache: Cache, event: RoundTableEvent & Dropped, round
   for (const seat of event.seats ?? []) cache.writeFragment(SEAT, seat);
   if ("turnout" in event) updateTurnout(cache, event);
   if ("number" in event) addCall(cache, event);
-  if ("agendaItem" in event && "state" in event.agendaItem) updateAgenda(cache, roundTable, event.agendaItem);
+  if ("agendaItem" in event && "state" in event.agendaItem && event.agendaItem.state === "UNDER_DISCUSSION")
+    endDiscussion(cache, roundTable, event.agendaItem.id);
+  if (event.__typename === "RoundTableClosedEvent") endDiscussion(cache, roundTable);
   if ("attendanceCall" in event) updatePresence(cache, roundTable, event);
   if ("quorum" in event && event.quorum) {
     const { presentCount } = "presentCount" in event ? event : event.quorum;
@@ -81,12 +83,11 @@ function removeText(cache: Cache, { agendaItem, recommendationId }: EventWith<"r
   if (others.length < all.length) cache.link(agendaItem, "recommendations", others);
 }
 
-/** Only one agenda item is under discussion at a time, so the previous one becomes pending. */
-function updateAgenda(cache: Cache, roundTable: Data, item: { readonly id: string; readonly state: string }): void {
-  if (item.state !== "UNDER_DISCUSSION") return;
+/** The item under discussion becomes pending when another one is taken up, or the round table closes. */
+function endDiscussion(cache: Cache, roundTable: Data, nextId?: string): void {
   for (const key of listOf(cache, roundTable, "agendaItems") ?? []) {
     const id = cache.resolve(key, "id");
-    if (id !== item.id && cache.resolve(key, "state") === item.state)
+    if (id !== nextId && cache.resolve(key, "state") === "UNDER_DISCUSSION")
       cache.writeFragment(ITEM, { __typename: "AgendaItem", id, state: "PENDING" });
   }
 }
