@@ -5,6 +5,7 @@ import type { Client } from "../support/client.js";
 import { eventTypes, participationOf } from "../support/delegations.js";
 import { eventually } from "../support/eventually.js";
 import { downloadRows } from "../support/files.js";
+import { ownRequest } from "../support/joining.js";
 import { followRoundTable } from "../support/open-round-table.js";
 import { recountAfter } from "../support/recount.js";
 import { useServer } from "../support/server.js";
@@ -90,7 +91,9 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
     await bringBack(chair, nextItemId);
     expect(await plenary("resumesAt liveCursor")).toEqual(before);
     await split(chair, agendaItemId, { question: "Another question?", minutes: 60 });
-    expect((await plenary("resumesAt")).resumesAt > before.resumesAt).toBe(true);
+    const { resumesAt } = await plenary("resumesAt");
+    expect(resumesAt > before.resumesAt).toBe(true);
+    expect(await read(zambia, "roundTable", africa.roundTableId, "splitEndsAt")).toEqual({ splitEndsAt: resumesAt });
     expect((await item(africa.agendaItemId, "breakout { question }")).breakout.question).toBe("What holds us back?");
   });
 
@@ -129,12 +132,18 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
 
   await step("latecomers arrive in their region, or wait in the plenary if it has no round table", async () => {
     const [brazil] = await meeting.join("BR", "GL");
+    const second = await meeting.ask("KE");
+    await meeting.admit([second], { function: "ADVISER" });
+    expect((await ownRequest(meeting.phone, second.secret)).roundTableId).toBe(africa.roundTableId);
     expect([await presentAt(chair, africa), await presentAt(chair, europe)]).toEqual(["GH KE NG ZM", "DE FR IT"]);
     expect(await placeOf(brazil!, conferenceId)).toBe(roundTableId);
     const idOf = await idsByCode(server, conferenceId);
     const regionOf = async (code: string) => (await read(chair, "delegation", idOf(code), "region { code }")).region;
     expect([await regionOf("BR"), await regionOf("GL")]).toEqual([{ code: "AMERICAS" }, null]);
     await change(chair, "changeDelegation", { delegationId: idOf("GL"), regionId: idOf("EUROPE") });
+    // A lead who moves loses the old region too.
+    const lead = { roundTableId: europe.roundTableId, participationId: await participationOf(germany) };
+    await change(chair, "appoint", { ...lead, role: "VICE_CHAIR" });
     await change(chair, "changeDelegation", { delegationId: idOf("DE"), regionId: idOf("AFRICA") });
     expect([await presentAt(chair, africa), await presentAt(chair, europe)]).toEqual(["DE GH KE NG ZM", "FR GL IT"]);
     expect(await placeOf(germany, conferenceId)).toBe(africa.roundTableId);
@@ -200,6 +209,7 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
 
   await step("a used key neither splits again nor ends the next split", async () => {
     await split(chair, agendaItemId, settings);
+    await split(chair, agendaItemId, { minutes: 5, onlyIfSplit: true });
     expect(await stateOf(chair, meeting)).toBe("OPEN");
     expect(await chair.mutate("splitByRegion", { agendaItemId, hidesNames: false })).toMatchObject({
       reason: "IDEAS_POSTED",
@@ -208,6 +218,8 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
     });
     const regions = await split(chair, agendaItemId);
     expect([regions.AFRICA, await presentAt(chair, regions.AMERICAS!)]).toEqual([africa, "BR"]);
+    const { breakout } = await item(regions.AMERICAS!.agendaItemId, "breakout { question hidesNames }");
+    expect(breakout).toEqual({ question: "What holds us back?", hidesNames: true });
     await change(chair, "returnToPlenary", { agendaItemId, idempotencyKey: returnKey });
     expect(await stateOf(chair, meeting)).toBe("SUSPENDED");
   });
@@ -259,6 +271,9 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
   await step("the regions close with the conference, and everything can be proved", async () => {
     expect(await outcomeOf(chair, "closeConference", { conferenceId })).toBe("ROUND_TABLES_OPEN");
     expect(await stateOf(chair, africa)).toBe("SUSPENDED");
+    const conference = await read(chair, "conference", conferenceId, "setUpFile roundTables { meetsOnlyInSplits }");
+    expect(conference.roundTables.map((one: any) => one.meetsOnlyInSplits)).toEqual([false, true, true, true, true]);
+    expect(conference.setUpFile.match(/"Fraud"/g)).toHaveLength(1);
     await change(chair, "closeRoundTable", { roundTableId });
     await change(chair, "closeConference", { conferenceId });
     expect(await stateOf(chair, africa)).toBe("CLOSED");

@@ -1,12 +1,15 @@
+import { In } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { requireText } from "../../platform/graphql/input.js";
+import { Breakout } from "../breakout/breakout.entity.js";
+import type { BreakoutSettingsInput } from "../breakout/breakout.inputs.js";
 import { openBreakoutOf } from "../breakout/breakout.service.js";
 import { MAX_TITLE_LENGTH } from "../breakout/titles.js";
 import type { Hooks } from "../domain-module.js";
 import { copyItemTo } from "../programme/agenda-change.service.js";
 import { refuseInput } from "../refusals.js";
 import { isItemOver, requireOpen } from "../round-table/access.js";
-import type { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { reopenItem, returnToAgenda, takeUpItem } from "../round-table/agenda.service.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import { checkedInAt } from "../round-table/set-presence.js";
@@ -35,6 +38,7 @@ export async function splitByRegion(
     publishToAll(change, SplitChangedEvent, payload);
     return item;
   }
+  if (input.onlyIfSplit) return item;
   if (input.question != null) requireText("question", input.question, MAX_TITLE_LENGTH);
   requireNotSplit(plenary);
   requireOpen(plenary);
@@ -47,14 +51,28 @@ export async function splitByRegion(
   const regionIds = regions.map(({ id }) => id);
   await requireBallotsDeclared(tx, regionIds);
   await checkInAtRegions(tx, regions, await checkedInAt(tx, [plenary.id]));
+  const earlier = await breakoutsOfCopies(tx, item);
   for (const region of regions)
     await namingRoundTable(region, async () => {
       const copy = await beginItem(tx, region, item, hooks);
-      await openBreakoutOf(tx, copy, input);
+      const isNew = earlier.every(({ agendaItemId }) => agendaItemId !== copy.id);
+      await openBreakoutOf(tx, copy, isNew ? settingsLike(earlier[0], input) : input);
       await tx.update(RoundTable, { id: region.id }, { splitItemId: copy.id });
     });
   publishToAll(await withPresentRoundTables(change), SplitChangedEvent, payload);
   return takenUp;
+}
+
+async function breakoutsOfCopies(tx: Transaction, { id }: AgendaItem): Promise<Breakout[]> {
+  const copies = await tx.findBy(AgendaItem, { plenaryItemId: id });
+  return tx.find(Breakout, { where: { agendaItemId: In(copies.map((copy) => copy.id)) }, order: { id: "ASC" } });
+}
+
+/** A region that first meets in a later split of the item gets the question of the others, and hides names if they do. */
+function settingsLike(other: Breakout | undefined, input: SplitByRegionInput): BreakoutSettingsInput {
+  if (!other) return input;
+  const asked = input.question == null ? { question: other.title, locale: other.locale } : input;
+  return { ...asked, hidesNames: input.hidesNames ?? other.hidesNames };
 }
 
 async function timeAfter(tx: Transaction, minutes: number | null | undefined): Promise<Date | null> {

@@ -12,7 +12,13 @@ import { nextSittingsOf } from "../programme/programme.loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import { agendaItemById, copiesOfItem, openPlenaryOf, roundTableById } from "../round-table/round-table.loaders.js";
+import {
+  agendaItemById,
+  agendaOf,
+  copiesOfItem,
+  openPlenaryOf,
+  roundTableById,
+} from "../round-table/round-table.loaders.js";
 import { meetingOfRegion, ownRoundTableId } from "./split.loaders.js";
 
 @ObjectType({ description: "A region that Rotunda suggests. It is not the official region of any organisation." })
@@ -49,7 +55,7 @@ export class ConferenceSplitResolver {
   @FieldResolver(() => RoundTable, {
     nullable: true,
     description:
-      "Where the viewer belongs now: the viewer's region while it takes part in a split, and otherwise the plenary; null without admission to either. Query it after a `SplitChangedEvent`, and after an interruption.",
+      "Where the viewer belongs now: the viewer's region while it takes part in a split, and otherwise the plenary; null without admission to either. The secretariat stays in the plenary. Query it after a `SplitChangedEvent`, and after an interruption.",
   })
   async myRoundTable(@Root() { id }: Conference, @Ctx() context: Context): Promise<RoundTable | null> {
     const roundTableId = await context.load(ownRoundTableId, joinKey(viewerOf(context).accountId, id));
@@ -96,6 +102,16 @@ export class RoundTableSplitResolver {
   })
   async splitEndsAt(@Root() { splitItemId, conferenceId }: RoundTable, @Ctx() context: Context): Promise<Date | null> {
     return splitItemId === null ? null : ((await context.load(openPlenaryOf, conferenceId))?.resumesAt ?? null);
+  }
+
+  @shareable
+  @FieldResolver(() => Boolean, {
+    description:
+      "Whether its agenda has copies from splits and nothing else. Such a round table waits for the next split while it is SUSPENDED, and closes with the conference.",
+  })
+  async meetsOnlyInSplits(@Root() { id }: RoundTable, @Ctx() context: Context): Promise<boolean> {
+    const items = await context.load(agendaOf, id);
+    return items.length > 0 && items.every(({ plenaryItemId }) => plenaryItemId !== null);
   }
 }
 

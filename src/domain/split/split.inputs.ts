@@ -52,6 +52,13 @@ export class SplitByRegionInput {
     description: `How long the regions have from now, 1 to ${MAX_MINUTES}. It sets the plenary's \`resumesAt\`. Nothing ends by itself.`,
   })
   minutes?: number | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "If true, nothing changes unless this item is split now. Send it with new `minutes`, so that a request that arrives after the return does not split again.",
+  })
+  onlyIfSplit?: boolean | null;
 }
 
 @InputType({ description: "Input for bringing the regions back." })

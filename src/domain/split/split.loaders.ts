@@ -10,13 +10,14 @@ export const meetingOfRegion = rowBy(RoundTable, "regionId", { where: "split_ite
 
 /**
  * SQL for the round table where an account belongs now; both parameters are SQL. A delegate belongs to the region of the
- * delegation, whatever other seats it has. Staff belong where they are appointed.
+ * delegation, whatever other seats it has. Staff belong where they are appointed, and the secretariat, which runs all
+ * regions, to the plenary.
  */
 export const ownRoundTableOf = (accountId: string, conferenceId: string): string => `
   SELECT r.id FROM (${admissionsOf(`p.account_id = ${accountId} AND t.conference_id = ${conferenceId}`)}) admission
   JOIN round_table r ON r.id = admission.round_table_id LEFT JOIN delegation own ON own.id = admission.delegation_id
-  WHERE r.kind = 'PLENARY' OR r.split_item_id IS NOT NULL
-    AND (admission.seat_id IS NOT NULL AND own.region_id = r.region_id OR admission.roles <> '{}' AND NOT admission.is_secretariat)
+  WHERE r.kind = 'PLENARY' OR r.split_item_id IS NOT NULL AND NOT admission.is_secretariat
+    AND (admission.seat_id IS NOT NULL AND own.region_id = r.region_id OR admission.roles <> '{}')
   ORDER BY r.kind = 'PLENARY', coalesce(own.region_id = r.region_id, false) DESC, r.position LIMIT 1`;
 
 const OWN_ROUND_TABLES = forEachKey(

@@ -44,7 +44,7 @@ export async function beginAndEndSeats(change: StructureChange, wanted: WantedSe
   );
   await requireBallotsDeclared(tx, ids);
   await tx.auditChange(ROUND_TABLE_CONTENT, ids);
-  await endGroupChairs(change, end);
+  await endDelegateChairs(change, end);
   const [before, admittedBefore] = [await quorumStatusesOf(tx, ids), await admittedAt(tx, ids)];
   const turns = wanted.inTurn ? await stepsOfLeaving(change, before, end) : null;
   await endSeats(change, end.map(seatOf));
@@ -83,20 +83,24 @@ async function planSeats({ tx, groups }: StructureChange, begin: readonly SeatRe
   };
 }
 
-/** A delegate chairs a drafting group as one of its members, unless also an officer of the round table that formed it. */
-async function endGroupChairs(change: StructureChange, ending: readonly SeatRequest[]): Promise<void> {
+/**
+ * A delegate chairs a drafting group as one of its members, unless also an officer of the round table that formed it. The
+ * same holds for the lead of a region that has met in a split.
+ */
+async function endDelegateChairs(change: StructureChange, ending: readonly SeatRequest[]): Promise<void> {
   const { tx, viewer, groups, codes, consequences } = change;
   for (const [roundTableId, own] of groupBy(ending, (request) => request.roundTableId)) {
-    const group = groups.find(({ id }) => id === roundTableId);
-    if (!group) continue;
+    const parentId = groups.find(({ id }) => id === roundTableId)?.parentId ?? null;
     const rows: { id: string }[] = await tx.query(
       `SELECT a.id FROM appointment a JOIN delegate d USING (participation_id)
        WHERE a.round_table_id = $1 AND a.ended_at IS NULL AND d.delegation_id = ANY($2) AND d.withdrawn_at IS NULL
-         AND NOT EXISTS (SELECT FROM appointment WHERE round_table_id = $3 AND participation_id = a.participation_id AND ended_at IS NULL)`,
-      [group.id, own.map(({ delegation }) => delegation.id), group.parentId],
+         AND CASE WHEN $3::uuid IS NULL
+           THEN a.role = 'VICE_CHAIR' AND EXISTS (SELECT FROM agenda_item WHERE round_table_id = $1 AND plenary_item_id IS NOT NULL)
+           ELSE NOT EXISTS (SELECT FROM appointment WHERE round_table_id = $3 AND participation_id = a.participation_id AND ended_at IS NULL) END`,
+      [roundTableId, own.map(({ delegation }) => delegation.id), parentId],
     );
     for (const { id } of rows) {
-      const access = await lockRoundTable(tx, viewer, group.id, "write");
+      const access = await lockRoundTable(tx, viewer, roundTableId, "write");
       const appointment = await tx.findOneByOrFail(Appointment, { id });
       await requireTokenRemovesNoStaff(change, [appointment.participationId]);
       await endAppointment(tx, codes, access, appointment);

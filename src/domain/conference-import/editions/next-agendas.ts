@@ -42,14 +42,17 @@ export async function nextAgendas(
   );
 }
 
-/** Returns the items of the last edition, except those that originate from a theme or an earlier conclusion. */
+/** Returns the items of the last edition, except copies from splits and those from a theme or an earlier conclusion. */
 async function keptItems(
   tx: EntityManager,
   conference: Conference,
   roundTables: readonly RoundTable[],
 ): Promise<NextItem[]> {
   const roundTableId = In(roundTables.map(({ id }) => id));
-  const items = await tx.find(AgendaItem, { where: { roundTableId }, order: { position: "ASC" } });
+  const items = await tx.find(AgendaItem, {
+    where: { roundTableId, plenaryItemId: IsNull() },
+    order: { position: "ASC" },
+  });
   const agendaItemId = In(items.map(({ id }) => id));
   const sources = [
     ...(await tx.findBy(AgendaSource, { agendaItemId })),

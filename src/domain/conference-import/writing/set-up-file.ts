@@ -1,4 +1,4 @@
-import { type EntityManager, In, Not } from "typeorm";
+import { type EntityManager, In, Not, IsNull } from "typeorm";
 import { languageTag } from "../../../platform/graphql/locale.js";
 import { groupBy } from "../../../platform/kernel/group-by.js";
 import { prose } from "../../conference/checks/plain-text.rules.js";
@@ -102,7 +102,7 @@ async function readAgendas(
   sittings: Sittings,
 ): Promise<ReadonlyMap<string, object[]>> {
   const where = { roundTableId: In(roundTables.map(({ id }) => id)) };
-  const items = await tx.find(AgendaItem, { where, order: { position: "ASC" } });
+  const items = await tx.find(AgendaItem, { where: { ...where, plenaryItemId: IsNull() }, order: { position: "ASC" } });
   const presentations = new Map((await tx.findBy(Presentation, where)).map((one) => [one.agendaItemId, one]));
   const presentationId = In([...presentations.values()].map(({ id }) => id));
   const speakers = groupBy(

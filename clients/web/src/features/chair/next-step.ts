@@ -5,6 +5,8 @@ export interface Situation {
   readonly sitting: RoundTableState;
   /** While the regions meet: whether this is the plenary, or a region that takes part. */
   readonly split?: "PLENARY" | "REGION" | undefined;
+  /** Whether this is a region that waits for the next split, and the viewer is admitted to the plenary. */
+  readonly isBetweenSplits?: boolean;
   /** Whether nobody presides and the viewer may take the chair. */
   readonly mayTakeChair: boolean;
   /** The ballot that is open, or whose result is not announced yet. */
@@ -81,6 +83,7 @@ export type Step =
   | "admit"
   | "bringBack"
   | "awaitReturn"
+  | "toPlenary"
   | "closeStrawPoll"
   | "askForIdeas"
   | "writeText"
@@ -95,6 +98,7 @@ export function nextStep(situation: Situation): Step | null {
   if (sitting === "CANCELLED") return null;
   if (sitting === "CLOSED") return "download";
   if (situation.split === "PLENARY") return "bringBack";
+  if (situation.isBetweenSplits) return "toPlenary";
   // The chair cannot change while a ballot is open. A region needs none, and a delegate who presided could not vote.
   if (situation.mayTakeChair && !situation.split && (!ballot || ballot.state === "CLOSED")) return "takeChair";
   if (sitting === "SCHEDULED") return situation.mayAdmit ? "admit" : "openSitting";

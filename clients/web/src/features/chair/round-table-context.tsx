@@ -73,8 +73,10 @@ function useValue(roundTable: RoundTable | null): RoundTableContextValue | null 
     const { draftId = null } = place;
     const drafts = all?.filter(({ isChairsText }) => isChairsText) ?? [];
     const open = drafts.find((draft) => draft.id === draftId);
+    // A region that lacks the quorum to open collects ideas on the item of its split.
+    const waitingId = roundTable.state === "SCHEDULED" ? roundTable.splitItem?.id : undefined;
     const shown = {
-      ...whatIsShown(roundTable, place.textId ?? place.itemId ?? null),
+      ...whatIsShown(roundTable, place.textId ?? place.itemId ?? waitingId ?? null),
       ...(draftId && shownWithDraft(roundTable, open)),
     };
     return {

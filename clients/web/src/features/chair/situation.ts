@@ -15,6 +15,11 @@ export function situationOf(
   return {
     sitting: roundTable.state,
     split: splitOf(roundTable),
+    isBetweenSplits:
+      roundTable.meetsOnlyInSplits &&
+      roundTable.state !== "OPEN" &&
+      !roundTable.splitItem &&
+      roundTable.conference.myRoundTable !== null,
     mayTakeChair: roundTable.presidingOfficer === null && roundTable.myAdmission.mayTakeChair,
     ballot,
     isCalling: false,

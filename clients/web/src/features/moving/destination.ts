@@ -22,14 +22,16 @@ interface Whereabouts {
  */
 export function mustMove({ here, isShutOut, own, knownId }: Whereabouts): boolean {
   if (own.id === here.id || own.id === knownId) return false;
-  // A tab that knows nothing belongs to a latecomer, or to somebody who has followed a link to another round table.
-  if (own.kind === "REGIONAL") return knownId !== null || here.kind === "PLENARY";
+  // A split does not wait for the ballots of panels and drafting groups, so nobody is taken out of them. A tab that knows
+  // nothing belongs to a latecomer, or to somebody who has followed a link to another region.
+  if (own.kind === "REGIONAL") return here.kind === "PLENARY" || (here.kind === "REGIONAL" && knownId !== null);
   // A region that is open again has a sitting of its own.
   return knownId === here.id && (isShutOut || here.state !== "OPEN");
 }
 
-/** Returns whether a page that stays offers the way to the user's own round table. */
-export function showsWay(here: Place, own: Place): boolean {
+/** Returns whether a page that stays offers the way to the user's own round table. `hasChanged`: while the user was elsewhere. */
+export function showsWay(here: Place, own: Place, hasChanged: boolean): boolean {
   if (own.id === here.id) return false;
-  return own.kind === "REGIONAL" || (own.state === "OPEN" && here.kind === "REGIONAL" && here.state === "SUSPENDED");
+  if (own.kind === "REGIONAL") return true;
+  return own.state === "OPEN" && (hasChanged || (here.kind === "REGIONAL" && here.state === "SUSPENDED"));
 }

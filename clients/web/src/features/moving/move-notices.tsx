@@ -20,11 +20,11 @@ export function MoveNotices({ roundTable, isVoting }: MoveNoticesProps) {
   const { arrivedAt, left } = useMoves(conference.id);
   const own = conference.myRoundTable;
   const close = (): void => changeMoves(conference.id, { arrivedAt: null });
-  useEffect(() => void (isVoting && arrivedAt && close()));
+  useEffect(() => void (isVoting && arrivedAt === id && close()));
   if (isVoting) return null;
   return (
     <>
-      {own && showsWay(roundTable, own) && (
+      {own && showsWay(roundTable, own, arrivedAt === own.id) && (
         <p className="notice moved">
           {t(own.kind === "REGIONAL" ? "moving.regionMeets" : "moving.plenaryMeets")}
           <Link className="button is-small" href={`/table/${own.id}`}>

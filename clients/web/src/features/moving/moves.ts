@@ -6,7 +6,7 @@ import { tryToStore } from "../../api/try-to-store.js";
 export interface Moves {
   /** The user's own round table, as last seen. */
   readonly ownId: string | null;
-  /** Where the last move led, until the user has read that. */
+  /** Where the last change led, until the user has read that there. */
   readonly arrivedAt: string | null;
   /** The drafts that the user was writing at a move. */
   readonly left: readonly { readonly name: string; readonly roundTableId: string }[];

@@ -35,7 +35,10 @@ export function useMoving(roundTable: MovingRoundTable | undefined): void {
     const { ownId: knownId, left } = readMoves(conferenceId);
     if (own.id === knownId) return;
     if (!mustMove({ here: roundTable, isShutOut: ended !== null, own, knownId }))
-      return changeMoves(conferenceId, { ownId: own.id, arrivedAt: own.kind === "REGIONAL" ? own.id : null });
+      return changeMoves(conferenceId, {
+        ownId: own.id,
+        arrivedAt: knownId || own.kind === "REGIONAL" ? own.id : null,
+      });
     const ids = roundTable.agendaItems.flatMap((item) => [item, item.breakout ?? [], item.recommendations].flat());
     const names = draftsOn(
       session.drafts,

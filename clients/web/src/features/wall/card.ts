@@ -31,7 +31,7 @@ export type Card =
   | { readonly kind: "result"; readonly text: Text; readonly ballot: Ballot | undefined; readonly quote: Quote };
 
 /** Returns what a region is doing, in the order in which its own screens show things. */
-export function cardOf(region: Region): Card {
+export function cardOf(region: Region, isSplit: boolean): Card {
   const texts = region.item?.recommendations ?? [];
   const ideas = region.ideas?.breakout;
   const { ranking, topics = [] } = region.ranking?.breakout ?? {};
@@ -47,12 +47,14 @@ export function cardOf(region: Region): Card {
   if (ranking?.isOpen) return { kind: "ranking", ranking, topics };
   const waiting = undecided.find(({ state }) => state === "UNDER_CONSIDERATION") ?? undecided[0];
   if (waiting) return textCard(region, waiting, false);
-  const decided = voted ?? texts.at(-1);
-  if (decided) {
-    const isOnWhole = voted && ballot?.state === "DECLARED" && !ballot.amendment && !ballot.motion;
-    return { kind: "result", text: decided, ballot: isOnWhole ? ballot : undefined, quote: quoteOf(decided) };
+  // When an item is split again, what the first return took to the plenary must not hide the new work.
+  const decided = texts.filter(({ state }) => !isSplit || state !== "FORWARDED");
+  const last = decided.find((text) => text === voted) ?? decided.at(-1);
+  if (last) {
+    const isOnWhole = last === voted && ballot?.state === "DECLARED" && !ballot.amendment && !ballot.motion;
+    return { kind: "result", text: last, ballot: isOnWhole ? ballot : undefined, quote: quoteOf(last) };
   }
-  if (ranking) return { kind: "ranking", ranking, topics };
+  if (ranking && !(isSplit && ranking.isReported)) return { kind: "ranking", ranking, topics };
   return ideas ? { kind: "ideas", ideas } : { kind: "idle" };
 }
 

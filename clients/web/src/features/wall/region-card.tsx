@@ -42,7 +42,7 @@ export function RegionCard({ id, isSplit, mayAppoint }: RegionCardProps) {
       </div>
     );
   const name = region.region?.name ?? region.title;
-  const card = cardOf(region);
+  const card = cardOf(region, isSplit);
   return (
     <section className="wall-card" aria-labelledby={heading} data-card={card.kind}>
       <h2 id={heading} dir="auto">

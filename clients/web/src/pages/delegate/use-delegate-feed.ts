@@ -13,7 +13,7 @@ import { useFeed } from "../../parts/app-context.js";
 import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 
 const changesSeats = ofType(/^(Seats|Delegation)ChangedEvent/);
-const changesPlace = ofType(/^(Split|Delegation)ChangedEvent|^RoundTableCancelled/);
+const changesPlace = ofType(/^SplitChangedEvent/);
 const changesDetails = ofType(/^(Conference|Rules|RoundTable)ChangedEvent/);
 
 /** Follows a round table for a phone. After a change of the structure, it sends one small query that all phones share. */
@@ -30,15 +30,20 @@ export function useDelegateFeed(id: string): RoundTableFeed | null {
   return feed;
 }
 
-/** Loads the page again when the name of somebody in the own delegation is corrected, or the user gets a function. */
+/**
+ * Loads the page again when the name of somebody in the own delegation is corrected, or the user gets a function. Whoever
+ * waits in a split plenary can also get a region.
+ */
 export function useOwnChanges(viewer: Viewer | null | undefined): void {
   const feed = useFeed();
   const [delegates, ownId] = [viewer?.delegation.delegates, viewer?.participationId];
+  const isWaiting = viewer?.roundTable.kind === "PLENARY" && viewer.roundTable.splitItem !== null;
   useLayoutEffect(() => {
     const people = delegates?.map(({ participation }) => participation) ?? [];
     return feed.onEvent((event) => {
       const isAppointed = event.__typename === "AdmissionGrantedEvent" && event.participation.id === ownId;
-      if (isAppointed || renamesOneOf(event, people)) feed.restart();
+      const mayMove = isWaiting && event.__typename === "DelegationChangedEvent";
+      if (isAppointed || mayMove || renamesOneOf(event, people)) feed.restart();
     });
-  }, [feed, delegates, ownId]);
+  }, [feed, delegates, ownId, isWaiting]);
 }

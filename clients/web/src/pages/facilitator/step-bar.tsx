@@ -21,7 +21,7 @@ import { ObstacleStep } from "./ballot/obstacle.js";
 import { NextVoteStep } from "./ballot/vote-step.js";
 import { DownloadStep, SittingButton } from "./meeting/meeting-steps.js";
 import { AdmitStep } from "./people/joining.js";
-import { AwaitReturnStep, BringBackStep } from "./regions/split-steps.js";
+import { AwaitReturnStep, BringBackStep, ToPlenaryStep } from "./regions/split-steps.js";
 import { DraftingButton, ShowTextStep, TextButton } from "./text/text-steps.js";
 
 /** The bar at the bottom: what has just happened, the settings of the next step, and the filled button. */
@@ -57,6 +57,7 @@ const BUTTONS: Readonly<Record<Exclude<Step, "download">, () => ReactNode>> = {
   admit: () => <AdmitStep />,
   bringBack: () => <BringBackStep />,
   awaitReturn: () => <AwaitReturnStep />,
+  toPlenary: () => <ToPlenaryStep />,
   openSitting: () => <SittingButton step="openSitting" />,
   resumeSitting: () => <SittingButton step="resumeSitting" />,
   goToItem: () => <SittingButton step="goToItem" />,

@@ -49,9 +49,14 @@ export function planOf(
   const suggestions = new Map(suggested.flatMap(({ code, countryCodes }) => countryCodes.map((one) => [one, code])));
   const usualKey = ({ region, country }: Delegation): string | null =>
     (isFirst ? suggestions.get(country?.code ?? "") : region?.id) ?? null;
-  const keyOf = (delegation: Delegation): string | null =>
-    delegation.id in moves ? moves[delegation.id]! : usualKey(delegation);
-  const regions = (isFirst ? newRegions(suggested, newNames, locale) : own.map(existingRegion)).map((region) => {
+  const empty = isFirst ? newRegions(suggested, newNames, locale) : own.map(existingRegion);
+  // Choices are kept in the browser, so a region in them may have gone, or have been created by a colleague.
+  const keyOf = (delegation: Delegation): string | null => {
+    const chosen = moves[delegation.id];
+    const isValid = chosen === null ? mayStay(isFirst, delegation) : empty.some(({ key }) => key === chosen);
+    return isValid ? chosen! : usualKey(delegation);
+  };
+  const regions = empty.map((region) => {
     const inside = delegations.filter((delegation) => keyOf(delegation) === region.key);
     return { ...region, delegations: inside, memberCount: inside.filter(({ kind }) => kind === "MEMBER").length };
   });
@@ -73,7 +78,9 @@ export function regionsInput({ isFirst, regions }: Plan): SplitRegionInput[] | n
     .map(({ input, delegations }) => ({ ...input!, delegationIds: delegations.map(({ id }) => id) }));
 }
 
-export const keyOfNewRegion = (name: string): string => `new ${name}`;
+/** A member cannot give up its region once the conference has regions. */
+export const mayStay = (isFirst: boolean, { kind, region }: Delegation): boolean =>
+  isFirst || kind !== "MEMBER" || !region;
 
 type EmptyRegion = Omit<PlannedRegion, "delegations" | "memberCount">;
 
@@ -91,6 +98,6 @@ function newRegions(
     const nameTranslations = names.map((one) => ({ locale: one.locale, text: one.name }));
     return { key: code, name, isOver: false, input: { code, name, nameTranslations } };
   });
-  const added = newNames.map((name) => ({ key: keyOfNewRegion(name), name, isOver: false, input: { name } }));
+  const added = newNames.map((name) => ({ key: `new ${name}`, name, isOver: false, input: { name } }));
   return [...ofSuggestions, ...added];
 }

@@ -5,7 +5,7 @@ import { announceNow } from "../../../parts/announcer.js";
 import { LimitedInput } from "../../../parts/limited-field.js";
 import { Menu } from "../../../parts/menu.js";
 import { nameOf, searchable } from "../../../parts/names.js";
-import type { Choices, Delegation, Plan, PlannedRegion } from "./plan.js";
+import { type Choices, type Delegation, mayStay, type Plan, type PlannedRegion } from "./plan.js";
 
 interface RegionRowsProps {
   readonly plan: Plan;
@@ -66,9 +66,7 @@ interface CountryProps {
 }
 
 function Country({ delegation, from, plan, onMove }: CountryProps) {
-  // A member cannot give up its region once the regions have round tables.
-  const mayStay = from && (plan.isFirst || delegation.kind !== "MEMBER" || !delegation.region);
-  const others = [...plan.regions.filter((region) => region !== from), ...(mayStay ? [null] : [])];
+  const others = [...plan.regions, ...(mayStay(plan.isFirst, delegation) ? [null] : [])].filter((to) => to !== from);
   return (
     <li id={`country-${delegation.id}`}>
       <Menu className="split-country" label={nameOf(delegation)}>

@@ -124,8 +124,12 @@ function useSplitting(agendaItemId: string, hasIdeas: boolean): Splitting {
   const minutes = useMinutes(agendaItemId);
   const [moving, splitting] = [useAction(MoveToRegionDocument), useAction(SplitIntoRegionsDocument)];
   const [isBusy, setBusy] = useState(false);
+  const [hasMoved, setMoved] = useState(false);
   const send = async (plan: Plan): Promise<boolean> => {
-    for (const input of plan.moved) if ((await moving.run({ input }))?.kind !== "done") return false;
+    for (const input of plan.moved) {
+      if ((await moving.run({ input }))?.kind !== "done") return false;
+      setMoved(true);
+    }
     const asked = question.text.trim();
     const input = {
       agendaItemId,
@@ -142,5 +146,6 @@ function useSplitting(agendaItemId: string, hasIdeas: boolean): Splitting {
     setBusy(true);
     return send(plan).finally(() => setBusy(false));
   };
-  return { split, isBusy, problem: moving.problem ?? splitting.problem };
+  const problem = moving.problem ?? splitting.problem;
+  return { split, isBusy, problem: problem && hasMoved ? `${problem} ${t("split.movesStay")}` : problem };
 }

@@ -25,3 +25,11 @@ export function AwaitReturnStep() {
   if (own?.kind !== "PLENARY") return <NextButton label={t("split.awaitReturn")} note={note} />;
   return <NextButton label={t("split.allRegions")} note={note} onPress={() => navigate(`/table/${own.id}`)} />;
 }
+
+/** The filled button of a region after the return. */
+export function ToPlenaryStep() {
+  const { id, kind, title } = useRoundTable().roundTable.conference.myRoundTable!;
+  const [, navigate] = useLocation();
+  const label = kind === "PLENARY" ? t("split.toPlenary") : t("moving.goTo", { title });
+  return <NextButton label={label} onPress={() => navigate(`/table/${id}`)} />;
+}

@@ -9,7 +9,6 @@ import { AdmitButton, Waiting } from "../../../features/joining/waiting.js";
 import { Wall } from "../../../features/wall/wall.js";
 import { number } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useFeedState } from "../../../parts/app-context.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
 import { useMinutesLeft } from "../../../parts/use-minutes-left.js";
@@ -57,12 +56,10 @@ export default function SplitWall() {
 
 function TimeLeft({ itemId, mayChange }: { readonly itemId: string; readonly mayChange: boolean }) {
   const count = useMinutesLeft(useRoundTable().roundTable.splitEndsAt);
-  const { isCurrent } = useFeedState();
   const { act } = useAct();
   const minutes = Math.min((count ?? 0) + MORE_MINUTES, MAX_MINUTES);
-  // After a return that this page has missed, the same mutation would split again.
   const extend = (): void =>
-    void (isCurrent && act(SplitIntoRegionsDocument, { input: { agendaItemId: itemId, minutes } }));
+    void act(SplitIntoRegionsDocument, { input: { agendaItemId: itemId, minutes, onlyIfSplit: true } });
   return (
     <>
       {count !== null && (
@@ -71,7 +68,7 @@ function TimeLeft({ itemId, mayChange }: { readonly itemId: string; readonly may
         </p>
       )}
       {mayChange && (
-        <button type="button" className="button is-small" aria-disabled={!isCurrent} onClick={extend}>
+        <button type="button" className="button is-small" onClick={extend}>
           {t("split.moreMinutes", { count: MORE_MINUTES })}
         </button>
       )}

@@ -5,13 +5,14 @@ export type Copy = Extract<RegionsBeforeReturnQuery["node"], { __typename: "Agen
 
 /** Returns a sentence for each thing that the return would end, or leave in the region. */
 export function unfinishedIn({ breakout, recommendations, roundTable }: Copy): string[] {
-  const { ranking, ideaCount = 0 } = breakout ?? {};
+  const { ranking, ideaCount = 0, topics = [] } = breakout ?? {};
   const undecided = recommendations.filter(({ state }) => ["DRAFT", "PROPOSED", "UNDER_CONSIDERATION"].includes(state));
-  const isRanked = Boolean(ranking?.answerCount);
+  // Delegations rank topics, so an idea outside of them is in no ranking.
+  const ranked = ranking?.answerCount ? topics.reduce((sum, topic) => sum + topic.ideaCount, 0) : 0;
   return [
     ...undecided.map(({ title }) => t("return.undecided", { title })),
     ranking?.isOpen && t("return.rankingOpen", { count: ranking.answerCount, of: ranking.expectedCount }),
-    ideaCount > 0 && !isRanked && t("return.unranked", { count: ideaCount }),
+    ideaCount > ranked && t("return.unranked", { count: ideaCount - ranked }),
     roundTable.openStrawPoll && t("return.pollOpen"),
   ].filter((sentence) => typeof sentence === "string");
 }

@@ -1,12 +1,11 @@
 import { use, useEffect } from "react";
-import { JoiningOpenDocument, JoiningRegionsDocument } from "../../../api/generated/joining.js";
+import { JoiningOpenDocument } from "../../../api/generated/joining.js";
 import { JoiningDesk } from "../../../features/joining/desk.js";
 import { type Joining, useLoadedJoining } from "../../../features/joining/use-joining.js";
 import { locale, t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
 import { LoadingContent } from "../../../parts/loading.js";
 import { Problem } from "../../../parts/problem.js";
-import { useQuery } from "../../../parts/use-query.js";
 import { StructureVersion } from "../parts/structure-version.js";
 
 /** The desk for people who arrive without a badge. */
@@ -24,11 +23,8 @@ export function JoiningPage({ id }: { readonly id: string }) {
   );
 }
 
-/** A new country cannot choose its region, so this is not offered where regions have round tables. */
 function NewCountries({ joining: { conferenceId, terms } }: { readonly joining: Joining }) {
-  const [{ data }] = useQuery({ query: JoiningRegionsDocument, variables: { id: conferenceId } });
   const open = useAction(JoiningOpenDocument);
-  if (data?.conference?.roundTables.some(({ kind }) => kind === "REGIONAL") !== false) return null;
   const allow = (allowsNewCountries: boolean): unknown =>
     open.run({ input: { conferenceId, allowsNewCountries }, locale: locale() });
   return (

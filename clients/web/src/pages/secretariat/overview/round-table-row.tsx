@@ -127,7 +127,7 @@ function sittingOf(roundTable: RoundTable, translations: SecretariatTranslations
     isOnWall: roundTable.region !== null && (isSplit || roundTable.state === "OPEN"),
     isSplit,
     // The secretariat runs the regions of a split.
-    hasChair: roundTable.presidingOfficer !== null || isSplit,
+    hasChair: roundTable.presidingOfficer !== null || isSplit || roundTable.meetsOnlyInSplits,
     hasAgenda: roundTable.agendaItems.length > 0,
     quorum: roundTable.quorum,
     untranslated: texts

@@ -42,9 +42,10 @@ function CloseDialog({ onClose }: Closable) {
   const { conference, onChanged } = useStructure();
   const mutate = useSend();
   const warning = (states: readonly RoundTableState[], title: Key, words: Key): Effect[] => {
-    const names = conference.roundTables.flatMap((one) =>
-      states.includes(one.state) ? shortNameOf(one, conference) : [],
-    );
+    // Regions that wait for the next split close with the conference.
+    const names = conference.roundTables
+      .filter(({ state, meetsOnlyInSplits }) => states.includes(state) && !(meetsOnlyInSplits && state === "SUSPENDED"))
+      .map((roundTable) => shortNameOf(roundTable, conference));
     return names.length > 0 ? [{ icon: "warning", title: t(title, { names: list(names) }), words: t(words) }] : [];
   };
   const effects: Effect[] = [

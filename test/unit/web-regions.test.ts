@@ -1,0 +1,146 @@
+import { describe, expect, it } from "@jest/globals";
+import { nextStep, type Situation } from "../../clients/web/src/features/chair/next-step.js";
+import { mustMove, showsWay } from "../../clients/web/src/features/moving/destination.js";
+import { cardOf } from "../../clients/web/src/features/wall/card.js";
+import { planOf, regionsInput } from "../../clients/web/src/pages/facilitator/regions/plan.js";
+
+describe("a page", () => {
+  const place = (id: string, kind: string, state: string): any => ({ id, kind, state });
+  const [plenary, paused] = [place("plenary", "PLENARY", "OPEN"), place("plenary", "PLENARY", "SUSPENDED")];
+  const [africa, leftAfrica] = [place("africa", "REGIONAL", "OPEN"), place("africa", "REGIONAL", "SUSPENDED")];
+  const [europe, panel] = [place("europe", "REGIONAL", "OPEN"), place("panel", "PANEL", "OPEN")];
+
+  it.each([
+    ["goes to the region at a split", paused, africa, "plenary", true],
+    ["takes a latecomer there", paused, africa, null, true],
+    ["stays in the plenary if the user has gone back by hand", paused, africa, "africa", false],
+    ["stays at a panel, where a ballot may be open", panel, africa, "plenary", false],
+    ["follows a country that is moved", africa, europe, "africa", true],
+    ["stays in another region to which a link has led", europe, africa, null, false],
+    ["goes back at the return", leftAfrica, plenary, "africa", true],
+    ["stays in a region that has a sitting of its own by now", africa, plenary, "africa", false],
+    ["stays in a region of a conference that never splits", leftAfrica, plenary, null, false],
+  ])("%s", (_, here, own, knownId, moves) => {
+    expect(mustMove({ here, own, knownId, isShutOut: false })).toBe(moves);
+  });
+
+  it("shows the way when it stays, but not in the usual course of a conference", () => {
+    expect([showsWay(panel, africa, false), showsWay(panel, plenary, true)]).toEqual([true, true]);
+    expect([showsWay(panel, plenary, false), showsWay(africa, plenary, false)]).toEqual([false, false]);
+  });
+});
+
+describe("the filled button", () => {
+  const region: Situation = {
+    sitting: "OPEN",
+    split: "REGION",
+    mayTakeChair: true,
+    ballot: null,
+    isCalling: false,
+    question: null,
+    mayForward: true,
+    stage: "vote",
+    hasCurrentItem: true,
+    hasNextItem: true,
+  };
+  const ranking = { isOpen: false, isReported: false, canBeReported: true };
+  const back = { split: undefined, mayTakeChair: false, showsPriorities: true, question: "TEXT", isTextWaiting: true };
+
+  it.each([
+    ["brings the regions back", { split: "PLENARY", sitting: "SUSPENDED" }, "bringBack"],
+    ["leaves chair, text and agenda of a region to the return", {}, "awaitReturn"],
+    ["leaves its priorities too", { stage: "priorities", breakout: { isOpen: true, ranking } }, "writeText"],
+    [
+      "leads out of a region after the return",
+      { split: undefined, sitting: "SUSPENDED", isBetweenSplits: true },
+      "toPlenary",
+    ],
+    ["goes from the priorities to a text of a region", { ...back, isTextFromRegion: true }, "discuss"],
+  ])("%s", (_, situation, step) => {
+    expect(nextStep({ ...region, ...situation } as Situation)).toBe(step);
+  });
+});
+
+describe("the plan of a split", () => {
+  const country = (code: string, regionId?: string) => ({
+    id: code,
+    kind: "MEMBER",
+    organisation: null,
+    withdrawnAt: null,
+    country: { code, name: code },
+    region: regionId ? { id: regionId } : null,
+  });
+  const suggested: any = ["AFRICA KE", "EUROPE FR"].map((words) => {
+    const [code, ...countryCodes] = words.split(" ");
+    return { code, countryCodes, names: [{ locale: "EN", name: code }] };
+  });
+
+  it("creates the suggested regions, also empty ones, and new ones that have a country", () => {
+    const conference: any = { regions: [], delegations: [country("KE"), country("FR"), country("GL")] };
+    const plan = planOf(conference, suggested, { moves: { FR: "new North" }, newNames: ["North", "South"] }, "EN");
+    expect(regionsInput(plan)!.map(({ name, delegationIds }) => [name, ...delegationIds].join(" "))).toEqual([
+      "AFRICA KE",
+      "EUROPE",
+      "North FR",
+    ]);
+    expect([plan.meeting.length, plan.staying.map(({ id }) => id), plan.moved]).toEqual([2, ["GL"], []]);
+  });
+
+  it("moves countries between existing regions, and forgets choices from before they existed", () => {
+    const regions = ["a", "b"].map((id) => ({ id, name: id, roundTable: null }));
+    const conference: any = { regions, delegations: [country("KE", "a"), country("ZM", "a"), country("FR", "b")] };
+    const plan = planOf(conference, suggested, { moves: { KE: "EUROPE", ZM: null, FR: "a" }, newNames: [] }, "EN");
+    expect([regionsInput(plan), plan.moved]).toEqual([null, [{ delegationId: "FR", regionId: "a" }]]);
+    expect(plan.regions.map(({ memberCount }) => memberCount)).toEqual([3, 0]);
+  });
+});
+
+describe("a card of the wall", () => {
+  const paragraph = (paragraphId: string, kind: string, text: string | null) => ({
+    paragraphId,
+    kind,
+    text,
+    number: "1",
+  });
+  const currentVersion = {
+    correctedParagraphs: [paragraph("a", "PREAMBULAR", "Noting"), paragraph("b", "OPERATIVE", null)],
+    original: [{ text: "Notant" }, { text: "Demande" }],
+  };
+  const region = (state: string, more: object = {}): any => ({
+    item: { recommendations: [{ id: "text", title: "Ports", state, currentVersion }] },
+    ideas: { breakout: { isOpen: true, ideaCount: 3 } },
+    ranking: { breakout: { topics: [], ranking: { isOpen: false, isReported: true } } },
+    ballots: { nodes: [] },
+    openBallots: [],
+    focus: null,
+    ...more,
+  });
+
+  it("quotes the first operative paragraph, in the original if it has no translation", () => {
+    expect(cardOf(region("PROPOSED"), true)).toMatchObject({ kind: "text", quote: { words: "Demande" } });
+  });
+
+  it("has the comments on the paragraph in focus and on the whole text, the newest first", () => {
+    const nodes = [
+      ["b", "other"],
+      ["a", "own"],
+      [null, "general"],
+      ["a", null],
+    ].map(([paragraphId, body]) => ({ paragraphId, body }));
+    const more = {
+      focus: { paragraphId: "a", recommendation: { id: "text", currentVersion } },
+      comments: { recommendations: [{ id: "text", comments: { nodes } }] },
+    };
+    expect(cardOf(region("PROPOSED", more), true)).toMatchObject({
+      quote: { words: "Noting" },
+      comments: [{ body: "general" }, { body: "own" }],
+    });
+  });
+
+  it("shows the new ideas of an item that is split again, and not what the first return has taken", () => {
+    expect([cardOf(region("FORWARDED"), true).kind, cardOf(region("FORWARDED"), false).kind]).toEqual([
+      "ideas",
+      "result",
+    ]);
+  });
+});
