@@ -300,7 +300,7 @@ describeInBrowser("regions, from an empty meeting", () => {
       await change(staff, "closeRoundTable", { roundTableId: plenaryId });
       await expectText(
         chair.locator(".facilitator-main"),
-        /The regions on \W*Stolen vehicles[^]*slow replies[^]*Fast answers/,
+        /Fast answers[^]*The regions on \W*Stolen vehicles[^]*slow replies/,
       );
     });
     expect(room.errors).toEqual([]);
