@@ -137,6 +137,14 @@ describe("a card of the wall", () => {
     });
   });
 
+  it("shows ideas that are newer than a text which the room does not discuss yet", () => {
+    const withIdea = (id: string) => ({
+      ranking: null,
+      ideas: { breakout: { isOpen: true, ideas: { nodes: [{ id }] } } },
+    });
+    expect(["a", "z"].map((id) => cardOf(region("PROPOSED", withIdea(id)), true).kind)).toEqual(["text", "ideas"]);
+  });
+
   it("shows the new ideas of an item that is split again, and not what the first return has taken", () => {
     expect([cardOf(region("FORWARDED"), true).kind, cardOf(region("FORWARDED"), false).kind]).toEqual([
       "ideas",

@@ -114,6 +114,7 @@ describeInBrowser("the frame of the pages, the lobby and the secretariat's overv
     const { page: desk } = await environment.visit("demo-secretariat", conference, { width: 1440, height: 900 });
     const card = lobby.getByRole("link", { name: /Regional round table: Africa/ });
     const row = desk.getByRole("row", { name: /^Africa/ });
+    const wall = desk.getByRole("region", { name: "Africa" });
     await step("before the sitting, equal warnings are one line", async () => {
       await lobby.getByRole("heading", { name: "No round table is in session now" }).waitFor();
       await desk.getByRole("heading", { name: "6 round tables have no quorum" }).waitFor();
@@ -134,28 +135,25 @@ describeInBrowser("the frame of the pages, the lobby and the secretariat's overv
       await expectSuccess(kenya.mutate("requestFloor", { agendaItemId: itemId, kind: "STATEMENT" }));
       await expectSuccess(africa.chair.mutate("callSpeaker", { agendaItemId: itemId }));
       await expectTexts(row.locator('[data-label="Speaker"]'), ["Kenya"]);
-      const counts = row.locator(".glance-new");
-      // The demo has ideas and comments of its own.
-      await expectTexts(counts, ["12", "3"]);
       const breakoutId = await openBreakout(africa.chair, itemId);
       await postIdea(zambia, breakoutId, "Border posts have no network.");
       await postIdea(kenya, breakoutId, "Officers need training.");
+      await expectText(wall, /ideas[^]*Kenya[^]*Officers need training[^]*Zambia/);
       await expectSuccess(kenya.mutate("postComment", { recommendationId: textId, body: "We agree.", locale: "EN" }));
-      await expectTexts(counts, ["14", "4"]);
-      await desk.reload();
-      await expectTexts(counts, ["14", "4"]);
+      await expectText(wall, /Drafting[^]*Kenya\s*We agree/);
     });
     await step("the open ballot and its turnout", async () => {
       const ballotId = await africa.openBallot(textId);
       await africa.castVotes(ballotId, ["ao"]);
       await expectText(row, /Vote open[^]*1 of 30 have voted/);
+      await expectText(wall, /Vote open[^]*1\D+of\D+30\D+have voted[^]*Yes/);
       await expectText(card, "Vote open");
       await expectAccessible(lobby, "the lobby during a ballot");
       await expectAccessible(desk, "the overview during a ballot");
       await expectCount(desk.locator(".glance tbody th"), 6);
-      const table = (await desk.getByRole("table").boundingBox())!;
+      const box = (await wall.boundingBox())!;
       expect(await desk.evaluate("scrollY")).toBe(0);
-      expect(table.y + table.height).toBeLessThan(900);
+      expect(box.y + box.height).toBeLessThan(900);
       await africa.closeBallot(ballotId);
       await expectCount(card.getByText("Vote open"), 0);
     });

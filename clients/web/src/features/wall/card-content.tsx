@@ -9,7 +9,7 @@ import { BreakoutIcon } from "../breakout/idea-parts.js";
 import { Place, varsOf } from "../priority-table/regions.js";
 import { TranslationLabel } from "../translation/label.js";
 import { readingOf } from "../translation/reading.js";
-import type { Card, Quote } from "./card.js";
+import { type Card, expectedIn, type Quote } from "./card.js";
 
 const SHOWN_TOPICS = 5;
 const SHOWN_COMMENTS = 2;
@@ -154,7 +154,7 @@ function Vote({ card: { ballot, votes, quote } }: Of<"vote">) {
       )}
       {votes && mode !== "CONSENSUS" && (
         <div className="wall-last">
-          <TallyBars {...votes} expected={votes.turnout.eligible} caption={t("tally.title")} />
+          <TallyBars {...votes} expected={expectedIn(votes)} caption={t("tally.title")} />
         </div>
       )}
     </>

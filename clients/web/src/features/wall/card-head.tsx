@@ -4,7 +4,7 @@ import { enumLabel } from "../../parts/action.js";
 import { turnoutSentence } from "../../parts/ballot/turnout.js";
 import { Countdown } from "../../parts/countdown.js";
 import { Icon, type IconName } from "../../parts/icon.js";
-import type { Card, Region } from "./card.js";
+import { type Card, expectedIn, type Region } from "./card.js";
 import { Ring, type Share } from "./ring.js";
 
 interface Head {
@@ -86,8 +86,9 @@ function headOfVote({
   const title = t("wall.voteOpen");
   if (ballot.mode === "CONSENSUS") return { title, words: t("mode.CONSENSUS"), centre };
   const { voted, eligible } = votes.turnout;
+  const expected = expectedIn(votes);
   const isRounded = ballot.mode === "SECRET" && voted < eligible;
-  const words = turnoutSentence({ voted, expected: eligible, isRounded });
+  const words = turnoutSentence({ voted, expected, isRounded });
   const cast = votes.tally ? sharesOfTally(votes.tally) : [["voted", voted] as const];
-  return { title, words, centre, shares: [...cast, ["none", eligible - voted]] };
+  return { title, words, centre, shares: [...cast, ["none", expected - voted]] };
 }

@@ -46,7 +46,12 @@ export function cardOf(region: Region, isSplit: boolean): Card {
   if (focused) return textCard(region, focused, true);
   if (ranking?.isOpen) return { kind: "ranking", ranking, topics };
   const waiting = undecided.find(({ state }) => state === "UNDER_CONSIDERATION") ?? undecided[0];
-  if (waiting) return textCard(region, waiting, false);
+  if (waiting) {
+    const card = textCard(region, waiting, false);
+    // Until the room discusses the text, the newest contribution decides. Ids grow with time.
+    const ideaId = (ideas?.isOpen && !ranking && ideas.ideas.nodes.at(-1)?.id) || "";
+    return [waiting, ...card.comments].every(({ id }) => id < ideaId) ? { kind: "ideas", ideas: ideas! } : card;
+  }
   // When an item is split again, what the first return took to the plenary must not hide the new work.
   const decided = texts.filter(({ state }) => !isSplit || state !== "FORWARDED");
   const last = decided.find((text) => text === voted) ?? decided.at(-1);
@@ -57,6 +62,10 @@ export function cardOf(region: Region, isSplit: boolean): Card {
   if (ranking && !(isSplit && ranking.isReported)) return { kind: "ranking", ranking, topics };
   return ideas ? { kind: "ideas", ideas } : { kind: "idle" };
 }
+
+/** Returns how many delegations have voted or can. Absent ones are not awaited. */
+export const expectedIn = ({ turnout }: Region["openBallots"][number]): number =>
+  Math.max(turnout.voted, turnout.present);
 
 /** A vote on a change belongs to the step of the text. */
 export function stageOfCard(card: Card): Stage | null {
@@ -77,7 +86,7 @@ export function finishedStagesOf(card: Card, region: Region): Stage[] {
 }
 
 /** While the room is at a paragraph, comments on other paragraphs are left out. */
-function textCard(region: Region, text: Text, isFocused: boolean): Card {
+function textCard(region: Region, text: Text, isFocused: boolean): Extract<Card, { kind: "text" }> {
   const { paragraphId, recommendation } = (isFocused && region.focus) || {};
   const { correctedParagraphs: paragraphs = [], original = [] } = recommendation?.currentVersion ?? {};
   const place = paragraphs.findIndex((paragraph) => paragraph.paragraphId === paragraphId);
