@@ -11,7 +11,7 @@ interface StagesProps {
 export function Stages({ step, problems, onOpen }: StagesProps) {
   return (
     <nav aria-label={t("stage.label")}>
-      <ol className="stages">
+      <ol className="form-stages">
         {STEPS.map((one, place) => {
           const count = problems.filter((problem) => problem.step === one).length;
           return (
