@@ -109,7 +109,7 @@ describe("a card of the wall", () => {
   const region = (state: string, more: object = {}): any => ({
     item: { recommendations: [{ id: "text", title: "Ports", state, currentVersion }] },
     ideas: { breakout: { isOpen: true, ideaCount: 3 } },
-    ranking: { breakout: { topics: [], ranking: { isOpen: false, isReported: true } } },
+    ranking: { breakout: { topics: [], ranking: { isOpen: false } } },
     ballots: { nodes: [] },
     openBallots: [],
     focus: null,
@@ -145,9 +145,9 @@ describe("a card of the wall", () => {
     expect(["a", "z"].map((id) => cardOf(region("PROPOSED", withIdea(id)), true).kind)).toEqual(["text", "ideas"]);
   });
 
-  it("shows the new ideas of an item that is split again, and not what the first return has taken", () => {
+  it("does not show a text that an earlier return has taken when the item is split again", () => {
     expect([cardOf(region("FORWARDED"), true).kind, cardOf(region("FORWARDED"), false).kind]).toEqual([
-      "ideas",
+      "ranking",
       "result",
     ]);
   });

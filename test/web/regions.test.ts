@@ -129,6 +129,13 @@ describeInBrowser("regions, from an empty meeting", () => {
       await expectIn(room.phones[4]!, /Africa/);
       await expectText(cardOf("Africa"), /7\D+of\D+7\D+present/);
       await room.phones.pop()!.close();
+      await room.join("GL");
+      await chair.getByRole("button", { name: "1 person is waiting" }).click();
+      await room.confirm("Admit 1");
+      await dialog.getByRole("button", { name: "Close" }).click();
+      await expectText(chair.locator(".split-wall > .notice"), /In no region that meets: \W*Greenland/);
+      await expectText(room.phones[4]!.locator("main"), /is in no region that meets/);
+      await room.phones.pop()!.close();
       await chair.getByRole("button", { name: "+ 5 minutes" }).click();
       await expectIn(france, /Europe · (49|50) min left/);
       await chair.getByLabel("Message to all regions").fill("Africa meets in room A.");
@@ -166,6 +173,11 @@ describeInBrowser("regions, from an empty meeting", () => {
       await cardOf("Europe").getByRole("link").click();
       await chair.locator(".stages").getByRole("button", { name: "Text" }).click();
       await takeStep(chair, /^Discuss/);
+      await france
+        .getByRole("button", { name: /^Comment/ })
+        .first()
+        .click();
+      await france.locator("textarea[name^=comment]").fill("We have doubts");
       await takeStep(chair, /^Agree on paragraph/);
       await takeStep(chair, "Vote on the text");
       for (const phone of [france, germany]) {
@@ -251,6 +263,8 @@ describeInBrowser("regions, from an empty meeting", () => {
         expect(await clicksOn(phone)).toBe(0);
       }
       expect(await zambia.locator("textarea[name^=idea]").inputValue()).toBe(TYPED);
+      await expectText(france.locator(".unsent-words"), "We have doubts");
+      await expectCount(germany.locator(".latest-notice"), 0);
       await hall.locator("table.regions").waitFor();
       await inspect(chair, "the plenary after the return");
       await inspect(france, "a phone after the return");
@@ -268,7 +282,7 @@ describeInBrowser("regions, from an empty meeting", () => {
       const { openBallots } = await read(staff, "roundTable", plenaryId, "openBallots { id }");
       await change(staff, "closeBallot", { ballotId: openBallots[0].id });
       await takeStep(chair, room.t("steps.announce"));
-      await expectText(chair.locator(".facilitator-main"), /adopted by 30 votes/);
+      await expectText(chair.locator(".facilitator-main"), /Adopted by \W*Africa[^]*adopted by 30 votes/);
       await germany.goto(new URL(`/en/conference/${conferenceId}/files`, germany.url()).href);
       const download = germany.waitForEvent("download");
       await germany.getByRole("button", named("Download as CSV: Conclusions")).click();

@@ -12,15 +12,17 @@ interface MoveNoticesProps {
   readonly roundTable: MovingRoundTable & { readonly title: string; readonly room: string | null };
   /** Whether a ballot is open, which goes first. */
   readonly isVoting: boolean;
+  /** Whether to say where the page has arrived. The notice goes for good once this is false. */
+  readonly greets: boolean;
 }
 
 /** Where the page has arrived, what the user was typing when it moved, and the way to where the others are. */
-export function MoveNotices({ roundTable, isVoting }: MoveNoticesProps) {
+export function MoveNotices({ roundTable, isVoting, greets }: MoveNoticesProps) {
   const { id, conference } = roundTable;
   const { arrivedAt, left } = useMoves(conference.id);
   const own = conference.myRoundTable;
   const close = (): void => changeMoves(conference.id, { arrivedAt: null });
-  useEffect(() => void (isVoting && arrivedAt === id && close()));
+  useEffect(() => void ((isVoting || !greets) && arrivedAt === id && close()));
   if (isVoting) return null;
   return (
     <>
@@ -32,7 +34,7 @@ export function MoveNotices({ roundTable, isVoting }: MoveNoticesProps) {
           </Link>
         </p>
       )}
-      {arrivedAt === id && own?.id === id && <Arrival roundTable={roundTable} onClose={close} />}
+      {greets && arrivedAt === id && own?.id === id && <Arrival roundTable={roundTable} onClose={close} />}
       {left.map(({ name, roundTableId }) => roundTableId !== id && <LeftWords key={name} name={name} />)}
     </>
   );

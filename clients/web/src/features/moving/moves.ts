@@ -44,11 +44,17 @@ function subscribe(listener: () => void): () => void {
 }
 
 /**
- * Returns the names of the drafts with words for a round table: those of the fields on the page, and ideas, comments and
- * texts on its objects. A tab that has just been loaded shows no field yet.
+ * Returns the names of the drafts with words for a round table: the fields in which the user has typed on this page, and
+ * ideas, comments and texts on its objects, because the page may have been loaded since.
  */
-export function draftsOn(drafts: Drafts, objectIds: readonly string[]): string[] {
-  const shown = [...document.querySelectorAll("textarea")].map(({ name }) => name);
-  const named = objectIds.flatMap((id) => [`idea ${id}`, `comment ${id}`, `text ${id}`]);
-  return [...new Set([...shown, ...named])].filter((name) => drafts.get(name)?.text.trim());
+export function draftsOn(drafts: Drafts, typed: ReadonlySet<string>, objectIds: readonly string[]): string[] {
+  const ids = new Set(objectIds);
+  return drafts
+    .names()
+    .split("\n")
+    .filter((name) => {
+      const [kind = "", id = "", part] = name.split(" ");
+      const isOnObject = ["idea", "comment", "text"].includes(kind) && ids.has(id) && part !== "quote";
+      return (isOnObject || typed.has(name)) && drafts.get(name)?.text.trim();
+    });
 }

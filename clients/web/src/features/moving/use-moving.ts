@@ -1,4 +1,4 @@
-import { useEffect } from "react";
+import { useEffect, useState } from "react";
 import { useLocation } from "wouter";
 import { OwnRoundTableDocument } from "../../api/generated/session.js";
 import { queryServer } from "../../live/repeated-queries.js";
@@ -24,6 +24,7 @@ export function useMoving(roundTable: MovingRoundTable | undefined): void {
   const { api, session } = useApp();
   const { ended } = useFeedState();
   const [, navigate] = useLocation();
+  const typed = useTypedFields();
   const conferenceId = roundTable?.conference.id;
   // A delegation that is moved to another region loses its seat, and with it the event.
   useEffect(() => {
@@ -42,11 +43,23 @@ export function useMoving(roundTable: MovingRoundTable | undefined): void {
     const ids = roundTable.agendaItems.flatMap((item) => [item, item.breakout ?? [], item.recommendations].flat());
     const names = draftsOn(
       session.drafts,
+      typed,
       ids.map(({ id }) => id),
     );
     const earlier = left.filter(({ name }) => session.drafts.get(name) && !names.includes(name));
     const written = names.map((name) => ({ name, roundTableId: roundTable.id }));
     changeMoves(conferenceId, { ownId: own.id, arrivedAt: own.id, left: [...earlier, ...written] });
     navigate(`/table/${own.id}`, { replace: true });
-  }, [roundTable, conferenceId, ended, session, navigate]);
+  }, [roundTable, conferenceId, ended, session, navigate, typed]);
+}
+
+/** A form can close before the page moves, because the return ends its item. */
+function useTypedFields(): ReadonlySet<string> {
+  const [names] = useState(() => new Set<string>());
+  useEffect(() => {
+    const note = ({ target }: Event): void => void (target instanceof HTMLTextAreaElement && names.add(target.name));
+    document.addEventListener("input", note);
+    return () => document.removeEventListener("input", note);
+  }, [names]);
+  return names;
 }

@@ -59,7 +59,7 @@ export function cardOf(region: Region, isSplit: boolean): Card {
     const isOnWhole = last === voted && ballot?.state === "DECLARED" && !ballot.amendment && !ballot.motion;
     return { kind: "result", text: last, ballot: isOnWhole ? ballot : undefined, quote: quoteOf(last) };
   }
-  if (ranking && !(isSplit && ranking.isReported)) return { kind: "ranking", ranking, topics };
+  if (ranking) return { kind: "ranking", ranking, topics };
   return ideas ? { kind: "ideas", ideas } : { kind: "idle" };
 }
 

@@ -85,7 +85,11 @@ export function DelegatePage({
       <main className="room" data-layout={layout} hidden={showsFloor && !isWide}>
         {!(hasEnded && showsNow) && <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>}
         <LatestNotice conferenceId={roundTable.conference.id} canVote={canVote} ballot={newest} />
-        <MoveNotices roundTable={roundTable} isVoting={opened !== null} />
+        <MoveNotices
+          roundTable={roundTable}
+          isVoting={opened !== null}
+          greets={!hasEnded && !draftedText(roundTable)}
+        />
         {showsNow && (
           <section className="room-now" ref={now} tabIndex={-1}>
             {!hasEnded && <StrawPoll id={strawPollId} viewer={viewer} />}

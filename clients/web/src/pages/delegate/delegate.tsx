@@ -15,7 +15,7 @@ import { useDelegateFeed, useOwnChanges } from "./use-delegate-feed.js";
 import { useReadingLanguage } from "./use-reading-language.js";
 import { OtherPage } from "../../features/moving/other-page.js";
 import { useMoving } from "../../features/moving/use-moving.js";
-import { useTitleWithTime } from "../../features/moving/use-title-with-time.js";
+import { useTimeLeft } from "../../features/moving/use-time-left.js";
 import { Bell } from "../../features/notices/bell.js";
 
 /**
@@ -38,7 +38,7 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   const viewer = data && viewerIn(data);
   useOwnChanges(viewer);
   useMoving(viewer?.roundTable);
-  const title = useTitleWithTime(viewer?.roundTable);
+  const title = [viewer?.roundTable.title, useTimeLeft(viewer?.roundTable)].filter(Boolean).join(" · ");
   useReadingLanguage();
   if (viewer && (ended === "REVOKED" || ended === "NOT_FOUND")) return <SeatEnded viewer={viewer} />;
   return (

@@ -66,6 +66,7 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
           {roundTable.resumesAt && t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}
         </p>
       )}
+      {isSplit && roundTable.conference.myRoundTable?.id === roundTable.id && <p>{t("split.waitHere")}</p>}
       {mustCheckIn && <CheckIn viewer={viewer} />}
       {ids.map(cardOf)}
       <Cancellation hasCard={ids.length > 0} />

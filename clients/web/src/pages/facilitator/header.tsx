@@ -3,7 +3,6 @@ import { action } from "../../features/chair/actions.js";
 import { useProgress } from "../../features/chair/progress.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { useOpening } from "../../features/chair/use-opening.js";
-import { useTitleWithTime } from "../../features/moving/use-title-with-time.js";
 import { useMenuNotices } from "../../features/notices/bell.js";
 import { t } from "../../messages/messages.js";
 import { guideAddress } from "../../parts/guides.js";
@@ -53,7 +52,7 @@ export function Header() {
   );
   return (
     <StatusStrip
-      title={useTitleWithTime(roundTable)}
+      title={roundTable.title}
       titleMenu={<ActionMenu subject={t("menu.meeting")} actions={useMeetingActions()} />}
       who={t(mayPreside ? "facilitator.presiding" : "facilitator.staff")}
       tools={tools}

@@ -48,7 +48,7 @@ export function Work() {
       {isLead && (
         <LatestNotice conferenceId={roundTable.conference.id} canVote={liveBallotId !== null} ballot={undefined} />
       )}
-      <MoveNotices roundTable={roundTable} isVoting={liveBallotId !== null} />
+      <MoveNotices roundTable={roundTable} isVoting={liveBallotId !== null} greets={false} />
       {texts && <p className="notice is-warning">{t("page.textsLeftOut")}</p>}
       {roundTable.resumesAt && (
         <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>

@@ -4,6 +4,7 @@ import {
   FacilitatorStopCountdownDocument,
 } from "../../../api/generated/facilitator-actions.js";
 import { FacilitatorBallotDocument } from "../../../api/generated/facilitator.js";
+import { originOf } from "../../../features/chair/origin.js";
 import { type Seat, useRoundTable } from "../../../features/chair/round-table-context.js";
 import { numberOf, useText } from "../../../features/chair/text-query.js";
 import type { Ballot } from "../../../features/chair/types.js";
@@ -93,7 +94,7 @@ function Question({ ballot, menu }: { readonly ballot: Ballot; readonly menu: Re
     ? `${t(`motion.${ballot.motion.kind}`)} · ${ballot.recommendation.title}`
     : amendment
       ? t("ballot.amendment", { number: numberOf(amendment), name: nameOf(amendment.proposedBy) })
-      : text && (text.isChairsText ? t("text.chairs") : t("text.proposedBy", { name: nameOf(text.proposedBy) }));
+      : text && originOf(text);
   return (
     <>
       <div className="question">

@@ -12,6 +12,7 @@ import { useFeed } from "../../../parts/app-context.js";
 import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
+import { useWithdrawMessages } from "./message-to-all.js";
 import { type Copy, resultsOf, unfinishedIn } from "./unfinished.js";
 
 /** Lists what is unfinished first, then what comes back. The regions go on working, so it asks again every two seconds. */
@@ -20,6 +21,7 @@ export default function ReturnDialog({ itemId, onClose }: { readonly itemId: str
   const { close } = usePanel();
   const feed = useFeed();
   const report = useReportChange();
+  const withdrawMessages = useWithdrawMessages();
   const { data, error, reload } = usePolledQuery(RegionsBeforeReturnDocument, { id: itemId, locale: locale() }, 2);
   const action = useAction(BringEverybodyBackDocument);
   const isOver = roundTable.splitItem?.id !== itemId;
@@ -28,6 +30,7 @@ export default function ReturnDialog({ itemId, onClose }: { readonly itemId: str
   const copies = all?.filter(({ id, roundTable: { splitItem } }) => splitItem?.id === id);
   const send = async (): Promise<null> => {
     if (!copies || (await action.run({ input: { agendaItemId: itemId } }))?.kind !== "done") return null;
+    void withdrawMessages();
     report(t("return.done"), null);
     close();
     goTo({});

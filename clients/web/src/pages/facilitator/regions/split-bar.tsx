@@ -7,13 +7,14 @@ import { useProgress } from "../../../features/chair/progress.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { OtherPage } from "../../../features/moving/other-page.js";
 import { useMoving } from "../../../features/moving/use-moving.js";
+import { useTimeLeft } from "../../../features/moving/use-time-left.js";
 import { ofBallot } from "../../../live/event-subjects.js";
 import { t } from "../../../messages/messages.js";
 import { useFeed, useFeedState } from "../../../parts/app-context.js";
 import { Icon } from "../../../parts/icon.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 
-/** Stands above the steps: the way to the wall, and for staff with a seat the way to their delegation. */
+/** Stands above the steps: the way to the wall with the time left, and for staff with a seat the way to their delegation. */
 export function SplitBar({ showsWall }: { readonly showsWall: boolean }) {
   const { roundTable } = useRoundTable();
   const hasSeat = roundTable.myAdmission.delegation !== null;
@@ -30,13 +31,19 @@ export function SplitBar({ showsWall }: { readonly showsWall: boolean }) {
 function WayToWall() {
   const { roundTable } = useRoundTable();
   const { close } = usePanel();
+  const timeLeft = useTimeLeft(roundTable);
   const own = roundTable.conference.myRoundTable;
-  if (own?.kind !== "PLENARY") return null;
+  const hasWall = own?.kind === "PLENARY";
+  // On the phone of a lead, the time shares the line of the seat.
+  if (!hasWall && (!timeLeft || roundTable.myAdmission.delegation)) return null;
   return (
     <div className="own-seat">
-      <Link className="button is-small is-plain" href={`/table/${own.id}`} onClick={close}>
-        <Icon name="back" /> {t("split.allRegions")}
-      </Link>
+      {hasWall && (
+        <Link className="button is-small is-plain" href={`/table/${own.id}`} onClick={close}>
+          <Icon name="back" /> {t("split.allRegions")}
+        </Link>
+      )}
+      {timeLeft && <p>{timeLeft}</p>}
     </div>
   );
 }
@@ -52,6 +59,7 @@ function OwnSeat() {
     { id: id ?? "" },
     { pause: id === null, changedBy: ofBallot(id, /^Admitted/) },
   );
+  const timeLeft = useTimeLeft(roundTable);
   useStayingAsDelegate();
   const ownId = roundTable.myAdmission.delegation!.id;
   const hasVoted =
@@ -64,7 +72,9 @@ function OwnSeat() {
   if (ranking?.isOpen && (answer?.rankingId !== ranking.id || answer.topicIds?.length === 0))
     return <OtherPage isAsked words={t("moving.notRanked")} label={t("delegate.bar.answer")} />;
   const keepsVote = mayPreside && !roundTable.myAdmission.isPresiding;
-  return <OtherPage words={t(keepsVote ? "moving.leads" : "moving.hasSeat")} label={t("moving.toSeat")} />;
+  return (
+    <OtherPage words={t(keepsVote ? "moving.leads" : "moving.hasSeat")} note={timeLeft} label={t("moving.toSeat")} />
+  );
 }
 
 /** The end of an appointment ends the subscription. With the seat, the user is still admitted, and gets the delegate page. */

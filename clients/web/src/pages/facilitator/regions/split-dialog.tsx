@@ -57,9 +57,9 @@ export default function SplitDialog({ itemId, onClose }: { readonly itemId: stri
       }
     >
       <form id={form} className="form split-form" onSubmit={(event) => void submit(event)}>
-        <Question itemId={itemId} hasIdeas={hasIdeas} />
+        <Question itemId={itemId} answered={hasIdeas ? (copies[0]!.breakout?.question ?? "") : null} />
       </form>
-      {copies.length > 0 && <p className="notice">{t("split.again")}</p>}
+      {hasIdeas && <p className="notice">{t("split.again")}</p>}
       {plan ? (
         <RegionRows plan={plan} choices={choices} onChange={(next) => stored.write(JSON.stringify(next))} />
       ) : (
@@ -72,7 +72,9 @@ export default function SplitDialog({ itemId, onClose }: { readonly itemId: stri
 
 const useMinutes = (itemId: string) => useDraft(`minutes of regions on ${itemId}`, "45");
 
-function Question({ itemId, hasIdeas }: { readonly itemId: string; readonly hasIdeas: boolean }) {
+/** `answered`: the question on which regions have posted ideas in an earlier split. Another one would stand above them. */
+function Question({ itemId, answered }: { readonly itemId: string; readonly answered: string | null }) {
+  const hasIdeas = answered !== null;
   const { item } = useRoundTable();
   const { question, language, names } = useNewQuestion();
   const minutes = useMinutes(itemId);
@@ -86,7 +88,8 @@ function Question({ itemId, hasIdeas }: { readonly itemId: string; readonly hasI
           dir="auto"
           autoComplete="off"
           placeholder={item?.title}
-          value={question.text}
+          readOnly={hasIdeas}
+          value={answered ?? question.text}
           onChange={({ target }) => question.write(target.value)}
         />
       </label>
@@ -100,7 +103,7 @@ function Question({ itemId, hasIdeas }: { readonly itemId: string; readonly hasI
           onChange={({ target }) => minutes.write(target.value)}
         />
       </label>
-      {question.text.trim() !== "" && <LanguageChoice language={language} />}
+      {!hasIdeas && question.text.trim() !== "" && <LanguageChoice language={language} />}
       {!hasIdeas && (
         <label className="radio">
           <input type="checkbox" checked={hidesNames} onChange={() => names.write(hidesNames ? "shown" : "hidden")} />
@@ -118,7 +121,7 @@ interface Splitting {
   readonly problem: string | null;
 }
 
-/** The first idea fixes whether names are hidden. */
+/** The first idea fixes the question, and whether names are hidden. */
 function useSplitting(agendaItemId: string, hasIdeas: boolean): Splitting {
   const { question, language, names } = useNewQuestion();
   const minutes = useMinutes(agendaItemId);
@@ -130,7 +133,7 @@ function useSplitting(agendaItemId: string, hasIdeas: boolean): Splitting {
       if ((await moving.run({ input }))?.kind !== "done") return false;
       setMoved(true);
     }
-    const asked = question.text.trim();
+    const asked = hasIdeas ? "" : question.text.trim();
     const input = {
       agendaItemId,
       regions: regionsInput(plan),

@@ -7,10 +7,11 @@ import { useOpening } from "../../../features/chair/use-opening.js";
 import { useJoining } from "../../../features/joining/use-joining.js";
 import { AdmitButton, Waiting } from "../../../features/joining/waiting.js";
 import { Wall } from "../../../features/wall/wall.js";
-import { number } from "../../../messages/formats.js";
+import { list, number } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
+import { nameOf, sortNames } from "../../../parts/names.js";
 import { useMinutesLeft } from "../../../parts/use-minutes-left.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 
@@ -23,8 +24,11 @@ export default function SplitWall() {
   const itemId = roundTable.splitItem?.id ?? "";
   const isSecretariat = Boolean(roundTable.conference.myParticipation?.isSecretariat);
   const { data, error, refetch } = useRoundTableQuery(SplitRegionsDocument, { id: itemId, locale: locale() });
-  const all = data?.node?.__typename === "AgendaItem" ? data.node.regionalItems : undefined;
-  const copies = all?.filter(({ id, roundTable: { splitItem } }) => splitItem?.id === id);
+  const split = data?.node?.__typename === "AgendaItem" ? data.node : undefined;
+  const waiting = (split?.roundTable.seats ?? [])
+    .filter(({ isPresent, delegation }) => isPresent && !delegation.region?.isMeeting)
+    .map(({ delegation }) => nameOf(delegation));
+  const copies = split?.regionalItems.filter(({ id, roundTable: { splitItem } }) => splitItem?.id === id);
   const question = copies?.[0]?.breakout?.question;
   return (
     <main className="split-wall" tabIndex={0}>
@@ -44,6 +48,7 @@ export default function SplitWall() {
         <Latecomers />
         <TimeLeft itemId={itemId} mayChange={isSecretariat} />
       </header>
+      {waiting.length > 0 && <p className="notice small">{t("split.waiting", { names: list(sortNames(waiting)) })}</p>}
       {!copies && <Loading error={error} retry={refetch} />}
       {copies?.length === 0 && !isSecretariat && <p className="notice">{t("split.noneReadable")}</p>}
       <Wall

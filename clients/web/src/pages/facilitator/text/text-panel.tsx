@@ -1,4 +1,5 @@
 import { ProposalsOfText } from "../../../features/amendments/waiting-proposals.js";
+import { originOf } from "../../../features/chair/origin.js";
 import { isAdopted } from "../../../features/chair/questions.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { TextDetails } from "../../../features/chair/types.js";
@@ -56,10 +57,3 @@ const Authors = ({ text }: { readonly text: TextDetails }) => (
 /** The API also calls a text endorsed that the plenary, or a lone round table, has written itself. */
 const stateOf = ({ state, origins }: TextDetails): string =>
   state === "ENDORSED" && origins.length > 0 ? t("text.endorsed") : enumLabel("textState", state);
-
-/** A text of the plenary comes from the round tables that have adopted it, whoever proposed it there. */
-function originOf({ origins, isChairsText, proposedBy }: TextDetails): string {
-  if (origins.some(({ relation }) => relation === "MERGED")) return t("text.merged", { count: origins.length });
-  if (origins[0]) return t("text.adoptedBy", { name: origins[0].bodyTitle });
-  return isChairsText ? t("text.chairs") : t("text.proposedBy", { name: nameOf(proposedBy) });
-}
