@@ -24,7 +24,7 @@ function sharedScriptOf(id, graph) {
   if (isUsedBy("index.html")) return null;
   if (isUsedBy("src/signed-in")) return "signed-in";
   if (isUsedBy("src/pages/hall/") && !isUsedBy("src/pages/delegate/"))
-    return entries.every((entry) => /\/pages\/(hall|demo)\//.test(entry)) ? "hall" : "screens";
+    return entries.every((entry) => entry.includes("/pages/hall/")) ? "hall" : "screens";
   if (entries.length < 2) return null;
   if (isUsedBy("src/pages/delegate/")) return isUsedBy("src/pages/hall/") ? "room" : "floor";
   if (isUsedBy("src/pages/lobby/")) return "home";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import type { DemoLanguage } from "../domain/rehearsal/demo/live-demo-files.rules.js";
-import { hasLostCodes, type LiveDemoConference, loadLiveDemo } from "../domain/rehearsal/demo/live-demo.js";
+import { hasLostCodes, isSplit, type LiveDemoConference, loadLiveDemo } from "../domain/rehearsal/demo/live-demo.js";
 import type { Database } from "../platform/database/database.js";
 import { RequestError } from "../platform/graphql/errors.js";
 import { packageRoot } from "../platform/package-root.js";
@@ -31,14 +31,21 @@ interface Dependencies {
   readonly log: (message: string, error: unknown) => void;
 }
 
-/** A meeting that visitors can enter. */
-export interface ReadyMeeting extends LiveDemoConference {
+/** What the first split has created. */
+interface Opening {
+  /** The regional round tables. */
+  readonly roundTableIds: readonly string[];
+  /** The one of them in which visitors take part, and the access code of its hall screen. */
+  readonly visitedId: string;
   readonly hallCode: string;
 }
 
+/** A meeting that visitors can enter. */
+export type ReadyMeeting = LiveDemoConference & Opening;
+
 /** The messages of clients/rehearsal/demo/child-process.ts. */
 interface Report {
-  readonly hallCode?: string;
+  readonly opening?: Opening;
   readonly isOver?: boolean;
 }
 
@@ -65,14 +72,14 @@ export class DemoMeeting {
   constructor(private readonly dependencies: Dependencies) {}
 
   /** Returns the meeting that is under way, or begins one. From now on its texts are drafted in the chosen language. */
-  enter(chosen?: DemoLanguage): Promise<ReadyMeeting> {
+  enter(chosen?: DemoLanguage): Promise<ReadyMeeting & { readonly isSplit: boolean }> {
     const entry = this.entries.then(async () => {
       const language = chosen ?? this.language;
       const running = (await this.mayBeJoined(language)) ? this.meeting : null;
       this.language = language;
       const meeting = running ?? (await this.begin());
       this.followedAt = performance.now();
-      return meeting;
+      return { ...meeting, isSplit: await isSplit(this.dependencies.database, meeting) };
     });
     this.entries = entry.catch(() => undefined);
     return entry;
@@ -100,14 +107,14 @@ export class DemoMeeting {
     this.child?.kill("SIGKILL");
     await this.ended;
     const conference = await loadLiveDemo(loader, packageRoot(), this.language);
-    const hallCode = this.isClosed ? null : await this.startProcess(conference, true);
-    if (hallCode === null || this.isClosed)
+    const opening = this.isClosed ? null : await this.startProcess(conference, true);
+    if (opening === null || this.isClosed)
       throw new RequestError(
         "UNAVAILABLE",
         "The simulated meeting could not begin. The log of the server has the cause.",
       );
     this.isOver = false;
-    this.meeting = { ...conference, hallCode };
+    this.meeting = { ...conference, ...opening };
     this.timer = setInterval(() => this.checkAudience(), intervals.checkDemoAudience).unref();
     return this.meeting;
   }
@@ -126,8 +133,8 @@ export class DemoMeeting {
     }
   }
 
-  /** Resolves to the access code of the hall screen when a new meeting has begun; otherwise to null at the end. */
-  private startProcess(conference: LiveDemoConference, isNew: boolean): Promise<string | null> {
+  /** Resolves when a new meeting has begun; otherwise to null at the end. */
+  private startProcess(conference: LiveDemoConference, isNew: boolean): Promise<Opening | null> {
     const { url, intervals, log } = this.dependencies;
     const module = join(packageRoot(), "dist/clients/rehearsal/demo/child-process.js");
     const child = fork(module, { env: {}, execArgv: [], stdio: ["ignore", "ignore", "pipe", "ipc"] });
@@ -150,11 +157,11 @@ export class DemoMeeting {
     child.send({ meeting, audience: this.audience(conference) });
     return new Promise((resolve) => {
       void this.ended.then(() => resolve(null));
-      child.on("message", ({ hallCode, isOver }: Report) => {
+      child.on("message", ({ opening, isOver }: Report) => {
         if (isOver) this.isOver = true;
-        if (!hallCode) return;
+        if (!opening) return;
         clearTimeout(timeout);
-        resolve(hallCode);
+        resolve(opening);
       });
     });
   }
@@ -166,6 +173,7 @@ export class DemoMeeting {
   }
 
   private followers(): ReadonlySet<string> {
-    return this.dependencies.subscribersOf(Object.values(this.meeting?.roundTableIds ?? {}));
+    const { meeting } = this;
+    return this.dependencies.subscribersOf(meeting ? [meeting.plenaryId, ...meeting.roundTableIds] : []);
   }
 }

@@ -23,11 +23,11 @@ export function demoRoute(meeting: DemoMeeting, allowsOrigin: OriginCheck): Http
     handle: async ({ message, parameters: { role, language } }, response) => {
       // A page of any site can send a POST without a body, even if it may not read the response.
       if (!allowsOrigin(message)) throw new RequestError("FORBIDDEN", "Pages of this origin may not enter the demo.");
-      const { conferenceId, roundTableIds, people, hallCode } = await meeting.enter(
+      const { conferenceId, plenaryId, visitedId, isSplit, people, hallCode } = await meeting.enter(
         language as DemoLanguage | undefined,
       );
       const accessCode = role === "hall" ? hallCode : people[PEOPLE[role!]!]!.accessCode;
-      sendJson(response, 200, { accessCode, conferenceId, roundTableId: roundTableIds["AFR"] });
+      sendJson(response, 200, { accessCode, conferenceId, roundTableId: visitedId, plenaryId, isSplit });
     },
   };
 }

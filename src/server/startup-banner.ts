@@ -31,7 +31,7 @@ export async function startupBanner(options: BannerOptions): Promise<string> {
     "",
   ];
   if (!PDF_FONTS) lines.push(`  ${PDF_MISSING} See ${packageFile("docs/reference/formats.md")}.`, "");
-  const entrance = demo ? "watch a round table live, or enter with one click" : "sign in with an access code";
+  const entrance = demo ? "watch five regions live, or enter with one click" : "sign in with an access code";
   if (config.web) lines.push(`  Web app     ${address}/   (${entrance})`, "");
   if (config.web || config.playground) lines.push(`  Manual      ${address}${MANUAL_PATH}`, "");
   if (config.playground && config.introspection)

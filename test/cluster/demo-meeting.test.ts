@@ -39,7 +39,7 @@ describe("the live meeting of the demo", () => {
   });
 
   it(
-    "plays while somebody watches, from ideas to adopted texts, and can be repeated",
+    "plays while somebody watches, from the split to endorsed texts, and can be repeated",
     async () => {
       const [hall, desk] = await Promise.all([
         Visitor.enter(server, "hall", "fr"),
@@ -67,7 +67,7 @@ describe("the live meeting of the demo", () => {
         expect(text.comments.nodes).toHaveLength(3);
         expect(text.amendments.map(({ state }: any) => state).sort()).toEqual(["ADOPTED", "ADOPTED", "WITHDRAWN"]);
         expect(text.currentVersion.text).toContain("dans un délai de douze mois");
-        expect(text.ballots.at(-1)).toMatchObject({ turnout: { voted: 46 }, decision: { outcome: "ADOPTED" } });
+        expect(text.ballots.at(-1)).toMatchObject({ turnout: { voted: 11 }, decision: { outcome: "ADOPTED" } });
       });
 
       await step("delegations write and read in their own languages, and everything is translated", async () => {
@@ -87,7 +87,7 @@ describe("the live meeting of the demo", () => {
         expect(inFrench).toContain("Les postes isolés sont privés de courant plusieurs heures par jour.");
         const query = "query ($id: ID!) { translationDesk(roundTableId: $id) { languages { readerCount } } }";
         const { languages } = (await desk.client.send(query, { id: desk.roundTableId })).data.translationDesk;
-        expect(languages.reduce((sum: number, { readerCount }: any) => sum + readerCount, 0)).toBe(46);
+        expect(languages.reduce((sum: number, { readerCount }: any) => sum + readerCount, 0)).toBe(11);
       });
 
       await step("bilateral meetings have tables, and countries have reported on the last conclusion", async () => {
@@ -104,19 +104,21 @@ describe("the live meeting of the demo", () => {
         expect(bilateralRequests).toEqual(Array(2).fill({ table: expect.any(Number) }));
       });
 
-      await step("all five regions go through their agenda", async () => {
-        const query = `query ($id: ID!) { conference(id: $id) { roundTables { agendaItems { recommendations { state } } kind } } }`;
+      await step("the plenary gets the priorities, endorses the texts, and splits the next item", async () => {
         const count = volume({ full: 4, quick: 1 });
-        const haveForwarded = async () => {
-          await sleep(500);
-          const { roundTables } = (await desk.client.send(query, { id: desk.conferenceId })).data.conference;
-          const regional = roundTables.filter(({ kind }: any) => kind === "REGIONAL");
-          const texts = regional.flatMap(({ agendaItems }: any) =>
-            agendaItems.slice(0, count).flatMap((item: any) => item.recommendations),
-          );
-          return texts.filter(({ state }: any) => state === "FORWARDED").length === 5 * count;
-        };
-        await eventually(haveForwarded, LONG, "the texts of all regions");
+        const { agendaItems } = await desk.inPlenary.until(
+          "the plenary's decisions",
+          (plenary) =>
+            plenary.agendaItems[count - 1].state === "CLOSED" &&
+            (plenary.splitItem || plenary.state === "CLOSED") &&
+            plenary,
+          LONG,
+        );
+        for (const { priorityTable, recommendations } of agendaItems.slice(0, count)) {
+          expect(priorityTable.rows).toHaveLength(3);
+          const states = recommendations.map(({ state }: any) => state).sort();
+          expect(states).toEqual([...Array(3).fill("ENDORSED"), ...Array(4).fill("MERGED")]);
+        }
         expect(problemsOf(server)).toEqual([]);
       });
 
@@ -148,10 +150,11 @@ describe("the simulated delegations", () => {
   const server = useServer({ DEMO: "on" }, FAST);
 
   it(
-    "wait for a visitor who chairs, answer a delegate, and rest while nobody watches",
+    "follow a visitor who splits or chairs, answer a delegate, and rest while nobody watches",
     async () => {
       const chair = await Visitor.enter(server, "facilitator");
       const zambia = await Visitor.enter(server, "delegate");
+      const desk = (await Visitor.enter(server, "secretariat")).inPlenary;
       const chairing = chair.follow();
       // An event shows that the server has the subscription.
       const checkInAgain = async () => {
@@ -169,23 +172,24 @@ describe("the simulated delegations", () => {
       let text: any;
       let amendmentId: string;
 
-      await step("the simulated chair leaves the steps to the visitor", async () => {
-        // The visitor takes over at some point of the first item, and ends whatever goes on there.
-        const takeUpLastItem = async () => {
-          const { item: current, agendaItems } = await chair.read();
-          if (current?.id === agendaItems.at(-1).id) return true;
-          for (const { id: ballotId } of current?.recommendations.flatMap((one: any) => one.ballots) ?? [])
-            for (const name of ["closeBallot", "declareDecision"]) await chair.client.mutate(name, { ballotId });
-          for (const { id: interventionId } of current?.speakersList.interventions ?? [])
-            for (const name of ["startSpeaking", "endSpeech"]) await chair.client.mutate(name, { interventionId });
-          if (current) await chair.client.mutate("suspendAgendaItem", { agendaItemId: current.id });
-          await chair.client.mutate("takeUpAgendaItem", { agendaItemId: agendaItems.at(-1).id });
+      await step("a visitor brings everybody back, and splits the last item", async () => {
+        // Votes that are open in the regions or in the plenary make the server refuse these for a while.
+        const splitLastItem = async () => {
+          const { splitItem, agendaItems } = await desk.read();
+          const lastId = agendaItems.at(-1).id;
+          if (splitItem?.id === lastId) return true;
+          if (splitItem) await desk.client.mutate("returnToPlenary", { agendaItemId: splitItem.id });
+          await desk.client.mutate("splitByRegion", { agendaItemId: lastId });
+          await sleep(100);
           return false;
         };
-        await eventually(takeUpLastItem, 60_000, "the last item");
+        await eventually(splitLastItem, 120_000, "the last item");
+      });
+
+      await step("the simulated chair leaves the steps to the visitor", async () => {
         item = await chair.until("seven ideas", ({ item }) => item.breakout?.ideas.nodes.length === 7 && item);
         await chair.until("topics", ({ item }) => item.breakout.ideas.nodes.every(({ topic }: any) => topic));
-        await sleep(1_000); // five times as long as the simulated chair would wait before a ranking
+        await sleep(2_000); // more than twice as long as the simulated chair would wait before a ranking
         expect((await chair.read()).item.breakout).toMatchObject({ isOpen: true, ranking: null });
       });
 
@@ -213,10 +217,11 @@ describe("the simulated delegations", () => {
       });
 
       await step("only the words of the visitor wait at the desk", async () => {
+        const position = (await chair.read()).agendaItems.length;
         const waiting = async () => {
           await sleep(300);
           const tasks = await tasksOf(chair.client, chair.roundTableId, null);
-          const ofItem = tasks.filter(({ itemPosition }) => itemPosition === 4);
+          const ofItem = tasks.filter(({ itemPosition }) => itemPosition === position);
           return ofItem.map(({ original }) => original).sort();
         };
         await eventually(async () => (await waiting()).length <= 6, 60_000, "the prepared translations");
@@ -235,7 +240,7 @@ describe("the simulated delegations", () => {
         const { amendment } = await act(zambia, "proposeAmendment", input, "amendment { id }");
         await chair.until(
           "positions",
-          ({ item }) => item.recommendations[0].amendments.at(-1).supporterIds.length >= 23,
+          ({ item }) => item.recommendations[0].amendments.at(-1).supporterIds.length >= 11,
         );
         amendmentId = amendment.id;
       });
@@ -245,7 +250,7 @@ describe("the simulated delegations", () => {
         const input = { recommendationId: text.id, amendmentId, mode: "SECRET" };
         await act(chair, "openBallot", input);
         // The turnout of an open secret ballot changes in steps of five.
-        await chair.until("45 votes", ({ item }) => item.recommendations[0].ballots[0].turnout.voted === 45);
+        await chair.until("ten votes", ({ item }) => item.recommendations[0].ballots[0].turnout.voted === 10);
       });
 
       await step("without a subscription, no request reaches the server", async () => {
@@ -256,9 +261,7 @@ describe("the simulated delegations", () => {
       });
 
       await step("a subscription wakes the meeting, and the simulated chair gives the visitor the floor", async () => {
-        const { item: current, agendaItems } = await chair.read();
-        const agendaItemId = (current ?? agendaItems.find(({ state }: any) => state === "PENDING")).id;
-        if (!current) await act(chair, "takeUpAgendaItem", { agendaItemId });
+        const agendaItemId = item.id;
         await chair.client.mutate("openSpeakersList", { agendaItemId });
         const { intervention } = await act(
           zambia,

@@ -4,9 +4,9 @@ import type { TestServer } from "./server.js";
 
 const STATE = `query ($id: ID!) {
   roundTable(id: $id) {
-    state liveCursor
+    state liveCursor splitItem { id }
     agendaItems {
-      id state
+      id state priorityTable { rows { title } }
       speakersList { interventions { id state } }
       breakout { id isOpen ranking { isOpen } ideas(first: 100) { nodes {
         id body locale delegation { country { code } } translations { locale text } supportCount topic { title }
@@ -27,15 +27,21 @@ export class Visitor {
     readonly client: Client,
     readonly conferenceId: string,
     readonly roundTableId: string,
+    readonly plenaryId: string,
   ) {}
 
   static async enter(server: TestServer, role: string, language = "en"): Promise<Visitor> {
     const response = await fetch(new URL(`/demo/${role}/${language}`, server.url), { method: "POST" });
-    const { accessCode, conferenceId, roundTableId } = (await response.json()) as Record<string, string>;
-    return new Visitor(await server.signIn(accessCode!), conferenceId!, roundTableId!);
+    const { accessCode, conferenceId, roundTableId, plenaryId } = (await response.json()) as Record<string, string>;
+    return new Visitor(await server.signIn(accessCode!), conferenceId!, roundTableId!, plenaryId!);
   }
 
-  /** Subscribes to the African round table, as every page does. */
+  /** The same person with the plenary in the place of the African round table. */
+  get inPlenary(): Visitor {
+    return new Visitor(this.client, this.conferenceId, this.plenaryId, this.plenaryId);
+  }
+
+  /** Subscribes to the round table, as every page does. */
   follow() {
     const query = "subscription ($id: ID!) { roundTableEvents(roundTableId: $id) { __typename } }";
     return this.client.subscribe(query, { id: this.roundTableId });

@@ -89,7 +89,7 @@ describeInBrowser("the demo", () => {
     const demo = useDemoServer();
 
     it(
-      "shows moving votes after one click, and lets the visitor take every role in the same meeting",
+      "shows five regions at different steps after one click, and lets the visitor take every role in the same meeting",
       async () => {
         const { origin, server } = demo;
         const page = await open(origin);
@@ -97,24 +97,29 @@ describeInBrowser("the demo", () => {
           await page.locator(".strip summary", { hasText: "Demo" }).click();
           await page.locator(".menu-card").getByRole("button", { name: role }).click();
         };
+        let plenaryUrl = "";
         let roundTableId = "";
 
         await step("one click", async () => {
-          await page.getByRole("button", { name: "Watch a round table live" }).click();
-          await page.waitForURL(/\/en\/watch\//);
-          roundTableId = page.url().split("/").at(-1)!;
-          const marks = page.locator('.hall li [data-mark="FOR"]');
-          const counts = new Set<number>();
-          await eventually("moving votes", async () => counts.add(await marks.count()).size > 3, PATIENCE);
-          for (const words of ["posts an idea", "comments", "proposes a change"])
-            await page.locator(".watch-side li").getByText(words, { exact: true }).first().waitFor();
-          const fromArabic = page.locator(".watch-side li", { hasText: "Translated from Arabic" }).last();
-          await fromArabic.locator('p[lang="en"]:not(.translation-label)').waitFor();
-          await expectAccessible(page, "the page that watches");
+          await page.getByRole("button", { name: "Watch five regions live" }).click();
+          await page.waitForURL(/\/en\/table\//);
+          plenaryUrl = page.url();
+          const card = (kind: string) => `[data-card="${kind}"]`;
+          await page.locator(["ideas", "ranking", "text", "vote", "result"].map(card).join(" + ")).waitFor();
+          await page.locator(card("text")).getByText("Two years is too long.").waitFor();
+          const tallies = new Set<string>();
+          const europe = page.getByRole("region", { name: "Europe" });
+          await eventually("moving votes", async () => tallies.add(await europe.innerText()).size > 2, PATIENCE);
+          const link = await page
+            .getByRole("region", { name: "Africa", exact: true })
+            .getByRole("link")
+            .getAttribute("href");
+          roundTableId = link!.split("/").at(-1)!;
+          await expectAccessible(page, "the wall");
         });
 
         await step("the visitor takes the seat of Zambia", async () => {
-          await page.locator(".watch-side").getByRole("button", { name: "Delegate" }).click();
+          await become("Delegate");
           await page.waitForURL(`${origin}/en/table/${roundTableId}`);
           await page.locator(".strip summary", { hasText: "Zambia" }).waitFor();
         });
@@ -136,10 +141,10 @@ describeInBrowser("the demo", () => {
         await step("the hall screen leads back to the start page", async () => {
           await become("Hall screen");
           await page.waitForURL(`${origin}/en/hall/${roundTableId}`);
-          await page.locator(".hall").getByText("Regional round table: Africa").waitFor();
+          await page.locator(".hall").getByText("Africa").first().waitFor();
           await page.goto(`${origin}/en`);
-          await page.getByRole("button", { name: "Watch a round table live" }).click();
-          await page.waitForURL(`${origin}/en/watch/${roundTableId}`);
+          await page.getByRole("button", { name: "Watch five regions live" }).click();
+          await page.waitForURL(plenaryUrl);
         });
 
         await step("the playground subscribes to the same meeting", async () => {
@@ -177,7 +182,7 @@ describeInBrowser("the demo", () => {
     const demo = useDemoServer();
 
     it(
-      "leads a facilitator who presses only the filled button through ideas, ranking, brackets and the vote",
+      "leads a facilitator who presses only the filled button through ideas, ranking, brackets and the vote, and back to the plenary",
       async () => {
         const page = await open(`${demo.origin}/en`, 1366);
         await page.locator(".start-roles").getByRole("button", { name: "Chair" }).click();
@@ -189,13 +194,13 @@ describeInBrowser("the demo", () => {
           /^Agree on paragraph/,
           /^Vote on the text/,
           /^Announce the result/,
-          /^Send it to the plenary/,
         ];
         const pressed: string[] = [];
         for (const goal of route)
           do pressed.push(await pressFilledButton(page, pressed));
           while (!goal.test(pressed.at(-1)!));
         expect(pressed.filter((label) => /^Vote on amendment/.test(label))).toEqual([]);
+        await page.getByText("The priorities of five regions").waitFor();
       },
       2 * PATIENCE,
     );

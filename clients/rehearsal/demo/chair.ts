@@ -1,5 +1,4 @@
 import type { Translations } from "../regions.js";
-import { QUESTION } from "../script-breakout.js";
 import { action, type Action, ideasOfStory, otherLanguages, type Scene } from "./scene.js";
 import { FURTHER_IDEAS } from "./script.js";
 import { type Ballot, type Breakout, isOpen, isUndecided, type Item, nodesOf, type Text } from "./state.js";
@@ -15,69 +14,49 @@ export interface Step extends Action {
   readonly isUrgent?: boolean;
 }
 
-type Steps = Generator<Step, void, void>;
+export type Steps = Generator<Step, void, void>;
 
 /** How long the chair waits for the vote of a visitor. */
 const PATIENCE = 30;
 
-/** Returns what is done also for a visitor who chairs, so that the page has a next step for every item. */
-export function* preparations(scene: Scene): Steps {
-  const { item, state } = scene;
-  if (!item || state !== "OPEN") return;
-  const { id: agendaItemId, speakersList, breakout, recommendations } = item;
-  if (!speakersList.isOpen && speakersList.interventions.length === 0)
-    yield { ...step(scene, "OpenSpeakersList", { agendaItemId }, 0), isUrgent: true };
-  if (!breakout && recommendations.length === 0) yield breakoutOpening(scene, agendaItemId);
+/** Returns the steps of a region's chair that fit the state, the best one first. The later ones are for the case that the server refuses it. */
+export function* regionSteps(scene: Scene): Steps {
+  const { splitItem, item, isChairedByVisitor } = scene;
+  if (!splitItem) return;
+  if (item && scene.state === "OPEN" && !item.speakersList.isOpen && item.speakersList.interventions.length === 0)
+    yield { ...step(scene, "OpenSpeakersList", { agendaItemId: item.id }, 0), isUrgent: true };
+  // The return reports the priorities, forwards the text and closes the item.
+  yield* isChairedByVisitor ? assistance(scene) : workSteps(scene);
 }
 
-function breakoutOpening(scene: Scene, agendaItemId: string): Step {
-  const { simulation, chair } = scene;
-  const opening = step(scene, "OpenBreakout", { agendaItemId, question: QUESTION.en, locale: "EN" }, 0);
-  const run = async (): Promise<unknown> => {
-    const opened = (await opening.run()) as { breakout: { id: string } } | null;
-    for (const [locale, question] of opened ? otherLanguages(QUESTION, "EN") : [])
-      await simulation.mutate(chair, "ChangeBreakout", { breakoutId: opened!.breakout.id, question, locale });
-    return opened;
-  };
-  return { ...opening, run, isUrgent: true };
-}
-
-/** Returns what a rapporteur would do for a visitor who chairs: name the topics, group the ideas, and prepare the next item. */
-export function* assistance(scene: Scene): Steps {
-  const { state, item, agendaItems, story } = scene;
-  if (state !== "OPEN") return;
-  const breakout = item?.breakout;
-  if (breakout?.isOpen && breakout.topics.length < 2) {
-    const missing = story.topics.filter(({ title }) => breakout.topics.every((topic) => topic.title !== title.en));
+/** Returns what a rapporteur would do for a visitor who chairs: name the topics, and group the ideas. */
+function* assistance(scene: Scene): Steps {
+  const breakout = scene.item?.breakout;
+  if (scene.state !== "OPEN" || !breakout?.isOpen) return;
+  if (breakout.topics.length < 2) {
+    const missing = scene.story.topics.filter(({ title }) =>
+      breakout.topics.every((topic) => topic.title !== title.en),
+    );
     const run = async (): Promise<boolean> => {
       for (const { title } of missing) await createTopic(scene, breakout.id, title);
       return true;
     };
     yield { name: "CreateIdeaTopic", key: `topics ${breakout.id}`, run, after: 0, isUrgent: true };
   }
-  const next = agendaItems
-    .slice(agendaItems.findIndex(({ id }) => id === item?.id) + 1)
-    .find((one) => one.state === "PENDING");
-  if (next) yield breakoutOpening(scene, next.id);
-  if (breakout?.isOpen) yield* groupingSteps(scene, breakout);
+  yield* groupingSteps(scene, breakout);
 }
 
-/** Returns the steps that fit the state, the best one first. The later ones are for the case that the server refuses it. */
-export function* chairSteps(scene: Scene): Steps {
-  const { roundTableId, state, ballot, openStrawPoll, item, agendaItems } = scene;
+/** Returns the steps that finish what is under way at a round table. */
+export function* workSteps(scene: Scene): Steps {
+  const { roundTableId, state, ballot, openStrawPoll, item } = scene;
   if (state === "SUSPENDED") yield step(scene, "ResumeRoundTable", { roundTableId }, PATIENCE);
   if (state !== "OPEN") return;
   if (ballot) return yield* ballotSteps(scene, ballot);
   if (openStrawPoll) yield { ...step(scene, "CloseStrawPoll", { strawPollId: openStrawPoll.id }, 3), rest: 5 };
-  if (item) {
-    yield* speakerSteps(scene, item);
-    if (item.breakout?.isOpen) yield* breakoutSteps(scene, item.breakout);
-    for (const text of item.recommendations) yield* textSteps(scene, text);
-    yield step(scene, "CloseAgendaItem", { agendaItemId: item.id }, 1);
-  }
-  for (const { id: agendaItemId, state } of agendaItems)
-    if (state === "PENDING") yield step(scene, "TakeUpAgendaItem", { agendaItemId }, 0);
-  yield step(scene, "CloseRoundTable", { roundTableId }, 3);
+  if (!item) return;
+  yield* speakerSteps(scene, item);
+  if (item.breakout?.isOpen) yield* breakoutSteps(scene, item.breakout);
+  for (const text of item.recommendations) yield* textSteps(scene, text);
 }
 
 function* ballotSteps(scene: Scene, ballot: Ballot): Steps {
@@ -109,14 +88,11 @@ function* breakoutSteps(scene: Scene, breakout: Breakout): Steps {
   const { id: breakoutId, ranking } = breakout;
   if (!ranking) {
     yield* groupingSteps(scene, breakout);
-    yield step(scene, "OpenRanking", { breakoutId, priorityCount: 2 }, scene.visitorId ? 15 : 2);
+    yield step(scene, "OpenRanking", { breakoutId, priorityCount: 2 }, scene.visitorId ? 15 : 8);
   } else if (ranking.isOpen) {
     const isAwaited = scene.visitorId !== null && ranking.answerCount <= scene.cast.length;
     yield { ...step(scene, "CloseRanking", { rankingId: ranking.id }, isAwaited ? PATIENCE / 2 : 1), rest: 4 };
   }
-  // A round table may report on only a few items.
-  else if (!ranking.isReported && scene.agendaItems[0]?.id === scene.item?.id)
-    yield { ...step(scene, "ReportPriorities", { rankingId: ranking.id }, 0), isUrgent: true };
   if (ranking?.isOpen === false) yield { ...step(scene, "CloseBreakout", { breakoutId }, 0), isUrgent: true };
   else yield step(scene, "CloseBreakout", { breakoutId }, 0);
 }
@@ -151,10 +127,11 @@ async function createTopic(
 
 function* textSteps(scene: Scene, text: Text): Steps {
   const { id: recommendationId, amendments, currentVersion, agreedParagraphIds } = text;
-  if (text.state === "ADOPTED") yield step(scene, "ForwardRecommendation", { recommendationId }, 0);
   if (!isUndecided(text)) return;
   const { focus, roundTableId } = scene;
-  const next = currentVersion.paragraphs.find(({ paragraphId }) => !agreedParagraphIds.includes(paragraphId));
+  // The plenary votes on the texts of the regions as a whole.
+  const paragraphs = scene.item!.regionalItems.length > 0 ? [] : currentVersion.paragraphs;
+  const next = paragraphs.find(({ paragraphId }) => !agreedParagraphIds.includes(paragraphId));
   // The same step is due again if a visitor has changed the text since.
   const again = (one: Step): Step => ({ ...one, key: `${one.key} ${currentVersion.number} ${amendments.length}` });
   if (next && focus?.paragraphId !== next.paragraphId) {
@@ -200,6 +177,6 @@ function* textSteps(scene: Scene, text: Text): Steps {
 
 const LIVE_VOTE = { mode: "RECORDED", tallyVisibility: "LIVE" };
 
-function step(scene: Scene, name: string, input: object, after: number): Step {
+export function step(scene: Scene, name: string, input: object, after: number): Step {
   return { ...action(scene, scene.chair, name, input), name, after };
 }

@@ -38,10 +38,10 @@ function supportIdeas(scene: Scene, { ideas }: Breakout): Action[] {
     });
 }
 
-/** Most delegations name the story's first topic, because its text is about that one. */
+/** Most delegations name the favourite topic, because its text is about that one. */
 function namePriorities(scene: Scene, { ranking, topics }: Breakout): Action[] {
   if (!ranking?.isOpen) return [];
-  const favourite = topics.filter(({ title }) => title === scene.story.topics[0]!.title.en);
+  const favourite = topics.filter(({ title }) => title === scene.favourite.title.en);
   const random = SeededRandom.forPart(1, ranking.id);
   return inTurn(scene, ranking.id).map(({ head }, turn) => {
     const liked = new Set([...(turn % 6 === 5 ? [] : favourite), ...random.shuffled(topics)]);

@@ -22,11 +22,11 @@ export function floorActivities(scene: Scene): Activity[] {
 }
 
 function requestFloor(scene: Scene): Action[] {
-  const { item, speechCount } = scene;
+  const { item } = scene;
   if (!item?.speakersList.isOpen) return [];
   const heardIds = new Set(item.speakersList.interventions.map(({ delegation }) => delegation.id));
   return inTurn(scene, item.id)
-    .slice(0, speechCount)
+    .slice(0, 1)
     .filter(({ delegationId }) => !heardIds.has(delegationId))
     .map(({ head }) => action(scene, head, "RequestFloor", { agendaItemId: item.id, kind: "STATEMENT" }));
 }

@@ -1,6 +1,6 @@
 import { textIn } from "../phrases.js";
 import { type Activity, action, type Action, inTurn, type Member, otherLanguages, type Scene } from "./scene.js";
-import { CHANGES, FIRST_WORDS, REMARKS, REPLY, withWords } from "./script.js";
+import { CHANGES, FIRST_WORDS, paragraphsOf, REMARKS, REPLY, withWords } from "./script.js";
 import { type Amendment, isOpen, isUndecided, type Item, nodesOf, type Text } from "./state.js";
 
 /** The places in the cast of those who write. The first delegation proposes the text. */
@@ -13,13 +13,15 @@ export function textActivities(scene: Scene): Activity[] {
   const { item, cast } = scene;
   if (!item) return [];
   const texts = item.recommendations.filter(isUndecided);
-  const own = texts.find(({ proposedBy }) => proposedBy.id === cast[0]!.delegationId);
+  // The texts that the regions have sent to the plenary are already negotiated.
+  const drafts = item.regionalItems.length > 0 ? [] : texts;
+  const own = drafts.find(({ proposedBy }) => proposedBy.id === cast[0]!.delegationId);
   const isUntouched = own?.currentVersion.number === 1 && own.ballots.length === 0;
   const [remarks, changes] = isUntouched ? [postRemarks(scene, own), proposeChanges(scene, own)] : [[], []];
   const [early, writing] = scene.isChairedByVisitor ? [changes, remarks] : [[], [...remarks, ...changes]];
   return [
     { name: "proposal", seconds: 1, actions: proposeText(scene, item) },
-    { name: "sponsors", seconds: 0.7, actions: texts.flatMap((text) => sponsor(scene, text)) },
+    { name: "sponsors", seconds: 0.7, actions: drafts.flatMap((text) => sponsor(scene, text)) },
     { name: "early changes", seconds: 0.1, actions: early },
     { name: "writing", seconds: 1.6, actions: writing },
     { name: "replies", seconds: 1, actions: item.recommendations.flatMap((text) => answerComments(scene, text)) },
@@ -35,13 +37,12 @@ export function opponentsOf(scene: Scene, { id, proposedBy }: Amendment): Set<Me
   return new Set(others.slice(0, Math.round(others.length * share)));
 }
 
-/** The text follows the ranking, or the breakout if the chair ends it without one. A visitor who chairs finds it waiting then. */
+/** The text follows the breakout. A visitor who chairs finds it waiting after the ranking. */
 function proposeText(scene: Scene, { id: agendaItemId, breakout, recommendations }: Item): Action[] {
-  const { simulation, story, locale, cast } = scene;
-  const ranking = breakout?.ranking;
-  const isDue = breakout && (!breakout.isOpen || (ranking && (!ranking.isOpen || scene.isChairedByVisitor)));
+  const { simulation, story, favourite, locale, cast } = scene;
+  const isDue = breakout && (!breakout.isOpen || (breakout.ranking && scene.isChairedByVisitor));
   if (!isDue || recommendations.some(({ proposedBy }) => proposedBy.id === cast[0]!.delegationId)) return [];
-  const wordings = story.paragraphs.map((paragraph, index) => withWords(paragraph, FIRST_WORDS[index]!));
+  const wordings = paragraphsOf(story, favourite).map((paragraph, index) => withWords(paragraph, FIRST_WORDS[index]!));
   const run = async (): Promise<unknown> => {
     const proposed = await simulation.mutate<{ recommendation: { id: string } }>(
       cast[0]!.head,
@@ -49,8 +50,8 @@ function proposeText(scene: Scene, { id: agendaItemId, breakout, recommendations
       {
         agendaItemId,
         locale,
-        topicId: breakout.topics.find(({ title }) => title === story.topics[0]!.title.en)?.id,
-        title: textIn(story.title, locale),
+        topicId: breakout.topics.find(({ title }) => title === favourite.title.en)?.id,
+        title: textIn(favourite.text.title, locale),
         paragraphs: wordings.map((words, index) => ({
           kind: index === 0 ? "PREAMBULAR" : "OPERATIVE",
           text: textIn(words, locale),
@@ -59,11 +60,11 @@ function proposeText(scene: Scene, { id: agendaItemId, breakout, recommendations
     );
     if (!proposed) return null;
     const recommendationId = proposed.recommendation.id;
-    const secretariat = simulation.person("secretariat");
+    const secretariat = simulation.person("chair");
     const found = await simulation.query<{ recommendation: Text }>(secretariat, "ParagraphsToDiscuss", {
       recommendationId,
     });
-    for (const [other, title] of found ? otherLanguages(story.title, locale) : []) {
+    for (const [other, title] of found ? otherLanguages(favourite.text.title, locale) : []) {
       const paragraphs = found!.recommendation.currentVersion.paragraphs.map(({ paragraphId }, index) => ({
         paragraphId,
         text: textIn(wordings[index]!, other),
@@ -91,19 +92,19 @@ function postRemarks(scene: Scene, { id: recommendationId, comments, currentVers
   return REMARKS.flatMap(({ paragraph, body }, index) => {
     const { delegationId, head, locale } = cast[FIRST_COMMENTER + index]!;
     const { paragraphId } = currentVersion.paragraphs[paragraph]!;
-    // The page that watches the meeting is an observer, and reads only public comments.
+    // The playground follows the meeting as an observer, and reads only public comments.
     const input = { recommendationId, paragraphId, locale, body: textIn(body, locale), audience: "PUBLIC" };
     return authorIds.has(delegationId) ? [] : action(scene, head, "CommentOnParagraph", input);
   });
 }
 
 function proposeChanges(scene: Scene, { id: recommendationId, amendments, currentVersion }: Text): Action[] {
-  const { simulation, story, cast } = scene;
+  const { simulation, story, favourite, cast } = scene;
   const { originalLocale, paragraphs } = currentVersion;
   return CHANGES.flatMap(({ paragraph, words }, index) => {
     const { delegationId, head } = cast[FIRST_MOVER + index]!;
     if (amendments.some(({ proposedBy }) => proposedBy.id === delegationId)) return [];
-    const wording = withWords(story.paragraphs[paragraph]!, words);
+    const wording = withWords(paragraphsOf(story, favourite)[paragraph]!, words);
     const run = async (): Promise<unknown> => {
       const proposed = await simulation.mutate<{ amendment: { id: string } }>(head, "ProposeAmendment", {
         recommendationId,
@@ -114,7 +115,7 @@ function proposeChanges(scene: Scene, { id: recommendationId, amendments, curren
       });
       for (const [locale, text] of proposed ? otherLanguages(wording, originalLocale) : []) {
         const input = { amendmentId: proposed!.amendment.id, locale, text };
-        await simulation.mutate(simulation.person("secretariat"), "FileAmendmentTranslation", input);
+        await simulation.mutate(simulation.person("chair"), "FileAmendmentTranslation", input);
       }
       return proposed;
     };
@@ -140,7 +141,7 @@ function answerComments(scene: Scene, { id: recommendationId, comments }: Text):
   });
 }
 
-/** Half of the room answers the amendments to the paragraph on the screens, and those of visitors at once. */
+/** The room answers the amendments to the paragraph on the screens, and those of visitors at once. */
 function takePositions(scene: Scene, { amendments }: Text): Action[] {
   const { cast, focus } = scene;
   const isOfVisitor = ({ proposedBy }: Amendment): boolean =>
@@ -151,8 +152,7 @@ function takePositions(scene: Scene, { amendments }: Text): Action[] {
   const turns = due.flatMap((amendment) => {
     const answeredIds = new Set([...amendment.supporterIds, ...amendment.opponentIds, amendment.proposedBy.id]);
     const opponents = opponentsOf(scene, amendment);
-    const answering = inTurn(scene, amendment.id).slice(0, Math.ceil(cast.length / 2));
-    return answering.flatMap((member, turn) => {
+    return inTurn(scene, amendment.id).flatMap((member, turn) => {
       const { id: amendmentId, wordingHash } = amendment;
       const input = { amendmentId, wordingHash, stance: opponents.has(member) ? "OPPOSE" : "SUPPORT" };
       return answeredIds.has(member.delegationId)

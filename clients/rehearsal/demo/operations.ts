@@ -3,9 +3,17 @@ export const DEMO_OPERATIONS = `
 query DemoSeats($id: ID!) {
   roundTable(id: $id) { state seats { delegation { id country { code } } } }
 }
+query DemoSplit($id: ID!) {
+  roundTable(id: $id) { state splitItem { id } }
+}
+query DemoRegions($id: ID!) {
+  node(id: $id) {
+    ... on AgendaItem { position regionalItems { roundTable { id region { code } facilitator { id } } } }
+  }
+}
 query DemoRoundTable($id: ID!) {
   roundTable(id: $id) {
-    state agendaItems { id state } focus { recommendationId paragraphId } speaker { id state ...By }
+    state splitItem { id } agendaItems { id state } focus { recommendationId paragraphId } speaker { id state ...By }
     openStrawPoll { id options answers { delegation { id } } }
   }
 }
@@ -13,14 +21,14 @@ fragment By on Intervention { delegation { id } }
 query DemoItem($id: ID!) {
   node(id: $id) {
     ... on AgendaItem {
-      id
+      id regionalItems { id }
       speakersList { isOpen interventions { id state ...By } }
       breakout {
-        id isOpen topics { id title(locale: EN) } ranking { id isOpen isReported answerCount priorityCount }
+        id isOpen topics { id title(locale: EN) } ranking { id isOpen answerCount priorityCount }
         ideas(first: 100) { edges { node { id supportCount delegation { id } topic { id } } } }
       }
       recommendations {
-        id state agreedParagraphIds proposedBy { id } sponsors { delegation { id } }
+        id state title(locale: EN) agreedParagraphIds proposedBy { id } sponsors { delegation { id } }
         currentVersion { number originalLocale paragraphs { paragraphId } }
         comments(last: 100) { edges { node { id parentId supportCount author { delegation { id } } } } }
         amendments {
@@ -31,6 +39,9 @@ query DemoItem($id: ID!) {
       }
     }
   }
+}
+query DemoLanguages($id: ID!) {
+  recommendation(id: $id) { currentVersion { languages { locale conformity missingParagraphs { paragraphId } } } }
 }
 query DemoBallot($id: ID!) {
   ballot(id: $id) {
@@ -47,6 +58,15 @@ query DemoTasks($roundTableId: ID!) {
 fragment DemoTask on TranslationTask { subjectId part locale original originalLocale wordingHash }
 query DemoFollowUp($id: ID!) {
   conference(id: $id) { followUp { conclusions { id actions(first: 1) { edges { node { id } } } } } }
+}
+mutation DemoSplitByRegion($input: SplitByRegionInput!) {
+  splitByRegion(input: $input) { __typename ... on DomainError { code message } }
+}
+mutation DemoReturnToPlenary($input: ReturnToPlenaryInput!) {
+  returnToPlenary(input: $input) { __typename ... on DomainError { code message } }
+}
+mutation DemoAppoint($input: AppointInput!) {
+  appoint(input: $input) { __typename ... on DomainError { code message } }
 }
 mutation ResumeRoundTable($input: ResumeRoundTableInput!) {
   resumeRoundTable(input: $input) { __typename ... on DomainError { code message } }

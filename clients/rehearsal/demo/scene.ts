@@ -3,7 +3,7 @@ import { type Locale, LOCALES, textIn } from "../phrases.js";
 import { SeededRandom } from "../random.js";
 import type { Translations } from "../regions.js";
 import type { Simulation } from "../simulation.js";
-import type { Story } from "./script.js";
+import type { Story, Topic } from "./script.js";
 import type { State } from "./state.js";
 
 /** What the simulated people know when they decide what to do next at a round table. */
@@ -15,14 +15,16 @@ export interface Scene extends State {
   readonly locale: Locale;
   /** The story of the item under discussion. */
   readonly story: Story;
+  /** The topic of the story that most delegations here choose, and on which they write their text. */
+  readonly favourite: Topic;
   /** The simulated delegations that are present, in another order for each item. Their place gives them their part. */
   readonly cast: readonly Member[];
-  /** How many delegations speak on an item. */
-  readonly speechCount: number;
   /** The delegation of a visitor who follows this round table now. */
   readonly visitorId: string | null;
   /** Whether a visitor chairs it. Each step is then prepared early, because the visitor may press the next one at once. */
   readonly isChairedByVisitor: boolean;
+  /** Whether a visitor follows as the secretariat, and so could split the plenary. */
+  readonly hasSecretariat: boolean;
 }
 
 export interface Member {
@@ -73,7 +75,7 @@ export function mixLanguages(members: readonly Member[]): Member[] {
 }
 
 /** Returns the ideas of the story with their authors, so that ideas of different topics alternate. */
-export function ideasOfStory({ story, cast }: Scene): (Story["topics"][number]["ideas"][number] & IdeaPart)[] {
+export function ideasOfStory({ story, cast }: Scene): (Topic["ideas"][number] & IdeaPart)[] {
   const ideas = story.topics.flatMap(({ title, ideas }) =>
     ideas.map((idea, turn) => ({ ...idea, topic: title, turn })),
   );

@@ -3,13 +3,16 @@ import type { Translations } from "../regions.js";
 /** What the delegations say about one agenda item. data/demo/live-meeting.json has the stories. */
 export interface Story {
   readonly subject: Translations;
-  readonly topics: readonly {
-    readonly title: Translations;
-    readonly ideas: readonly { readonly kind: string; readonly body: Translations }[];
-  }[];
+  readonly topics: readonly Topic[];
+  /** The last paragraph of each text on this item. */
+  readonly request: Translations;
+}
+
+export interface Topic {
   readonly title: Translations;
-  /** A preambular paragraph and two operative ones. `{}` stands for the words that are negotiated. */
-  readonly paragraphs: readonly Translations[];
+  readonly ideas: readonly { readonly kind: string; readonly body: Translations }[];
+  /** What a region proposes whose first priority this is. */
+  readonly text: Readonly<Record<"title" | "preamble" | "recommendation", Translations>>;
 }
 
 /** The topic for the ideas of visitors, which the simulated chair cannot read. */
@@ -94,6 +97,11 @@ export const FOLLOW_UP_ACTION: Translations = {
   es: "Designar el punto de contacto y formar a un suplente (ficticio).",
   ar: "تعيين جهة الاتصال وتدريب نائب لها (خيالي).",
 };
+
+/** Returns a preambular paragraph and two operative ones. `{}` stands for the words that are negotiated. */
+export function paragraphsOf({ request }: Story, { text }: Topic): Translations[] {
+  return [text.preamble, text.recommendation, request];
+}
 
 /** Returns a paragraph of a story with these words in the place of `{}`. */
 export function withWords(paragraph: Translations, words: Translations): Translations {

@@ -1,16 +1,15 @@
 import type { Person } from "../person.js";
 import type { Locale } from "../phrases.js";
 import { SeededRandom } from "../random.js";
-import type { Region } from "../regions.js";
 import type { Simulation } from "../simulation.js";
-import { assistance, chairSteps, preparations, type Step } from "./chair.js";
+import type { Step, Steps } from "./chair.js";
 import { breakoutActivities } from "./delegations-breakout.js";
 import { floorActivities } from "./delegations-floor.js";
 import { textActivities } from "./delegations-text.js";
 import { languageOf } from "./languages.js";
 import { type Activity, type Action, type Member, mixLanguages, type Scene } from "./scene.js";
 import type { Story } from "./script.js";
-import { readState } from "./state.js";
+import { isUndecided, readState } from "./state.js";
 import { Translator } from "./translator.js";
 
 /** The delegation that visitors play. It is present, and the simulation never acts for it in a sitting. */
@@ -23,22 +22,41 @@ export interface Audience {
   readonly visitors: readonly string[];
 }
 
-interface Setting {
+/** What all round tables of a meeting share. */
+export interface Meeting {
   readonly simulation: Simulation;
-  readonly region: Region;
-  readonly roundTableId: string;
+  readonly plenaryId: string;
+  /** By their refs. */
+  readonly people: Readonly<Record<string, { readonly participationId: string }>>;
   readonly stories: readonly Story[];
   readonly audience: () => Audience;
-  readonly speechCount: number;
+  readonly isStopping: () => boolean;
+}
+
+interface Setting {
+  readonly roundTableId: string;
+  readonly chair: Person;
+  readonly steps: (scene: Scene) => Steps;
+  /** The index of the story. By default it is that of the item under discussion. */
+  readonly story?: number;
+  /** The index of the favourite topic. */
+  readonly topic: number;
+  /** How fast its time passes, compared with that of the simulation. */
+  readonly tempo: number;
 }
 
 interface Seats {
   readonly state: string;
-  readonly seats: readonly { readonly delegation: { readonly id: string; readonly country: { code: string } } }[];
+  readonly seats: readonly {
+    readonly delegation: { readonly id: string; readonly country: { code: string } | null };
+  }[];
 }
 
-/** So many delegations of each region stay away, as in a real meeting. */
-const ABSENT_COUNT = 2;
+/** Each idea of a story needs an author. With fewer simulated delegations, a round table is left to the visitor. */
+const SMALLEST_CAST = 7;
+const LINGERING_TEMPO = 0.5;
+/** The activities that `skipTo` leaves for later, because no step depends on them. */
+const POSTPONED = new Set(["languages", "floor", "support for ideas", "replies"]);
 /** Then the meeting ends, for example because a visitor has revoked the chair's access code. */
 const MAX_FAILED_READS = 10;
 
@@ -47,7 +65,8 @@ const MAX_FAILED_READS = 10;
  * a new process can go on where another has stopped.
  */
 export class Sitting {
-  isOver = false;
+  /** Whether the last turn has left nothing to do. */
+  isDone = false;
   /** The ids of the delegations by their refs. */
   readonly delegationIds = new Map<string, string>();
   private members: Member[] = [];
@@ -58,64 +77,74 @@ export class Sitting {
   /** When the next action of each activity is due. All times are seconds of the simulation. */
   private readonly dueAt = new Map<string, number>();
   private next: { readonly key: string; readonly since: number } | null = null;
+  private now = 0;
+  private turnedAt: number | null = null;
   private restsUntil = 0;
+  private lingersUntil = 0;
   private failedReads = 0;
   private readonly translator: Translator;
-  readonly chair: Person;
 
-  constructor(private readonly setting: Setting) {
-    const { simulation, region, stories } = setting;
-    this.chair = simulation.person(`facilitator-${region.roundTableRef}`);
-    this.translator = new Translator(simulation.person(`translator-${region.roundTableRef}`), stories);
+  constructor(
+    private readonly meeting: Meeting,
+    private readonly setting: Setting,
+  ) {
+    this.translator = new Translator(meeting.simulation.person("translator"), meeting.stories);
   }
 
-  /** Calls the roll and opens the sitting, unless that has happened. */
-  async open(): Promise<void> {
-    const { simulation, roundTableId } = this.setting;
-    const { state, seats } = (await this.chair.query<{ roundTable: Seats }>("DemoSeats", { id: roundTableId }))
-      .roundTable;
-    for (const { delegation } of seats) this.delegationIds.set(delegation.country.code.toLowerCase(), delegation.id);
+  /** Finds the delegations. If the sitting has not begun, calls the roll and opens it. Returns whether it can be played. */
+  async open(): Promise<boolean> {
+    const { simulation, people } = this.meeting;
+    const { roundTableId, chair } = this.setting;
+    const { state, seats } = (await chair.query<{ roundTable: Seats }>("DemoSeats", { id: roundTableId })).roundTable;
+    for (const { delegation } of seats) {
+      const ref = delegation.country?.code.toLowerCase();
+      if (ref && `head-${ref}` in people) this.delegationIds.set(ref, delegation.id);
+    }
     const simulated = [...this.delegationIds].filter(([ref]) => ref !== VISITORS_DELEGATION).sort();
-    const present = SeededRandom.forPart(1, roundTableId).sample(simulated, simulated.length - ABSENT_COUNT);
-    this.members = present.map(([ref, delegationId]) => ({
+    this.members = simulated.map(([ref, delegationId]) => ({
       delegationId,
       head: simulation.head(ref),
       locale: languageOf(ref),
     }));
-    if (state !== "SCHEDULED") return;
-    const presentIds = [...present.map(([, id]) => id), this.delegationIds.get(VISITORS_DELEGATION)];
-    const entries = seats.map(({ delegation: { id } }) => ({ delegationId: id, isPresent: presentIds.includes(id) }));
-    await simulation.mutate(this.chair, "CallAttendance", { roundTableId, entries });
-    await simulation.mutate(this.chair, "OpenRoundTable", { roundTableId });
-    await simulation.mutate(this.chair, "TakeChair", { roundTableId });
+    if (state === "SCHEDULED") {
+      const entries = seats.map(({ delegation }) => ({ delegationId: delegation.id, isPresent: true }));
+      await simulation.mutate(chair, "CallAttendance", { roundTableId, entries });
+      await simulation.mutate(chair, "OpenRoundTable", { roundTableId });
+    }
+    return this.members.length >= SMALLEST_CAST;
   }
 
-  /** Plays without pauses until the chair has taken the step with this name so many times. */
-  async skipTo(name: string, times: number, isStopping: () => boolean): Promise<void> {
-    for (let count = 0; count < times && !isStopping();) {
+  /** Plays without pauses until the scene is reached, or a visitor has ended the work. */
+  async skipTo(isReached: (scene: Scene) => boolean): Promise<void> {
+    while (!this.meeting.isStopping()) {
       const scene = await this.readScene();
-      if (!scene) return;
-      await this.translator.look(scene, 0);
-      const actions = this.activities(scene, Infinity).flatMap((activity) => activity.actions);
+      if (!scene || isReached(scene)) return;
+      await this.translator.look(scene, -Infinity);
+      const actions = this.activities(scene, 0).flatMap(({ name, actions }) => (POSTPONED.has(name) ? [] : actions));
       await Promise.all(actions.map((one) => this.perform(one)));
       if (actions.length > 0) continue;
       const step = this.nextStep(scene);
       if (!step) return;
       await this.perform(step);
-      if (step.name === name) count += 1;
     }
+  }
+
+  /** For so many seconds, the chair takes no step and the delegations act slowly. */
+  linger(seconds: number): void {
+    this.restsUntil = this.lingersUntil = this.now + seconds * LINGERING_TEMPO;
   }
 
   /** Plays one turn at the pace of a meeting. */
   async turn(): Promise<void> {
     const scene = await this.readScene();
     if (!scene) return;
-    const now = (performance.now() / 1_000) * this.setting.simulation.pace.speed;
+    const now = this.advanceClock();
     await this.translator.look(scene, now);
     const activities = this.activities(scene, now).filter(({ actions }) => actions.length > 0);
     const due = activities.flatMap((activity) => this.takeDue(activity, now));
     await Promise.all(due.map((one) => this.perform(one)));
     const step = this.nextStep(scene);
+    this.isDone = scene.isChairedByVisitor ? hasDecided(scene) : !step && !scene.ballot && activities.length === 0;
     if (!step) for (const key of this.failedSteps.splice(0)) this.tried.delete(key);
     const mayGoOn = step && now >= this.restsUntil && (step.isUrgent || activities.length === 0);
     if (!mayGoOn) return void (this.next = null);
@@ -125,6 +154,14 @@ export class Sitting {
     else this.restsUntil = now + (step.rest ?? 0);
     // A sitting can be suspended more than once.
     if (step.name === "ResumeRoundTable") this.tried.delete(step.key);
+  }
+
+  private advanceClock(): number {
+    const time = (performance.now() / 1_000) * this.meeting.simulation.pace.speed;
+    this.now +=
+      (time - (this.turnedAt ?? time)) * (this.now < this.lingersUntil ? LINGERING_TEMPO : this.setting.tempo);
+    this.turnedAt = time;
+    return this.now;
   }
 
   private activities(scene: Scene, now: number): Activity[] {
@@ -147,8 +184,7 @@ export class Sitting {
   }
 
   private nextStep(scene: Scene): Step | undefined {
-    const steps = [...preparations(scene), ...(scene.isChairedByVisitor ? assistance(scene) : chairSteps(scene))];
-    return steps.find(({ key }) => !this.tried.has(key));
+    return [...this.setting.steps(scene)].find(({ key }) => !this.tried.has(key));
   }
 
   private perform({ key, run }: Action): Promise<unknown> {
@@ -157,30 +193,33 @@ export class Sitting {
   }
 
   private async readScene(): Promise<Scene | null> {
-    const { simulation, roundTableId, stories, speechCount, audience } = this.setting;
-    const state = await readState(simulation, this.chair, roundTableId);
+    const { simulation, stories, audience } = this.meeting;
+    const { roundTableId, chair, topic } = this.setting;
+    const state = await readState(simulation, chair, roundTableId);
     this.failedReads = state ? 0 : this.failedReads + 1;
-    if (this.failedReads >= MAX_FAILED_READS)
-      throw new Error(`${this.chair.ref} cannot read the round table any more.`);
+    if (this.failedReads >= MAX_FAILED_READS) throw new Error(`${chair.ref} cannot read the round table any more.`);
     if (!state) return null;
-    this.isOver = state.state === "CLOSED" || state.state === "CANCELLED";
-    const position = Math.max(
-      0,
-      state.agendaItems.findIndex(({ id }) => id === state.item?.id),
-    );
+    const position = this.setting.story ?? state.agendaItems.findIndex(({ id }) => id === state.item?.id);
+    const story = stories[Math.max(0, position) % stories.length]!;
     const { locale, visitors } = audience();
     const isVisited = visitors.includes(`head-${VISITORS_DELEGATION}`);
     return {
       ...state,
       simulation,
       roundTableId,
-      chair: this.chair,
+      chair,
       locale,
-      story: stories[position % stories.length]!,
+      story,
+      favourite: story.topics[topic]!,
       cast: mixLanguages(SeededRandom.forPart(1, state.item?.id ?? "").shuffled(this.members)),
-      speechCount,
       visitorId: isVisited ? (this.delegationIds.get(VISITORS_DELEGATION) ?? null) : null,
-      isChairedByVisitor: visitors.includes(this.chair.ref),
+      isChairedByVisitor: visitors.includes(chair.ref),
+      hasSecretariat: visitors.includes("secretariat"),
     };
   }
+}
+
+/** A visitor who chairs has finished when the item is closed, or all its texts are decided. */
+function hasDecided({ item, ballot }: Scene): boolean {
+  return !item || (!ballot && item.recommendations.length > 0 && !item.recommendations.some(isUndecided));
 }

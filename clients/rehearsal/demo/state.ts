@@ -12,6 +12,8 @@ export interface State extends RoundTableState {
 
 interface RoundTableState {
   readonly state: string;
+  /** Not null while the round table takes part in a split. */
+  readonly splitItem: WithId | null;
   readonly agendaItems: readonly WithState[];
   readonly focus: { readonly recommendationId: string; readonly paragraphId: string | null } | null;
   readonly speaker: (WithState & OfDelegation) | null;
@@ -20,6 +22,8 @@ interface RoundTableState {
 
 export interface Item extends WithId {
   readonly speakersList: { readonly isOpen: boolean; readonly interventions: readonly (WithState & OfDelegation)[] };
+  /** The copies of an item of the plenary that was split. */
+  readonly regionalItems: readonly WithId[];
   readonly breakout: Breakout | null;
   readonly recommendations: readonly Text[];
 }
@@ -27,12 +31,13 @@ export interface Item extends WithId {
 export interface Breakout extends WithId {
   readonly isOpen: boolean;
   readonly topics: readonly (WithId & { title: string })[];
-  readonly ranking:
-    (WithId & { isOpen: boolean; isReported: boolean; answerCount: number; priorityCount: number }) | null;
+  readonly ranking: (WithId & { isOpen: boolean; answerCount: number; priorityCount: number }) | null;
   readonly ideas: Page<WithId & { supportCount: number; delegation: WithId | null; topic: WithId | null }>;
 }
 
 export interface Text extends WithState {
+  /** In English. */
+  readonly title: string;
   readonly agreedParagraphIds: readonly string[];
   readonly proposedBy: WithId;
   readonly sponsors: readonly OfDelegation[];

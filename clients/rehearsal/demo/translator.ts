@@ -1,6 +1,7 @@
 import type { Person } from "../person.js";
 import { type Locale, textIn } from "../phrases.js";
 import type { Translations } from "../regions.js";
+import { QUESTION } from "../script-breakout.js";
 import type { Action, Activity, Scene } from "./scene.js";
 import { REMARKS, REPLY, type Story } from "./script.js";
 import { nodesOf } from "./state.js";
@@ -29,7 +30,7 @@ export class Translator {
     stories: readonly Story[],
   ) {
     const ideas = stories.flatMap(({ topics }) => topics.flatMap((topic) => topic.ideas));
-    this.prepared = [...[...ideas, ...REMARKS].map(({ body }) => body), REPLY];
+    this.prepared = [...[...ideas, ...REMARKS].map(({ body }) => body), REPLY, QUESTION];
   }
 
   /** Reads the desk if the item has new ideas or comments. Times are seconds of the simulation. */

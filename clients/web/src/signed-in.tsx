@@ -1,10 +1,9 @@
 import { lazy, Suspense, useEffect, useMemo } from "react";
 import { Provider } from "urql";
-import { Route, Switch } from "wouter";
+import { Redirect, Route, Switch } from "wouter";
 import { openApi } from "./live/client.js";
 import type { Session } from "./api/session.js";
 import { ServerClock } from "./live/clock.js";
-import { isDemo } from "./parts/demo-visit.js";
 import { AppProvider } from "./parts/app-context.js";
 import { keepFieldsInPlace } from "./parts/keep-fields-in-place.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
@@ -14,7 +13,6 @@ import { MissingPage } from "./features/frame/missing-page.js";
 import { Hall, RoundTablePage } from "./pages/round-table-page.js";
 
 const Lobby = lazy(() => import("./pages/lobby/lobby.js"));
-const Watch = lazy(() => import("./pages/demo/watch-page.js"));
 const ResultSheet = lazy(() => import("./pages/result-sheet/result-sheet.js"));
 const OwnData = lazy(() => import("./pages/own-data/own-data.js"));
 const Desk = lazy(() => import("./pages/translation-desk/desk-page.js"));
@@ -54,7 +52,8 @@ export default function SignedIn({ session }: { readonly session: Session }) {
               <Route path="/ballot/:id">{({ id }) => <ResultSheet id={id} key={id} />}</Route>
               <Route path="/hall/:id">{({ id }) => <Hall id={id} key={id} />}</Route>
               <Route path="/desk/:id">{({ id }) => <Desk id={id} key={id} />}</Route>
-              {isDemo && <Route path="/watch/:id">{({ id }) => <Watch id={id} key={id} />}</Route>}
+              {/* Released versions of the demo have this address. */}
+              <Route path="/watch/:id">{({ id }) => <Redirect to={`/hall/${id}`} replace />}</Route>
               <Route path="/conference/:id">{({ id }) => <ConferencePage id={id} key={id} />}</Route>
               <Route path="/conference/:id/:page/*?">
                 {({ id, page, "*": path }) => <ConferencePage id={id} page={page} path={path} key={id} />}

@@ -1,4 +1,5 @@
-import type { ConferenceFile } from "../../conference-import/file/conference-file.rules.js";
+import { FORMAT } from "../../conference-import/file/format.rules.js";
+import { SUGGESTED_REGIONS } from "../../conference/suggested-regions.rules.js";
 
 export type DemoLanguage = "ar" | "en" | "fr" | "es";
 type Words = Readonly<Record<DemoLanguage, string>>;
@@ -8,7 +9,10 @@ export interface LiveDemoTexts {
   readonly title: Words;
   readonly theme: Words;
   readonly organisation: Words;
-  readonly names: Readonly<Record<"head" | "facilitator" | "translator" | "secretariat", Words>>;
+  readonly names: Readonly<Record<"head" | "chair" | "facilitator" | "translator" | "secretariat", Words>>;
+  readonly plenary: Words;
+  /** ISO 3166-1 codes, divided by spaces. */
+  readonly countries: string;
   readonly bilateralMeetings: Words;
   readonly earlierText: { readonly title: Words; readonly text: Words };
   readonly stories: readonly { readonly subject: Words }[];
@@ -16,8 +20,6 @@ export interface LiveDemoTexts {
 
 export interface LiveDemoSources {
   readonly texts: LiveDemoTexts;
-  /** The conference whose countries, regions and round tables are taken. */
-  readonly model: ConferenceFile;
   /** The language of what a conference has in only one, such as its title. */
   readonly language: DemoLanguage;
   readonly now: Date;
@@ -27,11 +29,12 @@ export const LIVE_DEMO_SERIES = "DEMO";
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
 const BILATERAL_TABLES = 12;
+const TIME_ZONE = "Europe/Paris";
+const LANGUAGES: readonly DemoLanguage[] = ["ar", "en", "fr", "es"];
 
-/** Returns the conference file of an edition whose regional sittings take place now. */
+/** Returns the conference file of an edition that meets now. It has only a plenary: the first split creates the regions. */
 export function presentEdition(sources: LiveDemoSources, number: number): object {
-  const { texts, model, now } = sources;
-  const regional = model.roundTables.filter(({ kind }) => kind === "REGIONAL");
+  const { texts, now } = sources;
   const agenda = texts.stories.map(({ subject }) => ({ ...titled(subject), kind: "DECISION", minutes: 45 }));
   const hours = (from: number, until: number): object => ({
     startsAt: hoursAfter(now, from),
@@ -40,15 +43,14 @@ export function presentEdition(sources: LiveDemoSources, number: number): object
   return {
     ...edition(sources, number, -1),
     state: "IN_SESSION",
-    roundTables: model.roundTables.map((roundTable) => ({ ...roundTable, agenda })),
+    roundTables: [plenary(texts, agenda)],
     sittings: [
-      ...regional.map(({ ref }) => ({ roundTable: ref, ...hours(-1, 3) })),
+      { roundTable: "plenary", interpretation: LANGUAGES, ...hours(-1, 3) },
       ...[3, 3.5].map((start) => ({
         ...titled(texts.bilateralMeetings),
         bilateralTables: BILATERAL_TABLES,
         ...hours(start, start + 0.5),
       })),
-      { roundTable: "plenary", interpretation: model.conference.workingLanguages, ...hours(23, 26) },
     ],
   };
 }
@@ -58,58 +60,60 @@ export function firstEdition(sources: LiveDemoSources): object {
   const { title, text } = sources.texts.earlierText;
   const recommendation = { ...titled(title), texts: text, proposedBy: "ke", state: "ADOPTED" };
   const agenda = [{ ...titled(title), kind: "DECISION", recommendations: [recommendation] }];
-  const plenary = sources.model.roundTables.find(({ kind }) => kind === "PLENARY");
   const common = edition(sources, 1, -365);
-  return { ...common, state: "CLOSED", staff: common.staff.slice(0, 1), roundTables: [{ ...plenary, agenda }] };
+  return { ...common, state: "CLOSED", staff: common.staff.slice(0, 1), roundTables: [plenary(sources.texts, agenda)] };
 }
 
 /** What all editions have in common. `firstDay` counts from today. */
 function edition(
-  { texts, model, language, now }: LiveDemoSources,
+  { texts, language, now }: LiveDemoSources,
   number: number,
   firstDay: number,
 ): Record<string, unknown> & { readonly staff: readonly object[] } {
-  const { timeZone } = model.conference;
   const day = (after: number): string =>
-    new Intl.DateTimeFormat("en-CA", { timeZone }).format(now.getTime() + (firstDay + after) * DAY);
+    new Intl.DateTimeFormat("en-CA", { timeZone: TIME_ZONE }).format(now.getTime() + (firstDay + after) * DAY);
   const countries = new Intl.DisplayNames(language, { type: "region" });
   const named = (role: Words, of: string | undefined): string => `${role[language]} (${of})`;
   return {
-    format: model.format,
+    format: FORMAT,
     series: { code: LIVE_DEMO_SERIES, title: texts.title.en },
     conference: {
       number,
       title: texts.title[language],
       theme: texts.theme[language],
       organisation: texts.organisation,
-      city: model.conference.city,
+      city: "Lyon",
       startsOn: day(0),
       endsOn: day(3),
-      timeZone,
-      workingLanguages: model.conference.workingLanguages,
+      timeZone: TIME_ZONE,
+      workingLanguages: LANGUAGES,
     },
-    regions: model.regions,
-    delegations: model.delegations.map(({ ref, country, region }) => ({
-      ref,
-      country,
-      region,
-      credentials: "ACCEPTED",
-      delegates: [{ ref: `head-${ref}`, name: named(texts.names.head, countries.of(country!)), function: "HEAD" }],
-    })),
+    regions: [],
+    delegations: texts.countries.split(" ").map((country) => {
+      const ref = country.toLowerCase();
+      const head = { ref: `head-${ref}`, name: named(texts.names.head, countries.of(country)), function: "HEAD" };
+      return { ref, country, credentials: "ACCEPTED", delegates: [head] };
+    }),
     staff: [
       { ref: "secretariat", name: texts.names.secretariat[language], roles: [{ role: "SECRETARIAT" }] },
-      ...(["facilitator", "translator"] as const).flatMap((role) =>
-        model.roundTables.map(({ ref, region, title, titles }) => ({
-          ref: `${role}-${ref}`,
-          name: named(
-            texts.names[role],
-            model.regions.find(({ code }) => code === region)?.names[language] ?? titles?.[language] ?? title,
-          ),
-          roles: [{ role: role.toUpperCase(), roundTable: ref }],
-        })),
-      ),
+      { ref: "chair", name: texts.names.chair[language], roles: [{ role: "SECRETARIAT" }, atPlenary("FACILITATOR")] },
+      { ref: "translator", name: texts.names.translator[language], roles: [atPlenary("TRANSLATOR")] },
+      // The chair appoints them to their regions after the first split.
+      ...SUGGESTED_REGIONS.map(({ code, names }) => ({
+        ref: `facilitator-${code.toLowerCase().replaceAll("_", "-")}`,
+        name: named(texts.names.facilitator, names[language]),
+        roles: [atPlenary("VICE_CHAIR")],
+      })),
     ],
   };
+}
+
+function plenary(texts: LiveDemoTexts, agenda: readonly object[]): object {
+  return { ref: "plenary", code: "PLEN", kind: "PLENARY", ...titled(texts.plenary), seats: "ALL", agenda };
+}
+
+function atPlenary(role: string): object {
+  return { role, roundTable: "plenary" };
 }
 
 function titled({ en, ...titles }: Words): object {

@@ -1,10 +1,12 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { IsNull, Not } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
 import type { Database } from "../../../platform/database/database.js";
 import { type ConferenceFile, readConferenceFile } from "../../conference-import/file/conference-file.rules.js";
 import type { ConferenceLoader } from "../../conference-import/conference-loader.service.js";
-import { DEMO_CODES_EXPIRE_AT, readDemoFile } from "./demo-data.js";
+import { RoundTable } from "../../round-table/round-table.entity.js";
+import { DEMO_CODES_EXPIRE_AT } from "./demo-data.js";
 import {
   type DemoLanguage,
   firstEdition,
@@ -17,8 +19,7 @@ import {
 /** An edition of the invented conference in which the demo's live meeting takes place. */
 export interface LiveDemoConference {
   readonly conferenceId: string;
-  /** The ids of the round tables by their codes. */
-  readonly roundTableIds: Readonly<Record<string, string>>;
+  readonly plenaryId: string;
   /** The people by their refs: `secretariat`, `facilitator-africa`, `head-zm`. */
   readonly people: Readonly<Record<string, DemoPerson>>;
   readonly stories: LiveDemoTexts["stories"];
@@ -26,6 +27,7 @@ export interface LiveDemoConference {
 
 interface DemoPerson {
   readonly accountId: string;
+  readonly participationId: string;
   readonly accessCode: string;
 }
 
@@ -39,8 +41,7 @@ export async function loadLiveDemo(
   language: DemoLanguage,
 ): Promise<LiveDemoConference> {
   const texts = JSON.parse(await readFile(join(root, "data/demo/live-meeting.json"), "utf8")) as LiveDemoTexts;
-  const model = await readDemoFile(join(root, "data/demo/hncb-15.json"));
-  const sources: LiveDemoSources = { texts, model, language, now: new Date() };
+  const sources: LiveDemoSources = { texts, language, now: new Date() };
   return loader.loadTogether(async ({ tx, load }) => {
     const last = await lastNumber(tx);
     const expiresAt = DEMO_CODES_EXPIRE_AT;
@@ -53,15 +54,21 @@ export async function loadLiveDemo(
     const accountIds = await pairs(tx, "SELECT id AS key, account_id AS value FROM participation", conferenceId);
     const people = access.map(({ ref, participationId, code }): [string, DemoPerson] => [
       ref!,
-      { accountId: accountIds[participationId]!, accessCode: code },
+      { accountId: accountIds[participationId]!, participationId, accessCode: code },
     ]);
+    const roundTableIds = await pairs(tx, "SELECT kind AS key, id AS value FROM round_table", conferenceId);
     return {
       conferenceId,
-      roundTableIds: await pairs(tx, "SELECT code AS key, id AS value FROM round_table", conferenceId),
+      plenaryId: roundTableIds["PLENARY"]!,
       people: Object.fromEntries(people),
       stories: texts.stories,
     };
   });
+}
+
+/** Returns whether the regions of the conference are meeting. */
+export function isSplit(database: Database, { plenaryId }: LiveDemoConference): Promise<boolean> {
+  return database.read((tx) => tx.existsBy(RoundTable, { id: plenaryId, splitItemId: Not(IsNull()) }));
 }
 
 /** Returns whether an access code of the conference was revoked or has expired, so that an entrance may be closed. */

@@ -16,7 +16,10 @@ interface Entrance {
 interface Admission {
   readonly accessCode: string;
   readonly conferenceId: string;
+  /** The region in which visitors take part. */
   readonly roundTableId: string;
+  readonly plenaryId: string;
+  readonly isSplit: boolean;
 }
 
 /** Signs this tab in to the live meeting, and opens the page of the role. */
@@ -24,7 +27,7 @@ export function useEntrance(session: Session): Entrance {
   const [, navigate] = useLocation();
   const [state, setState] = useState<Entrance["state"]>("idle");
   const enter = async (role: Role): Promise<void> => {
-    const response = await fetch(`/demo/${role === "watch" ? "hall" : role}/${language()}`, { method: "POST" });
+    const response = await fetch(`/demo/${role === "watch" ? "secretariat" : role}/${language()}`, { method: "POST" });
     if (!response.ok) return setState("failed");
     const admission = (await response.json()) as Admission;
     if ((await session.signIn(admission.accessCode)) !== "SIGNED_IN") return setState("failed");
@@ -42,7 +45,8 @@ export function useEntrance(session: Session): Entrance {
   };
 }
 
-function pathOf(role: Role, { conferenceId, roundTableId }: Admission): string {
+function pathOf(role: Role, { conferenceId, roundTableId, plenaryId, isSplit }: Admission): string {
   if (role === "secretariat") return `/conference/${conferenceId}`;
-  return `/${role === "watch" || role === "hall" ? role : "table"}/${roundTableId}`;
+  if (role === "hall") return `/hall/${roundTableId}`;
+  return `/table/${role === "watch" || !isSplit ? plenaryId : roundTableId}`;
 }
