@@ -14,23 +14,19 @@ export const DOCS_PICTURES = {
   "breakout-5-regions": [1440, 810],
 };
 
-/** @type {(camera: Camera) => Promise<void>} Also prints how long a visitor waits for the first vote. */
+/** @type {(camera: Camera) => Promise<void>} Also prints how long a visitor waits for the five steps. */
 export async function takeLiveDemo(camera) {
-  const page = await camera.open("/en", [1440, 760]);
+  const page = await camera.open("/en", [1440, 810]);
   page.setDefaultTimeout(180_000);
-  await page.getByRole("button", { name: "Watch a round table live" }).click();
+  await page.getByRole("button", { name: "Watch five regions live" }).click();
   const clickedAt = performance.now();
-  const votes = page.locator('.hall li [data-mark="FOR"]');
-  await votes.first().waitFor();
-  console.log(`From the click to the first vote: ${((performance.now() - clickedAt) / 1000).toFixed(1)} s`);
-  // The meeting begins with the last vote of its first item. The second item is played from its start.
-  await page.locator(".hall").getByText("Online fraud").first().waitFor();
-  await page.locator(".hall-topics > li").nth(2).waitFor();
-  await camera.save(page, "live-breakout");
-  await page.locator(".hall", { hasText: /(1[3-9]|[2-4]\d)\s*oppose/ }).waitFor();
-  await camera.save(page, "live-brackets");
-  await votes.nth(21).waitFor();
-  await camera.save(page, "live-vote");
+  const cards = ["ideas", "ranking", "text", "vote", "result"].map((kind) => `[data-card="${kind}"]`);
+  await page.locator(cards.join(" + ")).waitFor();
+  console.log(`From the click to five different steps: ${((performance.now() - clickedAt) / 1000).toFixed(1)} s`);
+  // Most countries have voted by then.
+  await page.waitForTimeout(15_000);
+  await page.locator(cards.join(" + ")).waitFor();
+  await camera.save(page, "live-wall");
 }
 
 /** @type {(camera: Camera, castVotes: () => Promise<void>) => Promise<void>} */
