@@ -1,7 +1,7 @@
 import "reflect-metadata";
 import { parseArgs } from "node:util";
 import { buildCommit } from "./builds.js";
-import { conference, PART_NAMES } from "./conference/conference.js";
+import { conference, PART_NAMES, split } from "./conference/conference.js";
 import { writePages } from "./figures/pages.js";
 import { listenForInterrupts } from "./interrupt.js";
 import { checkOpenFiles, loadAverage, machineFacts } from "./machine.js";
@@ -30,6 +30,7 @@ import type { Settings } from "./settings.js";
 /** All scenarios, in the order in which they run. */
 const SCENARIOS: readonly Scenario[] = [
   conference,
+  split,
   fanOut,
   latency,
   memory,
@@ -52,7 +53,7 @@ const SCENARIOS: readonly Scenario[] = [
 
 const USAGE = `Usage: npm run bench -- <scenario or group> [options]
 
-  conference  ${conference.description}
+  conference  ${describeGroup("conference")}
   live        ${describeGroup("live")}
   requests    ${describeGroup("requests")}
   sitting     ${describeGroup("sitting")}
@@ -67,9 +68,9 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   --megabytes N     stalled: how much data is sent while one client does not read (default 100)
   --against COMMIT  conference, plenary-vote, comments: also builds and measures this commit, and gives the ratios
   --parts A,B       conference: only these of ${PART_NAMES.join(", ")}
-  --delays A,B      conference: milliseconds each way to PostgreSQL, such as 0,2
-  --nodes A,B       conference: numbers of nodes, such as 1,2
-  --profile FOLDER  conference: writes a CPU profile of each part and node, except those of --against
+  --delays A,B      conference, split: milliseconds each way to PostgreSQL, such as 0,2
+  --nodes A,B       conference, split: numbers of nodes, such as 1,2
+  --profile FOLDER  conference, split: writes a CPU profile of each part and node, except those of --against
   --no-write        changes neither bench/results nor the documentation.
                     --servers, --parts, --delays, --nodes and --profile imply it
   --docs            measures nothing, and writes the figures of bench/results into the documentation

@@ -79,7 +79,7 @@ async function openStrawPoll({ chair, pages, heads, place }: Room): Promise<Burs
   };
 }
 
-async function createTopics({ chair, ideaIds, place }: Room): Promise<string[]> {
+export async function createTopics({ chair, ideaIds, place }: Room): Promise<string[]> {
   const ids: string[] = [];
   for (const ideaId of ideaIds.slice(0, 6)) {
     const input = { breakoutId: place.breakoutId, title: `Topic ${ids.length + 1}`, locale: "EN", ideaIds: [ideaId] };
@@ -88,7 +88,7 @@ async function createTopics({ chair, ideaIds, place }: Room): Promise<string[]> 
   return ids;
 }
 
-async function openRanking({ chair, heads, place }: Room, topicIds: readonly string[]): Promise<Burst> {
+export async function openRanking({ chair, heads, place }: Room, topicIds: readonly string[]): Promise<Burst> {
   const input = { breakoutId: place.breakoutId, priorityCount: 3 };
   const rankingId = (await chair.device.mutate<{ ranking: WithId }>("BoardOpenRanking", input)).ranking.id;
   const choiceOf = (index: number): string[] => [0, 1, 2].map((rank) => topicIds[(index + rank) % topicIds.length]!);

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Device } from "../device.js";
 import { percentile, sum } from "../statistics.js";
+import type { Cost } from "./cluster.js";
 import type { Plan } from "./plan.js";
 import type { Room } from "./room.js";
 import { type TapKind, Taps } from "./taps.js";
@@ -21,13 +22,7 @@ export async function measureQuietRoom(venue: Venue): Promise<void> {
 }
 
 export async function measureBusyMinute(venue: Venue): Promise<void> {
-  const rooms = await venue.regions();
-  const busy = rooms.map((room) => new Taps(venue, room));
-  const textIds = await Promise.all(rooms.map((room) => room.proposeText()));
-  const cost = await venue.cluster.costOf("busy", () =>
-    Promise.all(busy.map((taps, index) => playMinute(venue, taps, textIds[index]!, index / rooms.length))),
-  );
-  for (const taps of busy) await taps.finish();
+  const { cost, delays: busy } = await playBusyMinute(venue, await venue.regions(), "busy");
   venue.measurements.push({
     table: "A busy minute: times in s",
     values: { ...cost, mainThreadPercent: (100 * cost.mainThread) / cost.seconds, failed: venue.failedRequests.length },
@@ -35,9 +30,26 @@ export async function measureBusyMinute(venue: Venue): Promise<void> {
   for (const taps of ["all", "votes"]) {
     const timesOf = (delays: Venue["quietTaps"]): number[] =>
       delays.filter(({ kind }) => taps === "all" || kind === "vote").map(({ milliseconds }) => milliseconds);
-    const values = compare(timesOf(venue.quietTaps), timesOf(busy.flatMap(({ delays }) => delays)));
+    const values = compare(timesOf(venue.quietTaps), timesOf(busy));
     venue.measurements.push({ table: "Taps: until the chair's socket, in ms", labels: { taps }, values });
   }
+}
+
+/** `first` runs before the minute, and counts towards its cost. */
+export async function playBusyMinute(
+  venue: Venue,
+  rooms: readonly Room[],
+  name: string,
+  first?: () => Promise<unknown>,
+): Promise<{ cost: Cost; delays: Venue["quietTaps"] }> {
+  const busy = rooms.map((room) => new Taps(venue, room));
+  const textIds = await Promise.all(rooms.map((room) => room.proposeText()));
+  const cost = await venue.cluster.costOf(name, async () => {
+    await first?.();
+    await Promise.all(busy.map((taps, index) => playMinute(venue, taps, textIds[index]!, index / rooms.length)));
+  });
+  for (const taps of busy) await taps.finish();
+  return { cost, delays: busy.flatMap(({ delays }) => delays) };
 }
 
 function compare(quiet: readonly number[], busy: readonly number[]): Record<string, number> {

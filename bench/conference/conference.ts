@@ -9,13 +9,25 @@ import { Cluster, secondsOf } from "./cluster.js";
 import { measureAdmissions, measureLatecomers } from "./joining.js";
 import { FULL, SHORT } from "./plan.js";
 import { measureSignIns } from "./sign-ins.js";
+import { measureSplit } from "./split.js";
 import { type Measurement, Venue } from "./venue.js";
 
 export const conference: Scenario = {
   name: "conference",
   group: "conference",
   description: "315 phones at five round tables, with a near and a distant database, on one node and two",
-  run,
+  run: (settings) => run(setupsOf(settings), settings),
+};
+
+/** It has results of its own, so that it can be measured alone. */
+export const split: Scenario = {
+  name: "split",
+  group: "conference",
+  description: "315 phones move from the plenary to five regions and back, and the secretariat opens the wall",
+  run: (settings) => {
+    const setups = combinations(settings).map((setup) => ({ ...setup, parts: ["split"], compared: [] }));
+    return run(settings.parts ? [] : setups, settings);
+  },
 };
 
 /** In the order in which they run. */
@@ -28,9 +40,11 @@ const PARTS: Readonly<Record<string, (venue: Venue) => Promise<unknown>>> = {
   joining: measureJoinRequests,
   admissions: measureAdmissions,
   latecomers: measureLatecomers,
+  split: measureSplit,
 };
 
-export const PART_NAMES = Object.keys(PARTS);
+/** The parts of `conference`. */
+export const PART_NAMES = Object.keys(PARTS).filter((part) => part !== "split");
 
 interface Setup {
   readonly delay: number;
@@ -51,11 +65,11 @@ interface Sample extends Measurement {
   readonly version: string;
 }
 
-async function run(settings: Settings): Promise<Outcome> {
+async function run(setups: readonly Setup[], settings: Settings): Promise<Outcome> {
   const failures = new Failures();
   const samples: Sample[] = [];
   const builds = settings.against ? [CURRENT, settings.against] : [CURRENT];
-  for (const setup of setupsOf(settings))
+  for (const setup of setups)
     for (let round = 0; round < (settings.rounds ?? 1); round += 1) {
       const measured: Sample[] = [];
       for (const build of alternateOrder(builds, round))
@@ -73,20 +87,23 @@ async function run(settings: Settings): Promise<Outcome> {
 }
 
 /** With any of the three options, all their combinations run. */
-function setupsOf({ parts, delays, nodes, short }: Settings): readonly Setup[] {
+function setupsOf(settings: Settings): readonly Setup[] {
+  const { parts, delays, nodes, short } = settings;
   if (!parts && !delays && !nodes && !short) return SETUPS;
   const chosen = parts ?? PART_NAMES;
   if (chosen.some((part) => !PART_NAMES.includes(part)))
     throw new Error(`--parts must be some of ${PART_NAMES.join(", ")}.`);
-  return (delays ?? [2]).flatMap((delay) =>
-    (nodes ?? [short ? 2 : 1]).map((count) => ({ delay, nodes: count, parts: chosen, compared: chosen })),
-  );
+  return combinations(settings).map((setup) => ({ ...setup, parts: chosen, compared: chosen }));
+}
+
+function combinations({ delays, nodes, short }: Settings): Pick<Setup, "delay" | "nodes">[] {
+  return (delays ?? [2]).flatMap((delay) => (nodes ?? [short ? 2 : 1]).map((count) => ({ delay, nodes: count })));
 }
 
 async function measure(build: Build, setup: Setup, settings: Settings, failures: Failures): Promise<Sample[]> {
   const { delay, nodes } = setup;
   const isCurrent = build === CURRENT;
-  const parts = PART_NAMES.filter((part) => (isCurrent ? setup.parts : setup.compared).includes(part));
+  const parts = Object.keys(PARTS).filter((part) => (isCurrent ? setup.parts : setup.compared).includes(part));
   if (parts.length === 0) return [];
   const title = `${build.name}, ${delay} ms, nodes: ${nodes}`;
   const samples: Sample[] = [];

@@ -10,7 +10,7 @@ export interface Seating {
   readonly people: readonly { readonly ref: string; readonly country: string }[];
 }
 
-/** The round tables of four conferences. */
+/** The round tables of five conferences. */
 export interface Seatings {
   readonly regions: readonly Seating[];
   /** A room that is larger than any region. */
@@ -19,19 +19,30 @@ export interface Seatings {
   readonly joinable: Seating;
   /** A room in which most delegations have nobody yet. */
   readonly awaiting: Seating;
+  /** As many people as in `regions`, whose conference has only a plenary until it is split. */
+  readonly split: { readonly plenary: Seating; readonly regions: readonly Seating[] };
 }
 
 export function seatingsOf({ countries, phones, bursts, joining }: Plan): Seatings {
   const countriesBefore = (room: number): number => sum(countries.slice(0, room));
   const phonesBefore = (room: number): number => Math.round((countriesBefore(room) * phones) / sum(countries));
-  return {
-    regions: countries.map((_, room) =>
+  const seatRegions = (prefix: string): Seating[] =>
+    countries.map((_, room) =>
       seat(
-        `region${room + 1}`,
+        `${prefix}${room + 1}`,
         COUNTRY_CODES.slice(countriesBefore(room), countriesBefore(room + 1)),
         phonesBefore(room + 1) - phonesBefore(room),
       ),
-    ),
+    );
+  const parts = seatRegions("split");
+  const whole = {
+    ref: "split",
+    countries: parts.flatMap((part) => part.countries),
+    people: parts.flatMap((part) => part.people),
+  };
+  return {
+    regions: seatRegions("region"),
+    split: { plenary: whole, regions: parts },
     plenary: seat("plenary", COUNTRY_CODES.slice(0, bursts.delegations)),
     joinable: seat("joinable", COUNTRY_CODES.slice(-1)),
     awaiting: seat(
@@ -42,8 +53,9 @@ export function seatingsOf({ countries, phones, bursts, joining }: Plan): Seatin
   };
 }
 
-export function conferenceFilesOf({ regions, plenary, joinable, awaiting }: Seatings): object[] {
-  return [regions, [plenary], [joinable], [awaiting]].map(conferenceFile);
+export function conferenceFilesOf({ regions, plenary, joinable, awaiting, split }: Seatings): object[] {
+  const files = [regions, [plenary], [joinable], [awaiting]].map(conferenceFile);
+  return [...files, fileToSplit(split, files.length)];
 }
 
 function seat(ref: string, countries: readonly string[], length = countries.length): Seating {
@@ -101,18 +113,41 @@ function conferenceFile(rooms: readonly Seating[], index: number): object {
         roles: [{ role: "FACILITATOR", roundTable: ref }],
       })),
     ],
-    roundTables: rooms.map(({ ref, countries }) => ({
-      ref,
-      code: `RT${countries[0]}`,
-      title: `Round table ${ref}`,
+    roundTables: rooms.map((room) => ({
+      ...roundTableOf(room),
       ...(rooms.length > 1
-        ? { kind: "REGIONAL", region: ref.toUpperCase(), seats: "REGION" }
+        ? { kind: "REGIONAL", region: room.ref.toUpperCase(), seats: "REGION" }
         : { kind: "PLENARY", seats: "ALL" }),
-      agenda: Array.from({ length: 6 }, (_, item) => ({
-        title: `Item ${item + 1}`,
-        kind: "DECISION",
-        recommendations: [{ title: "A text", texts: { en: TEXT }, proposedBy: countries[0]!.toLowerCase() }],
-      })),
+    })),
+  };
+}
+
+/** The chair of the plenary belongs to the secretariat. Those of the regions wait for their appointments. */
+function fileToSplit({ plenary, regions }: Seatings["split"], index: number): object {
+  const chairOf = ({ ref }: Seating, role: string, ...more: object[]): object => ({
+    ref: `${ref}-chair`,
+    name: "Chair",
+    roles: [{ role, roundTable: plenary.ref }, ...more],
+  });
+  return {
+    ...conferenceFile(regions, index),
+    staff: [
+      chairOf(plenary, "FACILITATOR", { role: "SECRETARIAT" }),
+      ...regions.map((region) => chairOf(region, "OBSERVER")),
+    ],
+    roundTables: [{ ...roundTableOf(plenary), kind: "PLENARY", seats: "ALL" }],
+  };
+}
+
+function roundTableOf({ ref, countries }: Seating): object {
+  return {
+    ref,
+    code: `RT${countries[0]}`,
+    title: `Round table ${ref}`,
+    agenda: Array.from({ length: 6 }, (_, item) => ({
+      title: `Item ${item + 1}`,
+      kind: "DECISION",
+      recommendations: [{ title: "A text", texts: { en: TEXT }, proposedBy: countries[0]!.toLowerCase() }],
     })),
   };
 }

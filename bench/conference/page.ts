@@ -31,6 +31,16 @@ export function readWebApp(root: string): WebApp {
   };
 }
 
+interface LoadedRoundTable {
+  readonly liveCursor: string;
+  readonly agendaItems: readonly {
+    readonly id: string;
+    readonly state: string;
+    readonly showsPriorityTable: boolean;
+    readonly breakout: { readonly id: string } | null;
+  }[];
+}
+
 const CLOCK_SAMPLES = 5;
 const TRANSLATION_KINDS = [
   "TRANSLATIONS_CHANGED",
@@ -46,11 +56,13 @@ export class Page {
   onEvent: (message: string) => void = () => undefined;
   private translationCursor = "";
   private stopTranslations: () => void = () => undefined;
+  /** They end the other subscriptions. */
+  private readonly stops: (() => void)[] = [];
 
   constructor(
     readonly device: Device,
     private readonly role: "Delegate" | "Facilitator" | "Hall",
-    private readonly place: Place,
+    public place: Place,
     private readonly app: WebApp,
   ) {
     device.onEvent = (message) => this.onEvent(message);
@@ -59,6 +71,21 @@ export class Page {
   /** Sends what the web app sends after the sign-in. */
   async open(): Promise<void> {
     await Promise.all([this.readClock(), this.load()]);
+  }
+
+  /** Takes a phone to another round table. It keeps its socket and its clock, and does not check in. */
+  async moveTo(roundTableId: string): Promise<void> {
+    const { device } = this;
+    this.stopTranslations();
+    this.stopTranslations = () => undefined;
+    for (const stop of this.stops.splice(0)) stop();
+    const variables = { id: roundTableId, locale: device.locale };
+    await device.send("MyAdmission", { id: roundTableId });
+    const { liveCursor, agendaItems } = await device.send<LoadedRoundTable>("DelegateRoundTable", variables);
+    const item = agendaItems.find(({ state }) => state === "UNDER_DISCUSSION")!;
+    this.place = { ...this.place, roundTableId, agendaItemId: item.id, breakoutId: item.breakout?.id ?? "" };
+    this.follow(liveCursor);
+    await Promise.all([item.showsPriorityTable ? this.loadPriorities() : this.loadBreakout(), ...this.loadRest()]);
   }
 
   /** A ballot takes the place of the breakout, whose translations are not followed meanwhile. */
@@ -90,26 +117,28 @@ export class Page {
       device.send<{ liveCursor: string }>(`${role}RoundTable`, { id, locale: device.locale }),
       role !== "Hall" && this.app.repeatsAdmission && device.send("MyAdmission", { id }),
     ]);
-    const following = this.follow(liveCursor);
+    const following = device.connect().then(() => this.follow(liveCursor));
     await Promise.all([following.then(() => this.readClock()), this.loadBreakout(following), ...this.loadRest()]);
   }
 
-  private async follow(after: string): Promise<void> {
-    const { device, role } = this;
+  private follow(after: string): void {
+    const { device, role, stops } = this;
     const { roundTableId } = this.place;
-    await device.connect();
-    device.subscribe("RoundTableEvents", {
-      roundTableId,
-      after,
-      withOutlook: role === "Facilitator",
-      withVoters: role !== "Delegate",
-      filterBy: MAIN_FILTER,
-    });
-    if (role === "Delegate") device.subscribe("DelegateOwnEvents", { roundTableId, after });
-    if (role !== "Hall") device.subscribe("OwnNoticeChanges", { locale: device.locale });
+    const details = { withOutlook: role === "Facilitator", withVoters: role !== "Delegate" };
+    stops.push(
+      device.subscribe("RoundTableEvents", { roundTableId, after, ...details, filterBy: MAIN_FILTER }, device.onEvent),
+    );
+    if (role === "Delegate") stops.push(device.subscribe("DelegateOwnEvents", { roundTableId, after }));
+    if (role !== "Hall") stops.push(device.subscribe("OwnNoticeChanges", { locale: device.locale }));
   }
 
-  private async loadBreakout(following: Promise<void>): Promise<void> {
+  private async loadPriorities(): Promise<void> {
+    const variables = { id: this.place.roundTableId, locale: this.device.locale };
+    const { liveCursor } = await this.device.send<{ liveCursor: string }>("PlenaryPriorities", variables);
+    this.stops.push(this.device.subscribe("PriorityTableEvents", { ...variables, after: liveCursor }));
+  }
+
+  private async loadBreakout(following?: Promise<void>): Promise<void> {
     const { device, into } = this;
     const { roundTableId, agendaItemId, breakoutId } = this.place;
     const { agendaItem } = await device.send<{ agendaItem: { roundTable: { liveCursor: string } } }>("Breakout", {
@@ -117,7 +146,7 @@ export class Page {
     });
     await following;
     const after = agendaItem.roundTable.liveCursor;
-    device.subscribe("BreakoutEvents", { agendaItemId, roundTableId, after }, device.onEvent);
+    this.stops.push(device.subscribe("BreakoutEvents", { agendaItemId, roundTableId, after }, device.onEvent));
     const variables = { after: null, id: roundTableId, into, parentId: agendaItemId };
     this.translationCursor = (await device.send<{ liveCursor: string }>("Translations", variables)).liveCursor;
     this.followTranslations();

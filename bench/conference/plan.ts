@@ -15,6 +15,10 @@ export const FULL = {
   signIns: { rounds: 3, people: 60 },
   /** `voters` are there before the `people` who come during a ballot. */
   joining: { people: 200, voters: 40 },
+  /** The time over which the phones spread a query after an event, as in the web app. */
+  spreadMilliseconds: 2_000,
+  /** For each busy minute of a split, whether the wall is open. The rooms fill up, so the order is symmetric. */
+  wall: [true, false, false, true],
   /** How long the server gets to finish its background work before and after a measurement. */
   settlingMilliseconds: 1_000,
 };
@@ -31,5 +35,7 @@ export const SHORT: Plan = {
   quietVoteMilliseconds: 200,
   signIns: { rounds: 1, people: 4 },
   joining: { people: 3, voters: 3 },
+  spreadMilliseconds: 50,
+  wall: [true, false],
   settlingMilliseconds: 50,
 };

@@ -10,6 +10,7 @@ const FIRST_IDEAS = 12;
 
 const OWN_ROUND_TABLE =
   "{ viewer { facilitates { id conference { id } seats { delegation { id country { code } } } agendaItems { id recommendations { id } } } } }";
+const OWN_PARTICIPATION = "{ viewer { participations { id } } }";
 
 export interface WithId {
   readonly id: string;
@@ -40,14 +41,11 @@ export class Room {
     const [chair, hall] = [cluster.addDevice(), cluster.addDevice()];
     const phones = seating.people.map(() => cluster.addDevice());
     await chair.signIn(`demo-${seating.ref}-chair`);
-    const { facilitates } = await chair.request<{ facilitates: OwnRoundTable[] }>(OWN_ROUND_TABLE, {});
-    const { id: roundTableId, conference, seats, agendaItems } = facilitates[0]!;
+    const { id: roundTableId, conference, agendaItems } = await ownRoundTable(chair);
     const { id: agendaItemId, recommendations } = agendaItems[0]!;
     await chair.mutate("FacilitatorOpenRoundTable", { roundTableId });
     await chair.mutate("FacilitatorTakeUpAgendaItem", { agendaItemId });
     const { breakout } = await chair.mutate<{ breakout: WithId }>("BoardOpenBreakout", { agendaItemId });
-    const screen = await chair.send<{ accessCode: string }>("FacilitatorOpenHallScreen", { input: { roundTableId } });
-    await hall.signIn(screen.accessCode);
     const place = {
       conferenceId: conference.id,
       roundTableId,
@@ -57,12 +55,44 @@ export class Room {
     };
     const app = readWebApp(cluster.options.build.root);
     const pages = phones.map((phone) => new Page(phone, "Delegate", place, app));
+    return Room.furnish(cluster, seating, place, { chair, hall }, pages);
+  }
+
+  /** Gives a region of a split a text and a chair, whom the secretariat appoints. Its phones have moved there. */
+  static async ofSplit(
+    cluster: Cluster,
+    seating: Seating,
+    phones: readonly Page[],
+    secretariat: Device,
+  ): Promise<Room> {
+    const [chair, hall] = [cluster.addDevice(), cluster.addDevice()];
+    const { device, place } = phones[0]!;
+    await chair.signIn(`demo-${seating.ref}-chair`);
+    const { participations } = await chair.request<{ participations: WithId[] }>(OWN_PARTICIPATION, {});
+    const input = { roundTableId: place.roundTableId, participationId: participations[0]!.id, role: "FACILITATOR" };
+    await secretariat.mutate("SecretariatAppoint", input);
+    const textId = await proposeText(device, place.agendaItemId);
+    return Room.furnish(cluster, seating, { ...place, textId }, { chair, hall }, phones);
+  }
+
+  /** Posts the first ideas, and opens the pages of the chair and the hall. */
+  private static async furnish(
+    cluster: Cluster,
+    seating: Seating,
+    place: Place,
+    { chair, hall }: Readonly<Record<"chair" | "hall", Device>>,
+    phones: readonly Page[],
+  ): Promise<Room> {
+    const { id: roundTableId, seats } = await ownRoundTable(chair);
+    const screen = await chair.send<{ accessCode: string }>("FacilitatorOpenHallScreen", { input: { roundTableId } });
+    await hall.signIn(screen.accessCode);
+    const app = readWebApp(cluster.options.build.root);
     const room = new Room(
       seating,
       place,
       new Page(chair, "Facilitator", place, app),
       new Page(hall, "Hall", place, app),
-      pages,
+      phones,
     );
     const author = seats.find(({ delegation }) => delegation.country.code === seating.countries[0])!.delegation;
     for (let idea = 0; idea < FIRST_IDEAS; idea += 1)
@@ -121,9 +151,8 @@ export class Room {
   }
 
   /** Returns its id. */
-  async proposeText(): Promise<string> {
-    const input = { agendaItemId: this.place.agendaItemId, title: "A text", locale: "EN", text: TEXT };
-    return (await this.phone(0).mutate<{ recommendation: WithId }>("WritingProposeText", input)).recommendation.id;
+  proposeText(): Promise<string> {
+    return proposeText(this.phone(0), this.place.agendaItemId);
   }
 
   /** Returns its id when every page shows it. */
@@ -155,6 +184,15 @@ export class Room {
   private loadText(id: string): Promise<unknown> {
     return this.chair.device.send("FacilitatorText", { id, locale: this.chair.device.locale });
   }
+}
+
+async function ownRoundTable(chair: Device): Promise<OwnRoundTable> {
+  return (await chair.request<{ facilitates: OwnRoundTable[] }>(OWN_ROUND_TABLE, {})).facilitates[0]!;
+}
+
+async function proposeText(phone: Device, agendaItemId: string): Promise<string> {
+  const input = { agendaItemId, title: "A text", locale: "EN", text: TEXT };
+  return (await phone.mutate<{ recommendation: WithId }>("WritingProposeText", input)).recommendation.id;
 }
 
 /** Lets the phones of all rooms arrive, mixed and `atOnce` at a time. */

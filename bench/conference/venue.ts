@@ -1,5 +1,5 @@
 import type { Row } from "../statistics.js";
-import type { Cluster } from "./cluster.js";
+import type { Cluster, Cost } from "./cluster.js";
 import { type Seatings, seatingsOf } from "./files.js";
 import type { Plan } from "./plan.js";
 import { fillRooms, Room } from "./room.js";
@@ -18,7 +18,9 @@ export class Venue {
   /** The errors of requests that may fail without ending their part. */
   readonly failedRequests: string[] = [];
   quietTaps: readonly { readonly kind: string; readonly milliseconds: number }[] = [];
-  private readonly seatings: Seatings;
+  /** What the arrival at the regions has cost. */
+  arrival: Cost | undefined;
+  readonly seatings: Seatings;
   private regionRooms: Promise<Room[]> | undefined;
   private readonly otherRooms = new Map<string, Room>();
 
@@ -32,7 +34,7 @@ export class Venue {
     return (this.regionRooms ??= this.arrive());
   }
 
-  async room(name: Exclude<keyof Seatings, "regions">): Promise<Room> {
+  async room(name: Exclude<keyof Seatings, "regions" | "split">): Promise<Room> {
     if (!this.otherRooms.has(name)) {
       const room = await Room.open(this.cluster, this.seatings[name]);
       await fillRooms([room], this.plan.arrivingAtOnce);
@@ -52,8 +54,8 @@ export class Venue {
   private async arrive(): Promise<Room[]> {
     const { cluster, plan } = this;
     const rooms = await Promise.all(this.seatings.regions.map((seating) => Room.open(cluster, seating)));
-    const values = await cluster.costOf("arrival", () => fillRooms(rooms, plan.arrivingAtOnce));
-    this.measurements.push({ table: "Arrival: times in s", values });
+    this.arrival = await cluster.costOf("arrival", () => fillRooms(rooms, plan.arrivingAtOnce));
+    this.measurements.push({ table: "Arrival: times in s", values: this.arrival });
     return rooms;
   }
 }

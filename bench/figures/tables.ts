@@ -98,6 +98,23 @@ export const TABLES: Readonly<Record<string, Table>> = {
     title: "Latecomers",
     columns: { step: "step", ...SETUP, seconds: "takes, s", inTransaction: "round trips of its transaction", ...VOTES },
   },
+  moves: {
+    scenario: "split",
+    title: "Moves",
+    columns: {
+      step: "step",
+      seconds: "until the last is in, s",
+      ...CPU,
+      toPlenary: "CPU ÷ arrival at the plenary",
+      toRegions: "CPU ÷ arrival at five round tables",
+      failed: "failed requests",
+    },
+  },
+  wall: {
+    scenario: "split",
+    title: "The wall",
+    columns: { wall: "wall", ...CPU, updates: "updates of its cards", toClosed: "CPU ÷ closed" },
+  },
   "plenary-vote": { scenario: "plenary-vote", columns: BESIDE_WS },
   comments: { scenario: "comments", columns: BESIDE_WS },
   drafting: {

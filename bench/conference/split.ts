@@ -1,0 +1,70 @@
+import { createTopics, openRanking } from "./bursts.js";
+import type { Cost } from "./cluster.js";
+import { followMove } from "./moving.js";
+import { fillRooms, Room, type WithId } from "./room.js";
+import type { Venue } from "./venue.js";
+import { measureWall } from "./wall.js";
+
+const AGENDA = "query ($id: ID!) { roundTable(id: $id) { agendaItems { id } } }";
+
+/** The phones arrive at a plenary, move to their regions, work there with and without the wall, and come back. */
+export async function measureSplit(venue: Venue): Promise<void> {
+  const { cluster, plan, seatings } = venue;
+  await venue.regions();
+  const plenary = await Room.open(cluster, seatings.split.plenary);
+  const secretariat = plenary.chair.device;
+  const arrival = await cluster.costOf("plenary", () => fillRooms([plenary], plan.arrivingAtOnce));
+  const report = (step: string, cost: Cost, failed: number): void => {
+    const values = { ...cost, toPlenary: cost.cpu / arrival.cpu, toRegions: cost.cpu / venue.arrival!.cpu, failed };
+    venue.measurements.push({ table: "Moves: times in s", labels: { step }, values });
+  };
+  const move = async (step: string, name: string, input: object): Promise<void> => {
+    const earlier = venue.failedRequests.length;
+    const cost = await cluster.costOf(step, async () => {
+      const moves = plenary.phones.map((phone) => venue.attempt(followMove(phone, plan.spreadMilliseconds)));
+      await secretariat.mutate(name, input);
+      await Promise.all([...moves, reloadStaff(plenary)]);
+    });
+    report(step, cost, venue.failedRequests.length - earlier);
+  };
+  report("arrival at the plenary", arrival, 0);
+
+  const agendaItemId = await goToSecondItem(plenary);
+  await move("split", "SplitIntoRegions", { agendaItemId, question: "What holds us back?", minutes: 30 });
+  const rooms: Room[] = [];
+  for (const seating of seatings.split.regions) {
+    const phones = plenary.phones.filter((_, index) => seating.people.includes(plenary.seating.people[index]!));
+    rooms.push(await Room.ofSplit(cluster, seating, phones, secretariat));
+  }
+  requirePlaces(rooms);
+  await measureWall(venue, rooms, secretariat, agendaItemId);
+  for (const room of rooms) {
+    const ranking = await openRanking(room, await createTopics(room));
+    await Promise.all(ranking.send());
+    await ranking.end!();
+  }
+  await move("return", "BringEverybodyBack", { agendaItemId });
+  requirePlaces([plenary]);
+}
+
+async function goToSecondItem({ chair: { device }, place }: Room): Promise<string> {
+  const { agendaItems } = await device.request<{ agendaItems: WithId[] }>(AGENDA, { id: place.roundTableId });
+  await device.mutate("FacilitatorCloseAgendaItem", { agendaItemId: place.agendaItemId });
+  await device.mutate("FacilitatorTakeUpAgendaItem", { agendaItemId: agendaItems[1]!.id });
+  return agendaItems[1]!.id;
+}
+
+function reloadStaff({ chair, hall, place }: Room): Promise<unknown> {
+  const id = place.roundTableId;
+  return Promise.all([
+    chair.device.send("FacilitatorRoundTable", { id, locale: chair.device.locale }),
+    hall.device.send("HallRoundTable", { id, locale: hall.device.locale }),
+  ]);
+}
+
+function requirePlaces(rooms: readonly Room[]): void {
+  const lost = rooms.flatMap(({ phones, place }) =>
+    phones.filter((phone) => phone.place.roundTableId !== place.roundTableId),
+  );
+  if (lost.length > 0) throw new Error(`${lost.length} phones are not at their round table.`);
+}

@@ -1,0 +1,49 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Device } from "../device.js";
+import { sum } from "../statistics.js";
+import { playBusyMinute } from "./busy-minute.js";
+import type { Room } from "./room.js";
+import type { Venue } from "./venue.js";
+
+type Minute = Record<"cpu" | "server" | "postgres" | "updates", number>;
+
+/** For the first result of each card. */
+const MOST_WAITS = 200;
+
+/** Compares busy minutes of the regions with and without the secretariat's wall. Opening it counts each time. */
+export async function measureWall(
+  venue: Venue,
+  rooms: readonly Room[],
+  secretariat: Device,
+  agendaItemId: string,
+): Promise<void> {
+  const { locale } = secretariat;
+  const minutes = { open: [] as Minute[], closed: [] as Minute[] };
+  for (const isOpen of venue.plan.wall) {
+    const updates = rooms.map(() => 0);
+    let stops: (() => void)[] = [];
+    const openWall = async (): Promise<void> => {
+      await secretariat.send("SplitRegions", { id: agendaItemId, locale });
+      stops = rooms.map(({ place }, card) =>
+        secretariat.subscribe("LiveRegion", { id: place.roundTableId, locale }, () => (updates[card]! += 1)),
+      );
+      for (let waits = 0; updates.includes(0) && waits < MOST_WAITS; waits += 1) await sleep(100);
+    };
+    const state = isOpen ? "open" : "closed";
+    await venue.cluster.renewTokens();
+    const { cost } = await playBusyMinute(venue, rooms, `wall ${state}`, isOpen ? openWall : undefined);
+    for (const stop of stops) stop();
+    if (isOpen && Math.min(...updates) < 2) throw new Error("A card of the wall has not followed its region.");
+    minutes[state].push({ ...cost, updates: sum(updates) });
+  }
+  for (const wall of ["closed", "open"] as const) {
+    const mean = meanOf(minutes[wall]);
+    const values = { ...mean, toClosed: mean.cpu / meanOf(minutes.closed).cpu };
+    venue.measurements.push({ table: "The wall: a busy minute, times in s", labels: { wall }, values });
+  }
+}
+
+function meanOf(minutes: readonly Minute[]): Minute {
+  const mean = (field: keyof Minute): number => sum(minutes.map((minute) => minute[field])) / minutes.length;
+  return { cpu: mean("cpu"), server: mean("server"), postgres: mean("postgres"), updates: mean("updates") };
+}
