@@ -48,9 +48,16 @@ export async function findIn<Row>(
 /** What a function needs that reads for a request or in a transaction. */
 export type Loads = Pick<Context, "load">;
 
-/** Reads in a transaction, without batches or a cache. */
+/** Reads in a transaction, without batches or a cache. Its one connection takes one statement after the other. */
 export function loadsIn(tx: EntityManager): Loads {
-  return { load: async (rowsByKey, key) => (await rowsByKey({ read: (work) => work(tx) }, [key]))[0]! };
+  let last: Promise<unknown> = Promise.resolve();
+  return {
+    async load(rowsByKey, key) {
+      const rows = last.then(() => rowsByKey({ read: (work) => work(tx) }, [key]));
+      last = rows;
+      return (await rows)[0]!;
+    },
+  };
 }
 
 /** Like `findIn`, for several keys. Returns the rows that exist by key, and costs no statement without a key. */
