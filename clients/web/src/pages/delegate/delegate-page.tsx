@@ -44,13 +44,9 @@ export function DelegatePage({
   readonly linkedText: string | undefined;
 }) {
   const { roundTable } = viewer;
-  const isWide = useSyncExternalStore(watchWide, () => WIDE.matches);
+  const layout = useLayout(roundTable);
+  const isWide = layout !== "phone";
   const hasEnded = hasEnding(roundTable);
-  const layout: Layout = !isWide
-    ? "phone"
-    : hasEnded || draftedText(roundTable) || breakoutItem(roundTable)
-      ? "whole"
-      : "split";
   const { tab, chosenText, hasView, readingDuring, go, stay } = useReading(roundTable, linkedText, layout);
   const hasFloor = roundTable.speaker?.delegation.id === viewer.delegation.id;
   const showsNow = layout === "split" || tab === "now";
@@ -72,6 +68,7 @@ export function DelegatePage({
   const showsFloor =
     hasFloor && opened === null && (isWide || tab === "now" || readingDuring !== roundTable.speaker?.id);
   const call = asked.find(({ kind }) => kind !== "FLOOR" || !showsFloor);
+  const greets = !hasEnded && !draftedText(roundTable);
   const tabs = <Tabs layout={layout} tab={tab} isAsked={call !== undefined} go={go} />;
   return (
     <>
@@ -85,11 +82,7 @@ export function DelegatePage({
       <main className="room" data-layout={layout} hidden={showsFloor && !isWide}>
         {!(hasEnded && showsNow) && <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>}
         <LatestNotice conferenceId={roundTable.conference.id} canVote={canVote} ballot={newest} />
-        <MoveNotices
-          roundTable={roundTable}
-          isVoting={opened !== null}
-          greets={!hasEnded && !draftedText(roundTable)}
-        />
+        <MoveNotices roundTable={roundTable} isVoting={opened !== null} greets={greets} />
         {showsNow && (
           <section className="room-now" ref={now} tabIndex={-1}>
             {!hasEnded && <StrawPoll id={strawPollId} viewer={viewer} />}
@@ -130,6 +123,12 @@ export function DelegatePage({
       {layout === "phone" && tabs}
     </>
   );
+}
+
+function useLayout(roundTable: Viewer["roundTable"]): Layout {
+  const isWide = useSyncExternalStore(watchWide, () => WIDE.matches);
+  if (!isWide) return "phone";
+  return hasEnding(roundTable) || draftedText(roundTable) || breakoutItem(roundTable) ? "whole" : "split";
 }
 
 /** Moves the focus to the heading of a ballot that opens, unless the user has the focus elsewhere. */
