@@ -60,6 +60,14 @@ describe("the live meeting of the demo", () => {
         expect([conference.startsOn <= today, today <= conference.endsOn]).toEqual([true, true]);
       });
 
+      await step("the staff have the access codes of 0.4.0, and Africa's translator has a desk there", async () => {
+        for (const ref of ["facilitator-plenary", "facilitator-europe", "translator-plenary"])
+          await server.signIn(`demo-live-2-${ref}`);
+        const translator = await server.signIn("demo-live-2-translator-africa");
+        const query = "query ($id: ID!) { translationDesk(roundTableId: $id) { __typename } }";
+        expect((await translator.send(query, { id: hall.roundTableId })).data.translationDesk).not.toBeNull();
+      });
+
       await step("the first item has ideas, comments and a negotiated text", async () => {
         const text = await hall.until("a decision", ({ agendaItems }) =>
           agendaItems[0].recommendations.find(({ state }: any) => state === "FORWARDED"),

@@ -60,7 +60,7 @@ function proposeText(scene: Scene, { id: agendaItemId, breakout, recommendations
     );
     if (!proposed) return null;
     const recommendationId = proposed.recommendation.id;
-    const secretariat = simulation.person("chair");
+    const secretariat = simulation.person("facilitator-plenary");
     const found = await simulation.query<{ recommendation: Text }>(secretariat, "ParagraphsToDiscuss", {
       recommendationId,
     });
@@ -115,7 +115,7 @@ function proposeChanges(scene: Scene, { id: recommendationId, amendments, curren
       });
       for (const [locale, text] of proposed ? otherLanguages(wording, originalLocale) : []) {
         const input = { amendmentId: proposed!.amendment.id, locale, text };
-        await simulation.mutate(simulation.person("chair"), "FileAmendmentTranslation", input);
+        await simulation.mutate(simulation.person("facilitator-plenary"), "FileAmendmentTranslation", input);
       }
       return proposed;
     };

@@ -35,7 +35,7 @@ export async function playPlenary(
   onOpening: ((opening: Opening) => void) | null,
 ): Promise<void> {
   const { simulation, plenaryId } = meeting;
-  const chair = simulation.person("chair");
+  const chair = simulation.person("facilitator-plenary");
   const plenary = new Sitting(meeting, { roundTableId: plenaryId, chair, steps: plenarySteps, topic: 0, tempo: 1 });
   const read = async (): Promise<Plenary> =>
     (await chair.query<{ roundTable: Plenary }>("DemoSplit", { id: plenaryId })).roundTable;

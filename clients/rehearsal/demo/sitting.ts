@@ -88,7 +88,7 @@ export class Sitting {
     private readonly meeting: Meeting,
     private readonly setting: Setting,
   ) {
-    this.translator = new Translator(meeting.simulation.person("translator"), meeting.stories);
+    this.translator = new Translator(meeting.simulation.person("translator-plenary"), meeting.stories);
   }
 
   /** Finds the delegations. If the sitting has not begun, calls the roll and opens it. Returns whether it can be played. */

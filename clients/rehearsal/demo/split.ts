@@ -68,7 +68,7 @@ export class Split {
   /** A region without a facilitator gets one. Regions that a visitor has created are left to the visitor. */
   static async open(meeting: Meeting, agendaItemId: string): Promise<Split> {
     const { simulation, people } = meeting;
-    const plenaryChair = simulation.person("chair");
+    const plenaryChair = simulation.person("facilitator-plenary");
     const { node } = await plenaryChair.query<{ node: RegionalItems }>("DemoRegions", { id: agendaItemId });
     const regions = REGIONS.map(async ({ code, roundTableRef }, index): Promise<Region[]> => {
       const roundTable = node.regionalItems.find((copy) => copy.roundTable.region.code === code)?.roundTable;
@@ -93,7 +93,7 @@ export class Split {
     const { meeting, regions } = this;
     const roundTableIds = regions.map(({ roundTableId }) => roundTableId);
     const visitedId = roundTableIds[0]!;
-    const chair = meeting.simulation.person("chair");
+    const chair = meeting.simulation.person("facilitator-plenary");
     const screen = await chair.mutate<{ accessCode: string }>("OpenHallScreen", { roundTableId: visitedId });
     if ("code" in screen) throw new Error(`The hall screen cannot be opened: ${screen.message}`);
     const [visited, ...others] = regions;
@@ -130,7 +130,7 @@ export class Split {
       seconds = regions.every(({ sitting }) => sitting.isDone) ? seconds + 1 : 0;
       if (
         seconds > CLOSING_TIME &&
-        (await simulation.mutate(simulation.person("chair"), "DemoReturnToPlenary", { agendaItemId }))
+        (await simulation.mutate(simulation.person("facilitator-plenary"), "DemoReturnToPlenary", { agendaItemId }))
       )
         break;
       await simulation.pace.pause(1);

@@ -96,14 +96,20 @@ function edition(
     }),
     staff: [
       { ref: "secretariat", name: texts.names.secretariat[language], roles: [{ role: "SECRETARIAT" }] },
-      { ref: "chair", name: texts.names.chair[language], roles: [{ role: "SECRETARIAT" }, atPlenary("FACILITATOR")] },
-      { ref: "translator", name: texts.names.translator[language], roles: [atPlenary("TRANSLATOR")] },
-      // The chair appoints them to their regions after the first split.
-      ...SUGGESTED_REGIONS.map(({ code, names }) => ({
-        ref: `facilitator-${code.toLowerCase().replaceAll("_", "-")}`,
-        name: named(texts.names.facilitator, names[language]),
-        roles: [atPlenary("VICE_CHAIR")],
-      })),
+      {
+        ref: "facilitator-plenary",
+        name: texts.names.chair[language],
+        roles: [{ role: "SECRETARIAT" }, atPlenary("FACILITATOR")],
+      },
+      { ref: "translator-plenary", name: texts.names.translator[language], roles: [atPlenary("TRANSLATOR")] },
+      // The first split takes the translators along, and the chair then appoints the facilitators to their regions.
+      ...SUGGESTED_REGIONS.flatMap(({ code, names }) =>
+        (["facilitator", "translator"] as const).map((role) => ({
+          ref: `${role}-${code.toLowerCase().replaceAll("_", "-")}`,
+          name: named(texts.names[role], names[language]),
+          roles: [atPlenary(role === "translator" ? "TRANSLATOR" : "VICE_CHAIR")],
+        })),
+      ),
     ],
   };
 }
