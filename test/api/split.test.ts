@@ -150,6 +150,22 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
     expect(await item(europe.agendaItemId, "id", germany)).toBeNull();
   });
 
+  await step("a full plenary refuses the return by name, and the regions go on as they were", async () => {
+    await server.sql(
+      `INSERT INTO recommendation (id, agenda_item_id, round_table_id, number, symbol, title, state, proposed_by_id, current_version)
+       SELECT gen_random_uuid(), $1, $2, n, 'FULL/' || n, title, 'WITHDRAWN', proposed_by_id, 1
+       FROM recommendation, generate_series(1, 1000) n WHERE id = $3`,
+      [agendaItemId, roundTableId, adoptedId],
+    );
+    const refusal = await chair.mutate("returnToPlenary", { agendaItemId });
+    await server.sql("DELETE FROM recommendation WHERE round_table_id = $1", [roundTableId]);
+    expect(refusal).toMatchObject({
+      reason: "TOO_MANY_TEXTS",
+      message: expect.stringMatching(/^“Stolen cars”: .* can remove/),
+    });
+    expect((await item(africa.agendaItemId, "breakout { ranking { isOpen } }")).breakout.ranking.isOpen).toBe(true);
+  });
+
   await step("the return brings back those who are in a region, and checks out those who have left", async () => {
     for (const head of [nigeria, germany]) await change(head, "checkOut", { roundTableId: africa.roundTableId });
     await change(germany, "checkIn", { roundTableId: africa.roundTableId });
