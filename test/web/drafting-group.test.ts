@@ -85,7 +85,12 @@ describeInBrowser("a drafting group", () => {
       await expectText(groupOn(outsider), /Kenya · Taken into the text[^]*monthly/);
       await expectAccessible(outsider);
       await expectNoSidewaysScroll(outsider);
-      await chair.getByRole("link", { name: "Go to the round table" }).click();
+      const wayBack = chair.getByRole("link", { name: "Go to the round table" });
+      await wayBack.waitFor();
+      await chair.reload();
+      await wayBack.waitFor();
+      expect(await chair.locator(".elsewhere").count()).toBe(0);
+      await wayBack.click();
       await expectText(chair.locator(".resolution"), "share their experience monthly.");
     });
     expect(environment.errors).toEqual([]);

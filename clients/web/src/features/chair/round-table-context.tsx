@@ -9,7 +9,7 @@ import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { MissingPage } from "../frame/missing-page.js";
 import { type GoTo, type Place, usePlace } from "./place.js";
-import { currentItem, type Shown, shownWithDraft, whatIsShown } from "./shown.js";
+import { currentItem, type Shown, shownWithDraft, usualChoice, whatIsShown } from "./shown.js";
 import type { Item, RoundTable, Seat } from "./types.js";
 
 export type { Item, RoundTable, Seat, Text } from "./types.js";
@@ -73,10 +73,8 @@ function useValue(roundTable: RoundTable | null): RoundTableContextValue | null 
     const { draftId = null } = place;
     const drafts = all?.filter(({ isChairsText }) => isChairsText) ?? [];
     const open = drafts.find((draft) => draft.id === draftId);
-    // A region that lacks the quorum to open collects ideas on the item of its split.
-    const waitingId = roundTable.state === "SCHEDULED" ? roundTable.splitItem?.id : undefined;
     const shown = {
-      ...whatIsShown(roundTable, place.textId ?? place.itemId ?? waitingId ?? null),
+      ...whatIsShown(roundTable, place.textId ?? place.itemId ?? usualChoice(roundTable)),
       ...(draftId && shownWithDraft(roundTable, open)),
     };
     return {

@@ -53,6 +53,17 @@ export function whatIsShown(roundTable: RoundTable, chosen: string | null): Show
   };
 }
 
+/**
+ * What stands in the place of the item under discussion. A region that lacks the quorum to open collects ideas on the item of its
+ * split. A drafting group that has given its one text back shows that, with the way to its round table.
+ */
+export function usualChoice({ state, kind, splitItem, agendaItems }: RoundTable): string | null {
+  if (state === "SCHEDULED") return splitItem?.id ?? null;
+  if (state !== "CLOSED" || kind !== "DRAFTING_GROUP") return null;
+  const [text, other] = agendaItems.flatMap(({ recommendations }) => recommendations);
+  return text && !other ? text.id : null;
+}
+
 const firstText = (item: Item | undefined): string | null =>
   (item?.recommendations.find(({ state }) => state !== "WITHDRAWN") ?? item?.recommendations[0])?.id ?? null;
 
