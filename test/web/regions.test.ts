@@ -262,6 +262,7 @@ describeInBrowser("regions, from an empty meeting", () => {
         await phone.locator("table.regions").waitFor();
         expect(await clicksOn(phone)).toBe(0);
       }
+      expect(await kenya.locator("#say-politely").textContent()).not.toMatch(/quorum is lost/);
       expect(await zambia.locator("textarea[name^=idea]").inputValue()).toBe(TYPED);
       await expectText(france.locator(".unsent-words"), "We have doubts");
       await expectCount(germany.locator(".latest-notice"), 0);

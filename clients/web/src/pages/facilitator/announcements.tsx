@@ -6,18 +6,28 @@ import { announce } from "../../parts/announcer.js";
 import { useFeed, useFeedState } from "../../parts/app-context.js";
 import { decisionSentence } from "../../parts/ballot/decision-sentences.js";
 
+/** A return or the end of a sitting checks everybody out and then suspends. That is no loss to announce. */
+const LOST_QUORUM_DELAY_MS = 1_000;
+
 /** Announces important events to users of screen readers. */
 export function Announcements() {
   const feed = useFeed();
   const { phase } = useFeedState();
-  useEffect(
-    () =>
-      feed.onEvent((event) => {
-        const message = announcementFor(event);
-        if (message) announce("say-politely", message);
-      }),
-    [feed],
-  );
+  useEffect(() => {
+    let lostQuorum: ReturnType<typeof setTimeout> | undefined;
+    const stop = feed.onEvent((event) => {
+      if (event.__typename === "RoundTableSuspendedEvent" || event.__typename === "QuorumReachedEvent")
+        clearTimeout(lostQuorum);
+      const message = announcementFor(event);
+      if (!message) return;
+      if (event.__typename !== "QuorumLostEvent") announce("say-politely", message);
+      else lostQuorum = setTimeout(() => announce("say-politely", message), LOST_QUORUM_DELAY_MS);
+    });
+    return () => {
+      stop();
+      clearTimeout(lostQuorum);
+    };
+  }, [feed]);
   // After a restart of the server, the page loads anew and is live without having caught up.
   const isLost = useRef(false);
   useEffect(() => {
