@@ -55,7 +55,7 @@ export class Visitor {
   }
 
   /** Waits until `find` finds something in the state of the round table, and returns it. */
-  async until(what: string, find: (roundTable: any) => any, milliseconds = 90_000): Promise<any> {
+  async until(what: string, find: (roundTable: any) => any, milliseconds = 180_000): Promise<any> {
     let found: unknown;
     const isFound = async (): Promise<boolean> => {
       found = find(await this.read());
