@@ -21,6 +21,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   MyAdmission: "It asks only for the viewer's own data. Phones share the statements.",
   FrameViewer: "It asks only for the viewer's own data. Phones share the statements.",
   FrameConference: "It asks for the viewer's own role. Phones share the statements.",
+  OwnRoundTable: "It asks where the viewer belongs. Phones share the statements.",
   DelegateOwnVote: "It asks for the viewer's own vote. Phones share the statements.",
   BreakoutOurPriorities: "It asks only for the own delegation's choice. Phones share the statements.",
   UnreadOfRoundTable: "It asks for the viewer's own read marks. Phones share the statements.",
@@ -56,6 +57,16 @@ describe("the queries that the delegate page can send", () => {
   it("need each of their exceptions", () => {
     const isNeeded = (name: string): boolean => queries.includes(name) && faultsOf(webOperations.get(name)!).length > 0;
     expect(Object.keys(EXCEPTIONS).filter((name) => !isNeeded(name))).toEqual([]);
+  });
+
+  it("are read together where their exception says so", () => {
+    const promised = Object.keys(EXCEPTIONS).filter((name) => EXCEPTIONS[name]!.includes("share the statements"));
+    const alone = promised.filter((name) => {
+      const document = parse(webOperations.get(name)!);
+      return planRead(builtSchema, document, getOperationAST(document)!) === null;
+    });
+    expect(promised).toContain("OwnRoundTable");
+    expect(alone).toEqual([]);
   });
 
   it.each([
