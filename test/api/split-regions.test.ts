@@ -56,6 +56,11 @@ it("a meeting splits into the regions that its chair names, with its rules, tran
     );
   });
 
+  await step("until the first split, regions have the rules that 0.4.0 gives them", async () => {
+    const { ruleSet } = await read(chair, "conference", conferenceId, "ruleSet { bodies { kind mode } }");
+    expect(ruleSet.bodies.flatMap(({ kind, mode }: any) => (mode === "CONSENSUS" ? kind : []))).toEqual(["PLENARY"]);
+  });
+
   const regions = [
     { ...region("Lakes", "ZM"), code: "AFRICA" },
     { ...region("Lakeside", "KE"), code: "EAST" },
@@ -295,5 +300,20 @@ it("a region without the quorum to open gathers ideas, and leaves the split if i
     message: expect.stringContaining("reopenRoundTable"),
     objects: expect.arrayContaining([{ __typename: "RoundTable", id: tables.africa }]),
   });
+  expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
+}, 60_000);
+
+it("an observer gets the seat in its region that a file does not give it, but no member gets a vote", async () => {
+  const structure = await buildStructure(server, { organisation: "Institute" });
+  const { conference, conferenceId, secretariat, tables, regions, idOf } = structure;
+  await change(secretariat, "changeDelegation", { delegationId: idOf("org"), regionId: regions.africa });
+  const unseatDelegationIds = [idOf("org"), idOf("ke")];
+  await change(secretariat, "changeSeats", { roundTableId: tables.africa, unseatDelegationIds });
+  const people = await Promise.all(["head-org", "head-ke"].map(conference.as));
+  for (const head of people) await change(head, "checkIn", { roundTableId: tables.plenary });
+  await change(secretariat, "openRoundTable", { roundTableId: tables.plenary });
+  const { AFRICA: africa } = await split(secretariat, (await agendaItemIds(secretariat, tables.plenary))[0]!);
+  expect(await presentAt(secretariat, africa!)).toBe("org");
+  expect(await Promise.all(people.map((head) => placeOf(head, conferenceId)))).toEqual([tables.africa, tables.plenary]);
   expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
 }, 60_000);

@@ -130,6 +130,16 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
     await meeting.admit([ghana], { checkInAt: roundTableId });
   });
 
+  await step("a proposed annulment holds up the return, which would make it impossible", async () => {
+    await change(kenya, "proposeAnnulment", { ballotId, reason: "Nigeria could not vote." });
+    expect(await chair.mutate("returnToPlenary", { agendaItemId })).toMatchObject({
+      reason: "ANNULMENT_PROPOSED",
+      message: expect.stringMatching(/“Africa”.*Confirm or withdraw/),
+      objects: [{ id: ballotId }],
+    });
+    await change(kenya, "withdrawAnnulment", { ballotId });
+  });
+
   await step("latecomers arrive in their region, or wait in the plenary if it has no round table", async () => {
     const [brazil] = await meeting.join("BR", "GL");
     const second = await meeting.ask("KE");
@@ -245,6 +255,11 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
     async () => {
       await change(kenya, "renameIdeaTopic", { topicId, title: "Sea ports", locale: "EN" });
       await openRanking(kenya, africa.breakoutId);
+      const rankings = "breakout { ranking { answerCount } answeredRanking { answerCount } }";
+      expect((await item(africa.agendaItemId, rankings)).breakout).toEqual({
+        ranking: { answerCount: 0 },
+        answeredRanking: { answerCount: 1 },
+      });
       await bringBack(chair, agendaItemId);
       const fields = "recommendations { title } priorityTable { reports { name topics { title } } }";
       expect(await item(agendaItemId, fields)).toEqual({
@@ -282,6 +297,32 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
       "What holds us back?|Europe|2",
       "Fraud|Africa|1",
     ]);
+  });
+
+  await step("the table of an earlier item can still be arranged", async () => {
+    const { earlier, outside } = await plenary(`
+      earlier: priorityTable(agendaItemId: "${agendaItemId}") { reports { topics { id } } }
+      outside: priorityTable(agendaItemId: null) { reports { id } }`);
+    expect(outside.reports).toEqual([]);
+    const [training, databases] = earlier.reports.map(({ topics }: any) => topics[1].id);
+    const arrange = async (mutation: string, input: object) => {
+      const fields = "priorityTable { agendaItem { id } rows { id title } }";
+      const keyed = { ...input, idempotencyKey: randomUUID() };
+      const { priorityTable } = await change(chair, mutation, keyed, fields);
+      expect(priorityTable.agendaItem).toEqual({ id: agendaItemId });
+      expect((await change(chair, mutation, keyed, fields)).priorityTable).toEqual(priorityTable);
+      return priorityTable.rows;
+    };
+    const rows = await arrange("createPriorityRow", { roundTableId, title: "Skills", topicIds: [training] });
+    const rowId = rows.find(({ title }: any) => title === "Skills").id;
+    expect(await arrange("placeReportedTopic", { topicId: databases, rowId })).toHaveLength(2);
+    await arrange("renamePriorityRow", { rowId, title: "Means", locale: "EN" });
+    expect(await arrange("deletePriorityRow", { rowId })).toHaveLength(3);
+    const stranger = await openMeeting(server, "ZM");
+    for (const id of [agendaItemId, "no id"]) {
+      const fields = `priorityTable(agendaItemId: "${id}") { answerCount }`;
+      expect(await read(stranger.chair, "roundTable", stranger.roundTableId, fields)).toEqual({ priorityTable: null });
+    }
   });
 
   await step("the regions close with the conference, and everything can be proved", async () => {

@@ -117,6 +117,15 @@ export class BreakoutResolver {
   }
 
   @shareable
+  @FieldResolver(() => Ranking, {
+    nullable: true,
+    description: "The latest ranking that has an answer, or null. returnToPlenary reports this one.",
+  })
+  answeredRanking(@Root() breakout: Breakout, @Ctx() context: Context): Promise<Ranking | null> {
+    return load.answeredRankingOf(context, breakout.id);
+  }
+
+  @shareable
   @FieldResolver(() => Idea, { nullable: true, description: "The idea that the chair shows on all screens, or null." })
   shownIdea(@Root() { shownIdeaId }: Breakout, @Ctx() context: Context): Promise<Idea | null> | null {
     return shownIdeaId === null ? null : context.load(load.shownIdeaById, shownIdeaId);

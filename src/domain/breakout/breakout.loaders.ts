@@ -2,7 +2,7 @@ import type { Reader } from "../../platform/database/database.js";
 import { columnsOf, forEachKey, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import type { PageRequest } from "../../platform/graphql/connection.js";
 import { orderByKey } from "../../platform/graphql/context.js";
-import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
+import { type Loads, rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { presentDelegationIds } from "../round-table/quorum-status.js";
 import { Breakout } from "./breakout.entity.js";
@@ -88,4 +88,11 @@ export function ideaPage(
     );
     return rows.map((row) => toEntity(tx, Idea, row));
   });
+}
+
+/** The latest ranking of a breakout that has an answer. */
+export async function answeredRankingOf(loads: Loads, breakoutId: string): Promise<Ranking | null> {
+  for (const ranking of await loads.load(rankingsOf, breakoutId))
+    if ((await loads.load(answerCounts, ranking.id)) > 0) return ranking;
+  return null;
 }

@@ -54,18 +54,16 @@ export class PriorityReportService {
 }
 
 /**
- * Reports the newest closed ranking that has answers, unless the plenary has it already in the same words. Returns whether
- * there is one. The caller must have locked the breakout and, for writing, the plenary.
+ * Reports the newest ranking that has answers, unless the plenary has it already in the same words. Returns whether
+ * there is one. The caller must have closed the breakout, and locked the plenary for writing.
  */
 export async function reportAnsweredRanking(tx: Transaction, breakout: Breakout, plenaryId: string): Promise<boolean> {
-  for (const ranking of (await findIn(tx, load.rankingsOf, breakout.id))!) {
-    if (!ranking.result || (await findIn(tx, load.answerCounts, ranking.id)) === 0) continue;
-    const existing = await findReport(tx, ranking.id);
-    if (!existing?.isCurrent || (await isOutdated(loadsIn(tx), existing)))
-      await writeReport(tx, breakout, ranking, plenaryId);
-    return true;
-  }
-  return false;
+  const ranking = await load.answeredRankingOf(loadsIn(tx), breakout.id);
+  if (!ranking) return false;
+  const existing = await findReport(tx, ranking.id);
+  if (!existing?.isCurrent || (await isOutdated(loadsIn(tx), existing)))
+    await writeReport(tx, breakout, ranking, plenaryId);
+  return true;
 }
 
 function findReport(tx: Transaction, rankingId: string): Promise<PriorityReport | null> {

@@ -1,4 +1,4 @@
-import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
+import { Arg, Ctx, FieldResolver, ID, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { type Locale, textIn } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
@@ -22,8 +22,21 @@ export class RoundTablePrioritiesResolver {
     description:
       "The priorities of all regions: those on the item under discussion if it was split by region, and otherwise those that were reported outside splits. Null unless this is the plenary.",
   })
-  priorityTable(@Root() { id, kind }: RoundTable, @Ctx() context: Context): Promise<PriorityTable> | null {
-    return kind === RoundTableKind.PLENARY ? loadPriorityTable(context, id) : null;
+  async priorityTable(
+    @Root() { id, kind }: RoundTable,
+    @Ctx() context: Context,
+    @Arg("agendaItemId", () => ID, {
+      nullable: true,
+      description:
+        "Chooses the table by its `agendaItem`: an item that was split, or null for the reports outside splits. Any other id gives null.",
+    })
+    agendaItemId?: string | null,
+  ): Promise<PriorityTable | null> {
+    if (kind !== RoundTableKind.PLENARY) return null;
+    if (agendaItemId === undefined) return loadPriorityTable(context, id);
+    if (agendaItemId === null) return loadTableOutsideSplits(context, id);
+    const item = (await context.load(agendaOf, id)).find((other) => other.id === agendaItemId.toLowerCase());
+    return item ? loadTableOfItem(context, item) : null;
   }
 
   @shareable

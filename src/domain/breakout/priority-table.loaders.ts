@@ -4,8 +4,8 @@ import { columnsOf, toEntity } from "../../platform/database/prepared-statements
 import { groupByKey } from "../../platform/graphql/context.js";
 import { type Loads, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { type AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
-import { agendaOf, copiesOfItem } from "../round-table/round-table.loaders.js";
-import { reportedTopicsOf } from "./breakout.loaders.js";
+import { agendaItemById, agendaOf, copiesOfItem } from "../round-table/round-table.loaders.js";
+import { breakoutById, reportById, reportedTopicsOf } from "./breakout.loaders.js";
 import { ArrangedRow, PriorityReport } from "./priority-report.entity.js";
 import { priorityTableOf } from "./priority-table.rules.js";
 import type { PriorityTable } from "./priority-table.types.js";
@@ -15,6 +15,16 @@ export async function loadPriorityTable(loads: Loads, plenaryId: string): Promis
   const agenda = await loads.load(agendaOf, plenaryId);
   const current = agenda.find(({ state }) => state === AgendaItemState.UNDER_DISCUSSION);
   return (current && (await loadTableOfItem(loads, current))) ?? loadTableOutsideSplits(loads, plenaryId);
+}
+
+/** `id`: that of a report for the table that has it, or that of the plenary for its current table. */
+export async function loadTableWith(loads: Loads, id: string): Promise<PriorityTable> {
+  const report = await loads.load(reportById, id);
+  if (!report) return loadPriorityTable(loads, id);
+  const { agendaItemId } = (await loads.load(breakoutById, report.breakoutId))!;
+  const { plenaryItemId } = (await loads.load(agendaItemById, agendaItemId))!;
+  if (plenaryItemId === null) return loadTableOutsideSplits(loads, report.plenaryId);
+  return tableOf(loads, report.plenaryId, await loads.load(reportsOnItem, plenaryItemId), plenaryItemId);
 }
 
 /** Null unless the item was split. */

@@ -4,7 +4,7 @@ import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
-import { loadPriorityTable } from "./priority-table.loaders.js";
+import { loadTableWith } from "./priority-table.loaders.js";
 import {
   CreatePriorityRowInput,
   DeletePriorityRowInput,
@@ -65,7 +65,7 @@ export class PriorityTableMutations {
     @Ctx() context: Context,
   ) {
     return CreatePriorityRow.success({
-      priorityTable: await loadPriorityTable(context, await this.table.createRow(viewer, input)),
+      priorityTable: await loadTableWith(context, await this.table.createRow(viewer, input)),
     });
   }
 
@@ -76,7 +76,7 @@ export class PriorityTableMutations {
     @Ctx() context: Context,
   ) {
     return RenamePriorityRow.success({
-      priorityTable: await loadPriorityTable(context, await this.table.renameRow(viewer, input)),
+      priorityTable: await loadTableWith(context, await this.table.renameRow(viewer, input)),
     });
   }
 
@@ -90,7 +90,7 @@ export class PriorityTableMutations {
     @Ctx() context: Context,
   ) {
     return DeletePriorityRow.success({
-      priorityTable: await loadPriorityTable(context, await this.table.deleteRow(viewer, input.rowId)),
+      priorityTable: await loadTableWith(context, await this.table.deleteRow(viewer, input.rowId)),
     });
   }
 
@@ -104,7 +104,7 @@ export class PriorityTableMutations {
     @Ctx() context: Context,
   ) {
     return PlaceReportedTopic.success({
-      priorityTable: await loadPriorityTable(
+      priorityTable: await loadTableWith(
         context,
         await this.table.placeTopic(viewer, input.topicId, input.rowId ?? null),
       ),

@@ -1,3 +1,4 @@
+import { type FindOptionsWhere, In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
@@ -15,13 +16,13 @@ import { lockRoundTable, lockRow, requireChair, requireNotOver, type RoundTableA
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { type RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { reportById, reportedTopicById } from "./breakout.loaders.js";
-import { ArrangedRow, ReportedTopic } from "./priority-report.entity.js";
+import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.entity.js";
 import { PriorityTableChangedEvent, PriorityTableShownEvent } from "./priority-table.events.js";
 import type { CreatePriorityRowInput, RenamePriorityRowInput } from "./priority-table.inputs.js";
-import { loadPriorityTable } from "./priority-table.loaders.js";
+import { loadTableWith } from "./priority-table.loaders.js";
 import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 
-/** Arranges the plenary's table of all regions. The methods that change its rows return the id of the plenary. */
+/** Arranges the plenary's tables of all regions. The methods that change rows return an id for `loadTableWith()`. */
 export class PriorityTableService {
   constructor(private readonly transactions: Transactions) {}
 
@@ -33,13 +34,14 @@ export class PriorityTableService {
       const access = await lockRoundTable(tx, viewer, plenaryId, "write");
       const id = uuidv7();
       const values = [plenaryId, input.title ?? null, input.locale ?? null, input.themeId ?? null, topicIds];
-      if (await claimIdempotencyKey(tx, viewer, "createPriorityRow", key, values, id)) return plenaryId;
+      const tableId = await tableOfTopics(tx, plenaryId, { id: In(topicIds.slice(0, 1)) });
+      if (await claimIdempotencyKey(tx, viewer, "createPriorityRow", key, values, id)) return tableId;
       requireArranging(access);
       const heading = await readHeading(tx, access.roundTable, input);
-      const count = await countArrangedRows(tx, plenaryId);
+      const count = await countArrangedRows(tx, tableId);
       requireRoom("QUOTA_REACHED", count, QUOTAS.priorityRows, "The secretariat can arrange {quota} rows.");
       await addRow(tx, { id, roundTableId: plenaryId, ...heading }, topicIds);
-      return plenaryId;
+      return tableId;
     });
   }
 
@@ -49,10 +51,11 @@ export class PriorityTableService {
     return this.transactions.run(viewer, async (tx) => {
       const { row, ...access } = await lockRow(tx, viewer, ArrangedRow, rowId, "write");
       requireArranging(access);
-      if (writtenTitle(row, input.locale) === title) return row.roundTableId;
+      const tableId = await tableOfTopics(tx, row.roundTableId, { rowId });
+      if (writtenTitle(row, input.locale) === title) return tableId;
       await tx.update(ArrangedRow, { id: rowId }, withTitle(row, input.locale, title));
       tx.publish(PriorityTableChangedEvent, row.roundTableId, { change: "ROW_RENAMED", rowId, title });
-      return row.roundTableId;
+      return tableId;
     });
   }
 
@@ -61,9 +64,10 @@ export class PriorityTableService {
     return this.transactions.run(viewer, async (tx) => {
       const { row, ...access } = await lockRow(tx, viewer, ArrangedRow, rowId, "write");
       requireArranging(access);
+      const tableId = await tableOfTopics(tx, row.roundTableId, { rowId });
       await tx.delete(ArrangedRow, { id: rowId });
       tx.publish(PriorityTableChangedEvent, row.roundTableId, { change: "ROW_DELETED", rowId });
-      return row.roundTableId;
+      return tableId;
     });
   }
 
@@ -77,7 +81,7 @@ export class PriorityTableService {
       const topic = await findTopic(tx, topicId, plenaryId);
       if (rowId && !(await tx.existsBy(ArrangedRow, { id: rowId, roundTableId: plenaryId }))) refuse(new NotFound());
       if (topic.rowId !== rowId) await moveTopic(tx, plenaryId, topic, rowId);
-      return plenaryId;
+      return topic.reportId;
     });
   }
 
@@ -119,9 +123,20 @@ export async function showTable(tx: Transaction, item: AgendaItem, isShown: bool
   tx.publish(PriorityTableShownEvent, item.roundTableId, { agendaItemId: item.id, isShown });
 }
 
+/** Returns the id of a report with one of these topics. A row without a topic is in every table, and gets that of the plenary. */
+async function tableOfTopics(
+  tx: Transaction,
+  plenaryId: string,
+  where: FindOptionsWhere<ReportedTopic>,
+): Promise<string> {
+  const reportIds = (await tx.findBy(ReportedTopic, where)).map(({ reportId }) => reportId);
+  const report = await tx.findOne(PriorityReport, { where: { id: In(reportIds), plenaryId }, order: { id: "DESC" } });
+  return report?.id ?? plenaryId;
+}
+
 /** The quota holds for each table. */
-async function countArrangedRows(tx: Transaction, plenaryId: string): Promise<number> {
-  const { rows } = await loadPriorityTable(loadsIn(tx), plenaryId);
+async function countArrangedRows(tx: Transaction, tableId: string): Promise<number> {
+  const { rows } = await loadTableWith(loadsIn(tx), tableId);
   return rows.filter(({ isArranged }) => isArranged).length;
 }
 

@@ -101,7 +101,7 @@ export class ConferenceMutations {
 
   @mutation(
     CloseConference,
-    "Closes a conference. All participants can then read the texts that the plenary has endorsed, or, after publishConclusions, those in the published document. Closing does not publish that document. Regions that have only met in splits close with the conference. Only the secretariat of the conference may do this.",
+    "Closes a conference. All participants can then read the texts that the plenary has endorsed, or, after publishConclusions, those in the published document. Closing does not publish that document. Suspended regions that have only met in splits close with the conference. Only the secretariat of the conference may do this.",
   )
   async closeConference(
     @input(CloseConferenceInput) { conferenceId }: CloseConferenceInput,

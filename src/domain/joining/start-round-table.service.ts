@@ -8,7 +8,7 @@ import type { ConferenceLoader } from "../conference-import/conference-loader.se
 import type { ConferenceFile } from "../conference-import/file/format.rules.js";
 import { accessCodeExpiry } from "../conference-import/file/import-warnings.rules.js";
 import type { RuleSet } from "../conference/checks/rule-set-format.rules.js";
-import { GENERIC_RULE_SET } from "../conference/checks/shipped-rule-sets.rules.js";
+import { GENERIC_RULE_SET, ROUND_TABLE_RULES_CODE } from "../conference/checks/shipped-rule-sets.rules.js";
 import { Conference } from "../conference/conference.entity.js";
 import { LENGTHS, MOST } from "../conference/structure.rules.js";
 import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
@@ -108,19 +108,15 @@ function requireCountries({ countryCodes }: StartRoundTableInput): string[] {
   return codes;
 }
 
-/** The generic rules, but the plenary can vote on a text that is not translated. Regions decide by the same method. */
+/** The generic rules, but the plenary can vote on a text that is not translated. */
 function rulesFor(method: DecisionMethod): RuleSet {
   const { bodies } = GENERIC_RULE_SET;
   const usual = method === DecisionMethod.CONSENSUS && ({ mode: "CONSENSUS", majority: "CONSENSUS" } as const);
   return {
     ...GENERIC_RULE_SET,
-    code: "ROTUNDA-ROUND-TABLE",
+    code: ROUND_TABLE_RULES_CODE,
     title: "Rotunda's rules for one round table",
     citation: "Rotunda's own default; not the official rules of any organisation.",
-    bodies: {
-      ...bodies,
-      REGIONAL: { ...bodies.REGIONAL, ...usual },
-      PLENARY: { ...bodies.PLENARY, languageGate: false, ...usual },
-    },
+    bodies: { ...bodies, PLENARY: { ...bodies.PLENARY, languageGate: false, ...usual } },
   };
 }

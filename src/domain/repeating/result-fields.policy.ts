@@ -2,7 +2,8 @@ import type { Context } from "../../platform/graphql/context.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { ballotById } from "../ballot/ballot.loaders.js";
-import { loadPriorityTable } from "../breakout/priority-table.loaders.js";
+import { reportById } from "../breakout/breakout.loaders.js";
+import { loadTableWith } from "../breakout/priority-table.loaders.js";
 import { documentOf } from "../conclusions/conclusions.loaders.js";
 import { ConclusionsObject } from "../conclusions/conclusions.types.js";
 import { participationById, participationIn } from "../conference/conference.loaders.js";
@@ -41,9 +42,10 @@ export const FIND_BY_TYPE: Readonly<Record<string, Find>> = {
     const person = await context.load(participationById, id);
     return (await manages(context, person)) ? context.load(recipientById, id) : null;
   },
-  async PriorityTable(context, plenaryId) {
-    const plenary = await context.load(roundTableById, plenaryId);
-    return (await manages(context, plenary)) ? loadPriorityTable(context, plenaryId) : null;
+  async PriorityTable(context, id) {
+    const report = await context.load(reportById, id);
+    const plenary = await context.load(roundTableById, report?.plenaryId ?? id);
+    return (await manages(context, plenary)) ? loadTableWith(context, id) : null;
   },
   async WebhookDelivery(context, id) {
     const delivery = await context.load(deliveryById, id);

@@ -17,10 +17,12 @@ import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { addRegion } from "../structure/change-regions.js";
 import { addRoundTable, requireDelegations } from "../structure/change-round-tables.js";
+import { beginAndEndSeats } from "../structure/change-seats.js";
 import { requireLength } from "../structure/require-values.js";
 import { publishToAll, type StructureChange, withPresentRoundTables } from "../structure/structure-change.js";
 import { DelegationChangedEvent, RoundTablesChangedEvent } from "../structure/structure.events.js";
 import { copyDesk } from "../translation-desk/translators.js";
+import { shareConsensus } from "./share-consensus.js";
 import type { SplitRegionInput } from "./split.inputs.js";
 
 /** Creates the regions and round tables that are missing. Returns the round tables that meet: those with a member. */
@@ -39,8 +41,9 @@ export async function prepareRegions(
       own,
     );
   const regions = own.length > 0 ? own : await addRegions(change, requested ?? (await suggestRegions(change)));
-  const { roundTables } = await addRoundTables(change, plenary, regions);
-  const regional = roundTables.filter(({ regionId }) => regionId !== null);
+  await shareConsensus(change);
+  const present = await addRoundTables(change, plenary, regions);
+  const regional = present.roundTables.filter(({ regionId }) => regionId !== null);
   const where = { roundTableId: In(regional.map(({ id }) => id)), delegationKind: DelegationKind.MEMBER };
   const withMembers = new Set((await tx.findBy(Seat, where)).map(({ roundTableId }) => roundTableId));
   const meeting = regional.filter((roundTable) => !isOver(roundTable) && withMembers.has(roundTable.id));
@@ -51,7 +54,22 @@ export async function prepareRegions(
       "No region can meet. Give a member a region with changeDelegation, or use reopenRoundTable for a region that is closed.",
       regional,
     );
+  await seatObservers(present, plenary, meeting);
   return meeting;
+}
+
+/** A conference file seats only the members of a region. A member without a seat gets none, because it would get a vote. */
+async function seatObservers(
+  change: StructureChange,
+  plenary: RoundTable,
+  meeting: readonly RoundTable[],
+): Promise<void> {
+  const seats = await change.tx.findBy(Seat, { roundTableId: plenary.id, delegationKind: DelegationKind.OBSERVER });
+  const observers = await change.tx.findBy(Delegation, { id: In(seats.map(({ delegationId }) => delegationId)) });
+  const begin = meeting.flatMap(({ id: roundTableId, regionId }) =>
+    observers.flatMap((delegation) => (delegation.regionId === regionId ? { roundTableId, delegation } : [])),
+  );
+  await beginAndEndSeats(change, { begin });
 }
 
 async function suggestRegions({ tx, conference }: StructureChange): Promise<SplitRegionInput[]> {

@@ -9,6 +9,7 @@ import { showTable } from "../breakout/priority-table.service.js";
 import type { Hooks } from "../domain-module.js";
 import { forwardText } from "../forwarding/forwarding.service.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
+import { refuseState } from "../refusals.js";
 import { isItemOver, isOver } from "../round-table/access.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { endItem } from "../round-table/agenda.service.js";
@@ -33,6 +34,7 @@ export async function returnToPlenary(
   const regions = roundTables.filter(({ splitItemId, regionId }) => splitItemId !== null && regionId !== null);
   const regionIds = regions.map(({ id }) => id);
   await requireBallotsDeclared(tx, regionIds);
+  await requireNoAnnulment(tx, regions);
 
   let hasPriorities = false;
   for (const region of regions) hasPriorities = (await bringPriorities(tx, region, plenary)) || hasPriorities;
@@ -53,6 +55,20 @@ export async function returnToPlenary(
   }
   publishToAll(change, SplitChangedEvent, { isSplit: false, plenaryItemId: item.id });
   return tx.findOneByOrFail(AgendaItem, { id: item.id });
+}
+
+/** Forwarding is final, so it would decide against a proposal to annul a ballot on the text. */
+async function requireNoAnnulment(tx: Transaction, regions: readonly RoundTable[]): Promise<void> {
+  const ballots: { id: string; title: string }[] = await tx.query(
+    `SELECT b.id, t.title FROM round_table t JOIN recommendation r ON r.agenda_item_id = t.split_item_id
+     JOIN ballot b ON b.recommendation_id = r.id JOIN annulment a ON a.ballot_id = b.id
+     WHERE t.id = ANY($1) AND r.state = 'ADOPTED' AND a.withdrawn_at IS NULL AND a.confirmed_at IS NULL
+     ORDER BY t.position, b.id`,
+    [regions.flatMap((region) => (isOver(region) ? [] : region.id))],
+  );
+  if (!ballots[0]) return;
+  const message = `The annulment of a ballot is proposed at “${ballots[0].title}”. Confirm or withdraw it first.`;
+  refuseState("ANNULMENT_PROPOSED", "PROPOSED", message, ballots);
 }
 
 /** Closes the ideas and the ranking of a region. Returns whether the plenary has its priorities then. */

@@ -34,7 +34,7 @@ export class SplitMutations {
 
   @mutation(
     SplitByRegion,
-    `Suspends the open plenary and lets each region meet on one of its items. It creates the regions and round tables that are missing, checks people in there, copies the item and asks for ideas. It is refused while one of these round tables has an undeclared ballot. For the item that is split already, it changes only \`minutes\`. ${FOR_SECRETARIAT}`,
+    `Suspends the open plenary and lets each region meet on one of its items. It creates the regions and round tables that are missing, gives the plenary's observers a seat in their region, checks people in there, copies the item and asks for ideas. It is refused while one of these round tables has an undeclared ballot. For the item that is split already, it changes only \`minutes\`. ${FOR_SECRETARIAT}`,
   )
   async splitByRegion(@input(SplitByRegionInput) input: SplitByRegionInput, @currentViewer viewer: Viewer) {
     const agendaItem = await this.structure.change(viewer, [AgendaItem, input.agendaItemId], (change) =>
@@ -45,7 +45,7 @@ export class SplitMutations {
 
   @mutation(
     ReturnToPlenary,
-    `Ends a split and resumes the plenary. It closes the regions' ideas and rankings, reports their priorities, forwards their adopted texts and checks people in at the plenary. Undecided texts stay in their regions. It is refused while a region has an undeclared ballot, and changes nothing for an item that is not split. ${FOR_SECRETARIAT}`,
+    `Ends a split and resumes the plenary. It closes the regions' ideas and rankings, reports their priorities, forwards their adopted texts and checks people in at the plenary. Undecided texts stay in their regions. It is refused while a region has an undeclared ballot or a proposal to annul one on an adopted text, and changes nothing for an item that is not split. ${FOR_SECRETARIAT}`,
   )
   async returnToPlenary(@input(ReturnToPlenaryInput) input: ReturnToPlenaryInput, @currentViewer viewer: Viewer) {
     const agendaItem = await this.structure.change(viewer, [AgendaItem, input.agendaItemId], (change) =>

@@ -89,3 +89,6 @@ export const SHIPPED_RULE_SETS = {
   [GENERIC_RULE_SET.code]: GENERIC_RULE_SET,
   [CONSENSUS_RULE_SET.code]: CONSENSUS_RULE_SET,
 };
+
+/** The code of the rules that startRoundTable derives from the generic ones. */
+export const ROUND_TABLE_RULES_CODE = "ROTUNDA-ROUND-TABLE";
