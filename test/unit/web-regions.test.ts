@@ -49,6 +49,8 @@ describe("the filled button", () => {
   it.each([
     ["brings the regions back", { split: "PLENARY", sitting: "SUSPENDED" }, "bringBack"],
     ["leaves chair, text and agenda of a region to the return", {}, "awaitReturn"],
+    ["keeps a region on the item of the split", { otherItem: "PENDING" }, "backToItem"],
+    ["leads back to that item", { otherItem: "PENDING", isOtherItemSplit: true }, "goToItem"],
     ["leaves its priorities too", { stage: "priorities", breakout: { isOpen: true, ranking } }, "writeText"],
     [
       "leads out of a region after the return",

@@ -8,6 +8,7 @@ import { LoadingPage } from "../parts/page-loading.js";
 import { Strip } from "../parts/strip.js";
 import { MissingPage } from "../features/frame/missing-page.js";
 import { OtherPageContext } from "../features/moving/other-page-context.js";
+import { ShutOut } from "../features/moving/shut-out.js";
 
 const Facilitator = lazy(() => import("./facilitator/facilitator.js"));
 const Delegate = lazy(() => import("./delegate/delegate.js"));
@@ -50,7 +51,12 @@ export function RoundTablePage(props: {
     );
   if (fetching || admission) return <LoadingPage />;
   const retry = (): void => refetch({ requestPolicy: "network-only" });
-  if (!error) return <MissingPage isLoading={false} error={error} reason="connection.notAdmitted" retry={retry} />;
+  if (!error)
+    return (
+      <ShutOut id={id}>
+        <MissingPage isLoading={false} error={error} reason="connection.notAdmitted" retry={retry} />
+      </ShutOut>
+    );
   // The network may be down, so this sends no request.
   return (
     <>

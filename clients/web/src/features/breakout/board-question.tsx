@@ -19,8 +19,8 @@ import { useOpenIdeas } from "./use-open-ideas.js";
 
 const MINUTES = [0, 2, 3, 5, 10, 15, 30];
 
-/** The field and the filled button stand far apart, and share these drafts. */
-export function useNewQuestion() {
+/** The field and the filled button stand far apart, and share these drafts. `hidesNames` replaces the default. */
+export function useNewQuestion(hidesNames?: boolean) {
   const { roundTable, item } = useRoundTable();
   const earlier = use(BoardContext)?.breakout;
   const present = (earlier?.questionLocale && earlier.question[earlier.questionLocale]) ?? "";
@@ -31,7 +31,7 @@ export function useNewQuestion() {
   });
   // It stays when the question is asked, because the server forgets a timer that Undo has ended.
   const minutes = useDraft(`minutes of ${item?.id}`, "5");
-  const names = useDraft(`names of ${item?.id}`, earlier?.hidesNames ? "hidden" : "shown");
+  const names = useDraft(`names of ${item?.id}`, (hidesNames ?? earlier?.hidesNames) ? "hidden" : "shown");
   return { question, language, minutes, names };
 }
 

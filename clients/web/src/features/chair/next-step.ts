@@ -22,6 +22,8 @@ export interface Situation {
   readonly showsPriorities?: boolean | undefined;
   /** The state of the item that the page shows instead of the one under discussion. */
   readonly otherItem?: AgendaItemState | undefined;
+  /** Whether that is the item of the split. The return brings back only the work on this one. */
+  readonly isOtherItemSplit?: boolean;
   /** The step at which the item is. */
   readonly stage: "ideas" | "priorities" | "text" | "vote";
   /** Another step, if the chair looks at that. */
@@ -126,7 +128,7 @@ function ballotStep({ state, mode }: NonNullable<Situation["ballot"]>, isCalling
 function workStep(situation: Situation): Step | null {
   const { otherItem, otherStage, stage } = situation;
   const breakout = situation.breakout === "LOADING" ? undefined : situation.breakout;
-  if (otherItem === "PENDING") return "goToItem";
+  if (otherItem === "PENDING" && (!situation.split || situation.isOtherItemSplit)) return "goToItem";
   if (!situation.hasCurrentItem) return followingStep(situation);
   if (otherItem) return "backToItem";
   if (breakout?.ranking?.isOpen) return "closeRanking";

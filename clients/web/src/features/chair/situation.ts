@@ -26,6 +26,7 @@ export function situationOf(
     hasStrawPoll: roundTable.openStrawPoll !== null,
     showsPriorities: item?.showsPriorityTable,
     otherItem: otherItem?.state,
+    isOtherItemSplit: otherItem !== undefined && otherItem.id === roundTable.splitItem?.id,
     question: text && questionOn(text),
     showsOtherText: textId !== currentTextId,
     isDrafting: draftedId !== undefined,

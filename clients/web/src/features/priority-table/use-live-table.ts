@@ -23,10 +23,11 @@ export function useLiveTable<Plenary>(
   id: string,
   query: TypedDocumentNode<{ readonly roundTable: (NoInfer<Plenary> & { liveCursor: string }) | null }, Variables>,
   subscription: TypedDocumentNode<Events<Plenary>, Variables>,
+  itemId?: string | null,
 ): LiveTable<Plenary> {
   const { urql, subscribe } = useApp().api;
   const store = useMemo(() => {
-    const variables = { id, locale: locale() };
+    const variables = { id, locale: locale(), ...(itemId !== undefined && { itemId }) };
     return new Store<Plenary, Events<Plenary>>({
       load: async (signal) => {
         const { roundTable } = await ask(urql, query, variables, signal);
@@ -35,7 +36,7 @@ export function useLiveTable<Plenary>(
       subscription: { subscribe, query: subscription, variables },
       apply: (plenary, events) => events.reduce((last, event) => event.roundTableEvents.roundTable ?? last, plenary),
     });
-  }, [urql, subscribe, query, subscription, id]);
+  }, [urql, subscribe, query, subscription, id, itemId]);
   const { data, error } = useStore(store);
   return { plenary: data, error, reload: store.reload };
 }

@@ -89,7 +89,7 @@ export function useOwnActions(): ChairAction[] {
 
 /** What can be done with the item that the page shows. */
 export function useItemActions(): ChairAction[] {
-  const { item, otherItem } = useRoundTable();
+  const { roundTable, item, otherItem } = useRoundTable();
   const needs = useNeeds();
   const opening = useOpening();
   const moves = useAgendaMoves();
@@ -101,12 +101,13 @@ export function useItemActions(): ChairAction[] {
   );
   const hasPolls = item && data?.node && "strawPolls" in data.node && data.node.strawPolls.length > 0;
   const leads = needs.chair ?? needs.free;
+  const leaves = (otherItem?.id === roundTable.splitItem?.id ? null : needs.noSplit) ?? leads;
   return [
     useSplitAction(),
     action("quickPoll", leads ?? (item?.state === "PENDING" ? null : needs.item), opening(AskDialog, { agendaItemId })),
     action("earlierPolls", unless(hasPolls, "noPoll"), opening(EarlierDialog, { agendaItemId })),
     action("finishItem", needs.noSplit ?? leads ?? needs.item, moves.goOn),
     action("postponeItem", needs.noSplit ?? leads ?? needs.item, moves.postpone),
-    ...(otherItem ? [action("goToItem", leads, () => moves.goToItem(otherItem), { number: otherItem.position })] : []),
+    ...(otherItem ? [action("goToItem", leaves, () => moves.goToItem(otherItem), { number: otherItem.position })] : []),
   ];
 }

@@ -25,9 +25,9 @@ interface AgendaMoves {
   readonly postpone: () => Promise<void>;
 }
 
-/** Returns the item that opens with the sitting: the one that the chair has chosen, that of a split, or else the first one. */
+/** Returns the item that opens with the sitting: that of a split, the one that the chair has chosen, or else the first one. */
 export const firstItem = ({ agendaItems, splitItem }: RoundTable, chosen: Item | undefined): Item | undefined =>
-  chosen?.state === "PENDING" ? chosen : (agendaItems.find(({ id }) => id === splitItem?.id) ?? nextItem(agendaItems));
+  agendaItems.find(({ id }) => id === splitItem?.id) ?? (chosen?.state === "PENDING" ? chosen : nextItem(agendaItems));
 
 const on = ({ id }: Item) => ({ input: { agendaItemId: id } });
 

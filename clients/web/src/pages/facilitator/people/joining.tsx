@@ -18,13 +18,14 @@ import { Qr } from "../../../parts/qr-code.js";
 import { signInLink } from "../../../parts/routes.js";
 import { HallScreenDialog } from "../meeting/hall-screen-dialog.js";
 
-/** Follows joining for a chair who also belongs to the secretariat. Others of the secretariat have a page for it. */
+/** Follows joining for those of the secretariat who chair, or who run a split. The others have a page for it. */
 export function JoiningProvider({ children }: { readonly children: ReactNode }) {
   const { id, conference, myAdmission, splitItem } = useRoundTable().roundTable;
   // From the plenary, a latecomer gets into the right region.
   const checkInAt = (splitItem && conference.myRoundTable?.id) ?? id;
   const admits =
-    Boolean(conference.myParticipation?.isSecretariat) && (myAdmission.isPresiding || myAdmission.mayTakeChair);
+    Boolean(conference.myParticipation?.isSecretariat) &&
+    (myAdmission.isPresiding || myAdmission.mayTakeChair || splitItem !== null);
   const { joining, reload } = useLoadedJoining(conference.id, checkInAt, admits);
   const feed = useFeed();
   useEffect(

@@ -11,6 +11,8 @@ export interface PlannedRegion {
   readonly name: string;
   readonly delegations: readonly Delegation[];
   readonly memberCount: number;
+  /** Those that belong to it already, but have no seat at its round table. The split seats only observers. */
+  readonly unseated: readonly Delegation[];
   /** Whether its round table is closed or cancelled. */
   readonly isOver: boolean;
   /** What creates it; null if it exists. */
@@ -58,7 +60,11 @@ export function planOf(
   };
   const regions = empty.map((region) => {
     const inside = delegations.filter((delegation) => keyOf(delegation) === region.key);
-    return { ...region, delegations: inside, memberCount: inside.filter(({ kind }) => kind === "MEMBER").length };
+    const seats = own.find(({ id }) => id === region.key)?.roundTable?.seats;
+    const hasNoSeat = ({ id }: Delegation): boolean => seats?.every((seat) => seat.delegation.id !== id) ?? false;
+    const unseated = inside.filter((delegation) => usualKey(delegation) === region.key && hasNoSeat(delegation));
+    const members = inside.filter((delegation) => delegation.kind === "MEMBER" && !unseated.includes(delegation));
+    return { ...region, delegations: inside, memberCount: members.length, unseated };
   });
   const moved = isFirst ? [] : delegations.filter((delegation) => keyOf(delegation) !== usualKey(delegation));
   return {
@@ -82,7 +88,7 @@ export function regionsInput({ isFirst, regions }: Plan): SplitRegionInput[] | n
 export const mayStay = (isFirst: boolean, { kind, region }: Delegation): boolean =>
   isFirst || kind !== "MEMBER" || !region;
 
-type EmptyRegion = Omit<PlannedRegion, "delegations" | "memberCount">;
+type EmptyRegion = Omit<PlannedRegion, "delegations" | "memberCount" | "unseated">;
 
 function existingRegion({ id, name, roundTable }: Conference["regions"][number]): EmptyRegion {
   return { key: id, name, isOver: roundTable?.state === "CLOSED" || roundTable?.state === "CANCELLED", input: null };

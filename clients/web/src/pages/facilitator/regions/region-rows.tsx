@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from "react";
-import { number } from "../../../messages/formats.js";
+import { list, number } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { announceNow } from "../../../parts/announcer.js";
 import { LimitedInput } from "../../../parts/limited-field.js";
@@ -40,6 +40,8 @@ export function RegionRows({ plan, choices, onChange }: RegionRowsProps) {
             <div>
               {countries(region.delegations, region)}
               <Warning region={region} />
+              {plan.meeting.includes(region) && <Unseated region={region} kind="OBSERVER" />}
+              {!region.isOver && <Unseated region={region} kind="MEMBER" />}
             </div>
           </section>
         ))}
@@ -94,6 +96,16 @@ function Warning({ region: { isOver, memberCount } }: { readonly region: Planned
   if (!isOver && memberCount > 1) return null;
   return (
     <p className="small quiet">{t(isOver ? "split.isOver" : memberCount === 0 ? "split.isEmpty" : "split.isAlone")}</p>
+  );
+}
+
+function Unseated({ region, kind }: { readonly region: PlannedRegion; readonly kind: Delegation["kind"] }) {
+  const names = region.unseated.flatMap((delegation) => (delegation.kind === kind ? nameOf(delegation) : []));
+  if (names.length === 0) return null;
+  return (
+    <p className="notice is-warning small">
+      {t(kind === "MEMBER" ? "split.lackSeats" : "split.getSeats", { names: list(names) })}
+    </p>
   );
 }
 

@@ -13,7 +13,7 @@ import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
 import { useWithdrawMessages } from "./message-to-all.js";
-import { type Copy, resultsOf, unfinishedIn } from "./unfinished.js";
+import { type Copy, obstacleIn, resultsOf, unfinishedIn } from "./unfinished.js";
 
 /** Lists what is unfinished first, then what comes back. The regions go on working, so it asks again every two seconds. */
 export default function ReturnDialog({ itemId, onClose }: { readonly itemId: string } & Closable) {
@@ -90,12 +90,12 @@ function Regions({ copies }: { readonly copies: readonly Copy[] }) {
 
 /** A vote keeps everybody waiting, so this leads to it. */
 function Voting({ copy }: { readonly copy: Copy }) {
-  const [ballot] = copy.roundTable.undeclared.nodes;
-  if (!ballot) return null;
+  const obstacle = obstacleIn(copy);
+  if (!obstacle) return null;
   const name = nameOf(copy);
   return (
     <p className="notice is-wrong return-voting">
-      {t(ballot.state === "CLOSED" ? "return.notAnnounced" : "return.voting", { name })}
+      {t(obstacle, { name })}
       <Link className="button is-small" href={`/table/${copy.roundTable.id}`}>
         {t("glance.enter", { table: name })}
       </Link>

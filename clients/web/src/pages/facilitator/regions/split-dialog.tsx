@@ -1,5 +1,5 @@
 import "./split.css";
-import { type FormEvent, useId, useState } from "react";
+import { type FormEvent, useEffect, useId, useState } from "react";
 import { MoveToRegionDocument, SplitIntoRegionsDocument, SplitPlanDocument } from "../../../api/generated/regions.js";
 import { useNewQuestion } from "../../../features/breakout/board-question.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
@@ -21,7 +21,7 @@ const NO_CHOICES = JSON.stringify({ moves: {}, newNames: [] } satisfies Choices)
 
 /** Everything is filled in, so one press splits. */
 export default function SplitDialog({ itemId, onClose }: { readonly itemId: string } & Closable) {
-  const { conference } = useRoundTable().roundTable;
+  const { conference, splitItem } = useRoundTable().roundTable;
   const form = useId();
   const report = useReportChange();
   const { data, error, reload } = usePolledQuery(SplitPlanDocument, { id: conference.id, itemId, locale: locale() }, 0);
@@ -29,8 +29,17 @@ export default function SplitDialog({ itemId, onClose }: { readonly itemId: stri
   const choices = JSON.parse(stored.text) as Choices;
   const plan = data?.conference && planOf(data.conference, data.suggestedRegions, choices, locale());
   const copies = data?.node?.__typename === "AgendaItem" ? data.node.regionalItems : [];
-  const hasIdeas = copies.some(({ breakout }) => breakout?.ideaCount);
-  const { split, isBusy, problem } = useSplitting(itemId, hasIdeas);
+  const earlier: EarlierSplit = {
+    ...copies[0]?.breakout,
+    hasIdeas: copies.some(({ breakout }) => breakout?.ideaCount),
+  };
+  const { split, isBusy, problem } = useSplitting(itemId, earlier);
+  const isOvertaken = splitItem !== null && !isBusy;
+  useEffect(() => {
+    if (!isOvertaken) return;
+    report(t("split.already"), null);
+    onClose();
+  }, [isOvertaken, report, onClose]);
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     if (!plan || isBusy) return;
@@ -57,9 +66,9 @@ export default function SplitDialog({ itemId, onClose }: { readonly itemId: stri
       }
     >
       <form id={form} className="form split-form" onSubmit={(event) => void submit(event)}>
-        <Question itemId={itemId} answered={hasIdeas ? (copies[0]!.breakout?.question ?? "") : null} />
+        <Question itemId={itemId} earlier={earlier} />
       </form>
-      {hasIdeas && <p className="notice">{t("split.again")}</p>}
+      {earlier.hasIdeas && <p className="notice">{t("split.again")}</p>}
       {plan ? (
         <RegionRows plan={plan} choices={choices} onChange={(next) => stored.write(JSON.stringify(next))} />
       ) : (
@@ -72,11 +81,17 @@ export default function SplitDialog({ itemId, onClose }: { readonly itemId: stri
 
 const useMinutes = (itemId: string) => useDraft(`minutes of regions on ${itemId}`, "45");
 
-/** `answered`: the question on which regions have posted ideas in an earlier split. Another one would stand above them. */
-function Question({ itemId, answered }: { readonly itemId: string; readonly answered: string | null }) {
-  const hasIdeas = answered !== null;
+/** What the regions keep from an earlier split of the item. The first idea fixes the question, and whether names are hidden. */
+interface EarlierSplit {
+  readonly hasIdeas: boolean;
+  readonly question?: string | null;
+  readonly hidesNames?: boolean;
+}
+
+function Question({ itemId, earlier }: { readonly itemId: string; readonly earlier: EarlierSplit }) {
+  const { hasIdeas } = earlier;
   const { item } = useRoundTable();
-  const { question, language, names } = useNewQuestion();
+  const { question, language, names } = useNewQuestion(earlier.hidesNames);
   const minutes = useMinutes(itemId);
   const hidesNames = names.text === "hidden";
   return (
@@ -87,9 +102,9 @@ function Question({ itemId, answered }: { readonly itemId: string; readonly answ
           limit={200}
           dir="auto"
           autoComplete="off"
-          placeholder={item?.title}
+          placeholder={earlier.question ?? item?.title}
           readOnly={hasIdeas}
-          value={answered ?? question.text}
+          value={hasIdeas ? (earlier.question ?? "") : question.text}
           onChange={({ target }) => question.write(target.value)}
         />
       </label>
@@ -115,15 +130,14 @@ function Question({ itemId, answered }: { readonly itemId: string; readonly answ
 }
 
 interface Splitting {
-  /** Resolves to whether the regions meet. */
+  /** Resolves to whether the regions meet as asked. Then it stays busy. */
   readonly split: (plan: Plan) => Promise<boolean>;
   readonly isBusy: boolean;
   readonly problem: string | null;
 }
 
-/** The first idea fixes the question, and whether names are hidden. */
-function useSplitting(agendaItemId: string, hasIdeas: boolean): Splitting {
-  const { question, language, names } = useNewQuestion();
+function useSplitting(agendaItemId: string, { hasIdeas, hidesNames }: EarlierSplit): Splitting {
+  const { question, language, names } = useNewQuestion(hidesNames);
   const minutes = useMinutes(agendaItemId);
   const [moving, splitting] = [useAction(MoveToRegionDocument), useAction(SplitIntoRegionsDocument)];
   const [isBusy, setBusy] = useState(false);
@@ -141,13 +155,19 @@ function useSplitting(agendaItemId: string, hasIdeas: boolean): Splitting {
       hidesNames: hasIdeas ? null : names.text === "hidden",
       minutes: minutes.text === "" ? null : Number(minutes.text),
     };
-    if ((await splitting.run({ input }))?.kind !== "done") return false;
+    const outcome = await splitting.run({ input });
+    if (outcome?.kind !== "done") return false;
+    // The request also succeeds if that of a colleague has arrived a moment earlier.
+    const copy = outcome.success.agendaItem.regionalItems.find(({ roundTable }) => roundTable.splitItem);
+    if (input.hidesNames !== null && copy?.breakout?.hidesNames !== input.hidesNames) return false;
     for (const field of [question, language, names, minutes]) field.remove();
     return true;
   };
-  const split = (plan: Plan): Promise<boolean> => {
+  const split = async (plan: Plan): Promise<boolean> => {
     setBusy(true);
-    return send(plan).finally(() => setBusy(false));
+    const isDone = await send(plan);
+    if (!isDone) setBusy(false);
+    return isDone;
   };
   const problem = moving.problem ?? splitting.problem;
   return { split, isBusy, problem: problem && hasMoved ? `${problem} ${t("split.movesStay")}` : problem };

@@ -25,10 +25,14 @@ export default function SplitWall() {
   const isSecretariat = Boolean(roundTable.conference.myParticipation?.isSecretariat);
   const { data, error, refetch } = useRoundTableQuery(SplitRegionsDocument, { id: itemId, locale: locale() });
   const split = data?.node?.__typename === "AgendaItem" ? data.node : undefined;
-  const waiting = (split?.roundTable.seats ?? [])
-    .filter(({ isPresent, delegation }) => isPresent && !delegation.region?.isMeeting)
-    .map(({ delegation }) => nameOf(delegation));
   const copies = split?.regionalItems.filter(({ id, roundTable: { splitItem } }) => splitItem?.id === id);
+  const seatsIn = new Map(copies?.map(({ roundTable: { region, seats } }) => [region?.id, seats]));
+  const waiting = (split?.roundTable.seats ?? [])
+    .filter(({ isPresent, delegation: { id, region } }) => {
+      const hasNoSeat = seatsIn.get(region?.id)?.every((seat) => seat.delegation.id !== id);
+      return isPresent && (!region?.isMeeting || hasNoSeat);
+    })
+    .map(({ delegation }) => nameOf(delegation));
   const question = copies?.[0]?.breakout?.question;
   return (
     <main className="split-wall" tabIndex={0}>

@@ -1,5 +1,6 @@
 import "./overview.css";
 import { useCallback, useMemo, useState } from "react";
+import { Link } from "wouter";
 import {
   SecretariatAccessDocument,
   SecretariatDelegationsDocument,
@@ -35,6 +36,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
   const people = usePeople(conference.id);
   const found = roundTables?.flatMap(({ id }) => sittings.get(id) ?? []) ?? [];
   const isSecretariat = Boolean(conference.myParticipation?.isSecretariat);
+  const splitPlenary = isSecretariat && found.find(({ isSplit, isOnWall }) => isSplit && !isOnWall);
   const isComplete = people !== null && found.length === roundTables?.length;
   return (
     <>
@@ -47,6 +49,14 @@ export function Overview({ conference }: { readonly conference: Conference }) {
       )}
       {!roundTables && <LoadingContent error={error} retry={() => refetch()} />}
       {roundTables?.length === 0 && <Empty title={t("overview.noTable")}>{t("overview.noTableWords")}</Empty>}
+      {splitPlenary && (
+        <p className="notice desk-buttons">
+          {t("split.meeting")}
+          <Link className="button" href={`/table/${splitPlenary.id}`}>
+            {t("split.toWall")}
+          </Link>
+        </p>
+      )}
       <Wall regions={found.filter(({ isOnWall }) => isOnWall)} mayAppoint={isSecretariat} />
       {roundTables && roundTables.length > 0 && (
         <div className="sheet">

@@ -1,4 +1,5 @@
 import "./desk.css";
+import { useState } from "react";
 import {
   PriorityCreateRowDocument,
   PriorityDeskDocument,
@@ -13,6 +14,7 @@ import { useTimes } from "../../../parts/app-context.js";
 import { useDialogs } from "../../../parts/dialog.js";
 import { LoadingContent } from "../../../parts/loading.js";
 import { Problem } from "../../../parts/problem.js";
+import { Select } from "../../../parts/select.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { Downloads } from "../../../features/files/downloads.js";
 import { Empty } from "../../../parts/empty.js";
@@ -52,19 +54,37 @@ interface ArrangementProps {
 }
 
 function Arrangement({ plenaryId, languages, themes }: ArrangementProps) {
+  // Undefined: the plenary's current table. Null: that of the reports outside splits.
+  const [itemId, choose] = useState<string | null>();
   const { plenary, error, reload } = useLiveTable<PriorityRowsFieldsFragment>(
     plenaryId,
     PriorityRowsDocument,
     PriorityRowsEventsDocument,
+    itemId,
   );
   const table = plenary?.priorityTable;
   if (!table) return <LoadingContent error={error} retry={reload} />;
+  const items = plenary.priorityTables.map(({ agendaItem }) => agendaItem);
+  if (itemId === undefined && table.reports.length === 0 && items.length > 0) choose(items.at(-1)?.id ?? null);
   const desk = { plenaryId, languages, table, isOver: plenary.state === "CLOSED" || plenary.state === "CANCELLED" };
   // Not by total, which would move a row with each change. Ids grow with time.
   const rows = table.rows.filter(({ isArranged }) => isArranged).toSorted((a, b) => (a.id < b.id ? -1 : 1));
   return (
     <>
       {desk.isOver && <p className="notice">{t("priorities.desk.over")}</p>}
+      {items.some((item) => item !== null) && (
+        <label className="row-field">
+          {t("priorities.desk.table")}
+          <Select
+            value={table.agendaItem?.id ?? ""}
+            options={items.map((item) => ({
+              value: item?.id ?? "",
+              label: item?.title ?? t("priorities.desk.outsideSplits"),
+            }))}
+            onChoose={(id) => choose(id || null)}
+          />
+        </label>
+      )}
       <div className="arrangement-of-rows">
         <section aria-labelledby="reports">
           <h2 id="reports">{t("priorities.desk.reports")}</h2>

@@ -1,0 +1,142 @@
+// Covers: domain/split/ pages/facilitator/regions/ features/wall/ features/moving/ pages/secretariat/priorities/
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Page } from "playwright-core";
+import { agendaItemIds, openRanking } from "../support/breakout.js";
+import { joiningAt } from "../support/joining.js";
+import { bringBack, declare, presentAt, proposeText, rank, split, voteFor } from "../support/split.js";
+import { step } from "../support/step.js";
+import { buildStructure, change } from "../support/structure.js";
+import { chooseAction, named, takeStep } from "./chair-page.js";
+import {
+  describeInBrowser,
+  expectAccessible,
+  expectCount,
+  expectText,
+  openEnvironment,
+  type TestEnvironment,
+} from "./environment.js";
+
+describeInBrowser("regions that have their round tables", () => {
+  let environment: TestEnvironment;
+  beforeAll(async () => void (environment = await openEnvironment({ DEMO: "off" })));
+  afterAll(() => environment?.close());
+
+  it("are split by a secretariat that does not chair", async () => {
+    const structure = await buildStructure(environment.server, { organisation: "Institute", furtherItems: 1 });
+    const { conference, conferenceId, secretariat, tables, regions, idOf } = structure;
+    const plenary = { roundTableId: tables.plenary };
+    const [agendaItemId, nextItemId] = (await agendaItemIds(secretariat, tables.plenary)) as [string, string];
+    await change(secretariat, "changeDelegation", { delegationId: idOf("org"), regionId: regions.americas });
+    const unseatDelegationIds = [idOf("org"), idOf("us")];
+    await change(secretariat, "changeSeats", { roundTableId: tables.americas, unseatDelegationIds });
+    for (const head of ["zm", "ke", "ca", "us", "org"])
+      await change(await conference.as(`head-${head}`), "checkIn", plenary);
+    await change(secretariat, "openRoundTable", plenary);
+    await change(secretariat, "takeUpAgendaItem", { agendaItemId });
+    const visit = async (person: string, width = 1366): Promise<Page> =>
+      (await environment.visit(conference.codes.get(person)!, `/table/${tables.plenary}`, { width })).page;
+    const [desk, colleague] = [await visit("secretariat"), await visit("secretariat")];
+    const [observer, kenya] = [await visit("head-org", 360), await visit("head-ke", 360)];
+    const zambia = await conference.as("head-zm");
+    const dialog = desk.getByRole("dialog");
+    const confirm = (name: string) => dialog.getByRole("button", named(name)).click();
+    const hideNames = dialog.getByRole("checkbox");
+
+    await step("the dialog says who lacks a seat, and that of a colleague closes", async () => {
+      for (const page of [desk, colleague]) await chooseAction(page, "Item", "Split by region …");
+      await expectText(dialog, /get a seat here.*Institute[^]*stay in the plenary.*United States/);
+      await expectAccessible(desk, "the split");
+      await hideNames.check();
+      await confirm("Split into 2 regions");
+      await expectText(desk.locator(".facilitator"), /Everybody is in their region/);
+      await expectCount(colleague.getByRole("dialog"), 0);
+      await expectText(colleague.locator(".facilitator"), /are meeting already/);
+      await colleague.close();
+      await observer.waitForURL(`**/table/${tables.americas}`);
+      await expectText(desk.locator(".split-wall > .notice"), /United States/);
+    });
+
+    await step("a second split of the item keeps the names hidden", async () => {
+      await bringBack(secretariat, agendaItemId);
+      await observer.waitForURL(`**/table/${tables.plenary}`);
+      await chooseAction(desk, "Item", "Split by region …");
+      await dialog.getByText("Zambia").waitFor();
+      expect(await hideNames.isChecked()).toBe(true);
+      await confirm("Split into 2 regions");
+      await expectCount(desk.locator("section.wall-card"), 2);
+    });
+    const africa = (await split(secretariat, agendaItemId)).AFRICA!;
+
+    await step("a phone follows its country, also if its page was discarded meanwhile", async () => {
+      const move = (regionId: string) =>
+        change(secretariat, "changeDelegation", { delegationId: idOf("ke"), regionId });
+      await expectText(kenya.locator(".is-arrival"), /Africa/);
+      await move(regions.americas);
+      await expectText(kenya.locator(".is-arrival"), /Americas/);
+      const address = kenya.url();
+      await kenya.goto("about:blank");
+      await move(regions.africa);
+      await kenya.goto(address);
+      await expectText(kenya.locator(".is-arrival"), /Africa/);
+    });
+
+    await step("the overview leads to the wall, which admits a latecomer", async () => {
+      await change(secretariat, "openJoining", { conferenceId, allowsNewCountries: true });
+      await (await joiningAt(environment.server, secretariat, conferenceId)).ask("BW");
+      await desk.goto(`${environment.origin}/en/conference/${conferenceId}`);
+      await expectCount(desk.locator("section.wall-card"), 2);
+      await expectAccessible(desk, "the overview");
+      await desk.getByRole("link", { name: "Time, message and return" }).click();
+      await desk.getByRole("button", { name: "1 person is waiting" }).click();
+      await confirm("Admit 1");
+      await expectText(desk.getByRole("region", named("Africa")), /3\D+of\D+4\D+present/);
+      await confirm("Close");
+      expect(await presentAt(secretariat, africa)).toBe("BW KE ZM");
+    });
+
+    await step("the return names a disputed vote, and an earlier ranking that goes back", async () => {
+      const { rankingId } = await rank(secretariat, zambia, africa, ["Ports", "Training"]);
+      await change(secretariat, "closeRanking", { rankingId });
+      const ballotId = await voteFor(secretariat, [zambia], await proposeText(zambia, africa, "Scanners"));
+      await declare(secretariat, ballotId);
+      await change(secretariat, "proposeAnnulment", { ballotId, reason: "Kenya could not vote." });
+      await openRanking(secretariat, africa.breakoutId);
+      await takeStep(desk, "Bring everybody back …");
+      await expectText(dialog, /Africa\W* has a request to annul[^]*an earlier one goes[^]*Priorities.*Scanners/);
+      await expectAccessible(desk, "the return");
+      await change(secretariat, "withdrawAnnulment", { ballotId });
+      await expectCount(dialog.locator(".return-voting"), 0);
+      await confirm("Bring everybody back");
+      await desk.locator("table.regions").waitFor();
+    });
+
+    await step("nine regions take two pages", async () => {
+      for (const countryCode of ["AT", "BE", "CH", "DE", "ES", "FR", "IT"]) {
+        const input = { conferenceId, name: `Near ${countryCode}` };
+        const { region } = await change(secretariat, "createRegion", input, "region { id }");
+        await change(secretariat, "addDelegations", {
+          conferenceId,
+          delegations: [{ countryCode, regionId: region.id }],
+        });
+      }
+      await rank(secretariat, zambia, (await split(secretariat, nextItemId)).AFRICA!, ["Banks", "Courts"]);
+      await expectCount(desk.locator("section.wall-card"), 8);
+      await desk.getByRole("button", { name: /^Regions \W*9/ }).click();
+      await desk.getByRole("region", named("Near IT")).waitFor();
+      await desk.getByRole("button", { name: /^Regions \W*1/ }).click();
+      await expectCount(desk.locator("section.wall-card"), 8);
+      await bringBack(secretariat, nextItemId);
+    });
+
+    await step("the table of a finished item can still be arranged", async () => {
+      await change(secretariat, "closeAgendaItem", { agendaItemId: nextItemId });
+      await desk.goto(`${environment.origin}/en/conference/${conferenceId}/priorities`);
+      await expectText(desk.locator("table.regions"), /Banks/);
+      await desk.getByLabel("Priorities on").selectOption(agendaItemId);
+      await desk.getByRole("button", { name: "Put into a row … Ports" }).click();
+      await confirm("Put into this row");
+      await expectText(desk.getByRole("region", named("Rows")), /Ports/);
+      await expectAccessible(desk, "the tables");
+    });
+  }, 240_000);
+});
