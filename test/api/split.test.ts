@@ -4,7 +4,8 @@ import { openRanking, postIdea, readNode } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { eventTypes, participationOf } from "../support/delegations.js";
 import { eventually } from "../support/eventually.js";
-import { downloadRows } from "../support/files.js";
+import { docxParagraphs } from "../support/file-contents.js";
+import { download, downloadRows } from "../support/files.js";
 import { ownRequest } from "../support/joining.js";
 import { followRoundTable } from "../support/open-round-table.js";
 import { recountAfter } from "../support/recount.js";
@@ -231,6 +232,12 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
       "provisionalConclusions { version }",
     );
     expect(provisionalConclusions).toEqual({ version: 0 });
+  });
+
+  await step("the report says from which region each text came", async () => {
+    const report = await download(japan, `/files/report/${roundTableId}/en.docx`);
+    const words = (await docxParagraphs(new Uint8Array(await report.arrayBuffer()))).join("\n");
+    expect(words).toMatch(/Scanners\n.*Africa[^]*Not decided\nRegisters.*Europe/);
   });
 
   await step("a used key neither splits again nor ends the next split", async () => {

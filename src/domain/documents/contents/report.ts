@@ -15,15 +15,18 @@ export async function readReport(query: Query, locale: Locale): Promise<Document
   const roundTable = await query<RoundTable>(PRIORITIES);
   // Not in one query: together they could pass the limit of rows.
   const { recommendations: texts } = await query<{ recommendations: Text[] }>(TEXTS);
+  const { recommendations: origins } = await query<{ recommendations: Origins[] }>(ORIGINS);
+  const bodies = new Map(origins.map((text) => [text.symbol, forwardersOf(text)]));
+  const sourcesOf = ({ symbol }: Text): string[] => bodies.get(symbol) ?? [];
   const { state, conference, agendaItems, priorityTables } = roundTable;
   const wording = new Wording(locale, conference.timeZone);
   const rankings = agendaItems.flatMap((item) => itemBlocks(item, wording));
   const regions = priorityTables.flatMap((table) => priorityTableBlocks(table, wording));
-  const adopted = texts.flatMap((text) => adoptedBlocks(text, wording));
+  const adopted = texts.flatMap((text) => adoptedBlocks(text, sourcesOf(text), wording));
   const titlesOf = (...states: string[]): Block[] =>
     texts
       .filter((text) => states.includes(text.state))
-      .map(({ title, symbol }) => ({ kind: "paragraph", text: wording.list([title, symbol]) }));
+      .map((text) => ({ kind: "paragraph", text: wording.list([text.title, text.symbol, ...sourcesOf(text)]) }));
   const deferred = agendaItems
     .filter((item) => item.state === "DEFERRED")
     .map((item): Block => ({ kind: "paragraph", text: `${titleOf(item, wording)}\n${wording.text("item.DEFERRED")}` }));
@@ -46,6 +49,10 @@ export async function readReport(query: Query, locale: Locale): Promise<Document
 const section = (heading: string, blocks: readonly Block[]): Block[] =>
   blocks.length > 0 ? [{ kind: "heading", text: heading }, ...blocks] : [];
 
+const forwardersOf = ({ lineage }: Origins): string[] => [
+  ...new Set(lineage.ancestors.flatMap(({ relation, bodyTitle }) => (relation === "FORWARDED" ? bodyTitle : []))),
+];
+
 const titleOf = ({ position, title }: Item, wording: Wording): string =>
   wording.text("record.item", { number: position, title });
 
@@ -55,14 +62,19 @@ function itemBlocks(item: Item, wording: Wording): Block[] {
   return [{ kind: "subheading", text: titleOf(item, wording) }, ...rankingBlocks(breakout.ranking, breakout, wording)];
 }
 
-function adoptedBlocks({ symbol, state, decision, correctedText, corrigenda }: Text, wording: Wording): Block[] {
+/** `sources`: the round tables from which the text came. */
+function adoptedBlocks(
+  { symbol, state, decision, correctedText, corrigenda }: Text,
+  sources: readonly string[],
+  wording: Wording,
+): Block[] {
   if (!correctedText) return [];
   const mode = decision?.majority === "CONSENSUS" ? BallotMode.CONSENSUS : BallotMode.RECORDED;
   return [
     { kind: "subheading", text: wording.list([correctedText.title]) },
     {
       kind: "small",
-      text: state === "FORWARDED" ? wording.text("record.FORWARDED", { symbol }) : wording.list([symbol]),
+      text: state === "FORWARDED" ? wording.text("record.FORWARDED", { symbol }) : wording.list([symbol, ...sources]),
     },
     ...optionalBlock("strong", decision?.proof?.isIntact === false && wording.text("ballot.altered")),
     ...optionalBlock("small", decision && wording.result(mode, decision)),
@@ -90,6 +102,15 @@ const TEXTS = parse(`query ($id: ID!, $locale: Locale!) {
     }
   }
 }`);
+
+const ORIGINS = parse(`query ($id: ID!, $locale: Locale!) {
+  roundTable(id: $id) { recommendations { symbol lineage { ancestors { relation bodyTitle(locale: $locale) } } } }
+}`);
+
+interface Origins {
+  symbol: string;
+  lineage: { ancestors: { relation: string; bodyTitle: string }[] };
+}
 
 interface RoundTable extends RoundTableData {
   priorityTables: PriorityTable[];
