@@ -147,6 +147,18 @@ describe("a card of the wall", () => {
     expect(["a", "z"].map((id) => cardOf(region("PROPOSED", withIdea(id)), true).kind)).toEqual(["text", "ideas"]);
   });
 
+  it.each([
+    ["ideas", "that came after the return", "1", "3"],
+    ["ranking", "of the last return until there is a new idea", "1", "0"],
+    ["ranking", "that came after the return", "3", "4"],
+  ])("shows the %s %s", (kind, _, rankingId, ideaId) => {
+    const more = {
+      ranking: { breakout: { ranking: { id: rankingId, isOpen: false }, report: { id: "2" } } },
+      ideas: { breakout: { isOpen: true, ideas: { nodes: [{ id: ideaId }] } } },
+    };
+    expect(cardOf(region("FORWARDED", more), true).kind).toBe(kind);
+  });
+
   it("does not show a text that an earlier return has taken when the item is split again", () => {
     expect([cardOf(region("FORWARDED"), true).kind, cardOf(region("FORWARDED"), false).kind]).toEqual([
       "ranking",

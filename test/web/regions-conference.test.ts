@@ -1,7 +1,7 @@
 // Covers: domain/split/ pages/facilitator/regions/ features/wall/ features/moving/ pages/secretariat/priorities/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
-import { agendaItemIds, openRanking } from "../support/breakout.js";
+import { agendaItemIds, openRanking, postIdea } from "../support/breakout.js";
 import { joiningAt } from "../support/joining.js";
 import { bringBack, declare, presentAt, proposeText, rank, split, voteFor } from "../support/split.js";
 import { step } from "../support/step.js";
@@ -67,6 +67,12 @@ describeInBrowser("regions that have their round tables", () => {
     });
     const africa = (await split(secretariat, agendaItemId)).AFRICA!;
 
+    await step("the wall shows no hidden name", async () => {
+      await postIdea(zambia, africa.breakoutId, "Our ports have no scanners.");
+      await expectText(desk.locator(".wall-said"), /no scanners/);
+      expect(await desk.locator(".wall-said").innerText()).not.toContain("Zambia");
+    });
+
     await step("a phone follows its country, also if its page was discarded meanwhile", async () => {
       const move = (regionId: string) =>
         change(secretariat, "changeDelegation", { delegationId: idOf("ke"), regionId });
@@ -104,10 +110,19 @@ describeInBrowser("regions that have their round tables", () => {
       await takeStep(desk, "Bring everybody back …");
       await expectText(dialog, /Africa\W* has a request to annul[^]*an earlier one goes[^]*Priorities.*Scanners/);
       await expectAccessible(desk, "the return");
+      await confirm("Bring everybody back");
+      await expectText(dialog, /already asked to annul.*Africa/);
       await change(secretariat, "withdrawAnnulment", { ballotId });
       await expectCount(dialog.locator(".return-voting"), 0);
+      await expectCount(dialog.getByText("already asked to annul"), 0);
+      const code = conference.codes.get("facilitator-africa")!;
+      const { page: chair } = await environment.visit(code, `/table/${tables.africa}`);
+      await expectText(chair.locator(".split-bar"), /min left/);
       await confirm("Bring everybody back");
       await desk.locator("table.regions").waitFor();
+      await expectText(chair.locator(".split-bar"), /Everybody has gone back/);
+      await expectAccessible(chair, "the region");
+      await chair.close();
     });
 
     await step("nine regions take two pages", async () => {

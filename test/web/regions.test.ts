@@ -269,6 +269,9 @@ describeInBrowser("regions, from an empty meeting", () => {
       await hall.locator("table.regions").waitFor();
       await inspect(chair, "the plenary after the return");
       await inspect(france, "a phone after the return");
+      await kenya.goBack();
+      await expectText(kenya.locator(".moved"), /Its votes do not appear on this page/);
+      await takeStep(kenya, "Go to the plenary");
     });
 
     await step("the plenary endorses a text, which becomes a conclusion", async () => {
@@ -317,6 +320,8 @@ describeInBrowser("regions, from an empty meeting", () => {
         chair.locator(".facilitator-main"),
         /Fast answers[^]*The regions on \W*Stolen vehicles[^]*slow replies/,
       );
+      await kenya.goto(new URL("/en/", kenya.url()).href);
+      await expectText(kenya.locator(".lobby-tables"), /Heads of Bureaus[^]*Africa\s*Meets only while/);
     });
     expect(room.errors).toEqual([]);
   }, 420_000);

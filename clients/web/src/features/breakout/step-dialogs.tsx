@@ -22,13 +22,14 @@ import { WordingsDialog } from "./wordings-dialog.js";
 
 export function OpenRankingDialog({ onClose }: Closable) {
   const { breakout } = useBoard();
+  const { splitItem } = useRoundTable().roundTable;
   const ranking = useOpenRanking();
   const title = t("board.step.askForPriorities");
   return (
     <FormDialog title={title} label={title} action={ranking} onSend={ranking.open} onClose={onClose}>
       {ranking.field}
       {ranking.warnings}
-      {breakout.ranking && <p>{t("board.rank.replaces")}</p>}
+      {breakout.ranking && <p>{t(splitItem ? "board.rank.replacesInSplit" : "board.rank.replaces")}</p>}
     </FormDialog>
   );
 }

@@ -9,7 +9,11 @@ import { changeMoves, useMoves } from "./moves.js";
 import type { MovingRoundTable } from "./use-moving.js";
 
 interface MoveNoticesProps {
-  readonly roundTable: MovingRoundTable & { readonly title: string; readonly room: string | null };
+  readonly roundTable: MovingRoundTable & {
+    readonly title: string;
+    readonly room: string | null;
+    readonly region?: { readonly name: string } | null;
+  };
   /** Whether a ballot is open, which goes first. */
   readonly isVoting: boolean;
   /** Whether to say where the page has arrived. The notice goes for good once this is false. */
@@ -41,12 +45,12 @@ export function MoveNotices({ roundTable, isVoting, greets }: MoveNoticesProps) 
 }
 
 function Arrival({ roundTable, onClose }: Pick<MoveNoticesProps, "roundTable"> & { readonly onClose: () => void }) {
-  const { kind, title, room } = roundTable;
+  const { kind, title, room, region } = roundTable;
   const isRegion = kind === "REGIONAL";
   return (
     <div className="notice moved is-arrival" role="status">
       <div>
-        <strong>{isRegion ? t("moving.inRegion", { title }) : t("moving.back")}</strong>
+        <strong>{isRegion ? t("moving.inRegion", { title: region?.name ?? title }) : t("moving.back")}</strong>
         {room && <strong>{t("moving.room", { room })}</strong>}
         {isRegion && <p className="small">{t("moving.whoReads")}</p>}
       </div>

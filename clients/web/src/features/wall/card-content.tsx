@@ -34,13 +34,14 @@ export function CardContent({ card, isSplit }: { readonly card: Card; readonly i
   }
 }
 
+/** Staff receive hidden names, but others easily see a wall. */
 function NewestIdeas({ card: { ideas } }: Of<"ideas">) {
   if (ideas.ideaCount === 0)
     return <p className="quiet">{t(ideas.isOpen ? "board.step.waitForIdeas" : "wall.nothing")}</p>;
   return (
     <ul className="wall-said">
       {ideas.ideas.nodes.toReversed().map((idea) => (
-        <Said key={idea.id} words={idea} author={idea.delegation?.name}>
+        <Said key={idea.id} words={idea} author={ideas.hidesNames ? undefined : idea.delegation?.name}>
           <span className="idea-kind" data-kind={idea.kind}>
             <BreakoutIcon name={idea.kind} />
             <span className="unseen">{t(`breakout.kind.${idea.kind}`)}</span>

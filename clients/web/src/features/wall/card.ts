@@ -34,7 +34,7 @@ export type Card =
 export function cardOf(region: Region, isSplit: boolean): Card {
   const texts = region.item?.recommendations ?? [];
   const ideas = region.ideas?.breakout;
-  const { ranking, topics = [] } = region.ranking?.breakout ?? {};
+  const { ranking, report, topics = [] } = region.ranking?.breakout ?? {};
   const [ballot] = region.ballots.nodes;
   const voted = texts.find(({ id }) => id === ballot?.recommendation.id);
   if (ballot && ["OPEN", "LOCKING", "CLOSED"].includes(ballot.state)) {
@@ -59,7 +59,9 @@ export function cardOf(region: Region, isSplit: boolean): Card {
     const isOnWhole = last === voted && ballot?.state === "DECLARED" && !ballot.amendment && !ballot.motion;
     return { kind: "result", text: last, ballot: isOnWhole ? ballot : undefined, quote: quoteOf(last) };
   }
-  if (ranking) return { kind: "ranking", ranking, topics };
+  const isOvertaken =
+    isSplit && ranking && report && ranking.id < report.id && report.id < (ideas?.ideas.nodes.at(-1)?.id ?? "");
+  if (ranking && !isOvertaken) return { kind: "ranking", ranking, topics };
   return ideas ? { kind: "ideas", ideas } : { kind: "idle" };
 }
 

@@ -38,7 +38,9 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   const viewer = data && viewerIn(data);
   useOwnChanges(viewer);
   useMoving(viewer?.roundTable);
-  const title = [viewer?.roundTable.title, useTimeLeft(viewer?.roundTable)].filter(Boolean).join(" · ");
+  // The name of the region leaves room for the time.
+  const place = (viewer?.roundTable.splitItem && viewer.roundTable.region?.name) ?? viewer?.roundTable.title;
+  const title = [place, useTimeLeft(viewer?.roundTable)].filter(Boolean).join(" · ");
   useReadingLanguage();
   if (viewer && (ended === "REVOKED" || ended === "NOT_FOUND")) return <SeatEnded viewer={viewer} />;
   return (

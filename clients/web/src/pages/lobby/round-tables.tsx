@@ -34,7 +34,10 @@ export function RoundTables({ roundTables, reloadCount }: RoundTablesProps) {
 }
 
 const ORDER: readonly RoundTableState[] = ["OPEN", "SUSPENDED", "SCHEDULED", "CLOSED", "CANCELLED"];
-const weight = (roundTable: RoundTable): number => ORDER.indexOf(roundTable.state);
+const isBetweenSplits = ({ state, meetsOnlyInSplits }: RoundTable): boolean =>
+  meetsOnlyInSplits && state === "SUSPENDED";
+const weight = (roundTable: RoundTable): number =>
+  isBetweenSplits(roundTable) ? ORDER.length : ORDER.indexOf(roundTable.state);
 
 function Card({ roundTable, reloadCount }: { readonly roundTable: RoundTable; readonly reloadCount: number }) {
   const { id, state, title, myAdmission } = roundTable;
@@ -55,6 +58,7 @@ function Card({ roundTable, reloadCount }: { readonly roundTable: RoundTable; re
         <strong dir="auto">{title}</strong>
         <span className="lobby-item" dir="auto">
           {state === "SCHEDULED" ? t("lobby.notOpenWords") : itemTitle}
+          {isBetweenSplits(roundTable) && t("lobby.betweenSplits")}
         </span>
         <span className="lobby-enter">
           {t(myAdmission.mayPreside ? "lobby.asFacilitator" : `lobby.as.${myAdmission.standing}`)}

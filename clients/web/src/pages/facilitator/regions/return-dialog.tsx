@@ -1,5 +1,5 @@
 import "./split.css";
-import { useEffect } from "react";
+import { useEffect, useRef } from "react";
 import { Link } from "wouter";
 import { BringEverybodyBackDocument, RegionsBeforeReturnDocument } from "../../../api/generated/regions.js";
 import { usePanel } from "../../../features/chair/panel-context.js";
@@ -28,6 +28,13 @@ export default function ReturnDialog({ itemId, onClose }: { readonly itemId: str
   useEffect(() => void (isOver && onClose()), [isOver, onClose]);
   const all = data?.node?.__typename === "AgendaItem" ? data.node.regionalItems : undefined;
   const copies = all?.filter(({ id, roundTable: { splitItem } }) => splitItem?.id === id);
+  // A refusal goes with its cause.
+  const obstacles = copies?.map(obstacleIn).filter(Boolean).join() ?? "";
+  const lastObstacles = useRef(obstacles);
+  useEffect(() => {
+    if (action.problem && lastObstacles.current && lastObstacles.current !== obstacles) action.reset();
+    lastObstacles.current = obstacles;
+  });
   const send = async (): Promise<null> => {
     if (!copies || (await action.run({ input: { agendaItemId: itemId } }))?.kind !== "done") return null;
     void withdrawMessages();

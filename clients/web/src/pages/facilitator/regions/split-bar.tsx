@@ -1,4 +1,4 @@
-import { use, useEffect } from "react";
+import { use, useEffect, useState } from "react";
 import { Link } from "wouter";
 import { FacilitatorOwnVoteDocument } from "../../../api/generated/facilitator.js";
 import { BoardContext } from "../../../features/breakout/board-context.js";
@@ -23,8 +23,22 @@ export function SplitBar({ showsWall }: { readonly showsWall: boolean }) {
   return (
     <div className="split-bar">
       {roundTable.splitItem && !showsWall && <WayToWall />}
+      {roundTable.kind === "REGIONAL" && <LeftBehind />}
       {hasSeat && <OwnSeat />}
     </div>
+  );
+}
+
+/** The return does not move a region's chair who has no admission to the plenary, so this says where the others are. */
+function LeftBehind() {
+  const { splitItem, state } = useRoundTable().roundTable;
+  const [wasSplit, setWasSplit] = useState(false);
+  if (state === "OPEN" && wasSplit !== Boolean(splitItem)) setWasSplit(Boolean(splitItem));
+  if (splitItem || state !== "SUSPENDED" || !wasSplit) return null;
+  return (
+    <p className="notice" role="status">
+      {t("split.othersAreBack")}
+    </p>
   );
 }
 
