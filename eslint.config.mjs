@@ -222,6 +222,8 @@ export default tseslint.config(
       parserOptions: { project: "./clients/web/tsconfig.test.json", tsconfigRootDir: import.meta.dirname },
     },
   },
+  // One enum with a line for each value. No value is ever removed, and people look for a reason in one place.
+  { files: ["src/domain/error-reason.enums.ts"], rules: { "max-lines": "off" } },
   {
     files: ["test/**/*.ts"],
     rules: {

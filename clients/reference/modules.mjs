@@ -28,6 +28,7 @@ const TITLES = {
   ],
   feed: ["Live events", "Subscriptions to what happens at a round table."],
   notices: ["Notices", "What is new for each person, and announcements of the secretariat."],
+  "spoken-entries": ["Said aloud", "What staff have entered for a delegation."],
   "personal-data": ["Personal data", "Correcting names, anonymising people and erasing texts."],
   "speakers-list": ["Speakers", "Requests for the floor, speaking time and points of order."],
   presentations: ["Questions and polls", "Presentations with questions from the floor and polls."],

@@ -32,6 +32,7 @@ import { searchModule } from "./search/module.js";
 import { singleSignOnModule } from "./single-sign-on/module.js";
 import { speakersListModule } from "./speakers-list/module.js";
 import { splitModule } from "./split/module.js";
+import { spokenEntriesModule } from "./spoken-entries/module.js";
 import { strawPollsModule } from "./straw-polls/module.js";
 import { structureModule } from "./structure/module.js";
 import { textFilesModule } from "./text-files/module.js";
@@ -49,6 +50,7 @@ export const MODULES: readonly DomainModule[] = [
   conferenceModule,
   roundTableModule,
   noticesModule,
+  spokenEntriesModule,
   translationModule,
 
   // Preparation

@@ -74,6 +74,8 @@ export const RATES = {
   /** Of the chair: taking up, marking and reopening paragraphs together. */
   paragraphSteps: 2_000,
   floorRequests: 100,
+  /** Of a member of staff: what they enter for delegations, except ideas, texts, amendments, positions and votes. */
+  spokenEntries: 600,
   /** Of a delegation: supporting, resolving and reopening comments together. */
   commentReactions: 300,
   /** Of a person, so that nobody can keep a colleague from voting. */

@@ -4,7 +4,7 @@ import { type AuditedTable, type AuditRow, toAuditRow } from "../../event-log/au
 import { canonicalJson, type Json } from "../../platform/kernel/json.js";
 import { AUDIENCE_QUESTION_ROWS } from "../presentations/audience-question.audit.js";
 import { AMENDMENT_ROWS } from "../recommendation/amendments/amendment.audit.js";
-import { BALLOT_ROWS, DECISION_ROWS, VOTE_ROWS } from "../ballot/ballot.audit.js";
+import { BALLOT_ROWS, DECISION_ROWS, RESERVATION_ROWS, VOTE_ROWS } from "../ballot/ballot.audit.js";
 import { IDEA_ROWS, IDEA_WORDING_ROWS, REPORTED_TOPIC_ROWS } from "../breakout/breakout.audit.js";
 import { AGREEMENT_ROWS } from "../drafting/agreement.audit.js";
 import { PUBLISHED_CONCLUSIONS_ROWS } from "../conclusions/conclusions.audit.js";
@@ -14,6 +14,7 @@ import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/deleg
 import { ENTERED_TEXT_ROWS, TEXT_ROWS, VERSION_ROWS } from "../recommendation/recommendation.audit.js";
 import { PERSONAL_DATA_ROWS } from "../conference/personal-data.audit.js";
 import { PROPOSAL_ROWS } from "../recommendation/proposals/proposal.audit.js";
+import { SPOKEN_ENTRY_ROWS } from "../spoken-entries/spoken-entry.audit.js";
 
 /**
  * A table that the audit trail covers. `key`: its primary key. `condition`: SQL that selects the rows of a conference
@@ -40,6 +41,8 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
   { ...DECISION_ROWS, key: ["ballot_id"], condition: `ballot_id ${OF_BALLOT}` },
   { ...VOTE_ROWS, key: ["ballot_id", "delegation_id", "number"], condition: `ballot_id ${OF_BALLOT}` },
   { ...AGREEMENT_ROWS, key: ["ballot_id"], condition: `ballot_id ${OF_BALLOT}` },
+  { ...RESERVATION_ROWS, key: ["id"], condition: `ballot_id ${OF_BALLOT}` },
+  { ...SPOKEN_ENTRY_ROWS, key: ["id"], condition: AT_ROUND_TABLE, isReplaced: true },
   { ...ENTERED_TEXT_ROWS, key: ["id"], condition: `${AT_ROUND_TABLE} AND entered_for_id IS NOT NULL` },
   // The hash in the first entry covers the titles, as in all releases.
   { ...VERSION_ROWS, hidden: [], erasable: "title", key: ["id"], condition: `recommendation_id ${OF_TEXT}` },

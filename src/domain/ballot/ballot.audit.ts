@@ -24,6 +24,12 @@ export const VOTE_ROWS: AuditedTable = {
   columns: ["ballot_id", "delegation_id", "number", "choice", "at", "participation_id", "source"],
 };
 
+export const RESERVATION_ROWS: AuditedTable = {
+  table: "consensus_reservation",
+  columns: ["id", "ballot_id", "delegation_id", "number", "delegate_id", "statement", "recorded_at"],
+  hidden: ["statement"],
+};
+
 /** What is asked and by which rules, beyond `BALLOT_ROWS`. */
 const QUESTION_CONTENT: AuditedContent = {
   kind: "question",

@@ -17,6 +17,7 @@ import {
   AnnulmentResolver,
   BallotProcedureResolver,
   ConsensusObjectionResolver,
+  ConsensusReservationResolver,
   ReadInResolver,
   VoteIntentionResolver,
 } from "./procedure/procedure.fields.js";
@@ -44,6 +45,7 @@ import {
   TextDivisionResolver,
 } from "./motions/motion.fields.js";
 import { MotionMutations } from "./motions/motion.mutations.js";
+import { ConsensusReservation } from "./procedure/reservation.entity.js";
 
 motionEvents.declareBallotEvents([ballotEvents, procedureEvents, secretEvents]);
 
@@ -62,6 +64,7 @@ export const ballotModule: DomainModule = {
     Decision,
     BallotCall,
     ConsensusObjection,
+    ConsensusReservation,
     ReadIn,
     VoteIntention,
     Annulment,
@@ -108,6 +111,7 @@ export const ballotModule: DomainModule = {
         new BallotProcedureResolver(),
         new AnnulmentResolver(),
         new ConsensusObjectionResolver(),
+        new ConsensusReservationResolver(),
         new VoteIntentionResolver(),
         new ReadInResolver(),
       ],

@@ -214,6 +214,11 @@ export class RankingAnsweredEvent extends RankingEvent<{ delegationId: string; t
     const isShown = await maySeeNames(context, this.payload);
     return isShown ? context.load(delegationById, this.payload.delegationId) : null;
   }
+
+  @Field(() => Boolean, { description: "Whether staff have taken back what they entered, so that there is no answer." })
+  get isTakenBack(): boolean {
+    return this.payload.topicIds.length === 0;
+  }
 }
 
 @roundTableEvent("RANKING_CLOSED", actorForEveryone, "A ranking was closed and has its result.")

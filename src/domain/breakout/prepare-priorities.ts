@@ -7,6 +7,8 @@ import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { lockRates } from "../round-table/limit-rate.js";
 import type { Recorder, RoomBatch } from "../round-table/room-queue.js";
+import { isEntered, replaceEntries } from "../spoken-entries/write-entries.js";
+import type { Breakout } from "./breakout.entity.js";
 import { RankingAnsweredEvent } from "./breakout.events.js";
 import { rankingById, topicsWithRemoved } from "./breakout.loaders.js";
 import type { IdeaTopic } from "./idea-topic.entity.js";
@@ -24,11 +26,14 @@ export async function preparePriorities(
   const ranking = (await findIn(tx, rankingById, rankingId))!; // it may have been closed during the wait
   const topics = (await findIn(tx, topicsWithRemoved, breakoutId))!;
   const rates = await lockRates(tx, requests, "ideas", RATES.ideas);
-  const rows = await queryPrepared<{ delegation_id: string; topic_ids: string[] }>(tx, "read_priorities", READ, [
-    rankingId,
-    requests.flatMap(({ admission }) => admission.seat?.delegationId ?? []),
-  ]);
-  const stored = new Map(rows.map((row) => [row.delegation_id, row.topic_ids]));
+  const rows = await queryPrepared<{ delegation_id: string; topic_ids: string[]; is_entered: boolean }>(
+    tx,
+    "read_priorities",
+    READ,
+    [rankingId, requests.flatMap(({ admission }) => admission.seat?.delegationId ?? [])],
+  );
+  // A delegation that repeats what staff have entered makes it its own answer.
+  const stored = new Map(rows.filter((row) => !row.is_entered).map((row) => [row.delegation_id, row.topic_ids]));
   const changed = new Map<string, string[]>();
   return {
     decide({ accountId, admission, item }) {
@@ -38,8 +43,7 @@ export async function preparePriorities(
       const topicIds = item.map(requireId).sort();
       const earlier = changed.get(delegationId) ?? stored.get(delegationId);
       if (topicIds.length > 0 && earlier?.join() === topicIds.join()) return ranking;
-      if (ranking.result) refuseState("RANKING_CLOSED", "CLOSED", "The ranking is closed.", [ranking]);
-      requireOpenBreakout(breakout);
+      requireOpenRanking(breakout, ranking);
       requirePriorities(ranking, topics, topicIds);
       rates.count(admission);
 
@@ -53,19 +57,32 @@ export async function preparePriorities(
       await rates.write();
       const answers = [...changed].map(([id, topicIds]) => ({ delegation_id: id, topic_ids: topicIds }));
       await queryPrepared(tx, "write_priorities", WRITE, [rankingId, JSON.stringify(answers)]);
+      const replaced = rows.filter((row) => row.is_entered && changed.has(row.delegation_id));
+      await replaceEntries(
+        tx,
+        rankingId,
+        replaced.map((row) => row.delegation_id),
+      );
     },
   };
 }
 
-const READ = "SELECT delegation_id, topic_ids FROM ranking_answer WHERE ranking_id = $1 AND delegation_id = ANY($2)";
+const READ = `
+  SELECT delegation_id, topic_ids, ${isEntered("$1", "a.delegation_id")} AS is_entered
+  FROM ranking_answer a WHERE ranking_id = $1 AND delegation_id = ANY($2)`;
 
 const WRITE = `
   INSERT INTO ranking_answer (ranking_id, delegation_id, topic_ids)
   SELECT $1, * FROM json_to_recordset($2) AS a(delegation_id uuid, topic_ids uuid[])
   ON CONFLICT (ranking_id, delegation_id) DO UPDATE SET topic_ids = excluded.topic_ids`;
 
+export function requireOpenRanking(breakout: Breakout, ranking: Ranking): void {
+  if (ranking.result) refuseState("RANKING_CLOSED", "CLOSED", "The ranking is closed.", [ranking]);
+  requireOpenBreakout(breakout);
+}
+
 /** A topic that was merged a moment ago is accepted. It counts for the topic that it has become. */
-function requirePriorities(ranking: Ranking, topics: readonly IdeaTopic[], ids: readonly string[]): void {
+export function requirePriorities(ranking: Ranking, topics: readonly IdeaTopic[], ids: readonly string[]): void {
   if (ids.length < 1 || ids.length > ranking.priorityCount)
     refuseInput("VALUE_OUT_OF_RANGE", "topicIds", `Name 1 to ${ranking.priorityCount} topics.`);
   requireDistinct("topicIds", ids, "Name each topic only once.");

@@ -2,6 +2,7 @@ import { Ctx, FieldResolver, ID, Int, Resolver, Root } from "type-graphql";
 import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
+import { spokenEntriesOn } from "../spoken-entries/spoken-entry.loaders.js";
 import { Breakout } from "./breakout.entity.js";
 import * as load from "./breakout.loaders.js";
 import { ownDelegationAt } from "./breakout.policy.js";
@@ -97,6 +98,16 @@ export class RankingResolver {
     const answer = (await ownAnswer(context, [ranking])) ?? (await earlierAnswer(context, ranking));
     if (!answer) return false;
     return hasLostTopic(await context.load(load.topicsWithRemoved, ranking.breakoutId), answer.topicIds);
+  }
+
+  @shareable
+  @FieldResolver(() => [ID], {
+    nullable: true,
+    description: "Those of `answeredDelegationIds` whose answer staff have entered; null except for staff.",
+  })
+  async enteredDelegationIds(@Root() ranking: Ranking, @Ctx() context: Context): Promise<string[] | null> {
+    if ((await viewerRoleIn(context, ranking.roundTableId)) !== "STAFF") return null;
+    return (await context.load(spokenEntriesOn, ranking.id)).map(({ delegationId }) => delegationId);
   }
 }
 

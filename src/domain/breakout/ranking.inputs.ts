@@ -20,6 +20,13 @@ export class NamePrioritiesInput {
 
   @Field(() => [ID], { description: "At least one topic and at most `priorityCount`. Their order does not matter." })
   topicIds!: string[];
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "For staff: the delegation that named them in the room. It must not have answered itself. Empty `topicIds` take back what staff have entered.",
+  })
+  onBehalfOfId?: string | null;
 }
 
 @InputType({ description: "Input for closing a ranking." })

@@ -55,7 +55,7 @@ export class RankingMutations {
 
   @mutation(
     NamePriorities,
-    "Names the priorities of the viewer's delegation, and replaces its earlier ones. Only the head or an alternate of a member delegation with a seat may do this.",
+    "Names the priorities of the viewer's delegation, and replaces its earlier ones. Only the head or an alternate of a member delegation with a seat may do this, and staff for one that has not answered itself.",
   )
   async namePriorities(
     @input(NamePrioritiesInput) input: NamePrioritiesInput,

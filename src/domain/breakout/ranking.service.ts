@@ -12,9 +12,11 @@ import { refuseInput, refuseState } from "../refusals.js";
 import { requireChair } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { RoomQueue } from "../round-table/room-queue.js";
+import { replaceEntries } from "../spoken-entries/write-entries.js";
 import type { Breakout } from "./breakout.entity.js";
 import { RankingClosedEvent, RankingOpenedEvent } from "./breakout.events.js";
 import { expectedCounts, latestRankingOf, rankingById, topicsWithRemoved } from "./breakout.loaders.js";
+import { enterPriorities } from "./enter-priorities.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { type BreakoutAccess, keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
 import { preparePriorities } from "./prepare-priorities.js";
@@ -61,6 +63,7 @@ export class RankingService {
 
   /** Replaces the earlier answer of the delegation. Safe to repeat. */
   answer(viewer: Viewer, input: NamePrioritiesInput): Promise<Ranking> {
+    if (input.onBehalfOfId != null) return this.transactions.run(viewer, (tx) => enterPriorities(tx, viewer, input));
     return this.answers.run(viewer, requireId(input.rankingId), input.topicIds);
   }
 
@@ -115,6 +118,7 @@ export async function removePriority(
     if (named.length === 1) awaited.push(delegationId);
   }
   await tx.update(RankingAnswer, { rankingId: ranking.id, delegationId: In(awaited) }, { topicIds: [] });
+  await replaceEntries(tx, ranking.id, awaited);
   await notifyDelegations(tx, concerned, admission.participationId, {
     kind: NoticeKind.PRIORITY_REMOVED,
     roundTableId: breakout.roundTableId,

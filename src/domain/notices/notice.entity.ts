@@ -11,6 +11,7 @@ import { Comment } from "../comments/comment.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { Announcement } from "./announcement.entity.js";
 import { Proposal } from "../recommendation/proposals/proposal.entity.js";
+import { SpokenEntry } from "../spoken-entries/spoken-entry.entity.js";
 
 export enum NoticeKind {
   MENTION = "MENTION",
@@ -40,7 +41,7 @@ registerEnumType(NoticeKind, {
     AMENDMENT: { description: "`Notice.amendment` changes a text that the viewer's delegation proposes or sponsors." },
     ENTERED_BY_STAFF: {
       description:
-        "Staff entered `Notice.amendment` or `Notice.recommendation` for the viewer's delegation, which can disown it.",
+        "Staff entered `Notice.amendment` or `Notice.recommendation` for the viewer's delegation, which can disown it. Or they entered or took back `Notice.spokenEntry`.",
     },
     GROUP_FORMED: {
       description: "The viewer's delegation is in a new drafting group, which works on `Notice.recommendation`.",
@@ -150,6 +151,11 @@ export class Notice {
   @ForeignKey(() => Proposal)
   @Column({ type: "uuid", nullable: true })
   proposalId!: string | null;
+
+  @Index()
+  @ForeignKey(() => SpokenEntry)
+  @Column({ type: "uuid", nullable: true })
+  spokenEntryId!: string | null;
 
   @ForeignKey(() => BilateralRequest, { onDelete: "CASCADE" })
   @Column({ type: "uuid", nullable: true })

@@ -47,7 +47,7 @@ export const VISIBLE_NOTICES = `${PEOPLE}
         FROM comment c JOIN recommendation r ON r.id = c.recommendation_id
         WHERE c.id = coalesce(item.comment_id, item.edited_comment_id))
       WHEN item.idea_id IS NOT NULL THEN (SELECT i.withdrawn_at IS NULL FROM idea i WHERE i.id = item.idea_id)
-      WHEN item.breakout_id IS NOT NULL OR item.ballot_id IS NOT NULL THEN true
+      WHEN coalesce(item.breakout_id, item.ballot_id, item.spoken_entry_id) IS NOT NULL THEN true
       WHEN item.amendment_id IS NOT NULL THEN (
         SELECT r.removed_at IS NULL
         FROM amendment a JOIN recommendation r ON r.id = a.recommendation_id WHERE a.id = item.amendment_id)

@@ -56,12 +56,13 @@ export async function notifyAboutAmendment(tx: EntityManager, amendment: Amendme
   );
 }
 
-/** Tells the people of a delegation that staff have entered a text or an amendment in its name. */
+/** Tells the people of a delegation that staff have entered something in its name. */
 export async function notifyEnteredForDelegation(
   tx: EntityManager,
   roundTableId: string,
   delegationId: string,
-  subject: { readonly amendmentId: string } | { readonly recommendationId: string },
+  subject:
+    { readonly amendmentId: string } | { readonly recommendationId: string } | { readonly spokenEntryId: string },
 ): Promise<void> {
   const people = await findPeople(tx, `me.id = ANY(${membersOf("ARRAY[$1::uuid]")})`, [delegationId]);
   await addNotices(

@@ -69,6 +69,7 @@ export const SECTIONS: readonly Section[] = [
     ["votes", "vote.delegate_id", `ballot_id, ${QUESTION}, choice, cast_at, source`],
     ["votesReadIn", "read_in.delegate_id", "ballot_id, choice, proposed_at, confirmed_at, rejected_at"],
     ["voteIntentions", "vote_intention.delegate_id", `ballot_id, ${QUESTION}, choice, statement, recorded_at`],
+    ["reservations", "consensus_reservation.delegate_id", `ballot_id, ${QUESTION}, number, statement, recorded_at`],
     ["objections", "consensus_objection.delegate_id", `ballot_id, ${QUESTION}, reason, recorded_at`],
     [
       "requestsForTheFloor",
@@ -118,6 +119,7 @@ export const SECTIONS: readonly Section[] = [
     ["ballotsClosed", "ballot.closed_by_id", "id, closed_at"],
     ["delegationsCalled", "ballot_call.called_by_id", "ballot_id, called_at"],
     ["lateAdmissions", "ballot_eligibility.admitted_by_id", "ballot_id, admitted_at"],
+    ["entriesForDelegations", "spoken_entry.entered_by_id", `${ROUND_TABLE}, kind, state, entered_at`],
     ["readInsProposed", "read_in.proposed_by_id", "ballot_id, proposed_at"],
     ["readInsConfirmed", "read_in.confirmed_by_id", "ballot_id, confirmed_at"],
     ["annulmentsProposed", "annulment.proposed_by_id", "ballot_id, proposed_at"],

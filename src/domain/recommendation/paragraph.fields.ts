@@ -10,6 +10,7 @@ import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
+import { ENTERED_BY, loadEnteredBy } from "../spoken-entries/spoken-entry.loaders.js";
 import { keptTranslationsOf } from "./kept-translations.loaders.js";
 import { labelOf } from "./numbering.rules.js";
 import { allOutdatedTextsOf, outdatedTextsOf } from "./outdated-translations.loaders.js";
@@ -257,6 +258,12 @@ export class SponsorshipResolver {
   @FieldResolver(() => Delegation, { description: "The delegation." })
   async delegation(@Root() sponsorship: Sponsorship, @Ctx() context: Context): Promise<Delegation> {
     return (await context.load(delegationById, sponsorship.delegationId))!;
+  }
+
+  @shareable
+  @FieldResolver(() => String, ENTERED_BY)
+  enteredBy(@Root() { recommendationId, delegationId }: Sponsorship, @Ctx() context: Context): Promise<string | null> {
+    return loadEnteredBy(context, recommendationId, delegationId);
   }
 }
 

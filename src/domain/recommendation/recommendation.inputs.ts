@@ -26,10 +26,19 @@ export class TakeUpRecommendationInput {
 export class SponsorRecommendationInput {
   @Field(() => ID, { description: "The recommendation." })
   recommendationId!: string;
+
+  @Field(() => ID, {
+    nullable: true,
+    description: "For staff: the delegation that said this in the room. It must not have left the sponsors itself.",
+  })
+  onBehalfOfId?: string | null;
 }
 
 @InputType({ description: "Input for no longer sponsoring a recommendation." })
 export class WithdrawSponsorshipInput {
   @Field(() => ID, { description: "The recommendation." })
   recommendationId!: string;
+
+  @Field(() => ID, { nullable: true, description: "For staff: a sponsor that staff have entered, and now take back." })
+  onBehalfOfId?: string | null;
 }

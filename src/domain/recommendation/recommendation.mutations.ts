@@ -159,13 +159,13 @@ export class RecommendationMutations {
 
   @mutation(
     SponsorRecommendation,
-    "Adds the viewer's delegation to the sponsors of a recommendation. Only delegations seated at the round table may do this.",
+    "Adds the viewer's delegation to the sponsors of a recommendation. Only delegations seated at the round table may do this, and staff for one of them.",
   )
   async sponsorRecommendation(
-    @input(SponsorRecommendationInput) { recommendationId }: SponsorRecommendationInput,
+    @input(SponsorRecommendationInput) input: SponsorRecommendationInput,
     @currentViewer viewer: Viewer,
   ) {
-    return SponsorRecommendation.success({ recommendation: await this.sponsorships.sponsor(viewer, recommendationId) });
+    return SponsorRecommendation.success({ recommendation: await this.sponsorships.sponsor(viewer, input) });
   }
 
   @mutation(
@@ -173,9 +173,9 @@ export class RecommendationMutations {
     "Removes the viewer's delegation from the sponsors. At least one other sponsor must remain. If this delegation proposed the recommendation, the earliest other sponsor becomes the proposer.",
   )
   async withdrawSponsorship(
-    @input(WithdrawSponsorshipInput) { recommendationId }: WithdrawSponsorshipInput,
+    @input(WithdrawSponsorshipInput) input: WithdrawSponsorshipInput,
     @currentViewer viewer: Viewer,
   ) {
-    return WithdrawSponsorship.success({ recommendation: await this.sponsorships.withdraw(viewer, recommendationId) });
+    return WithdrawSponsorship.success({ recommendation: await this.sponsorships.withdraw(viewer, input) });
   }
 }

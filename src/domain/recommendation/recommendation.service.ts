@@ -184,10 +184,7 @@ async function readBase(tx: EntityManager, { id, currentVersion }: Recommendatio
 const wordingOf = ({ version: { number, title }, paragraphs }: CurrentText) => ({ number, title, paragraphs });
 
 async function withdrawText(tx: Transaction, text: Recommendation, sponsors: readonly Sponsorship[]): Promise<void> {
-  await endSponsorships(
-    tx,
-    sponsors.map((sponsorship) => sponsorship.id),
-  );
+  await endSponsorships(tx, text.id, sponsors);
   await changeState(tx, [text.id], RecommendationState.WITHDRAWN);
   tx.publish(RecommendationWithdrawnEvent, text.roundTableId, { recommendationId: text.id });
   await lapseAmendmentsTo(tx, text, "The recommendation was withdrawn.");

@@ -1,18 +1,29 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId } from "../../platform/graphql/input.js";
+import { optionalId, requireId } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
-import { refuseState, refuseViewer } from "../refusals.js";
-import { maySpeakForDelegation, type Admission } from "../round-table/admission.policy.js";
+import { refuseState } from "../refusals.js";
+import { type Admission } from "../round-table/admission.policy.js";
 import { lockRow, requireNotOver } from "../round-table/access.js";
+import { type ActingDelegation, requireActingDelegation } from "../round-table/acting-delegation.js";
 import { limitRate } from "../round-table/limit-rate.js";
+import { SpokenEntry, SpokenEntryKind, SpokenEntryState } from "../spoken-entries/spoken-entry.entity.js";
+import {
+  addEntry,
+  findEntry,
+  refuseOwnAnswer,
+  replaceEntries,
+  requireEntry,
+  takeBackEntry,
+} from "../spoken-entries/write-entries.js";
 import { isChairsText } from "./chairs-text.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { TooFewSponsors } from "./recommendation.errors.js";
 import { RecommendationSponsoredEvent, SponsorshipWithdrawnEvent } from "./recommendation.events.js";
+import type { SponsorRecommendationInput, WithdrawSponsorshipInput } from "./recommendation.inputs.js";
 import { isVotable } from "./recommendation.rules.js";
 import { Sponsorship } from "./sponsorship.entity.js";
 
@@ -20,14 +31,22 @@ import { Sponsorship } from "./sponsorship.entity.js";
 export class SponsorshipService {
   constructor(private readonly transactions: Transactions) {}
 
-  /** Adds the viewer's delegation to the sponsors. Safe to repeat. */
-  async sponsor(viewer: Viewer, recommendationId: string): Promise<Recommendation> {
-    return this.asDelegation(viewer, recommendationId, async (tx, recommendation, { delegationId, admission }) => {
-      if (await activeSponsorship(tx, recommendation.id, delegationId)) return;
+  /** Adds a delegation to the sponsors. If staff had entered it, its own request confirms that. Safe to repeat. */
+  async sponsor(viewer: Viewer, input: SponsorRecommendationInput): Promise<Recommendation> {
+    return this.asDelegation(viewer, input, async (tx, recommendation, { delegationId, isByStaff, admission }) => {
+      const key = { subjectId: recommendation.id, delegationId };
+      const isSponsor = (await activeSponsorship(tx, recommendation.id, delegationId)) !== null;
+      if (isSponsor && (isByStaff || !(await findEntry(tx, key)))) return;
       if (await isChairsText(tx, recommendation))
         refuseState("CHAIRS_TEXT", recommendation, "A chair's text needs no sponsors, and takes none.");
-      await limitRate(tx, admission, "drafting", RATES.drafting);
-      await addSponsor(tx, recommendation.id, delegationId, admission.participationId);
+      if (isByStaff) {
+        await requireNeverLeft(tx, recommendation.id, delegationId);
+        await addEntry(tx, admission, SpokenEntryKind.SPONSORSHIP, key);
+      } else {
+        await limitRate(tx, admission, "drafting", RATES.drafting);
+        await replaceEntries(tx, recommendation.id, [delegationId]);
+      }
+      if (!isSponsor) await addSponsor(tx, recommendation.id, delegationId, admission.participationId);
       tx.publish(RecommendationSponsoredEvent, recommendation.roundTableId, {
         recommendationId: recommendation.id,
         delegationId,
@@ -36,13 +55,14 @@ export class SponsorshipService {
   }
 
   /**
-   * Removes the viewer's delegation from the sponsors. If it proposed the recommendation, the earliest other sponsor
+   * Removes a delegation from the sponsors. If it proposed the recommendation, the earliest other sponsor
    * becomes the proposer. Safe to repeat.
    */
-  async withdraw(viewer: Viewer, recommendationId: string): Promise<Recommendation> {
-    return this.asDelegation(viewer, recommendationId, async (tx, recommendation, { delegationId }) => {
+  async withdraw(viewer: Viewer, input: WithdrawSponsorshipInput): Promise<Recommendation> {
+    return this.asDelegation(viewer, input, async (tx, recommendation, { delegationId, isByStaff }) => {
       const own = await activeSponsorship(tx, recommendation.id, delegationId);
       if (!own) return;
+      if (isByStaff) await takeBackEntry(tx, await requireEntry(tx, { subjectId: recommendation.id, delegationId }));
       const others = (await sponsorsOf(tx, recommendation.id)).filter((one) => one.id !== own.id);
       if (others.length === 0 && !(await isChairsText(tx, recommendation)))
         refuseState(
@@ -54,21 +74,20 @@ export class SponsorshipService {
     });
   }
 
-  /** Runs `work` with the recommendation locked, if the viewer may speak for a delegation seated at the round table. */
+  /** Runs `work` with the recommendation locked, if the viewer may act for a delegation seated at the round table. */
   private async asDelegation(
     viewer: Viewer,
-    recommendationId: string,
+    { recommendationId, onBehalfOfId }: SponsorRecommendationInput,
     work: (
       tx: Transaction,
       recommendation: Recommendation,
-      own: { readonly delegationId: string; readonly admission: Admission },
+      acting: ActingDelegation & { readonly admission: Admission },
     ) => Promise<void>,
   ): Promise<Recommendation> {
     const id = requireId(recommendationId);
     return this.transactions.run(viewer, async (tx) => {
       const { row: recommendation, roundTable, admission } = await lockRow(tx, viewer, Recommendation, id);
-      if (!maySpeakForDelegation(admission))
-        refuseViewer("DELEGATIONS_ONLY", "Only delegations seated at this round table can sponsor recommendations.");
+      const acting = await requireActingDelegation(tx, admission, optionalId(onBehalfOfId), "sponsor recommendations");
       requireNotOver(roundTable);
       const { state } = recommendation;
       if (state !== RecommendationState.DRAFT && !isVotable(state))
@@ -77,7 +96,7 @@ export class SponsorshipService {
           recommendation,
           `The recommendation is ${state}. Its sponsors can no longer change.`,
         );
-      await work(tx, recommendation, { delegationId: admission.seat!.delegationId, admission });
+      await work(tx, recommendation, { ...acting, admission });
       return tx.findOneByOrFail(Recommendation, { id });
     });
   }
@@ -90,10 +109,7 @@ export async function leaveSponsors(
   leaving: readonly Sponsorship[],
   others: readonly Sponsorship[],
 ): Promise<void> {
-  await endSponsorships(
-    tx,
-    leaving.map((sponsor) => sponsor.id),
-  );
+  await endSponsorships(tx, id, leaving);
   if (leaving.some(({ delegationId }) => delegationId === proposedById))
     await tx.update(Recommendation, { id }, { proposedById: others[0]!.delegationId });
   for (const { delegationId } of leaving)
@@ -130,7 +146,9 @@ export async function addSponsor(
   );
 }
 
-export async function endSponsorships(tx: EntityManager, ids: readonly string[]): Promise<void> {
+export async function endSponsorships(tx: Transaction, textId: string, ending: readonly Sponsorship[]): Promise<void> {
+  const [ids, delegationIds] = [ending.map(({ id }) => id), ending.map(({ delegationId }) => delegationId)];
+  await replaceEntries(tx, textId, delegationIds);
   await tx.query("UPDATE sponsorship SET withdrawn_at = clock_timestamp() WHERE id = ANY($1)", [ids]);
 }
 
@@ -140,4 +158,12 @@ async function activeSponsorship(
   delegationId: string,
 ): Promise<Sponsorship | null> {
   return (await sponsorsOf(tx, recommendationId)).find((one) => one.delegationId === delegationId) ?? null;
+}
+
+/** Each earlier sponsorship of the delegation must be one that staff have taken back. */
+async function requireNeverLeft(tx: EntityManager, recommendationId: string, delegationId: string): Promise<void> {
+  const earlier = await tx.countBy(Sponsorship, { recommendationId, delegationId });
+  const state = SpokenEntryState.TAKEN_BACK;
+  const takenBack = await tx.countBy(SpokenEntry, { subjectId: recommendationId, delegationId, state });
+  if (earlier > takenBack) refuseOwnAnswer(delegationId);
 }

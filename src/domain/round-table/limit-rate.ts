@@ -14,6 +14,7 @@ const KINDS = {
   positions: "positions",
   paragraphSteps: "steps through the paragraphs of texts",
   floorRequests: "requests for the floor",
+  spokenEntries: "entries for delegations",
 } as const;
 
 interface Counter {

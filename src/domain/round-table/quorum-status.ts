@@ -83,3 +83,11 @@ export function withDelegation(
     quorum: { ...quorum, present: quorum.basis === "MEMBERS" ? present : accreditedPresent },
   };
 }
+
+export async function isDelegationPresent(
+  tx: EntityManager,
+  roundTableId: string,
+  delegationId: string,
+): Promise<boolean> {
+  return (await presentDelegationsOf(tx, [roundTableId])).get(roundTableId)!.has(delegationId);
+}

@@ -97,6 +97,19 @@ export class RoomQueue<Item, Result> {
   }
 }
 
+/** Records one request outside of the queue. The round table must be locked. */
+export async function recordAlone<Item, Result>(
+  tx: Transaction,
+  prepare: RoomAction<Item, Result>["prepare"],
+  subject: Omit<RoomBatch<Item>, "requests">,
+  request: RoomRequest<Item>,
+): Promise<Result> {
+  const { decide, write } = await prepare(tx, { ...subject, requests: [request] });
+  const result = decide(request);
+  await write();
+  return result;
+}
+
 interface AdmittedRow extends AdmissionRow {
   account_id: string;
   state: RoundTableState;

@@ -1,20 +1,27 @@
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { optionalId, requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../quotas.rules.js";
-import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
+import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { lockRow, requireOpen, type RoundTableAccess } from "../round-table/access.js";
+import { mayPreside, viewerRoleOf } from "../round-table/admission.policy.js";
 import { limitRate } from "../round-table/limit-rate.js";
-import { requireCheckedIn } from "../round-table/presence.service.js";
+import { checkInDelegate, requireCheckedIn } from "../round-table/presence.service.js";
+import { isDelegationPresent } from "../round-table/quorum-status.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
+import { type DelegateAtSeat, refuseAbsent, requireSpeakingDelegate } from "../spoken-entries/speaking-delegate.js";
+import { SpokenEntryKind } from "../spoken-entries/spoken-entry.entity.js";
+import { addEntry, requireEntry, takeBackEntry } from "../spoken-entries/write-entries.js";
 import { Intervention } from "./intervention.entity.js";
 import { FloorRequestedEvent, FloorRequestWithdrawnEvent, PointOfOrderRaisedEvent } from "./speakers-list.events.js";
-import type { RequestFloorInput } from "./speakers-list.inputs.js";
+import type { WithdrawRequestInput } from "./speakers-list.inputs.js";
+import { type RequestFloorInput } from "./speakers-list.inputs.js";
 import { settingsOf } from "./speakers-queue.js";
 import {
   floorHolderIn,
@@ -36,46 +43,47 @@ const { QUEUED, SPEAKING, PAUSED, WITHDRAWN } = InterventionState;
 export class FloorRequestService {
   constructor(private readonly transactions: Transactions) {}
 
-  /** Puts the viewer's delegation on the speakers' list. A point of order interrupts the current speaker instead. */
+  /** Puts a delegation on the speakers' list. A point of order interrupts the current speaker instead. */
   async request(viewer: Viewer, input: RequestFloorInput): Promise<Intervention> {
     const agendaItemId = requireId(input.agendaItemId);
-    const [recommendationId, ballotId] = [idOrNull(input.recommendationId), idOrNull(input.ballotId)];
+    const [recommendationId, ballotId] = [optionalId(input.recommendationId), optionalId(input.ballotId)];
+    const onBehalfOfId = optionalId(input.onBehalfOfId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const { kind } = input;
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, ...access } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
       const id = uuidv7();
-      const keyedInput = { agendaItemId, kind, recommendationId, ballotId };
+      const keyedInput = { agendaItemId, kind, recommendationId, ballotId, ...(onBehalfOfId && { onBehalfOfId }) };
       const earlier = await claimIdempotencyKey(tx, viewer, "requestFloor", key, keyedInput, id);
       if (earlier) return tx.findOneByOrFail(Intervention, { id: earlier });
-      if (!mayRequestFloor(access.admission, kind))
-        refuseViewer(
-          "MAY_NOT_REQUEST_FLOOR",
-          "Only delegations with a seat here can request the floor. Advisers cannot, and observers only for statements and questions.",
-        );
-      requireOpen(access.roundTable);
-      await requireCheckedIn(tx, access.admission.seat!);
+      const { roundTable, admission } = access;
+      const { seat, isByStaff } = await requireRequester(tx, access, kind, onBehalfOfId);
+      const { delegationId } = seat;
       await requireListOpenFor(tx, item, kind);
-      await requireNoOpenRequest(tx, item.id, access.admission.seat!.delegationId, kind);
-      if (kind !== POINT_OF_ORDER) await requireRoomOnLists(tx, item.roundTableId, access.admission.seat!.delegationId);
-      await limitRate(tx, access.admission, "floorRequests", RATES.floorRequests);
-      const subject = await subjectOf(tx, { access, item, kind, recommendationId, ballotId });
-      return kind === POINT_OF_ORDER
-        ? this.raisePointOfOrder(tx, id, access, item, subject)
-        : this.queue(tx, id, access, item, subject);
+      await requireNoOpenRequest(tx, item.id, delegationId, kind);
+      if (kind !== POINT_OF_ORDER) await requireRoomOnLists(tx, item.roundTableId, delegationId);
+      if (isByStaff) await addEntry(tx, admission, SpokenEntryKind.FLOOR_REQUEST, { subjectId: id, delegationId });
+      else await limitRate(tx, admission, "floorRequests", RATES.floorRequests);
+      const subject = await subjectOf(tx, { roundTable, delegationId, item, kind, recommendationId, ballotId });
+      const request = { id, seat, item, subject };
+      return kind === POINT_OF_ORDER ? raisePointOfOrder(tx, request) : queue(tx, request);
     });
   }
 
   /** Withdraws a request, or a point of order without a ruling. Repeating it changes nothing. */
-  async withdraw(viewer: Viewer, interventionId: string): Promise<Intervention> {
-    const id = requireId(interventionId);
+  async withdraw(viewer: Viewer, input: WithdrawRequestInput): Promise<Intervention> {
+    const [id, onBehalfOfId] = [requireId(input.interventionId), optionalId(input.onBehalfOfId)];
     return this.transactions.run(viewer, async (tx) => {
       const { row: intervention, admission } = await lockRow(tx, viewer, Intervention, id, "write");
-      if (!isOwnIntervention(admission, intervention))
+      const { delegationId } = intervention;
+      const isOwn = isOwnIntervention(admission, intervention);
+      if (!isOwn && (onBehalfOfId === null || viewerRoleOf(admission) !== "STAFF"))
         refuseViewer(
           "PROPOSER_ONLY",
           "Only the delegation that made a request can withdraw it. The chair can skip it instead.",
         );
+      if (onBehalfOfId !== null && onBehalfOfId !== delegationId)
+        refuseInput("VALUES_CONFLICT", "onBehalfOfId", "This is the request of another delegation.");
       const { state, kind } = intervention;
       const isOpenPointOfOrder = kind === POINT_OF_ORDER && state === SPEAKING;
       const step = isOpenPointOfOrder ? { to: WITHDRAWN } : applyTransition(state, "withdraw");
@@ -86,6 +94,7 @@ export class FloorRequestService {
           `The intervention is ${state}. It can only be withdrawn before it begins.`,
         );
       if ("stays" in step) return intervention;
+      if (!isOwn) await takeBackEntry(tx, await requireEntry(tx, { subjectId: id, delegationId }));
       const withdrawn = await setInterventionState(tx, id, step.to);
       const topicId = withdrawn.roundTableId;
       const payload = interventionPayload(withdrawn);
@@ -93,40 +102,51 @@ export class FloorRequestService {
       return withdrawn;
     });
   }
-
-  private async queue(
-    tx: Transaction,
-    id: string,
-    access: RoundTableAccess,
-    item: AgendaItem,
-    subject: InterventionSubject,
-  ) {
-    const intervention = await insertIntervention(tx, { id, access, item, subject, state: QUEUED });
-    tx.publish(FloorRequestedEvent, item.roundTableId, interventionPayload(intervention));
-    return intervention;
-  }
-
-  private async raisePointOfOrder(
-    tx: Transaction,
-    id: string,
-    access: RoundTableAccess,
-    item: AgendaItem,
-    subject: InterventionSubject,
-  ) {
-    await requireNoPointOfOrder(tx, item.roundTableId);
-    const holder = await floorHolderIn(tx, item.roundTableId);
-    const interrupted = holder?.state === SPEAKING ? await setInterventionState(tx, holder.id, PAUSED) : null;
-    const interruptedId = interrupted?.id ?? null;
-    await insertIntervention(tx, { id, access, item, subject: { ...subject, interruptedId }, state: QUEUED });
-    const point = await setInterventionState(tx, id, SPEAKING);
-    const payload = { ...interventionPayload(point), interruptedId };
-    tx.publish(PointOfOrderRaisedEvent, item.roundTableId, payload);
-    return point;
-  }
 }
 
-function idOrNull(id: string | null | undefined): string | null {
-  return id == null ? null : requireId(id);
+/** Returns the seat of the delegate who asks. Staff who may take the attendance check in an absent one, as for a spoken vote. */
+async function requireRequester(
+  tx: Transaction,
+  { roundTable, admission }: RoundTableAccess,
+  kind: InterventionKind,
+  onBehalfOfId: string | null,
+): Promise<{ readonly seat: DelegateAtSeat; readonly isByStaff: boolean }> {
+  const isByStaff = onBehalfOfId !== null && !isOwnIntervention(admission, { delegationId: onBehalfOfId });
+  if (isByStaff && viewerRoleOf(admission) !== "STAFF")
+    refuseViewer("STAFF_ONLY", "Only the staff of the round table can request the floor for another delegation.");
+  const seat = isByStaff ? await requireSpeakingDelegate(tx, roundTable, onBehalfOfId, SPEAKERS) : admission.seat;
+  if (!seat || !mayRequestFloor(seat, kind))
+    return refuseViewer(
+      "MAY_NOT_REQUEST_FLOOR",
+      "Only delegations with a seat here can request the floor. Advisers cannot, and observers only for statements and questions.",
+    );
+  requireOpen(roundTable);
+  if (!isByStaff) await requireCheckedIn(tx, seat);
+  else if (!(await isDelegationPresent(tx, roundTable.id, seat.delegationId))) {
+    if (!mayPreside(admission)) refuseAbsent(seat.delegationId);
+    await checkInDelegate(tx, seat);
+  }
+  return { seat, isByStaff };
+}
+
+const SPEAKERS = Object.values(DelegateFunction).filter((office) => office !== DelegateFunction.ADVISER);
+
+async function queue(tx: Transaction, request: NewIntervention): Promise<Intervention> {
+  const intervention = await insertIntervention(tx, request);
+  tx.publish(FloorRequestedEvent, intervention.roundTableId, interventionPayload(intervention));
+  return intervention;
+}
+
+async function raisePointOfOrder(tx: Transaction, request: NewIntervention): Promise<Intervention> {
+  const { roundTableId } = request.item;
+  await requireNoPointOfOrder(tx, roundTableId);
+  const holder = await floorHolderIn(tx, roundTableId);
+  const interrupted = holder?.state === SPEAKING ? await setInterventionState(tx, holder.id, PAUSED) : null;
+  const interruptedId = interrupted?.id ?? null;
+  await insertIntervention(tx, { ...request, subject: { ...request.subject, interruptedId } });
+  const point = await setInterventionState(tx, request.id, SPEAKING);
+  tx.publish(PointOfOrderRaisedEvent, roundTableId, { ...interventionPayload(point), interruptedId });
+  return point;
 }
 
 /**
@@ -170,22 +190,21 @@ export async function requireRoomOnLists(tx: EntityManager, roundTableId: string
 
 interface NewIntervention {
   readonly id: string;
-  readonly access: RoundTableAccess;
+  readonly seat: DelegateAtSeat;
   readonly item: AgendaItem;
   readonly subject: InterventionSubject;
-  readonly state: InterventionState;
 }
 
 async function insertIntervention(
   tx: EntityManager,
-  { id, access, item, subject, state }: NewIntervention,
+  { id, seat, item, subject }: NewIntervention,
 ): Promise<Intervention> {
-  const { delegationId, delegateId } = access.admission.seat!;
+  const { delegationId, delegateId } = seat;
   const [row]: { number: number }[] = await tx.query(
     "SELECT coalesce(max(number), 0)::int + 1 AS number FROM intervention WHERE agenda_item_id = $1",
     [item.id],
   );
   const identity = { id, roundTableId: item.roundTableId, agendaItemId: item.id, number: row!.number };
-  await tx.insert(Intervention, { ...identity, delegationId, delegateId, state, ...subject });
+  await tx.insert(Intervention, { ...identity, delegationId, delegateId, state: QUEUED, ...subject });
   return tx.findOneByOrFail(Intervention, { id });
 }

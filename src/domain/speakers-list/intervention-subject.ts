@@ -9,7 +9,7 @@ import { isVotable } from "../recommendation/recommendation.rules.js";
 import { sponsorsOf } from "../recommendation/sponsorship.service.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import type { AgendaItem } from "../round-table/agenda-item.entity.js";
-import type { RoundTableAccess } from "../round-table/access.js";
+import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Intervention } from "./intervention.entity.js";
 import { settingsOf } from "./speakers-queue.js";
 import { openBallotsIn, speakingRules } from "./floor.js";
@@ -26,7 +26,8 @@ export interface InterventionSubject {
 }
 
 interface FloorRequestDetails {
-  readonly access: RoundTableAccess;
+  readonly roundTable: RoundTable;
+  readonly delegationId: string;
   readonly item: AgendaItem;
   readonly kind: InterventionKind;
   readonly recommendationId: string | null;
@@ -88,9 +89,11 @@ function pointOfOrder({ kind, ballotId }: FloorRequestDetails, openBallotIds: re
   return { ...PLAIN, kind, ballotId, secondsAllotted: null };
 }
 
-async function reply(tx: EntityManager, { access, item, kind }: FloorRequestDetails): Promise<InterventionSubject> {
-  const { delegationId } = access.admission.seat!;
-  const { repliesPerItem, replySeconds } = await speakingRules(tx, access.roundTable);
+async function reply(
+  tx: EntityManager,
+  { roundTable, delegationId, item, kind }: FloorRequestDetails,
+): Promise<InterventionSubject> {
+  const { repliesPerItem, replySeconds } = await speakingRules(tx, roundTable);
   const [row]: { last: string | null; made: number }[] = await tx.query(
     `SELECT (SELECT delegation_id FROM intervention WHERE agenda_item_id = $1 AND started_at IS NOT NULL AND kind <> 'POINT_OF_ORDER'
              ORDER BY started_at DESC LIMIT 1) AS last,
@@ -108,11 +111,11 @@ type ExplanationSubject = Omit<InterventionSubject, "secondsAllotted">;
 
 async function explanationBeforeVote(
   tx: EntityManager,
-  { access, item, kind, recommendationId }: FloorRequestDetails,
+  { delegationId, item, kind, recommendationId }: FloorRequestDetails,
 ): Promise<ExplanationSubject> {
   const text = await tx.findOneBy(Recommendation, { id: recommendationId!, agendaItemId: item.id });
   if (!text) return refuse(new NotFound());
-  await requireNoSponsor(tx, access, text);
+  await requireNoSponsor(tx, delegationId, text);
   if (!isVotable(text.state))
     refuseState("RECOMMENDATION_STATE", text, `The text is ${text.state}, so there will be no vote on it.`);
   const states = In([BallotState.OPEN, BallotState.LOCKING]);
@@ -121,37 +124,31 @@ async function explanationBeforeVote(
     refuseState("TEXT_PUT_TO_VOTE", "OPEN", "The ballot on this text is open. Explain your vote after it has closed.", [
       open,
     ]);
-  await requireOnce(tx, access, { kind, recommendationId: text.id });
+  await requireOnce(tx, delegationId, { kind, recommendationId: text.id });
   return { ...PLAIN, kind, recommendationId: text.id };
 }
 
 async function explanationAfterVote(
   tx: EntityManager,
-  { access, item, kind, ballotId }: FloorRequestDetails,
+  { delegationId, item, kind, ballotId }: FloorRequestDetails,
 ): Promise<ExplanationSubject> {
   const ballot = await tx.findOneBy(Ballot, { id: ballotId!, roundTableId: item.roundTableId });
   const where = { id: ballot?.recommendationId ?? ballotId!, agendaItemId: item.id };
   const text = await tx.findOneBy(Recommendation, where);
   if (!ballot || !text) return refuse(new NotFound());
-  await requireNoSponsor(tx, access, text);
+  await requireNoSponsor(tx, delegationId, text);
   if (ballot.state !== BallotState.CLOSED && ballot.state !== BallotState.DECLARED)
     refuseState("BALLOT_STATE", ballot, `The ballot is ${ballot.state}. Votes can be explained after it has closed.`);
-  const { delegationId } = access.admission.seat!;
   if (!(await tx.existsBy(BallotEligibility, { ballotId: ballot.id, delegationId })))
     refuseViewer("NOT_ON_BALLOT_LIST", "Your delegation could not vote in this ballot, so it has no vote to explain.", [
       ballot,
     ]);
-  await requireOnce(tx, access, { kind, ballotId: ballot.id });
+  await requireOnce(tx, delegationId, { kind, ballotId: ballot.id });
   return { ...PLAIN, kind, recommendationId: text.id, ballotId: ballot.id };
 }
 
 /** Throws `NotEntitled` for sponsors of the text, because they explained their position when they proposed it. */
-async function requireNoSponsor(
-  tx: EntityManager,
-  { admission }: RoundTableAccess,
-  text: Recommendation,
-): Promise<void> {
-  const { delegationId } = admission.seat!;
+async function requireNoSponsor(tx: EntityManager, delegationId: string, text: Recommendation): Promise<void> {
   const sponsors = await sponsorsOf(tx, text.id);
   if (text.proposedById === delegationId || sponsors.some((one) => one.delegationId === delegationId))
     refuseViewer("SPONSORS_EXCLUDED");
@@ -159,10 +156,9 @@ async function requireNoSponsor(
 
 async function requireOnce(
   tx: EntityManager,
-  { admission }: RoundTableAccess,
+  delegationId: string,
   about: { kind: InterventionKind; ballotId?: string; recommendationId?: string },
 ): Promise<void> {
-  const { delegationId } = admission.seat!;
   const made = await tx.findBy(Intervention, { delegationId, ...about });
   const existing = made.find(({ state }) => state !== WITHDRAWN && state !== SKIPPED);
   if (existing)

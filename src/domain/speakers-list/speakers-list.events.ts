@@ -34,9 +34,9 @@ abstract class SpeakingTimeEvent extends InterventionEvent {
 @roundTableEvent(
   "SPEAKERS_LIST_OPENED",
   actorForEveryone,
-  "The speakers' list of an agenda item was opened. Delegations can request the floor.",
+  "The speakers' list of an agenda item was opened, or its time limit has changed. Delegations can request the floor.",
 )
-export class SpeakersListOpenedEvent extends AgendaItemEvent<{ seconds: number | null }> {}
+export class SpeakersListOpenedEvent extends AgendaItemEvent<{ seconds: number | null; interventionIds?: string[] }> {}
 
 @roundTableEvent(
   "SPEAKERS_LIST_CLOSED",

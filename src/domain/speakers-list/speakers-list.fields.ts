@@ -16,6 +16,7 @@ import * as load from "./speakers-list.loaders.js";
 import type { QueuePosition } from "./speakers-list.rules.js";
 import { SpeakersListObject } from "./speakers-list.types.js";
 import { Motion } from "../ballot/motion.types.js";
+import { ENTERED_BY, loadEnteredBy } from "../spoken-entries/spoken-entry.loaders.js";
 
 @Resolver(() => Intervention)
 export class InterventionResolver {
@@ -26,7 +27,10 @@ export class InterventionResolver {
   }
 
   @shareable
-  @FieldResolver(() => Delegate, { description: "The delegate who requested the floor." })
+  @FieldResolver(() => Delegate, {
+    description:
+      "The delegate who requested the floor. If staff entered the request: one who may speak, preferably the head or another who was checked in.",
+  })
   async delegate(@Root() intervention: Intervention, @Ctx() context: Context): Promise<Delegate> {
     return (await context.load(delegateById, intervention.delegateId))!;
   }
@@ -116,6 +120,12 @@ export class InterventionResolver {
   async reason(@Root() intervention: Intervention, @Ctx() context: Context): Promise<string | null> {
     return (await positionOf(intervention, context))?.reason ?? null;
   }
+
+  @shareable
+  @FieldResolver(() => String, ENTERED_BY)
+  enteredBy(@Root() { id, delegationId }: Intervention, @Ctx() context: Context): Promise<string | null> {
+    return loadEnteredBy(context, id, delegationId);
+  }
 }
 
 async function positionOf({ id, agendaItemId }: Intervention, context: Context): Promise<QueuePosition | undefined> {
@@ -149,6 +159,15 @@ export class SpeakersListResolver {
   })
   speechCount(@Root() { item }: SpeakersListObject, @Ctx() context: Context): Promise<number> {
     return context.load(load.speechCountOf, item.id);
+  }
+
+  @shareable
+  @FieldResolver(() => Intervention, {
+    nullable: true,
+    description: "The last point of order on the agenda item that has a `ruling`; null if there is none.",
+  })
+  lastRuling(@Root() { item }: SpeakersListObject, @Ctx() context: Context): Promise<Intervention | null> {
+    return context.load(load.lastRulingOn, item.id);
   }
 }
 

@@ -13,6 +13,13 @@ export class OpenSpeakersListInput {
       "Time limit for a statement or question in seconds, 1 to 3600. If omitted, the list keeps its previous limit, or gets that of the rule set when it is opened for the first time.",
   })
   seconds?: number | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "True gives the limit also to the statements, questions and explanations of vote that are QUEUED, in place of their own limit and its extensions. Otherwise they keep theirs.",
+  })
+  appliesToWaiting?: boolean | null;
 }
 
 @InputType({ description: "Input for closing a speakers' list." })
@@ -41,6 +48,13 @@ export class RequestFloorInput extends RetryableInput {
     description: "The ballot. Required for EXPLANATION_OF_VOTE_AFTER, and for POINT_OF_ORDER while a ballot is open.",
   })
   ballotId?: string | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "For staff: the member or observer delegation that asks in the room. The same rules apply as to its own request. If it is not present, a request of the facilitator, a vice-chair or the secretariat checks it in.",
+  })
+  onBehalfOfId?: string | null;
 }
 
 @InputType({ description: "Input for withdrawing a request for the floor." })
@@ -49,4 +63,10 @@ export class WithdrawRequestInput {
     description: "The intervention. It must be QUEUED or CALLED, or be a point of order without a ruling.",
   })
   interventionId!: string;
+
+  @Field(() => ID, {
+    nullable: true,
+    description: "For staff: the delegation of a request that staff have entered, and now take back.",
+  })
+  onBehalfOfId?: string | null;
 }

@@ -64,3 +64,5 @@ export const speakerIn = rowBy(Intervention, "roundTableId", {
   where: "ended_at IS NULL AND state IN ('SPEAKING', 'CALLED', 'PAUSED')",
   orderBy: "state = 'SPEAKING'", // the last of several rows counts
 });
+
+export const lastRulingOn = rowBy(Intervention, "agendaItemId", { where: "ruling IS NOT NULL", orderBy: "number" });

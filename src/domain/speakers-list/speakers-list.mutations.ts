@@ -61,11 +61,8 @@ export class SpeakersListMutations {
     OpenSpeakersList,
     "Opens the speakers' list of an agenda item. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
-  async openSpeakersList(
-    @input(OpenSpeakersListInput) { agendaItemId, seconds }: OpenSpeakersListInput,
-    @currentViewer viewer: Viewer,
-  ) {
-    return OpenSpeakersList.success({ agendaItem: await this.lists.open(viewer, agendaItemId, seconds ?? null) });
+  async openSpeakersList(@input(OpenSpeakersListInput) input: OpenSpeakersListInput, @currentViewer viewer: Viewer) {
+    return OpenSpeakersList.success({ agendaItem: await this.lists.open(viewer, input) });
   }
 
   @mutation(
@@ -81,7 +78,7 @@ export class SpeakersListMutations {
 
   @mutation(
     RequestFloor,
-    "Requests the floor for the viewer's delegation. A point of order interrupts the current speaker at once.",
+    "Requests the floor for the viewer's delegation, or for the one that staff name. A point of order interrupts the current speaker at once.",
   )
   async requestFloor(@input(RequestFloorInput) input: RequestFloorInput, @currentViewer viewer: Viewer) {
     return RequestFloor.success({ intervention: await this.requests.request(viewer, input) });
@@ -89,12 +86,9 @@ export class SpeakersListMutations {
 
   @mutation(
     WithdrawRequest,
-    "Withdraws a request for the floor. Only the delegation that made the request may do this.",
+    "Withdraws a request for the floor. Only the delegation that made the request may do this, and staff if they entered it.",
   )
-  async withdrawRequest(
-    @input(WithdrawRequestInput) { interventionId }: WithdrawRequestInput,
-    @currentViewer viewer: Viewer,
-  ) {
-    return WithdrawRequest.success({ intervention: await this.requests.withdraw(viewer, interventionId) });
+  async withdrawRequest(@input(WithdrawRequestInput) input: WithdrawRequestInput, @currentViewer viewer: Viewer) {
+    return WithdrawRequest.success({ intervention: await this.requests.withdraw(viewer, input) });
   }
 }

@@ -5,8 +5,7 @@ import type { Intervention } from "./intervention.entity.js";
 import { InterventionKind } from "./speakers-list.enums.js";
 
 /** Member delegations may request the floor for anything, observer delegations for statements and questions. Advisers may not. */
-export function mayRequestFloor(admission: Admission, kind: InterventionKind): boolean {
-  const { seat } = admission;
+export function mayRequestFloor(seat: Admission["seat"], kind: InterventionKind): boolean {
   if (!seat || seat.function === DelegateFunction.ADVISER) return false;
   if (seat.kind === DelegationKind.MEMBER) return true;
   return kind === InterventionKind.STATEMENT || kind === InterventionKind.QUESTION;

@@ -1,3 +1,4 @@
+import { In, Not } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -8,8 +9,10 @@ import { lockRow, requireChair, requireOpen, type RoundTableAccess } from "../ro
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import { SpeakersList } from "./speakers-list.entity.js";
 import { speakingRules } from "./floor.js";
-import { SpeakingPolicy } from "./speakers-list.enums.js";
+import { Intervention } from "./intervention.entity.js";
+import { InterventionKind, InterventionState, SpeakingPolicy } from "./speakers-list.enums.js";
 import { SpeakersListClosedEvent, SpeakersListOpenedEvent } from "./speakers-list.events.js";
+import type { OpenSpeakersListInput } from "./speakers-list.inputs.js";
 
 export const MOST_SECONDS = 3_600;
 
@@ -18,7 +21,8 @@ export class SpeakersListService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Opens a list. Opening it again changes only the time limit (in seconds), if it is different. */
-  async open(viewer: Viewer, agendaItemId: string, seconds: number | null): Promise<AgendaItem> {
+  async open(viewer: Viewer, input: OpenSpeakersListInput): Promise<AgendaItem> {
+    const { agendaItemId, seconds = null, appliesToWaiting } = input;
     if (seconds !== null && (seconds < 1 || seconds > MOST_SECONDS))
       refuseInput("VALUE_OUT_OF_RANGE", "seconds", `seconds must be 1 to ${MOST_SECONDS}.`);
     return this.withLockedItem(viewer, agendaItemId, async (tx, { roundTable }, item) => {
@@ -28,11 +32,12 @@ export class SpeakersListService {
       const rules = await speakingRules(tx, roundTable);
       const list = await tx.findOneBy(SpeakersList, { agendaItemId: item.id });
       const limit = seconds ?? (list ? list.seconds : rules.seconds);
-      if (list?.isOpen && list.seconds === limit) return;
+      const interventionIds = appliesToWaiting ? await limitWaiting(tx, item.id, limit) : [];
+      if (list?.isOpen && list.seconds === limit && interventionIds.length === 0) return;
       const settings = { isOpen: true, seconds: limit, policy: list?.policy ?? SpeakingPolicy[rules.policy] };
       const key = { agendaItemId: item.id, roundTableId: roundTable.id };
       await tx.upsert(SpeakersList, { ...key, ...settings }, ["agendaItemId"]);
-      const payload = { agendaItemId: item.id, seconds: limit };
+      const payload = { agendaItemId: item.id, seconds: limit, ...(appliesToWaiting && { interventionIds }) };
       tx.publish(SpeakersListOpenedEvent, roundTable.id, payload);
     });
   }
@@ -61,4 +66,13 @@ export class SpeakersListService {
       return item;
     });
   }
+}
+
+/** Returns the interventions whose limit has changed. A reply has a limit of its own, from the rule set. */
+async function limitWaiting(tx: Transaction, agendaItemId: string, seconds: number | null): Promise<string[]> {
+  const kind = Not(InterventionKind.RIGHT_OF_REPLY);
+  const waiting = await tx.findBy(Intervention, { agendaItemId, state: InterventionState.QUEUED, kind });
+  const ids = waiting.filter(({ secondsAllotted }) => secondsAllotted !== seconds).map(({ id }) => id);
+  await tx.update(Intervention, { id: In(ids) }, { secondsAllotted: seconds });
+  return ids;
 }

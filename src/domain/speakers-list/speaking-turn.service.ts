@@ -8,7 +8,7 @@ import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
-import { presentDelegationsOf } from "../round-table/quorum-status.js";
+import { isDelegationPresent, presentDelegationsOf } from "../round-table/quorum-status.js";
 import { lockRow, requireChair, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { FloorTaken } from "../round-table/round-table.errors.js";
 import { Intervention } from "./intervention.entity.js";
@@ -175,7 +175,9 @@ export class SpeakingTurnService {
         refuseViewer("SPEAKER_ONLY", "Only the chair and the delegation that was called can do this.");
       if (intervention.kind === POINT_OF_ORDER)
         refuseState("INTERVENTION_STATE", intervention, "This is a point of order. Use ruleOnPointOfOrder instead.");
-      const keepsPlace = transition === "skip" && !intervention.endedAt && !(await isPresent(tx, intervention));
+      const { roundTableId, delegationId, endedAt } = intervention;
+      const keepsPlace =
+        transition === "skip" && !endedAt && !(await isDelegationPresent(tx, roundTableId, delegationId));
       const step = applyTransition(intervention.state, keepsPlace ? "passOver" : transition);
       if ("stays" in step) return intervention;
       if ("refused" in step) return refuse(invalidTransition(intervention, transition), [intervention]);
@@ -225,10 +227,6 @@ async function presentSpeakersOn(tx: EntityManager, item: AgendaItem): Promise<I
   const present = (await presentDelegationsOf(tx, [item.roundTableId])).get(item.roundTableId)!;
   const byId = new Map(waiting.filter((one) => present.has(one.delegationId)).map((one) => [one.id, one]));
   return queue.flatMap(({ id }) => byId.get(id) ?? []);
-}
-
-async function isPresent(tx: EntityManager, { roundTableId, delegationId }: Intervention): Promise<boolean> {
-  return (await presentDelegationsOf(tx, [roundTableId])).get(roundTableId)!.has(delegationId);
 }
 
 async function nobodyToCall(tx: EntityManager, agendaItemId: string): Promise<InvalidState> {

@@ -1,7 +1,12 @@
 import type { DomainModule } from "../domain-module.js";
 import { StrawPoll, StrawPollAnswer } from "./straw-poll.entity.js";
 import * as strawPollEvents from "./straw-poll.events.js";
-import { AgendaItemStrawPollsResolver, RoundTableStrawPollResolver, StrawPollResolver } from "./straw-poll.fields.js";
+import {
+  AgendaItemStrawPollsResolver,
+  RoundTableStrawPollResolver,
+  StrawPollChoiceResolver,
+  StrawPollResolver,
+} from "./straw-poll.fields.js";
 import { StrawPollMutations } from "./straw-poll.mutations.js";
 import { closeStrawPollOf, StrawPollService } from "./straw-poll.service.js";
 
@@ -19,6 +24,7 @@ export const strawPollsModule: DomainModule = {
       new RoundTableStrawPollResolver(),
       new AgendaItemStrawPollsResolver(),
       new StrawPollResolver(),
+      new StrawPollChoiceResolver(),
     ],
   }),
 };

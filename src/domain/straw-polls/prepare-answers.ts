@@ -7,35 +7,40 @@ import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { lockRates } from "../round-table/limit-rate.js";
 import type { Recorder, RoomBatch } from "../round-table/room-queue.js";
+import { isEntered, replaceEntries } from "../spoken-entries/write-entries.js";
 import type { StrawPoll } from "./straw-poll.entity.js";
 import { StrawPollAnsweredEvent } from "./straw-poll.events.js";
+import type { AnswerStrawPollInput } from "./straw-poll.inputs.js";
 import { strawPollById } from "./straw-poll.loaders.js";
 import { optionsOf } from "./straw-poll.rules.js";
+
+export type SentOption = AnswerStrawPollInput["option"];
 
 /** Prepares a batch of answers to a straw poll. An item is the number of an option. */
 export async function prepareAnswers(
   tx: Transaction,
-  { subjectId: strawPollId, requests }: RoomBatch<number>,
-): Promise<Recorder<number, StrawPoll>> {
+  { subjectId: strawPollId, requests }: RoomBatch<SentOption>,
+): Promise<Recorder<SentOption, StrawPoll>> {
   const poll = (await findIn(tx, strawPollById, strawPollId))!;
-  const count = optionsOf(poll, Locale.EN).length;
   // The lock on a delegation's counter also keeps other nodes from changing its answer, so it comes before the read.
   const rates = await lockRates(tx, requests, "strawPollAnswers", RATES.strawPollAnswers);
-  const rows = await queryPrepared<{ delegation_id: string; option: number }>(tx, "read_straw_poll_answers", READ, [
-    strawPollId,
-    requests.flatMap(({ admission }) => admission.seat?.delegationId ?? []),
-  ]);
-  const stored = new Map(rows.map((row) => [row.delegation_id, row.option]));
+  const rows = await queryPrepared<{ delegation_id: string; option: number; is_entered: boolean }>(
+    tx,
+    "read_straw_poll_answers",
+    READ,
+    [strawPollId, requests.flatMap(({ admission }) => admission.seat?.delegationId ?? [])],
+  );
+  // A delegation that repeats what staff have entered makes it its own answer.
+  const stored = new Map(rows.filter((row) => !row.is_entered).map((row) => [row.delegation_id, row.option]));
   const changed = new Map<string, number>();
   return {
-    decide({ accountId, admission, item: option }) {
+    decide({ accountId, admission, item }) {
       if (!maySpeakForDelegation(admission))
         refuseViewer("DELEGATION_OFFICE", "A member delegation with a seat answers, but not through an adviser.");
-      if (option < 1 || option > count)
-        refuseInput("VALUE_OUT_OF_RANGE", "option", `Choose an option from 1 to ${count}.`);
+      const option = requireOption(poll, item);
       const { delegationId } = admission.seat!;
       if (option === (changed.get(delegationId) ?? stored.get(delegationId))) return poll; // also a retry after the close
-      if (poll.closedAt) refuseState("POLL_STATE", "CLOSED", "The straw poll is closed.", [poll]);
+      requireOpenPoll(poll);
       rates.count(admission);
 
       changed.set(delegationId, option);
@@ -51,11 +56,33 @@ export async function prepareAnswers(
         [...changed.keys()],
         [...changed.values()],
       ]);
+      const replaced = rows.filter((row) => row.is_entered && changed.has(row.delegation_id));
+      await replaceEntries(
+        tx,
+        strawPollId,
+        replaced.map((row) => row.delegation_id),
+      );
     },
   };
 }
 
-const READ = "SELECT delegation_id, option FROM straw_poll_answer WHERE straw_poll_id = $1 AND delegation_id = ANY($2)";
+export function requireOption(poll: StrawPoll, option: SentOption): number {
+  const count = optionsOf(poll, Locale.EN).length;
+  if (option != null && option >= 1 && option <= count) return option;
+  return refuseInput(
+    option == null ? "VALUE_MISSING" : "VALUE_OUT_OF_RANGE",
+    "option",
+    `Choose an option from 1 to ${count}.`,
+  );
+}
+
+export function requireOpenPoll(poll: StrawPoll): void {
+  if (poll.closedAt) refuseState("POLL_STATE", "CLOSED", "The straw poll is closed.", [poll]);
+}
+
+const READ = `
+  SELECT delegation_id, option, ${isEntered("$1", "a.delegation_id")} AS is_entered
+  FROM straw_poll_answer a WHERE straw_poll_id = $1 AND delegation_id = ANY($2)`;
 
 const WRITE = `
   INSERT INTO straw_poll_answer (straw_poll_id, delegation_id, option) SELECT $1, * FROM unnest($2::uuid[], $3::int[])

@@ -54,7 +54,7 @@ export class StrawPollAnsweredEvent extends StrawPollEvent<{ delegationId: strin
 @roundTableEvent(
   "STRAW_POLL_ANSWER_WITHDRAWN",
   actorForNobody,
-  "A delegation has lost its seat, so its answer to the open straw poll no longer counts.",
+  "An answer to the open straw poll no longer counts: the delegation has lost its seat, or staff have taken back what they entered.",
 )
 export class StrawPollAnswerWithdrawnEvent extends StrawPollEvent<{ delegationId: string }> {
   @Field(() => Delegation, { description: "The delegation." })

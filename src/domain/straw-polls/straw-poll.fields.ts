@@ -14,6 +14,7 @@ import { admissionOf, attributesAt, viewerRoleIn } from "../round-table/admissio
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
+import { ENTERED_BY, loadEnteredBy } from "../spoken-entries/spoken-entry.loaders.js";
 import { StrawPoll } from "./straw-poll.entity.js";
 import * as load from "./straw-poll.loaders.js";
 import { optionsOf, questionOf } from "./straw-poll.rules.js";
@@ -25,6 +26,8 @@ const LANGUAGE = { defaultValue: Locale.EN, description: "The language of the re
 @smallRows
 @shareable
 class StrawPollChoice {
+  strawPollId!: string;
+
   @Field(() => Delegation, { description: "The delegation." })
   delegation!: Delegation;
 
@@ -155,6 +158,7 @@ export class StrawPollResolver {
     const answers = await context.load(load.answersOf, poll.id);
     return Promise.all(
       answers.map(async ({ delegationId, option }) => ({
+        strawPollId: poll.id,
         delegation: (await context.load(delegationById, delegationId))!,
         option,
       })),
@@ -213,5 +217,14 @@ export class StrawPollResolver {
     const textIn = (wanted: Locale): string | undefined =>
       subject.paragraph.texts.find((one) => one.locale === wanted)?.text;
     return textIn(locale) ?? textIn(subject.version.originalLocale)!;
+  }
+}
+
+@Resolver(() => StrawPollChoice)
+export class StrawPollChoiceResolver {
+  @shareable
+  @FieldResolver(() => String, ENTERED_BY)
+  enteredBy(@Root() { strawPollId, delegation }: StrawPollChoice, @Ctx() context: Context): Promise<string | null> {
+    return loadEnteredBy(context, strawPollId, delegation.id);
   }
 }

@@ -50,8 +50,18 @@ export class AnswerStrawPollInput {
   @Field(() => ID, { description: "The straw poll. It must be open." })
   strawPollId!: string;
 
-  @Field(() => Int, { description: "The number of the option, starting at 1." })
-  option!: number;
+  @Field(() => Int, {
+    nullable: true,
+    description:
+      "The number of the option, starting at 1. It is required; only staff send null, to take back what they entered.",
+  })
+  option?: number | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description: "For staff: the delegation that answered in the room. It must not have answered itself.",
+  })
+  onBehalfOfId?: string | null;
 }
 
 @InputType({ description: "Input for closing a straw poll." })

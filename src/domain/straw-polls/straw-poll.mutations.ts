@@ -64,14 +64,14 @@ export class StrawPollMutations {
 
   @mutation(
     AnswerStrawPoll,
-    "Answers for the viewer's delegation, and replaces its earlier answer. Everybody admitted sees it. The people of a member delegation with a seat may do this, except advisers.",
+    "Answers for the viewer's delegation, and replaces its earlier answer. Everybody admitted sees it. The people of a member delegation with a seat may do this, except advisers, and staff for one that has not answered itself.",
   )
   async answerStrawPoll(
     @input(AnswerStrawPollInput) input: AnswerStrawPollInput,
     @currentViewer viewer: Viewer,
     @Ctx() context: Context,
   ) {
-    const strawPoll = await this.polls.answer(viewer, input.strawPollId, input.option);
+    const strawPoll = await this.polls.answer(viewer, input);
     await context.shareLoaders(strawPoll);
     return AnswerStrawPoll.success({ strawPoll });
   }

@@ -16,9 +16,11 @@ import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { lockRow, requireChair, requireItemNotOver, requireOpen } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoomQueue } from "../round-table/room-queue.js";
-import { prepareAnswers } from "./prepare-answers.js";
+import { replaceEntries } from "../spoken-entries/write-entries.js";
+import { prepareAnswers, type SentOption } from "./prepare-answers.js";
 import { isRespelling } from "./spelling.rules.js";
 import { copyTranslationsTo } from "../translation/stored-translations.js";
+import { enterAnswer } from "./enter-answer.js";
 import { StrawPoll } from "./straw-poll.entity.js";
 import {
   StrawPollAnswerWithdrawnEvent,
@@ -27,7 +29,12 @@ import {
   StrawPollDiscardedEvent,
   StrawPollOpenedEvent,
 } from "./straw-poll.events.js";
-import type { CorrectStrawPollInput, OpenStrawPollInput, StrawPollParagraphInput } from "./straw-poll.inputs.js";
+import type { AnswerStrawPollInput } from "./straw-poll.inputs.js";
+import {
+  type CorrectStrawPollInput,
+  type OpenStrawPollInput,
+  type StrawPollParagraphInput,
+} from "./straw-poll.inputs.js";
 import { type Words, wordsOf } from "./straw-poll.rules.js";
 
 const MAX_QUESTION_LENGTH = 300;
@@ -36,7 +43,7 @@ const MAX_OPTION_LENGTH = 100;
 
 /** Opening and closing take the exclusive lock of the round table and answers the shared one, so no answer comes after the close. */
 export class StrawPollService {
-  private readonly answers: RoomQueue<number, StrawPoll>;
+  private readonly answers: RoomQueue<SentOption, StrawPoll>;
 
   constructor(private readonly transactions: Transactions) {
     this.answers = new RoomQueue(transactions, { subject: StrawPoll, prepare: prepareAnswers });
@@ -65,8 +72,9 @@ export class StrawPollService {
   }
 
   /** Replaces the earlier answer of the delegation. Safe to repeat. */
-  answer(viewer: Viewer, id: string, option: number): Promise<StrawPoll> {
-    return this.answers.run(viewer, requireId(id), option);
+  answer(viewer: Viewer, input: AnswerStrawPollInput): Promise<StrawPoll> {
+    if (input.onBehalfOfId != null) return this.transactions.run(viewer, (tx) => enterAnswer(tx, viewer, input));
+    return this.answers.run(viewer, requireId(input.strawPollId), input.option);
   }
 
   /** Safe to repeat. */
@@ -183,6 +191,11 @@ export async function withdrawOpenAnswers(
   const [deleted]: [{ delegationId: string }[], number] = await tx.query(
     'DELETE FROM straw_poll_answer WHERE straw_poll_id = $1 AND delegation_id = ANY($2) RETURNING delegation_id AS "delegationId"',
     [strawPollId, delegationIds],
+  );
+  await replaceEntries(
+    tx,
+    strawPollId,
+    deleted.map(({ delegationId }) => delegationId),
   );
   for (const { delegationId } of deleted)
     tx.publish(StrawPollAnswerWithdrawnEvent, roundTableId, { strawPollId, delegationId, agendaItemId });

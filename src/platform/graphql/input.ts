@@ -46,3 +46,8 @@ export function requireIdempotencyKey(value: string | null | undefined): string 
   if (problem) throw new Refusal(new InvalidInput("VALUE_INVALID", "idempotencyKey", problem));
   return value;
 }
+
+/** Like `requireId`, for a field that may be absent. */
+export function optionalId(id: string | null | undefined): string | null {
+  return id == null ? null : requireId(id);
+}

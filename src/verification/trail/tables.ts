@@ -69,6 +69,21 @@ export const TABLES: readonly AuditedTable[] = [
     condition: `ballot_id IN ${BALLOTS}`,
   },
   {
+    name: "consensus_reservation",
+    key: ["id"],
+    columns: split("id ballot_id delegation_id number delegate_id statement recorded_at"),
+    hidden: ["statement"],
+    condition: `ballot_id IN ${BALLOTS}`,
+  },
+  {
+    name: "spoken_entry",
+    key: ["id"],
+    columns: split("id round_table_id delegation_id kind subject_id state entered_by_id entered_at"),
+    // Pages find an entry by its subject and delegation, whatever round table it names.
+    condition: "delegation_id IN (SELECT id FROM delegation WHERE conference_id = $1)",
+    onlyLatest: true,
+  },
+  {
     name: "vote_record",
     key: ["ballot_id", "delegation_id", "#number"],
     columns: split("ballot_id delegation_id number choice at participation_id source"),

@@ -53,6 +53,8 @@ export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
   },
   vote: { proved: "ballot_id delegation_id choice cast_at delegate_id source" },
   consensus_objection: { proved: "ballot_id delegation_id reason", unread: "delegate_id recorded_at" },
+  consensus_reservation: { proved: "id ballot_id delegation_id number delegate_id statement recorded_at" },
+  spoken_entry: { proved: "id round_table_id delegation_id kind subject_id state entered_by_id entered_at" },
   vote_intention: { proved: "ballot_id delegation_id choice statement recorded_at", unread: "delegate_id" },
   decision: {
     proved: `ballot_id outcome majority votes_for votes_against abstentions members eligible present_at_open present_at_close

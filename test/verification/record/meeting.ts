@@ -42,7 +42,12 @@ export async function holdMeeting(server: TestServer): Promise<Meeting> {
   await adopt(africa, regionalId);
   const textId = await forward({ plenaryId: plenary.id, plenaryChair: plenary.chair }, africa, regionalId);
   const onText = { ...plenary, recommendationId: textId };
-  await agree(plenary.chair, await replaceWords(kenya, textId, "six months", "ten years"));
+  const agreedId = await agree(plenary.chair, await replaceWords(kenya, textId, "six months", "ten years"));
+  await send(plenary.chair, "recordVoteIntention", {
+    ballotId: agreedId,
+    statement: "Nine would do.",
+    onBehalfOfId: await delegationIdOf(kenya),
+  });
   const french = { locale: "FR", title: "Ports", text: "Conscient,\n\nDemande :\n\nde partager.", isConformed: true };
   await send(secretariat, "fileTranslation", { recommendationId: textId, expectedVersion: 2, ...french });
   const motion = await openMotion(plenary, textId, null, { movedById: await delegationIdOf(kenya) });

@@ -93,7 +93,7 @@ export class ReadInRejectedEvent extends ReadInEvent {}
 @roundTableEvent(
   "VOTE_INTENTION_RECORDED",
   actorForViewersOfVotes,
-  "After the close of a ballot, a delegation stated how it had intended to vote.",
+  "After the close of a ballot, a delegation stated how it had intended to vote, or the `reservations` to a consensus have changed.",
 )
 export class VoteIntentionRecordedEvent extends DelegationInBallotEvent {}
 

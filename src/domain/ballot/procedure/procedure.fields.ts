@@ -9,11 +9,14 @@ import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { delegateById, delegationById } from "../../conference/delegations/delegation.loaders.js";
 import { admissionOf, viewerRoleIn } from "../../round-table/admission.policy.js";
 import { mayConfirm } from "../../round-table/second-person.js";
+import { ENTERED_BY, loadEnteredBy } from "../../spoken-entries/spoken-entry.loaders.js";
 import { Ballot } from "../ballot.entity.js";
+import { BallotMode } from "../ballot.enums.js";
 import { ballotById } from "../ballot.loaders.js";
 import { maySeeProposals, maySeeVotes, visibleTo } from "../ballot.policy.js";
 import type { BallotCall } from "./procedure.entity.js";
 import { Annulment, ConsensusObjection, ReadIn, VoteIntention } from "./procedure.entity.js";
+import { ConsensusReservation } from "./reservation.entity.js";
 import * as load from "./procedure.loaders.js";
 
 @ObjectType({ description: "A delegation that the chair called in a roll-call vote." })
@@ -55,6 +58,15 @@ export class BallotProcedureResolver {
   })
   objections(@Root() ballot: Ballot, @Ctx() context: Context): Promise<ConsensusObjection[]> {
     return context.load(load.objectionsOf, ballot.id);
+  }
+
+  @shareable
+  @FieldResolver(() => [ConsensusReservation], {
+    description:
+      "Reservations to a consensus, oldest first, and at most one for each delegation. Everyone admitted to the round table can see them.",
+  })
+  reservations(@Root() ballot: Ballot, @Ctx() context: Context): Promise<ConsensusReservation[]> | [] {
+    return ballot.mode === BallotMode.CONSENSUS ? context.load(load.reservationsOf, ballot.id) : [];
   }
 
   @guard(visibleTo("maySeeProposals", maySeeProposals))
@@ -116,6 +128,27 @@ export class ConsensusObjectionResolver {
   @FieldResolver(() => Delegation, { description: "The delegation that objected." })
   async delegation(@Root() row: ConsensusObjection, @Ctx() context: Context): Promise<Delegation> {
     return (await context.load(delegationById, row.delegationId))!;
+  }
+
+  @shareable
+  @FieldResolver(() => String, ENTERED_BY)
+  enteredBy(@Root() { ballotId, delegationId }: ConsensusObjection, @Ctx() context: Context): Promise<string | null> {
+    return loadEnteredBy(context, ballotId, delegationId);
+  }
+}
+
+@Resolver(() => ConsensusReservation)
+export class ConsensusReservationResolver {
+  @shareable
+  @FieldResolver(() => Delegation, { description: "The delegation that made the reservation." })
+  async delegation(@Root() row: ConsensusReservation, @Ctx() context: Context): Promise<Delegation> {
+    return (await context.load(delegationById, row.delegationId))!;
+  }
+
+  @shareable
+  @FieldResolver(() => String, ENTERED_BY)
+  enteredBy(@Root() { ballotId, delegationId }: ConsensusReservation, @Ctx() context: Context): Promise<string | null> {
+    return loadEnteredBy(context, ballotId, delegationId);
   }
 }
 

@@ -9,6 +9,13 @@ export class ObjectToConsensusInput {
 
   @Field(() => String, { nullable: true, description: "The reason, for the record; up to 2,000 characters." })
   reason?: string | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "For the facilitator, a vice-chair or the secretariat: the delegation that objected aloud. It must be eligible and present.",
+  })
+  onBehalfOfId?: string | null;
 }
 
 @InputType({ description: "The input of callNextDelegation." })
@@ -67,15 +74,26 @@ export class RejectReadInInput {
 @InputType({ description: "The input of recordVoteIntention." })
 export class RecordVoteIntentionInput {
   @Field(() => ID, {
-    description: "The ballot. It must be CLOSED or DECLARED, and its mode must be RECORDED or ROLL_CALL.",
+    description:
+      "The ballot. It must be CLOSED or DECLARED, and its mode must be RECORDED or ROLL_CALL, or CONSENSUS for a reservation.",
   })
   ballotId!: string;
 
-  @Field(() => VoteChoice, { description: "How the delegation intended to vote." })
-  choice!: VoteChoice;
+  @Field(() => VoteChoice, {
+    nullable: true,
+    description: "How the delegation intended to vote. Omit it to record `statement` as a reservation to a consensus.",
+  })
+  choice?: VoteChoice | null;
 
   @Field(() => String, { nullable: true, description: "A statement of the delegation; up to 2,000 characters." })
   statement?: string | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "For staff, and only for a reservation: the delegation that made it aloud. A `statement` of null takes back what staff have entered.",
+  })
+  onBehalfOfId?: string | null;
 }
 
 @InputType({ description: "The input of proposeAnnulment." })

@@ -93,7 +93,7 @@ const RejectReadIn = mutationResult(
 
 const RecordVoteIntention = mutationResult(
   "recordVoteIntention",
-  "The intention is recorded and is shown next to the votes.",
+  "The intention or the reservation is recorded.",
   { ballot: [Ballot, "The ballot in its current state."] },
   [InvalidInput, InvalidState],
 );
@@ -132,13 +132,10 @@ export class ProcedureMutations {
 
   @mutation(
     ObjectToConsensus,
-    "Objects to a consensus on behalf of the viewer's delegation. The objection ends the ballot; a recorded ballot may follow.",
+    "Objects to a consensus on behalf of the viewer's delegation, or of the one that the chair names. The objection ends the ballot; a recorded ballot may follow.",
   )
-  async objectToConsensus(
-    @input(ObjectToConsensusInput) { ballotId, reason }: ObjectToConsensusInput,
-    @currentViewer viewer: Viewer,
-  ) {
-    return ObjectToConsensus.success({ ballot: await this.consensus.object(viewer, ballotId, reason) });
+  async objectToConsensus(@input(ObjectToConsensusInput) input: ObjectToConsensusInput, @currentViewer viewer: Viewer) {
+    return ObjectToConsensus.success({ ballot: await this.consensus.object(viewer, input) });
   }
 
   @mutation(
@@ -189,13 +186,13 @@ export class ProcedureMutations {
 
   @mutation(
     RecordVoteIntention,
-    "Records, after the close, how the viewer's delegation intended to vote. The intention is shown next to the votes and is never counted.",
+    "Records, after the close, how the viewer's delegation intended to vote. The intention is shown next to the votes and is never counted. Without a choice, it records a reservation to a consensus, which stands below the decision and does not change it.",
   )
   async recordVoteIntention(
-    @input(RecordVoteIntentionInput) { ballotId, choice, statement }: RecordVoteIntentionInput,
+    @input(RecordVoteIntentionInput) input: RecordVoteIntentionInput,
     @currentViewer viewer: Viewer,
   ) {
-    return RecordVoteIntention.success({ ballot: await this.intentions.record(viewer, ballotId, choice, statement) });
+    return RecordVoteIntention.success({ ballot: await this.intentions.record(viewer, input) });
   }
 
   @mutation(

@@ -41,7 +41,9 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
       ...optionalBlock("paragraph", decision && quorumSentence(decision, wording)),
       factsOf(ballot, wording),
       ...votesByChoice(votes, wording),
-      ...statementsOf(ballot, wording),
+      ...remarksOf("ballot.objections", ballot.objections, wording),
+      ...remarksOf("ballot.reservations", ballot.reservations, wording),
+      ...intentionsOf(ballot, wording),
       ...optionalBlock(
         "small",
         !warning && decision?.proof?.hash && `${wording.text("ballot.hash")}\n${wording.list([decision.proof.hash])}`,
@@ -73,21 +75,25 @@ function votesByChoice(votes: readonly Vote[], wording: Wording): Block[] {
   });
 }
 
-function statementsOf({ objections, intentions }: Ballot, wording: Wording): Block[] {
-  const list = (heading: MessageKey, widths: number[], rows: string[][]): Block[] =>
-    rows.length === 0
-      ? []
-      : [
-          { kind: "heading", text: wording.text(heading) },
-          { kind: "table", widths, rows },
-        ];
-  const objected = objections.map((one) => [nameOf(one), one.remark ?? ""]);
-  const intended = (intentions ?? []).map((one) => [
-    nameOf(one),
-    wording.text(`choice.${one.choice}`),
-    one.remark ?? "",
+function remarksOf(heading: MessageKey, remarks: readonly Remark[], wording: Wording): Block[] {
+  const rows = remarks.map((row) => [
+    row.enteredBy === null ? nameOf(row) : wording.text("ballot.enteredByStaff", { name: nameOf(row) }),
+    row.remark ?? "",
   ]);
-  return [...list("ballot.objections", [40, 60], objected), ...list("ballot.intentions", [30, 15, 55], intended)];
+  return tableOf(wording.text(heading), [40, 60], rows);
+}
+
+function intentionsOf({ intentions }: Ballot, wording: Wording): Block[] {
+  const rows = (intentions ?? []).map((row) => [nameOf(row), wording.text(`choice.${row.choice}`), row.remark ?? ""]);
+  return tableOf(wording.text("ballot.intentions"), [30, 15, 55], rows);
+}
+
+function tableOf(heading: string, widths: number[], rows: string[][]): Block[] {
+  if (rows.length === 0) return [];
+  return [
+    { kind: "heading", text: heading },
+    { kind: "table", widths, rows },
+  ];
 }
 
 function factsOf(ballot: Ballot, wording: Wording): Block {
@@ -128,11 +134,12 @@ function quorumSentence(decision: Decision, wording: Wording): string {
 }
 
 function dataOf(ballot: Ballot, symbol: string, votes: readonly Vote[], warning: string | null): DataTable {
-  const { id, question, mode, state, decision, objections, intentions } = ballot;
+  const { id, question, mode, state, decision, objections, reservations, intentions } = ballot;
   const common = { ballot_id: id, symbol, mode, state, motion_symbol: ballot.motion?.symbol };
   const mover = moverOf(ballot);
   const rowsOf = (record: string, rows: readonly (WithDelegation & { choice?: string; remark?: string | null })[]) =>
     rows.map((row) => ({ record, ...common, ...delegationCells(row), choice: row.choice, text: row.remark }));
+  const entered = [...objections, ...reservations].filter(({ enteredBy }) => enteredBy !== null);
   const tally = mode === BallotMode.CONSENSUS ? null : decision?.tally;
   return {
     columns:
@@ -155,6 +162,11 @@ function dataOf(ballot: Ballot, symbol: string, votes: readonly Vote[], warning:
         row.choice === "ABSENT" ? { ...row, choice: "NOT_VOTED", is_absent: true } : { ...row, is_absent: false },
       ),
       ...rowsOf("OBJECTION", objections),
+      ...rowsOf("RESERVATION", reservations),
+      ...rowsOf(
+        "ENTERED_BY_STAFF",
+        entered.map(({ delegation }) => ({ delegation })),
+      ),
       ...rowsOf("INTENTION", intentions ?? []),
       ...(warning ? [{ record: "WARNING", ...common, text: warning }] : []),
     ],
@@ -177,7 +189,8 @@ const BALLOT = parse(`query ($id: ID!, $locale: Locale!) {
     }
     votes { __typename }
     eligibleDelegations { wasPresentAtClose vote { choice } ${DELEGATION} }
-    objections { remark: reason ${DELEGATION} }
+    objections { remark: reason enteredBy ${DELEGATION} }
+    reservations { remark: statement enteredBy ${DELEGATION} }
     intentions { choice remark: statement ${DELEGATION} }
   }
 }`);
@@ -206,9 +219,12 @@ interface Ballot {
   decision: Decision | null;
   votes: unknown[] | null;
   eligibleDelegations: (WithDelegation & { wasPresentAtClose: boolean | null; vote: { choice: VoteChoice } | null })[];
-  objections: (WithDelegation & { remark: string | null })[];
+  objections: Remark[];
+  reservations: Remark[];
   intentions: (Vote & { remark: string | null })[] | null;
 }
+
+type Remark = WithDelegation & { remark: string | null; enteredBy: string | null };
 
 interface Decision extends Result {
   threshold: number | null;

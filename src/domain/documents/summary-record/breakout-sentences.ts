@@ -7,6 +7,7 @@ import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { type RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { agendaOf, copiesOfItem } from "../../round-table/round-table.loaders.js";
 import type { Wording } from "../wording.js";
+import { enteredAnswers } from "./spoken-sentences.js";
 import type { SummarySentence } from "./summary-record.types.js";
 
 /** Returns the sentences about the breakout of an item. They name no delegation, because names may be hidden. */
@@ -35,7 +36,11 @@ export async function breakoutSentences(
     );
     const answerCount = await context.load(load.answerCounts, ranking.id);
     const counts = { answerCount, expectedCount: ranking.expectedAtClose!, priorityCount: ranking.priorityCount };
-    sentences.push({ source: ranking, text: [wording.text("record.ranking", counts), ...places].join(" ") });
+    const entered = await enteredAnswers(context, wording, ranking);
+    sentences.push({
+      source: ranking,
+      text: [wording.text("record.ranking", counts), ...places, ...entered].join(" "),
+    });
   }
   const report = await context.load(load.currentReportOf, breakout.id);
   if (report)

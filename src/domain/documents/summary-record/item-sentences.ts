@@ -18,8 +18,6 @@ import { type Recommendation, RecommendationState } from "../../recommendation/r
 import { recommendationsOfItem } from "../../recommendation/recommendation.loaders.js";
 import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { type RoundTable, RoundTableState } from "../../round-table/round-table.entity.js";
-import type { Intervention } from "../../speakers-list/intervention.entity.js";
-import type { InterventionKind } from "../../speakers-list/speakers-list.enums.js";
 import type { StrawPoll } from "../../straw-polls/straw-poll.entity.js";
 import { loadCounts, loadSubject, strawPollsOf } from "../../straw-polls/straw-poll.loaders.js";
 import { optionsOf, questionOf } from "../../straw-polls/straw-poll.rules.js";
@@ -37,6 +35,7 @@ import type { SummarySentence } from "./summary-record.types.js";
 import { meaningOfYes } from "../../ballot/meaning-of-yes.rules.js";
 import { resultOf } from "../../ballot/motion.rules.js";
 import { Motion } from "../../ballot/motion.types.js";
+import { consensusRemarks, enteredAnswers, enteredSponsorSentences, speechSentence } from "./spoken-sentences.js";
 
 /** Returns the sentences about an agenda item: its presentation, polls and breakout, then texts, speakers, straw polls and decisions by time, then what became of them. */
 export async function itemSentences(
@@ -54,7 +53,7 @@ export async function itemSentences(
   const timed = await Promise.all([
     ...texts.map((one) => writer.text(one)),
     moveSentences(context, wording, item),
-    ...speeches.map((one) => writer.speech(one)),
+    ...speeches.map((one) => speechSentence(context, wording, one)),
     ...polls.filter(({ closedAt }) => closedAt).map((one) => writer.strawPoll(one)),
   ]);
   const asked = [
@@ -76,15 +75,6 @@ export async function itemSentences(
   ];
 }
 
-const SPEECHES: Record<InterventionKind, MessageKey> = {
-  STATEMENT: "record.statement",
-  QUESTION: "record.question",
-  POINT_OF_ORDER: "record.pointOfOrder",
-  RIGHT_OF_REPLY: "record.reply",
-  EXPLANATION_OF_VOTE_BEFORE: "record.explanation",
-  EXPLANATION_OF_VOTE_AFTER: "record.explanation",
-};
-
 class SentenceWriter {
   constructor(
     private readonly context: Context,
@@ -102,13 +92,6 @@ class SentenceWriter {
       ),
     );
     return [{ source, text: wording.text("record.presentation", { names: wording.list(names) }) }];
-  }
-
-  async speech(source: Intervention): Promise<TimedSentence> {
-    const text = this.wording.text(SPEECHES[source.kind], {
-      name: await delegationName(this.context, this.wording, source.delegationId),
-    });
-    return { source, text, at: source.startedAt ?? source.requestedAt };
   }
 
   async strawPoll(source: StrawPoll): Promise<TimedSentence> {
@@ -130,6 +113,7 @@ class SentenceWriter {
       ...optionsOf(source, wording.locale).map((name, index) =>
         wording.text("record.option", { name, count: counts[index]! }),
       ),
+      ...(await enteredAnswers(context, wording, source)),
     ];
     return { source, text: parts.join(" "), at: source.openedAt };
   }
@@ -141,6 +125,7 @@ class SentenceWriter {
     const symbols = new Map(amendments.map((one) => [one.id, amendmentSymbol(symbol, one.number)]));
     const others = await Promise.all([
       this.entryByStaff(source),
+      enteredSponsorSentences(context, wording, source),
       amendmentSentences(context, wording, source),
       editorialSentences(context, wording, source),
       groupSentences(context, wording, source),
@@ -181,9 +166,10 @@ class SentenceWriter {
   private async decision(source: Ballot, symbol: string): Promise<TimedSentence[]> {
     if (!source.declaredAt || !maySeeDecision("OBSERVER", source)) return [];
     const { context, wording } = this;
+    const remarks = await consensusRemarks(context, wording, source);
     if (await isAgreement(context, source)) {
       const key = source.state === BallotState.ANNULLED ? "record.agreementUndone" : "record.agreement";
-      return [{ source, text: wording.text(key, { symbol }), at: source.closedAt! }];
+      return [{ source, text: [wording.text(key, { symbol }), ...remarks].join(" "), at: source.closedAt! }];
     }
     const decision = (await context.load(decisionOf, source.id))!;
     const outcome = source.state === BallotState.ANNULLED ? Outcome.ANNULLED : decision.outcome;
@@ -192,7 +178,7 @@ class SentenceWriter {
       { outcome, tally: tallyOf(decision), objectionCount: decision.objections },
       source.motionKind && resultOf(source.motionKind, source.mode, outcome),
     );
-    const result = [counted, ...(await this.intentions(source))].join(" ");
+    const result = [counted, ...remarks, ...(await this.intentions(source))].join(" ");
     const [at, mode] = [source.closedAt!, wording.text(`mode.${source.mode}`)];
     const question = textIn(wording.locale, source.question, source.questionTranslations);
     if (source.motionId !== null) {

@@ -24,10 +24,11 @@ export const chairChangesOf = rowsBy(ChairRecord, "roundTableId", {
 
 /** The interventions on each agenda item that took place. The chair can rule on a point of order without giving the floor. */
 export const speechesOf = rowsBy(Intervention, "agendaItemId", {
-  // A speech that was restored after its end is still one speech.
+  // A speech that was restored after its end is still one speech. A point of order that staff took back was never raised.
   where: `(started_at IS NOT NULL OR is_upheld IS NOT NULL) AND (restored_number IS NULL OR NOT EXISTS (
     SELECT FROM intervention e WHERE e.agenda_item_id = intervention.agenda_item_id AND e.number < intervention.number
-      AND coalesce(e.restored_number, e.number) = intervention.restored_number AND e.started_at IS NOT NULL))`,
+      AND coalesce(e.restored_number, e.number) = intervention.restored_number AND e.started_at IS NOT NULL))
+    AND NOT EXISTS (SELECT FROM spoken_entry WHERE subject_id = intervention.id AND state = 'TAKEN_BACK')`,
   orderBy: "number",
 });
 

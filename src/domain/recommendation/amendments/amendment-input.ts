@@ -1,4 +1,4 @@
-import { requireId, requireText } from "../../../platform/graphql/input.js";
+import { optionalId, requireId, requireText } from "../../../platform/graphql/input.js";
 import type { Json } from "../../../platform/kernel/json.js";
 import { refuseInput } from "../../refusals.js";
 import { ParagraphKind, type ParagraphLevel } from "../paragraph.enums.js";
@@ -117,8 +117,4 @@ function titleChange(recommendationId: string, title: string): RequestedChange {
     text: requireText("title", title, MAX_TITLE_LENGTH),
     levels: null,
   };
-}
-
-function optionalId(id: string | null | undefined): string | null {
-  return id == null ? null : requireId(id);
 }
