@@ -94,7 +94,10 @@ export class AnswerTracker {
     if (ranking?.ourPriorities) {
       const topicIds = ranking.ourPriorities.map(({ id }) => id);
       this.source.change(withLoadedAnswer(ranking.id, topicIds, sent?.rankingId === ranking.id ? sent.topicIds : null));
-    } else if (!ranking && replacedIn)
+    } else if (ranking && this.source.breakout()?.answer?.rankingId === ranking.id)
+      // Staff had entered it, and have taken it back.
+      this.source.change((breakout) => ({ ...breakout, answer: null }));
+    else if (!ranking && replacedIn)
       this.source.change((breakout) => ({ ...breakout, answer: { rankingId: replacedIn, topicIds: null } }));
   }
 }

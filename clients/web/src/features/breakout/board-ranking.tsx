@@ -6,6 +6,7 @@ import { useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { ActionMenu } from "../chair/action-menu.js";
+import { InlineAction } from "../chair/inline-action.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { usePriorityActions } from "./board-actions.js";
@@ -14,6 +15,7 @@ import { LoadingBoard } from "./board-provider.js";
 import { BoardTimer } from "./board-timer.js";
 import { expectedAnswers, type Ranking } from "./breakout-state.js";
 import { Stressed, TopicTitle } from "./idea-parts.js";
+import { usePrioritiesAloud } from "./priorities-aloud.js";
 import { RankingResult } from "./ranking-result.js";
 
 /** The step "Priorities" of the chair's page: who has answered, and then the result. */
@@ -48,6 +50,7 @@ export function BoardRanking() {
 }
 
 function Answers({ ranking }: { readonly ranking: Ranking }) {
+  const aloud = usePrioritiesAloud();
   const expected = expectedAnswers(ranking, useRoundTable().roundTable.seats);
   return (
     <>
@@ -59,6 +62,9 @@ function Answers({ ranking }: { readonly ranking: Ranking }) {
           <span className="ranked-bar" aria-hidden="true">
             <i style={{ inlineSize: `${(100 * ranking.answerCount) / Math.max(1, expected)}%` }} />
           </span>
+          <p>
+            <InlineAction action={aloud} />
+          </p>
           <Missing rankingId={ranking.id} />
         </>
       ) : (

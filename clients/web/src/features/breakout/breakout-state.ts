@@ -278,6 +278,9 @@ function applyRanking(copy: Copy, event: EventWith<"ranking">, reader: Reader): 
   if (event.__typename !== "RankingAnsweredEvent" || !event.answeredBy) return;
   const { id } = event.answeredBy;
   const ids = copy.answered?.rankingId === rankingId ? copy.answered.ids : [];
-  if (!ids.includes(id)) copy.answered = { rankingId, ids: [...ids, id] };
-  if (id === reader.delegationId && copy.answer?.rankingId !== rankingId) copy.answer = { rankingId, topicIds: null };
+  if (event.isTakenBack) copy.answered = { rankingId, ids: ids.filter((other) => other !== id) };
+  else if (!ids.includes(id)) copy.answered = { rankingId, ids: [...ids, id] };
+  if (id !== reader.delegationId) return;
+  if (event.isTakenBack) copy.answer = null;
+  else if (copy.answer?.rankingId !== rankingId) copy.answer = { rankingId, topicIds: null };
 }

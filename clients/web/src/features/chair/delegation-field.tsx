@@ -7,6 +7,7 @@ interface Options {
   readonly onChange?: () => void;
   /** Whether the chair can be named too, as the proposer of an amendment. */
   readonly mayBeChair?: boolean;
+  readonly mayBeObserver?: boolean | undefined;
   /** What the field begins with, instead of the delegation that has the floor. */
   readonly first?: string | undefined;
 }
@@ -18,14 +19,14 @@ interface Proposer {
   readonly delegation?: Seat["delegation"];
 }
 
-/** Returns a field in which staff type a member delegation, and whom it names. The start of a name is enough if no other has it. */
-export function useDelegationField({ onChange, mayBeChair = false, first }: Options = {}): {
+/** Returns a field in which staff type a delegation, and whom it names. The start of a name is enough if no other has it. */
+export function useDelegationField({ onChange, mayBeChair = false, mayBeObserver, first }: Options = {}): {
   readonly field: ReactNode;
   readonly delegation: Seat["delegation"] | undefined;
   readonly proposer: Proposer | undefined;
 } {
   const { seats, speaker } = useRoundTable().roundTable;
-  const members = seats.map(({ delegation }) => delegation).filter(({ kind }) => kind === "MEMBER");
+  const members = seats.map(({ delegation }) => delegation).filter(({ kind }) => mayBeObserver || kind === "MEMBER");
   const choices: Proposer[] = [
     ...members.map((one) => ({ name: nameOf(one), input: { onBehalfOfId: one.id }, delegation: one })),
     ...(mayBeChair ? [{ name: t("name.chair"), input: { isChairsProposal: true } as const }] : []),
@@ -41,7 +42,7 @@ export function useDelegationField({ onChange, mayBeChair = false, first }: Opti
   const problem = proposer ? "" : t(matches.length > 1 ? "drafting.delegation.several" : "drafting.delegation.none");
   useLayoutEffect(() => input.current?.setCustomValidity(problem), [problem]);
   const field = (
-    <div>
+    <div className="delegation-field">
       <label>
         {t("drafting.delegation")}
         <input

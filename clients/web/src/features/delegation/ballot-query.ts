@@ -25,7 +25,7 @@ export function useBallot(id: string | undefined): {
   const variables = { id: id ?? "", locale: locale() };
   const { data, error, refetch } = useRoundTableQuery(DelegateBallotDocument, variables, {
     pause: !id,
-    changedBy: isTranslation,
+    changedBy: (event) => isTranslation(event) || ofBallot(id ?? null, /^VoteIntention/)(event),
     spread: LONG_SPREAD,
   });
   return { ballot: data?.ballot ?? undefined, error, refetch };

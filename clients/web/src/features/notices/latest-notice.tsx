@@ -27,7 +27,7 @@ const URGENT = [
 ];
 
 /**
- * Shows the newest unread notice of these kinds. It waits while the user can vote, because it would move
+ * Shows the newest unread notice of these kinds, or of something said aloud. It waits while the user can vote, because it would move
  * what they are about to press, and while a result is new.
  */
 export function LatestNotice({ conferenceId, canVote, ballot }: LatestNoticeProps) {
@@ -38,7 +38,7 @@ export function LatestNotice({ conferenceId, canVote, ballot }: LatestNoticeProp
   // A notice closes at once, also without a connection.
   const [closedIds, setClosedIds] = useState<readonly string[]>([]);
   const notice = rowsOf(state).find(
-    ({ id, kind, isRead }) => !isRead && !closedIds.includes(id) && URGENT.includes(kind),
+    ({ id, kind, isRead, spokenEntry }) => !isRead && !closedIds.includes(id) && (URGENT.includes(kind) || spokenEntry),
   );
   if (!notice || canVote || isResultNew) return null;
   const close = (): void => {

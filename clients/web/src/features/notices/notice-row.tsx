@@ -15,12 +15,15 @@ interface NoticeContentProps {
 /** What a notice says. Its headline links to the place, unless the notice itself has the whole message. */
 export function NoticeContent({ notice, conferenceId, onFollow }: NoticeContentProps) {
   const { comment, amendment, ballot, breakout, idea, proposal, announcement, sittings, sittingCount } = notice;
-  const text = (comment ?? amendment ?? proposal ?? ballot)?.recommendation ?? notice.recommendation;
+  const { spokenEntry } = notice;
+  const text = (comment ?? amendment ?? proposal ?? ballot ?? spokenEntry)?.recommendation ?? notice.recommendation;
   const place = text ?? breakout;
   const quoted = comment ?? idea;
   const href = place
     ? `/table/${notice.roundTable!.id}/text/${place.id}${comment ? `#comment-${comment.id}` : idea ? `#idea-${idea.id}` : ""}`
-    : `/conference/${conferenceId}/programme`;
+    : spokenEntry
+      ? `/table/${notice.roundTable!.id}`
+      : `/conference/${conferenceId}/programme`;
   return (
     <div className="notice-content">
       <strong>
@@ -32,6 +35,11 @@ export function NoticeContent({ notice, conferenceId, onFollow }: NoticeContentP
           </Link>
         )}
       </strong>
+      {spokenEntry && (
+        <p>
+          {t(`notices.spoken.${spokenEntry.kind}`)} · {t("text.enteredBy", { name: spokenEntry.enteredBy })}
+        </p>
+      )}
       {text && <span dir="auto">{text.title}</span>}
       {quoted && (
         <p className="notice-excerpt quiet" dir="auto" lang={quoted.locale?.toLowerCase()}>
@@ -57,7 +65,8 @@ export function NoticeContent({ notice, conferenceId, onFollow }: NoticeContentP
   );
 }
 
-export function headlineOf({ kind, comment, amendment, requester }: Notice): string {
+export function headlineOf({ kind, comment, amendment, requester, spokenEntry }: Notice): string {
+  if (spokenEntry?.state === "TAKEN_BACK") return t("notices.takenBack");
   const delegation = amendment?.proposedBy ?? requester;
   return t(`notices.kind.${kind}`, { name: comment?.author.displayName ?? (delegation ? nameOf(delegation) : "") });
 }

@@ -7,8 +7,10 @@ import { withErrorBoundary } from "../../parts/error-boundary.js";
 import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
+import { InlineAction } from "../chair/inline-action.js";
 import { NextButton } from "../chair/next-button.js";
 import { useRoundTable } from "../chair/round-table-context.js";
+import { useAnswerAloud } from "./answer-aloud.js";
 import { Answers } from "./answers.js";
 import { CorrectionButtons } from "./correction-buttons.js";
 import { CloseDialog } from "./correction-dialogs.js";
@@ -50,6 +52,7 @@ function CloseButton({ id }: { readonly id: string }) {
 function Panel({ id, hide }: { readonly id: string; readonly hide: () => void }) {
   const { roundTable, mayPreside } = useRoundTable();
   const { poll, error, store } = useStrawPoll(id);
+  const aloud = useAnswerAloud();
   const heading = useId();
   const panel = useRef<HTMLElement>(null);
   const isLoaded = poll !== undefined;
@@ -63,16 +66,15 @@ function Panel({ id, hide }: { readonly id: string; readonly hide: () => void })
     <section className="straw-poll straw-panel" aria-labelledby={heading} ref={panel}>
       <Question poll={poll} headingId={heading} />
       {/* Above the names, whose growing lists would move it. */}
-      {(mayPreside || !poll.isOpen) && (
-        <p className="straw-steps">
-          <CorrectionButtons poll={poll} />
-          {!poll.isOpen && (
-            <button type="button" className="button is-small" onClick={hide}>
-              {t("strawPoll.hide")}
-            </button>
-          )}
-        </p>
-      )}
+      <p className="straw-steps">
+        {poll.isOpen && <InlineAction action={aloud} />}
+        <CorrectionButtons poll={poll} />
+        {!poll.isOpen && (
+          <button type="button" className="button is-small" onClick={hide}>
+            {t("strawPoll.hide")}
+          </button>
+        )}
+      </p>
       {!poll.isDiscarded && <Answers poll={poll} seats={roundTable.seats} />}
     </section>
   );

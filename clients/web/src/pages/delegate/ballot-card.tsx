@@ -11,12 +11,14 @@ import { numberOf } from "../../parts/text/voting-order.js";
 import { useBallot } from "../../features/delegation/ballot-query.js";
 import { Consensus } from "./consensus.js";
 import { type Ballot, isTakingVotes, type Viewer } from "../../features/delegation/viewer.js";
+import { takesReservations } from "../../parts/ballot/reservations.js";
 import { RecordedVote } from "./recorded-vote.js";
 import { Result } from "./result.js";
 import { voteSenderOf } from "./vote-sender.js";
 import { Vote } from "./vote.js";
 import { VotedText } from "./voted-text.js";
 import { separatedLines } from "../../parts/ballot/separated-lines.js";
+import { ReservationForm } from "./reservation-form.js";
 
 interface CardProps {
   readonly id: string;
@@ -120,6 +122,7 @@ function BallotContent({ ballot, viewer }: { readonly ballot: Ballot; readonly v
       )}
       {isOver && <RecordedVote ballot={ballot} />}
       {isOver && <Result ballot={ballot} />}
+      {ballot.declaredAt && takesReservations(ballot) && <ReservationForm ballot={ballot} viewer={viewer} />}
     </>
   );
 }

@@ -9,6 +9,7 @@ import { t } from "../../messages/messages.js";
 import { vibrate } from "./notifications.js";
 import { currentItem, type Viewer } from "../../features/delegation/viewer.js";
 import { Confirmation } from "../../parts/confirmation.js";
+import { NewRuling } from "../../parts/ruling.js";
 
 /**
  * Tells the delegation that it has the floor. On a phone, it fills the screen. A point of order ends with the ruling of the
@@ -25,6 +26,7 @@ export function FloorScreen({ viewer }: { readonly viewer: Viewer }) {
     heading.current?.focus({ preventScroll: true });
   }, [speaker.id]);
   const next = nextSpeaker(viewer);
+  const ruled = currentItem(viewer.roundTable)?.speakersList.lastRuling;
   const mayEnd = speaker.state !== "CALLED" && speaker.kind !== "POINT_OF_ORDER";
   return (
     <section className="floor-screen" aria-labelledby="your-floor">
@@ -35,6 +37,7 @@ export function FloorScreen({ viewer }: { readonly viewer: Viewer }) {
         <Time speaker={speaker} />
       </div>
       <div>
+        {ruled && speaker.kind !== "POINT_OF_ORDER" && <NewRuling ruled={ruled} />}
         {next && <p>{t("delegate.floor.after", { name: next })}</p>}
         {mayEnd && askedId === speaker.id && (
           <Confirmation

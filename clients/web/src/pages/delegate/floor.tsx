@@ -9,6 +9,7 @@ import { SpeakerLine } from "./line.js";
 import { currentBallots, type Item, type Viewer, currentText } from "../../features/delegation/viewer.js";
 import { Problem } from "../../parts/problem.js";
 import { Confirmation } from "../../parts/confirmation.js";
+import { RulingNotice } from "../../parts/ruling.js";
 
 const KINDS: readonly InterventionKind[] = [
   "STATEMENT",
@@ -58,6 +59,7 @@ export function FloorPanel({ viewer, item }: { readonly viewer: Viewer; readonly
           <p>
             <span className="number">{item.position}.</span> <span dir="auto">{item.title}</span>
           </p>
+          {item.speakersList.lastRuling && <RulingNotice ruled={item.speakersList.lastRuling} />}
           <OwnRequests viewer={viewer} item={item} />
           <FloorRequest viewer={viewer} item={item} />
           <h3>{t("delegate.floor.waiting", { count: item.speakersList.queue.length })}</h3>

@@ -20,6 +20,7 @@ import {
   draftedText,
   hasEnding,
   isOver,
+  isVoting,
   type Item,
   type RoundTable,
   type Viewer,
@@ -28,6 +29,8 @@ import { PriorityTable } from "../../features/priority-table/shown-table.js";
 import { TextsToDecide } from "../../features/priority-table/texts-to-decide.js";
 import { AudiencePresentation } from "../../features/presentation/audience.js";
 import { PhoneDrafting } from "../../features/drafting/phone.js";
+import { NewRuling } from "../../parts/ruling.js";
+import { reservationDraft } from "./reservation-form.js";
 
 interface NowProps {
   readonly viewer: Viewer;
@@ -53,6 +56,8 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
   if (hasEnding(roundTable)) return <Ended roundTable={roundTable} read={read} />;
   const mustCheckIn = !seat?.isPresent && !isOver(roundTable);
   const isSplit = roundTable.kind === "PLENARY" && roundTable.splitItem !== null;
+  const ruled = item?.speakersList.lastRuling;
+  const ruling = ruled && <NewRuling ruled={ruled} />;
   const cardOf = (id: string, index = 0) => (
     <ErrorBoundary key={id}>
       <BallotCard id={id} viewer={viewer} besideId={besideId} isBelowOther={index > 0} read={read} />
@@ -67,6 +72,7 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
         </p>
       )}
       {isSplit && roundTable.conference.myRoundTable?.id === roundTable.id && <p>{t("split.waitHere")}</p>}
+      {!isVoting(roundTable) && ruling}
       {mustCheckIn && <CheckIn viewer={viewer} />}
       {ids.map(cardOf)}
       <Cancellation hasCard={ids.length > 0} />
@@ -103,6 +109,8 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
           />
         </ErrorBoundary>
       )}
+      {/* Above a ballot, it would move the buttons. */}
+      {isVoting(roundTable) && ruling}
       {asking && <Breakout viewer={viewer} item={asking} isWide={isWhole} onSent={onSent} />}
     </>
   );
@@ -113,17 +121,18 @@ export const shownBallots = (roundTable: RoundTable): readonly string[] =>
   (draftedText(roundTable) ?? breakoutItem(roundTable)) ? [] : currentBallots(roundTable);
 
 /**
- * Returns the ballots that have a card now. One stays while the user writes an objection to it. A new result stands above a
+ * Returns the ballots that have a card now. One stays while the user writes an objection or a reservation. A new result stands above a
  * breakout for a moment, or until the user calls `leave`.
  */
 function useBallotCards(roundTable: RoundTable): { ids: readonly string[]; leave: (() => void) | null } {
   const isWriting = useIsWriting();
+  const hasDraft = (id: string): boolean => isWriting(objectionDraft(id)) || isWriting(reservationDraft(id));
   const [newest] = currentBallots(roundTable);
   const ids = shownBallots(roundTable);
-  const held = useHeld(newest, (id) => id !== undefined && isWriting(objectionDraft(id)));
+  const held = useHeld(newest, (id) => id !== undefined && hasDraft(id));
   const [isFresh, leave] = useFreshResult(newest);
   const ended = isFresh && breakoutItem(roundTable) ? newest : undefined;
-  const written = held && !draftedText(roundTable) && isWriting(objectionDraft(held)) ? held : undefined;
+  const written = held && !draftedText(roundTable) && hasDraft(held) ? held : undefined;
   const all = new Set([...ids, ended ?? [], written ?? []].flat());
   return { ids: [...all], leave: ended ? leave : null };
 }

@@ -4,6 +4,7 @@ import { TallyBars } from "../../parts/ballot/tally-bars.js";
 import { turnoutOf } from "../../parts/ballot/turnout.js";
 import { t } from "../../messages/messages.js";
 import type { Ballot } from "../../features/delegation/viewer.js";
+import { Reservations } from "../../parts/ballot/reservations.js";
 
 /** The result of a ballot. It is shown only after the announcement, even if the API tells it earlier. */
 export function Result({ ballot }: { readonly ballot: Ballot }) {
@@ -20,6 +21,7 @@ export function Result({ ballot }: { readonly ballot: Ballot }) {
     <div className="result stack">
       {state === "ANNULLED" && <p className="notice is-warning">{t("delegate.result.annulled")}</p>}
       <p className="result-sentence">{decisionSentence(decision, ballot)}</p>
+      <Reservations of={ballot.reservations} />
       {ballot.tally && ballot.mode !== "CONSENSUS" && (
         <TallyBars
           turnout={ballot.turnout}

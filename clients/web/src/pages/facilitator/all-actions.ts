@@ -2,19 +2,25 @@ import { use } from "react";
 import { usePriorityActions, useQuestionActions, useTopicActions } from "../../features/breakout/board-actions.js";
 import { BoardContext } from "../../features/breakout/board-context.js";
 import { useTimerActions } from "../../features/breakout/board-timer.js";
+import { usePrioritiesAloud } from "../../features/breakout/priorities-aloud.js";
 import { action, type ChairAction, unless, useNeeds } from "../../features/chair/actions.js";
 import { usePanel } from "../../features/chair/panel-context.js";
 import { useProgress } from "../../features/chair/progress.js";
 import { isAdopted } from "../../features/chair/questions.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { lastBallotOnWhole } from "../../features/chair/stage.js";
 import { useOpening } from "../../features/chair/use-opening.js";
 import { DeskContext } from "../../features/drafting/chair-context.js";
 import { numberIn } from "../../features/drafting/labels.js";
+import { useAnswerAloud } from "../../features/straw-poll/answer-aloud.js";
 import { t } from "../../messages/messages.js";
 import { openAmendments } from "../../parts/text/voting-order.js";
 import { titleOf } from "../../parts/topic-title.js";
+import { useBallot } from "./ballot/ballot-panel.js";
+import { useObjectionAloud, useReservationAloud } from "./ballot/consensus-aloud.js";
 import { useVoteActions } from "./ballot/vote-actions.js";
 import { useItemActions, useMeetingActions, useOwnActions, usePauseActions } from "./meeting/meeting-actions.js";
+import { useFloorAloud } from "./people/floor-aloud.js";
 import { usePeopleActions } from "./people/people-actions.js";
 import { useShowsWall } from "./regions/use-shows-wall.js";
 import { ShortcutsDialog } from "./shortcuts.js";
@@ -33,7 +39,8 @@ export interface ActionGroup {
 export function useAllActions(): ActionGroup[] {
   const topics = use(BoardContext)?.breakout.topics ?? [];
   const focus = use(DeskContext)?.outline.focus;
-  const { shownText } = useProgress();
+  const { shownText, ballot } = useProgress();
+  const lastBallot = useBallot(ballot?.id ?? (shownText && lastBallotOnWhole(shownText)?.id) ?? null);
   const [ofTopic, ofParagraph, ofChange] = [useTopicActions(), useParagraphActions(), useChangeActions()];
   const opening = useOpening();
   const open = shownText ? openAmendments(shownText) : [];
@@ -45,12 +52,15 @@ export function useAllActions(): ActionGroup[] {
       home: t("menu.meeting"),
       actions: [...useMeetingActions().filter(({ name }) => name !== "pauseOrEnd"), ...usePauseActions()],
     },
-    { home: t("menu.item"), actions: useItemActions() },
+    { home: t("menu.item"), actions: [...useItemActions(), useAnswerAloud()] },
     { home: t("menu.question"), actions: [...ofQuestion, ...useTimerActions()] },
     ...orNone(topics).map((topic) => ({ home: topic ? titleOf(topic) : t("stage.ideas"), actions: ofTopic(topic) })),
     {
       home: t("stage.priorities"),
-      actions: usePriorityActions().filter(({ name }) => ofQuestion.every((other) => other.name !== name)),
+      actions: [
+        ...usePriorityActions().filter(({ name }) => ofQuestion.every((other) => other.name !== name)),
+        usePrioritiesAloud(),
+      ],
     },
     { home: t("stage.text"), actions: [...useTextActions(), ...useTextListActions()] },
     {
@@ -61,7 +71,11 @@ export function useAllActions(): ActionGroup[] {
       home: amendment ? nameOfAmendment(amendment) : t("drafting.change"),
       actions: ofChange(amendment?.id),
     })),
-    { home: t("stage.vote"), actions: useVoteActions() },
+    {
+      home: t("stage.vote"),
+      actions: [...useVoteActions(), useObjectionAloud(ballot), useReservationAloud(lastBallot)],
+    },
+    { home: t("panel.speakers"), actions: [useFloorAloud()] },
     { home: t("panel.people"), actions: usePeopleActions() },
     { home: t("facilitator.presiding"), actions: useOwnActions() },
     { home: t("page.guide"), actions: [action("shortcuts", null, opening(ShortcutsDialog, {}))] },

@@ -10,6 +10,7 @@ import { LoadingPage } from "../../parts/page-loading.js";
 import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 import { Announcements } from "./announcements.js";
 import { Header } from "./header.js";
+import { useEndOfBreak } from "./meeting/use-break.js";
 import { JoiningProvider } from "./people/joining.js";
 import { ProgressProvider } from "./progress-provider.js";
 import { SplitBar } from "./regions/split-bar.js";
@@ -56,6 +57,7 @@ function Frame() {
   const { phase } = useFeedState();
   const { isOpen } = usePanel();
   const showsWall = useShowsWall();
+  useEndOfBreak();
   return (
     <div className="facilitator" data-phase-of-room={phase} data-panel-open={isOpen || undefined}>
       <Announcements />

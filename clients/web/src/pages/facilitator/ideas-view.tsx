@@ -20,7 +20,7 @@ import { t } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
-import { USUAL_SPEAKING_SECONDS } from "./people/speakers.js";
+import { USUAL_SPEAKING_SECONDS } from "./people/list-controls.js";
 import { useSplitAction } from "./regions/split-action.js";
 import { TextChoice } from "./text/text-choice.js";
 

@@ -15,9 +15,11 @@ import { type HallContent, Stage } from "./stage.js";
 import { NextSpeakers } from "./speaker-scene.js";
 import { useMoving } from "../../features/moving/use-moving.js";
 import { HallLanguagesProvider, useLoadedLanguages } from "../../features/hall/hall-languages.js";
+import { NewRuling } from "../../parts/ruling.js";
 
-/** Events that change the list of delegations or the objections. With the declaration, the votes by name become visible. */
-const CHANGES_BALLOT = /^(Admitted|DelegationsPassedOver|ConsensusObjected|DecisionDeclared|BallotCancelled)/;
+/** Events that change the list of delegations, objections or reservations. With the declaration, the votes by name become visible. */
+const CHANGES_BALLOT =
+  /^(Admitted|DelegationsPassedOver|ConsensusObjected|VoteIntention|DecisionDeclared|BallotCancelled)/;
 
 export function HallScreen({ leave }: { readonly leave: () => void }) {
   useProjector();
@@ -30,6 +32,10 @@ export function HallScreen({ leave }: { readonly leave: () => void }) {
   if (ended === "REVOKED" || ended === "NOT_FOUND") return <Message text={t("connection.notAdmitted")} />;
   if (!roundTable || !languages || !content) return <Message text={error ? causeOf(error) : t("page.loading")} />;
   const { kind } = content.scene;
+  const ruled = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION")?.speakersList.lastRuling;
+  // A ruling must not cover a vote that has begun since, nor its result.
+  const votedAt = kind === "ballot" && (content.ballot?.declaredAt ?? content.ballot?.openedAt);
+  const showsRuling = ruled && !(votedAt && votedAt > ruled.endedAt!);
   return (
     <TimesProvider conference={roundTable.conference}>
       <HallLanguagesProvider value={languages}>
@@ -37,6 +43,7 @@ export function HallScreen({ leave }: { readonly leave: () => void }) {
           <Header {...content} roundTable={roundTable} />
           <Stage {...content} />
           {(kind === "speaker" || kind === "text" || kind === "item") && <NextSpeakers roundTable={roundTable} />}
+          {showsRuling && <NewRuling ruled={ruled} className="hall-ruling" />}
         </main>
       </HallLanguagesProvider>
     </TimesProvider>

@@ -10,6 +10,8 @@ import type { HallBallot } from "./scene.js";
 import { fitByName, Seats } from "./seats.js";
 import { Headline } from "./subject.js";
 import { TextCorrigenda } from "../../features/corrigenda/text-corrigenda.js";
+import { list } from "../../messages/formats.js";
+import { nameOf } from "../../parts/names.js";
 
 const hasCorrigenda = ({ recommendation: text }: HallBallot): boolean =>
   text.corrigenda.length + text.originCorrigenda.length > 0;
@@ -57,6 +59,11 @@ export function ResultScene({ ballot, roundTable }: ResultProps) {
           {verdict}
         </p>
         <Counts ballot={ballot} decision={decision} />
+        {ballot.reservations.length > 0 && (
+          <p className="hall-rule hall-reservations">
+            {t("reservation.names", { names: list(ballot.reservations.map(({ delegation }) => nameOf(delegation))) })}
+          </p>
+        )}
         {decision.outcome === "ADOPTED" && hasCorrigenda(ballot) && (
           <TextCorrigenda textId={ballot.recommendation.id} />
         )}

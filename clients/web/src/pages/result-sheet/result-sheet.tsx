@@ -14,6 +14,7 @@ import { Downloads } from "../../features/files/downloads.js";
 import { separatedLines } from "../../parts/ballot/separated-lines.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
+import { Reservations } from "../../parts/ballot/reservations.js";
 
 type Ballot = NonNullable<ResultSheetQuery["ballot"]>;
 
@@ -77,6 +78,7 @@ function Sheet({ ballot }: { readonly ballot: Ballot }) {
           <p>
             {ruleSentence(decision, ballot.majorityRule)} {quorumSentence(decision)}
           </p>
+          <Reservations of={ballot.reservations} />
         </>
       ) : (
         <p className="sheet-verdict">{enumLabel("ballotState", ballot.state)}</p>

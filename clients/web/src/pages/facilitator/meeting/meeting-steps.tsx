@@ -1,5 +1,4 @@
 import {
-  FacilitatorResumeRoundTableDocument,
   FacilitatorShowPriorityTableDocument,
   FacilitatorTakeChairDocument,
 } from "../../../api/generated/facilitator-actions.js";
@@ -20,6 +19,7 @@ import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { CloseSittingDialog } from "./sitting-dialogs.js";
 import { firstItem, useAgendaMoves } from "./use-agenda-moves.js";
+import { useBreak } from "./use-break.js";
 
 /** The filled button for the steps of the meeting and its agenda. */
 export function SittingButton({ step }: { readonly step: SittingStep }) {
@@ -27,6 +27,7 @@ export function SittingButton({ step }: { readonly step: SittingStep }) {
   const { situation, showStage } = useProgress();
   const { act } = useAct();
   const moves = useAgendaMoves();
+  const { resume } = useBreak();
   const opening = useOpening();
   const input = { roundTableId: roundTable.id };
   const item = currentItem(roundTable);
@@ -34,7 +35,7 @@ export function SittingButton({ step }: { readonly step: SittingStep }) {
   const steps: Record<SittingStep, readonly [label: string, run: () => unknown]> = {
     takeChair: [t("action.takeChair"), () => act(FacilitatorTakeChairDocument, { input })],
     openSitting: [t("action.openMeeting"), moves.open],
-    resumeSitting: [t("steps.resumeSitting"), () => act(FacilitatorResumeRoundTableDocument, { input })],
+    resumeSitting: [t("steps.resumeSitting"), resume],
     closePoll: [t("steps.closePoll"), opening(ClosePollDialog, { id: item?.presentation?.id ?? "" })],
     hidePriorities: [
       t("action.hideRegions"),

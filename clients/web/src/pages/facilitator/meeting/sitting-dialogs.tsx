@@ -2,7 +2,6 @@ import { type FormEvent, useState } from "react";
 import {
   FacilitatorCloseAgendaItemDocument,
   FacilitatorCloseRoundTableDocument,
-  FacilitatorResumeRoundTableDocument,
   FacilitatorSuspendRoundTableDocument,
 } from "../../../api/generated/facilitator-actions.js";
 import { isUndecided } from "../../../features/chair/questions.js";
@@ -17,6 +16,7 @@ import { withOffset } from "../../../parts/dates.js";
 import { Dialog } from "../../../parts/dialog.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { Problem } from "../../../parts/problem.js";
+import { useBreak } from "./use-break.js";
 
 /** Lengths of a break that the chair can choose with one click, in minutes. */
 const BREAKS = [10, 15, 30, 60];
@@ -32,7 +32,7 @@ export function SuspendDialog({
   const { clock } = useApp();
   const times = useTimes();
   const suspend = useAction(FacilitatorSuspendRoundTableDocument);
-  const resume = useAction(FacilitatorResumeRoundTableDocument);
+  const { stopTimer, resume } = useBreak();
   const report = useReportChange();
   const [time, setTime] = useState("");
   const input = { roundTableId: roundTable.id };
@@ -40,8 +40,8 @@ export function SuspendDialog({
     event.preventDefault();
     const resumesAt = time === "" ? null : times.next(time, clock.now());
     if ((await suspend.run({ input: { ...input, resumesAt } }))?.kind !== "done") return;
-    report(t("other.suspended"), () => resume.run({ input }));
     onClose();
+    if (await stopTimer({ goesOn: true })) report(t("other.suspended"), resume);
   };
   return (
     <Dialog
@@ -89,12 +89,15 @@ interface EndTodayDialogProps {
 /** Ends the sitting until another day. Everybody is checked out, which cannot be undone, so this asks first. */
 export function EndTodayDialog({ roundTable: { id, conference }, onClose }: EndTodayDialogProps) {
   const suspend = useAction(FacilitatorSuspendRoundTableDocument);
+  const { stopTimer } = useBreak();
   const [date, setDate] = useState("");
   const [time, setTime] = useState("");
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     const resumesAt = date === "" ? null : withOffset(date, time, conference.timeZone);
-    if ((await suspend.run({ input: { roundTableId: id, resumesAt, endsSitting: true } }))?.kind === "done") onClose();
+    if ((await suspend.run({ input: { roundTableId: id, resumesAt, endsSitting: true } }))?.kind !== "done") return;
+    onClose();
+    await stopTimer({ goesOn: false });
   };
   return (
     <Dialog

@@ -1,10 +1,7 @@
-import { useState } from "react";
 import {
   FacilitatorCallSpeakerDocument,
-  FacilitatorCloseSpeakersListDocument,
   FacilitatorEndSpeechDocument,
   FacilitatorExtendTimeDocument,
-  FacilitatorOpenSpeakersListDocument,
   FacilitatorPauseSpeakerDocument,
   FacilitatorRestoreInterventionDocument,
   FacilitatorResumeSpeakerDocument,
@@ -12,6 +9,7 @@ import {
   FacilitatorSkipSpeakerDocument,
   FacilitatorStartSpeakingDocument,
 } from "../../../api/generated/facilitator-actions.js";
+import { InlineAction } from "../../../features/chair/inline-action.js";
 import { Absent } from "../../../parts/absent.js";
 import { useDialogs } from "../../../parts/dialog.js";
 import { Countdown } from "../../../parts/countdown.js";
@@ -24,13 +22,17 @@ import { type Item, type RoundTable, useRoundTable } from "../../../features/cha
 import { currentItem } from "../../../features/chair/shown.js";
 import { useReportChange } from "../../../features/chair/undo.js";
 import { Problem } from "../../../parts/problem.js";
+import { RulingNotice } from "../../../parts/ruling.js";
 import { useSettled } from "../../../parts/step-button.js";
+import { useFloorAloud } from "./floor-aloud.js";
+import { ListControls } from "./list-controls.js";
 
 type Speaker = NonNullable<RoundTable["speaker"]>;
 
 /** The current speaker with the remaining time, and the queue. */
 export function Speakers({ roundTable }: { readonly roundTable: RoundTable }) {
   const item = currentItem(roundTable);
+  const ruled = item?.speakersList.lastRuling;
   return (
     <section className="speakers" data-part="speakers" aria-labelledby="speakers-title">
       <div className="top">
@@ -44,6 +46,7 @@ export function Speakers({ roundTable }: { readonly roundTable: RoundTable }) {
         <CurrentSpeaker key={`${roundTable.speaker.id} ${roundTable.speaker.state}`} speaker={roundTable.speaker} />
       )}
       {item && roundTable.state === "OPEN" && <Queue item={item} isFloorFree={roundTable.speaker === null} />}
+      {ruled && <RulingNotice ruled={ruled} />}
     </section>
   );
 }
@@ -172,6 +175,7 @@ function Queue({ item, isFloorFree }: { readonly item: Item; readonly isFloorFre
   const { mayPreside, seats } = useRoundTable();
   const call = useAction(FacilitatorCallSpeakerDocument);
   const { isOpen, queue } = item.speakersList;
+  const aloud = useFloorAloud();
   const offerUndo = useOfferUndo();
   const give = async (interventionId: string | null): Promise<void> => {
     const outcome = await call.run({ input: { agendaItemId: item.id, interventionId } });
@@ -217,52 +221,11 @@ function Queue({ item, isFloorFree }: { readonly item: Item; readonly isFloorFre
           {t("speakers.callNamed", { name: nameOf(next.delegation) })}
         </button>
       )}
-      {mayPreside && <ListControls item={item} />}
+      <p className="add-speaker">
+        <InlineAction action={aloud} />
+      </p>
+      {mayPreside && <ListControls key={`${item.id} ${item.speakersList.seconds}`} item={item} />}
       <Problem message={call.problem} />
     </>
-  );
-}
-
-export const USUAL_SPEAKING_SECONDS = 180;
-const MINUTES = [1, 2, 3, 5, 10];
-
-/** Opens the list with a time for each speaker, or closes it. */
-function ListControls({ item }: { readonly item: Item }) {
-  const open = useAction(FacilitatorOpenSpeakersListDocument);
-  const close = useAction(FacilitatorCloseSpeakersListDocument);
-  const [time, setTime] = useState(item.speakersList.seconds ?? USUAL_SPEAKING_SECONDS);
-  const input = { agendaItemId: item.id };
-  if (item.speakersList.isOpen)
-    return (
-      <button
-        type="button"
-        className="button is-small is-plain"
-        disabled={close.isBusy}
-        onClick={() => void close.run({ input })}
-      >
-        {t("speakers.closeList")}
-      </button>
-    );
-  return (
-    <div className="open-list">
-      <select aria-label={t("speakers.time")} value={time} onChange={({ target }) => setTime(Number(target.value))}>
-        {[...new Set([...MINUTES.map((one) => one * 60), time])]
-          .sort((a, b) => a - b)
-          .map((seconds) => (
-            <option key={seconds} value={seconds}>
-              {t("speakers.minutesEach", { count: seconds / 60 })}
-            </option>
-          ))}
-      </select>
-      <button
-        type="button"
-        className="button"
-        disabled={open.isBusy}
-        onClick={() => void open.run({ input: { ...input, seconds: time } })}
-      >
-        {t("speakers.openList")}
-      </button>
-      <Problem message={open.problem ?? close.problem} />
-    </div>
   );
 }

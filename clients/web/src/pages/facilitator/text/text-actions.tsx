@@ -28,6 +28,7 @@ import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 import { ChairsTextDialog, ReviseDialog, SaidAloudDialog, WithdrawDialog } from "./lazy-dialogs.js";
 import { MoveTextDialog } from "./move-text-dialog.js";
 import { RemoveTextDialog } from "./remove-text-dialog.js";
+import { useSponsorAloud } from "./sponsor-aloud.js";
 
 /** What can be done with the text that the page shows. */
 export function useTextActions(): ChairAction[] {
@@ -46,6 +47,7 @@ export function useTextActions(): ChairAction[] {
   const undoable = desk?.outline.text.undoableAgreement;
   return [
     action("editText", own ?? unless(revise, "hasChanges"), opening(ReviseDialog, { id })),
+    useSponsorAloud(),
     action("correctTitle", changeable, opening(EditorialDialog, { textId: id, paragraphId: null })),
     action("fromWord", needs.open ?? changeable, opening(StaffWordDialog, { id })),
     useUndoCorrection() ??

@@ -1,0 +1,47 @@
+import { useState } from "react";
+import { AloudAnswerStrawPollDocument } from "../../api/generated/said-aloud.js";
+import { t } from "../../messages/messages.js";
+import type { Closable } from "../../parts/form-dialog.js";
+import { useSend } from "../../parts/use-send.js";
+import { action, type ChairAction, unless } from "../chair/actions.js";
+import { EntryDialog } from "../chair/entry-dialog.js";
+import { useRoundTable } from "../chair/round-table-context.js";
+import { useOpening } from "../chair/use-opening.js";
+import { useStrawPoll } from "./use-straw-poll.js";
+
+export function useAnswerAloud(): ChairAction {
+  const { openStrawPoll } = useRoundTable().roundTable;
+  const opening = useOpening();
+  return action(
+    "answerAloud",
+    unless(openStrawPoll, "noOpenPoll"),
+    opening(AnswerDialog, { id: openStrawPoll?.id ?? "" }),
+  );
+}
+
+function AnswerDialog({ id, onClose }: Closable & { readonly id: string }) {
+  const { poll } = useStrawPoll(id);
+  const send = useSend();
+  const [chosen, choose] = useState(0);
+  const answering = (option: number | null) => (onBehalfOfId: string) =>
+    send(AloudAnswerStrawPollDocument, { input: { strawPollId: id, option, onBehalfOfId } });
+  return (
+    <EntryDialog title={t("aloud.answer")} enter={answering(chosen)} takeBack={answering(null)} onClose={onClose}>
+      <fieldset>
+        <legend dir="auto">{poll?.question ?? t("page.loading")}</legend>
+        {poll?.options.map((option, index) => (
+          <label key={index} className="radio">
+            <input
+              type="radio"
+              name="option"
+              required
+              checked={chosen === index + 1}
+              onChange={() => choose(index + 1)}
+            />
+            <bdi>{option}</bdi>
+          </label>
+        ))}
+      </fieldset>
+    </EntryDialog>
+  );
+}

@@ -1,0 +1,88 @@
+import { useRef, useState } from "react";
+import { FacilitatorOpenSpeakersListDocument } from "../../../api/generated/facilitator-actions.js";
+import { AloudRequestFloorDocument, AloudWithdrawRequestDocument } from "../../../api/generated/said-aloud.js";
+import type { InterventionKind } from "../../../api/generated/types.js";
+import { action, type ChairAction, unless, useNeeds } from "../../../features/chair/actions.js";
+import { EntryDialog } from "../../../features/chair/entry-dialog.js";
+import { useProgress } from "../../../features/chair/progress.js";
+import { isUndecided } from "../../../features/chair/questions.js";
+import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { currentItem } from "../../../features/chair/shown.js";
+import type { Item } from "../../../features/chair/types.js";
+import { useOpening } from "../../../features/chair/use-opening.js";
+import { t } from "../../../messages/messages.js";
+import { enumLabel, type Outcome } from "../../../parts/action.js";
+import type { Closable } from "../../../parts/form-dialog.js";
+import { useSend } from "../../../parts/use-send.js";
+import { USUAL_SPEAKING_SECONDS } from "./list-controls.js";
+
+export function useFloorAloud(): ChairAction {
+  const item = currentItem(useRoundTable().roundTable);
+  const opening = useOpening();
+  return action("floorAloud", useNeeds().open ?? unless(item, "otherItem"), opening(FloorDialog, { item: item! }));
+}
+
+/** Puts a delegation that raises its nameplate on the list. The chair's entry opens a closed list. */
+function FloorDialog({ item, onClose }: Closable & { readonly item: Item }) {
+  const { roundTable, mayPreside } = useRoundTable();
+  const send = useSend();
+  const subjects = useSubjects();
+  const [kind, setKind] = useState<InterventionKind>("STATEMENT");
+  const enteredId = useRef("");
+  const agendaItemId = item.id;
+  const { isOpen, seconds } = (roundTable.agendaItems.find(({ id }) => id === agendaItemId) ?? item).speakersList;
+  const opensList = mayPreside && !isOpen && (kind === "STATEMENT" || kind === "QUESTION");
+  const enter = async (onBehalfOfId: string): Promise<Outcome<unknown>> => {
+    if (opensList) {
+      const input = { agendaItemId, seconds: seconds ?? USUAL_SPEAKING_SECONDS };
+      const opened = await send(FacilitatorOpenSpeakersListDocument, { input });
+      if (opened.kind !== "done") return opened;
+    }
+    const outcome = await send(AloudRequestFloorDocument, {
+      input: { agendaItemId, kind, onBehalfOfId, ...subjects[kind] },
+    });
+    if (outcome.kind === "done") enteredId.current = outcome.success.intervention.id;
+    return outcome;
+  };
+  return (
+    <EntryDialog
+      title={t("aloud.floor")}
+      words={opensList ? t("aloud.floor.opens") : ""}
+      mayBeObserver
+      ifAbsent={mayPreside ? "aloud.absent.floor" : "aloud.absent.refused"}
+      enter={enter}
+      undo={(onBehalfOfId) =>
+        send(AloudWithdrawRequestDocument, { input: { interventionId: enteredId.current, onBehalfOfId } })
+      }
+      onClose={onClose}
+    >
+      <label>
+        {t("aloud.floor.kind")}
+        <select value={kind} onChange={({ target }) => setKind(target.value as InterventionKind)}>
+          {Object.keys(subjects).map((name) => (
+            <option key={name} value={name}>
+              {enumLabel("intervention", name)}
+            </option>
+          ))}
+        </select>
+      </label>
+    </EntryDialog>
+  );
+}
+
+/** Returns the kinds of request that are possible now, each with the text or ballot that it concerns. */
+function useSubjects(): Partial<Record<InterventionKind, { recommendationId?: string; ballotId?: string }>> {
+  const { ballot, text } = useProgress();
+  const isVoting = ballot?.state === "OPEN" || ballot?.state === "LOCKING";
+  const ended = text?.ballots.findLast(
+    ({ state, isAgreement }) => !isAgreement && (state === "CLOSED" || state === "DECLARED"),
+  );
+  return {
+    STATEMENT: {},
+    QUESTION: {},
+    POINT_OF_ORDER: isVoting ? { ballotId: ballot.id } : {},
+    RIGHT_OF_REPLY: {},
+    ...(text && isUndecided(text) && !isVoting && { EXPLANATION_OF_VOTE_BEFORE: { recommendationId: text.id } }),
+    ...(ended && { EXPLANATION_OF_VOTE_AFTER: { ballotId: ended.id } }),
+  };
+}

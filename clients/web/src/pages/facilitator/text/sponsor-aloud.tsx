@@ -1,0 +1,43 @@
+import { AloudSponsorDocument, AloudWithdrawSponsorshipDocument } from "../../../api/generated/said-aloud.js";
+import { action, type ChairAction, unless, useNeeds } from "../../../features/chair/actions.js";
+import { EntryDialog } from "../../../features/chair/entry-dialog.js";
+import { useProgress } from "../../../features/chair/progress.js";
+import { isUndecided } from "../../../features/chair/questions.js";
+import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import type { TextDetails } from "../../../features/chair/types.js";
+import { useOpening } from "../../../features/chair/use-opening.js";
+import { list } from "../../../messages/formats.js";
+import { t } from "../../../messages/messages.js";
+import type { Closable } from "../../../parts/form-dialog.js";
+import { nameOf } from "../../../parts/names.js";
+import { useSend } from "../../../parts/use-send.js";
+
+export function useSponsorAloud(): ChairAction {
+  const text = useProgress().shownText;
+  const { draftId } = useRoundTable();
+  const opening = useOpening();
+  const lack =
+    useNeeds().notOver ??
+    unless(text && !draftId, "noText") ??
+    unless(text!.state === "DRAFT" || isUndecided(text!), "decided") ??
+    unless(!text!.isChairsText, "chairsText");
+  return action("sponsorAloud", lack, opening(SponsorDialog, { text: text! }));
+}
+
+function SponsorDialog({ text, onClose }: Closable & { readonly text: TextDetails }) {
+  const send = useSend();
+  const recommendationId = text.id;
+  return (
+    <EntryDialog
+      title={t("aloud.sponsor")}
+      enter={(onBehalfOfId) => send(AloudSponsorDocument, { input: { recommendationId, onBehalfOfId } })}
+      takeBack={(onBehalfOfId) => send(AloudWithdrawSponsorshipDocument, { input: { recommendationId, onBehalfOfId } })}
+      onClose={onClose}
+    >
+      <p>
+        <bdi>{text.title}</bdi> ·{" "}
+        {t("text.sponsors", { names: list(text.sponsors.map(({ delegation }) => nameOf(delegation))) })}
+      </p>
+    </EntryDialog>
+  );
+}

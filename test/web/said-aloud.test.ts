@@ -1,0 +1,197 @@
+// Covers: domain/spoken-entries/ domain/speakers-list/ features/chair/entry-dialog features/breakout/priorities-aloud features/straw-poll/answer-aloud pages/facilitator/people/ pages/facilitator/ballot/consensus-aloud pages/facilitator/text/sponsor-aloud pages/facilitator/meeting/use-break pages/delegate/reservation-form parts/ruling parts/ballot/reservations
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { createTopic, openBreakout, openRanking } from "../support/breakout.js";
+import { startRoundTable } from "../support/joining.js";
+import { step } from "../support/step.js";
+import { change, read, signInAs } from "../support/structure.js";
+import { chooseAction, filledButton, findAction, named, showStep, showTab, takeStep, undo } from "./chair-page.js";
+import {
+  describeInBrowser,
+  expectAccessible,
+  expectCount,
+  expectNoSidewaysScroll,
+  expectText,
+  expectValue,
+  openEnvironment,
+  type TestEnvironment,
+} from "./environment.js";
+
+describeInBrowser("what is said aloud", () => {
+  let environment: TestEnvironment;
+  beforeAll(async () => void (environment = await openEnvironment()));
+  afterAll(() => environment?.close());
+
+  it("lets Peru take part without a device, and tells Kenya's phone what is entered for it", async () => {
+    const table = await startRoundTable(environment.server, { chairName: "Ada" });
+    const { chair: staff, conferenceId, roundTableId, agendaItemId } = table;
+    const [zambia] = await table.join("ZM");
+    const kenya = await table.ask("KE");
+    await table.admit([kenya], { checkInAt: roundTableId });
+    const { delegations } = await change(
+      staff,
+      "addDelegations",
+      { conferenceId, delegations: [{ countryCode: "PE" }] },
+      "delegations { id }",
+    );
+    await change(staff, "addDelegate", { delegationId: delegations[0].id, name: "Rosa", function: "HEAD" });
+    await change(staff, "openRoundTable", { roundTableId });
+    await change(staff, "takeUpAgendaItem", { agendaItemId });
+    const { accessCode } = await change(staff, "openHallScreen", { roundTableId }, "accessCode");
+    const { page: chair } = await environment.visit(table.accessCode, `/table/${roundTableId}`, {
+      width: 1366,
+      height: 768,
+    });
+    const { page: phone } = await environment.visit(kenya.secret, `/table/${roundTableId}`, { width: 360 });
+    const { page: hall } = await environment.visit(accessCode, `/hall/${roundTableId}`, { width: 1920, height: 1080 });
+    const dialog = chair.getByRole("dialog");
+    const press = (name: string | RegExp) => chair.getByRole("button", named(name)).first().click();
+    const enter = async (country: string, fill?: () => Promise<unknown>, button = "Enter it") => {
+      await dialog.getByLabel("Delegation").fill(country);
+      await fill?.();
+      await expectAccessible(chair, "an entry");
+      await dialog.getByRole("button", { name: button }).click();
+      await dialog.waitFor({ state: "hidden" });
+    };
+
+    await step("a nameplate gets a place, and a shorter time reaches it on a closed list", async () => {
+      await showTab(chair, "speakers");
+      await press("Add a speaker …");
+      await enter("ken");
+      await expectText(chair.locator(".queue"), /Kenya/);
+      await undo(chair);
+      await expectText(phone.locator(".latest-notice"), /was taken back[^]*A request for the floor/);
+      await press("Add a speaker …");
+      await enter("pe", () => dialog.getByText("Adding it marks it present").waitFor());
+      await press("Close the list");
+      await chair.getByRole("button", { name: "Open the list" }).waitFor();
+      await chair.getByLabel("Speaking time").selectOption("60");
+      await press("Change the time");
+      await expectText(chair.locator(".last-change"), /also applies to those who wait/);
+      await press("Give the floor to Peru");
+      await expectText(chair.locator(".speakers"), /1:00[^]*The list is closed/);
+      await press("Start the clock");
+    });
+
+    await step("a ruling is on all screens, also after a reload", async () => {
+      await change(zambia!, "requestFloor", { agendaItemId, kind: "POINT_OF_ORDER" });
+      await press("Uphold the point of order");
+      await dialog.getByRole("textbox").fill("Keep to <b>the item</b>.");
+      await press("Give the ruling");
+      const ruling = /Zambia.*upheld\s*Keep to <b>the item<\/b>\./;
+      for (const page of [chair, phone, hall]) await expectText(page.locator(".ruling, .hall-ruling"), ruling);
+      await hall.reload();
+      await expectText(hall.locator(".hall-ruling"), ruling);
+      await press("End the speech");
+    });
+
+    const breakoutId = await openBreakout(staff, agendaItemId);
+    await step("a break stops the timer, which then goes on", async () => {
+      await change(staff, "setBreakoutTimer", { breakoutId, seconds: 1_800 });
+      await chair.locator(".board-timer").waitFor();
+      await findAction(chair, "Take a break");
+      await press("Take a break");
+      await expectValue(() => read(staff, "breakout", breakoutId, "timerEndsAt"), { timerEndsAt: null });
+      await chair.reload();
+      await takeStep(chair, "Resume the meeting");
+      await expectText(chair.locator(".board-timer"), /\b(29|30)\b/);
+    });
+
+    await step("priorities are entered and taken back, but replace no answer", async () => {
+      const [ports] = [await createTopic(staff, breakoutId, "Ports"), await createTopic(staff, breakoutId, "Data")];
+      const rankingId = await openRanking(staff, breakoutId, 1);
+      await change(zambia!, "namePriorities", { rankingId, topicIds: [ports] });
+      await press("Enter priorities said aloud …");
+      await dialog.getByLabel("Delegation").fill("Zambia");
+      await dialog.getByLabel("Data").check();
+      await press("Enter it");
+      await expectText(dialog.getByRole("alert"), /answered on its own device/);
+      await enter("Kenya");
+      await expectCount(phone.locator("main input[type=checkbox]:checked"), 1);
+      await expectText(phone.locator(".latest-notice"), /Please check[^]*Your priorities.*Ada/);
+      await press("Enter priorities said aloud …");
+      await enter("Kenya", undefined, "Take back an earlier entry");
+      await expectCount(phone.locator("main input[type=checkbox]:checked"), 0);
+      await press("Enter priorities said aloud …");
+      await enter("Peru", () => dialog.getByLabel("Data").check());
+      await expectText(chair.locator(".ranking-missing"), /^(?!.*Peru).*Kenya/);
+      await change(staff, "closeRanking", { rankingId });
+      await change(staff, "closeBreakout", { breakoutId });
+    });
+
+    await step("a poll is answered", async () => {
+      const { strawPoll } = await change(staff, "openStrawPoll", { agendaItemId }, "strawPoll { id }");
+      await press("Enter an answer said aloud …");
+      await enter("Peru", () => dialog.getByLabel("No", { exact: true }).check());
+      expect(await read(staff, "strawPoll", strawPoll.id, "answers { option enteredBy }")).toEqual({
+        answers: [{ option: 2, enteredBy: "Ada" }],
+      });
+      await change(staff, "closeStrawPoll", { strawPollId: strawPoll.id });
+    });
+
+    const propose = async (title: string): Promise<string> =>
+      (
+        await change(
+          zambia!,
+          "proposeRecommendation",
+          { agendaItemId, title, text: "Urges members to check cars." },
+          "recommendation { id }",
+        )
+      ).recommendation.id;
+    const open = async (recommendationId: string, mode: string): Promise<string> =>
+      (await change(staff, "openBallot", { recommendationId, mode }, "ballot { id }")).ballot.id;
+
+    await step("Peru sponsors, objects and votes", async () => {
+      const textId = await propose("Ports");
+      await filledButton(chair, /^Discuss/).waitFor();
+      await showStep(chair, "Text");
+      await chooseAction(chair, "Text", "Add a sponsor …");
+      await enter("Peru");
+      await expectText(chair.locator(".text-panel"), /sponsors:.*Peru/);
+      await open(textId, "CONSENSUS");
+      await press("Enter an objection said aloud …");
+      await enter("Peru");
+      await expectText(chair.locator(".objections"), /Peru.*typed by .?Ada/);
+      await takeStep(chair, "Announce the result");
+      await filledButton(chair, /^Vote/).waitFor();
+      const { participation } = await change(
+        staff,
+        "addStaff",
+        { conferenceId, name: "Ben", isSecretariat: true },
+        "participation { id }",
+      );
+      const ballotId = await open(textId, "RECORDED");
+      await filledButton(chair, /^Close the vote/).waitFor();
+      await chooseAction(chair, "Vote", "Record a spoken vote …");
+      await dialog.getByRole("combobox").first().selectOption({ label: "Peru" });
+      await dialog.getByRole("radio", { name: "No" }).check();
+      await press("Record it");
+      await dialog.waitFor({ state: "hidden" });
+      const { readIns } = await read(staff, "ballot", ballotId, "readIns { id }");
+      await change(await signInAs(environment.server, staff, participation.id), "confirmReadIn", {
+        readInId: readIns[0].id,
+      });
+      await table.decide(ballotId);
+      expect(await read(staff, "ballot", ballotId, "tally { against }")).toEqual({ tally: { against: 1 } });
+    });
+
+    await step("reservations stand below the decision", async () => {
+      const ballotId = await open(await propose("Borders"), "CONSENSUS");
+      await filledButton(chair, /^No objection/).waitFor();
+      await change(staff, "closeBallot", { ballotId });
+      await press("Enter a reservation …");
+      await enter("Peru", () => dialog.getByLabel("Words of the reservation").fill("From 2030."));
+      await takeStep(chair, "Announce the result");
+      await phone.getByRole("button", { name: "Make a reservation" }).click();
+      await phone.getByLabel("Words of the reservation").fill("Not for river ports.");
+      await expectAccessible(phone, "a reservation");
+      await expectNoSidewaysScroll(phone, "a reservation");
+      await phone.getByRole("button", { name: "Record the reservation" }).click();
+      await expectText(hall.locator(".hall-reservations"), /Peru.*Kenya/);
+      await expectCount(hall.locator(".hall-ruling"), 0);
+      const both = /Peru.*Ada[^]*From 2030\.[^]*Kenya[^]*Not for river ports\./;
+      for (const page of [chair, phone]) await expectText(page.locator(".result"), both);
+      await phone.getByRole("link", { name: "Result sheet" }).click();
+      await expectText(phone.locator(".result-sheet"), both);
+    });
+  }, 240_000);
+});
