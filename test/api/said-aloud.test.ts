@@ -394,6 +394,27 @@ it("lets staff take back only a sponsor that they entered, and not bring back on
   await room.expectProved();
 });
 
+it("keeps the mark of an entered sponsor on a text that goes from a split region to the plenary", async () => {
+  const { chair, zambia, enter, conferenceId, ...room } = await openRoom();
+  await change(chair, "splitByRegion", { agendaItemId: room.agendaItemId });
+  const { myRoundTable } = await read(zambia, "conference", conferenceId, "myRoundTable { splitItem { id } }");
+  const text = { agendaItemId: myRoundTable.splitItem.id, title: "Lakes", text: "Urges members to check boats." };
+  const recommendationId = (await change(zambia, "proposeRecommendation", text, "recommendation { id }")).recommendation
+    .id;
+  expect(await enter("sponsorRecommendation", "KE", { recommendationId })).toBe("OK");
+  await room.decide(await room.ask({ recommendationId }));
+  await change(chair, "returnToPlenary", { agendaItemId: room.agendaItemId });
+  const { recommendations } = await readNode(
+    chair,
+    room.agendaItemId,
+    "AgendaItem",
+    "recommendations { id sponsors { enteredBy } }",
+  );
+  expect(recommendations[1].sponsors).toEqual([{ enteredBy: null }, { enteredBy: "Ada" }]);
+  expect(await enter("withdrawSponsorship", "KE", { recommendationId: recommendations[1].id })).toBe("OK");
+  await room.expectProved();
+});
+
 describe("a consensus", () => {
   it("takes a spoken objection only from who may close it, for an eligible delegation that is present", async () => {
     const room = await openRoom();
@@ -410,6 +431,7 @@ describe("a consensus", () => {
       state: "CLOSED",
       objections: [{ reason: "Too soon.", enteredBy: "Ada" }],
     });
+    expect(await outcomeOf(room.kenya, "objectToConsensus", { ...input, reason: "Our words." })).toBe("BALLOT_CLOSED");
     expect(await noticesOf(room.kenya)).toEqual(["OBJECTION CURRENT Ada Ports"]);
     expect(await room.enter("recordVoteIntention", "KE", { ...input, statement: "No." })).toBe("NO_CONSENSUS");
   });
@@ -421,6 +443,8 @@ describe("a consensus", () => {
       const ballotId = await room.ask({ amendmentId });
       expect(await room.enter("objectToConsensus", code, { ballotId })).toBe("OK");
       await change(room.chair, "declareDecision", { ballotId });
+      expect(await readNode(room.chair, amendmentId, "Amendment", "canBeAgreed")).toEqual({ canBeAgreed: false });
+      expect(await outcomeOf(room.chair, "agreeAmendment", { amendmentId })).toBe("AMENDMENT_OPPOSED");
     }
     expect(await readNode(room.chair, amendmentId, "Amendment", "supporterIds opponentIds")).toEqual({
       supporterIds: [room.idOf("KE")],

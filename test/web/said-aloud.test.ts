@@ -62,7 +62,6 @@ describeInBrowser("what is said aloud", () => {
       await expectText(phone.locator(".latest-notice"), /was taken back[^]*A request for the floor/);
       await press("Add a speaker …");
       await enter("pe", () => dialog.getByText("Adding it marks it present").waitFor());
-      await press("Close the list");
       await chair.getByRole("button", { name: "Open the list" }).waitFor();
       await chair.getByLabel("Speaking time").selectOption("60");
       await press("Change the time");
@@ -84,7 +83,7 @@ describeInBrowser("what is said aloud", () => {
       await press("End the speech");
     });
 
-    const breakoutId = await openBreakout(staff, agendaItemId);
+    const breakoutId = await openBreakout(staff, agendaItemId, { hidesNames: true });
     await step("a break stops the timer, which then goes on", async () => {
       await change(staff, "setBreakoutTimer", { breakoutId, seconds: 1_800 });
       await chair.locator(".board-timer").waitFor();

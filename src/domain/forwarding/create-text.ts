@@ -12,6 +12,7 @@ import { reserveSymbol } from "../recommendation/insert-text.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { auditVersion, TEXT_CONTENT } from "../recommendation/recommendation.audit.js";
 import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { copySponsorEntries } from "../recommendation/sponsorship.service.js";
 import { writeVersion } from "../recommendation/text-versions.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { requireRoomAtRoundTable } from "../recommendation/text-quotas.js";
@@ -107,6 +108,7 @@ export async function createText(tx: Transaction, newText: TextFromSources): Pro
   await auditVersion(tx, versionId);
   const originIds = sources.map((source) => source.recommendationId);
   await copySponsors(tx, id, originIds);
+  await copySponsorEntries(tx, originIds, { id, roundTableId: roundTable.id });
   await tx.query(
     `INSERT INTO recommendation_origin (recommendation_id, origin_id, position, relation, by_id)
      SELECT $1, o.id, o.position, $3, $4 FROM unnest($2::uuid[]) WITH ORDINALITY AS o(id, position)`,

@@ -1,5 +1,6 @@
-import type { EntityManager } from "typeorm";
+import { type EntityManager, In, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { joinKey } from "../../platform/graphql/context.js";
 import { optionalId, requireId } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -13,6 +14,7 @@ import { limitRate } from "../round-table/limit-rate.js";
 import { SpokenEntry, SpokenEntryKind, SpokenEntryState } from "../spoken-entries/spoken-entry.entity.js";
 import {
   addEntry,
+  copyEntries,
   findEntry,
   refuseOwnAnswer,
   replaceEntries,
@@ -144,6 +146,22 @@ export async function addSponsor(
      SELECT $1, $2, $3, coalesce(max(number), 0) + 1, $4 FROM sponsorship WHERE recommendation_id = $2`,
     [uuidv7(), recommendationId, delegationId, by],
   );
+}
+
+/** A sponsor of a copy counts as entered by staff, unless the delegation itself sponsors one of the origins. */
+export async function copySponsorEntries(
+  tx: Transaction,
+  originIds: readonly string[],
+  { id, roundTableId }: Pick<Recommendation, "id" | "roundTableId">,
+): Promise<void> {
+  const entries = await tx.findBy(SpokenEntry, { subjectId: In(originIds), state: SpokenEntryState.CURRENT });
+  if (entries.length === 0) return;
+  const entered = new Set(entries.map(({ subjectId, delegationId }) => joinKey(subjectId, delegationId)));
+  const copied = new Map(entries.map((entry) => [entry.delegationId, entry]));
+  const sponsors = await tx.findBy(Sponsorship, { recommendationId: In(originIds), withdrawnAt: IsNull() });
+  for (const { recommendationId, delegationId } of sponsors)
+    if (!entered.has(joinKey(recommendationId, delegationId))) copied.delete(delegationId);
+  await copyEntries(tx, [...copied.values()], { subjectId: id, roundTableId });
 }
 
 export async function endSponsorships(tx: Transaction, textId: string, ending: readonly Sponsorship[]): Promise<void> {

@@ -76,7 +76,7 @@ export class FloorRequestService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: intervention, admission } = await lockRow(tx, viewer, Intervention, id, "write");
       const { delegationId } = intervention;
-      const isOwn = isOwnIntervention(admission, intervention);
+      const isOwn = isOwnIntervention(admission, intervention) && !(admission.isPresiding && onBehalfOfId !== null);
       if (!isOwn && (onBehalfOfId === null || viewerRoleOf(admission) !== "STAFF"))
         refuseViewer(
           "PROPOSER_ONLY",
@@ -111,7 +111,9 @@ async function requireRequester(
   kind: InterventionKind,
   onBehalfOfId: string | null,
 ): Promise<{ readonly seat: DelegateAtSeat; readonly isByStaff: boolean }> {
-  const isByStaff = onBehalfOfId !== null && !isOwnIntervention(admission, { delegationId: onBehalfOfId });
+  // Whoever presides and names their own delegation asks for a colleague.
+  const isByStaff =
+    onBehalfOfId !== null && (admission.isPresiding || !isOwnIntervention(admission, { delegationId: onBehalfOfId }));
   if (isByStaff && viewerRoleOf(admission) !== "STAFF")
     refuseViewer("STAFF_ONLY", "Only the staff of the round table can request the floor for another delegation.");
   const seat = isByStaff ? await requireSpeakingDelegate(tx, roundTable, onBehalfOfId, SPEAKERS) : admission.seat;

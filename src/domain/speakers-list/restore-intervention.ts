@@ -9,7 +9,7 @@ import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { FloorTaken } from "../round-table/round-table.errors.js";
 import { Seat } from "../round-table/seat.entity.js";
-import { copyEntry } from "../spoken-entries/write-entries.js";
+import { copyEntries, findEntry } from "../spoken-entries/write-entries.js";
 import { requireRoomOnLists } from "./floor-request.service.js";
 import { floorHolderIn, interventionPayload, requireUnderDiscussion } from "./floor.js";
 import { Intervention } from "./intervention.entity.js";
@@ -73,6 +73,7 @@ async function insertSuccessor(tx: Transaction, ended: Intervention): Promise<st
     endedAt: null,
     stateAtItemEnd: null,
   });
-  await copyEntry(tx, { subjectId: ended.id, delegationId }, id);
+  const entry = await findEntry(tx, { subjectId: ended.id, delegationId });
+  if (entry) await copyEntries(tx, [entry], { subjectId: id, roundTableId });
   return id;
 }

@@ -69,13 +69,16 @@ export async function replaceEntries(
   if (ids.length > 0) await endEntries(tx, ids, REPLACED);
 }
 
-/** Gives a subject that continues another one the same entry, if that has one. */
-export async function copyEntry(tx: Transaction, from: EntryKey, subjectId: string): Promise<void> {
-  const entry = await findEntry(tx, from);
-  if (!entry) return;
-  const id = uuidv7();
-  await tx.insert(SpokenEntry, { ...entry, id, subjectId });
-  await tx.audit(SPOKEN_ENTRY_ROWS, { id });
+/** Gives the same entries to a subject that continues theirs. */
+export async function copyEntries(
+  tx: Transaction,
+  entries: readonly SpokenEntry[],
+  to: Pick<SpokenEntry, "subjectId" | "roundTableId">,
+): Promise<void> {
+  if (entries.length === 0) return;
+  const copies = entries.map((entry) => ({ ...entry, ...to, id: uuidv7() }));
+  await tx.insert(SpokenEntry, copies);
+  await tx.audit(SPOKEN_ENTRY_ROWS, { id: copies.map(({ id }) => id) });
 }
 
 /** SQL condition: staff have entered the answer. */

@@ -105,7 +105,7 @@ async function compareTable(
     for (; !next.done && next.value.key === key; next = await recordedRows.next()) recorded.push(next.value);
     const found = Object.fromEntries(Object.entries(row).map(([name, value]) => [name, formatTimestamp(value)]));
     const erased = isErased ? checkErased(table, key, found, findings) : [];
-    for (const fact of table.onlyLatest ? recorded.slice(-1) : recorded)
+    for (const fact of table.onlyLatest ? latestOf(table, recorded) : recorded)
       compareRow(table, fact, found, erased, findings);
     if (recorded.length === 0) {
       unrecorded.rows += 1;
@@ -132,6 +132,11 @@ interface UnrecordedRows {
   rows: number;
   readonly hash: Hash;
   readonly remaining: Map<string, Value> | null;
+}
+
+function latestOf({ isFinal }: AuditedTable, recorded: readonly RecordedRow[]): RecordedRow[] {
+  const final = recorded.filter(({ fact }) => isFinal?.(fact));
+  return final.length > 0 ? final : recorded.slice(-1);
 }
 
 function hashesOf({ name, onlyLatest, recordedAs }: AuditedTable, chain: Chain): Map<string, Value> | null {

@@ -17,6 +17,8 @@ export interface AuditedTable {
   readonly condition: string;
   /** Rows may be replaced, so only the newest entry for a row is compared. */
   readonly onlyLatest?: boolean;
+  /** Recognises the newest entry for a row that several topics record, because their order is not fixed. */
+  readonly isFinal?: (row: { readonly [column: string]: unknown }) => boolean;
   /** Names of columns in the entries, if they are different. */
   readonly entryNames?: { readonly [column: string]: string };
   /** `when`: SQL condition under which a row must be erased. `values`: what its columns have then, unless they are null. */
@@ -82,6 +84,7 @@ export const TABLES: readonly AuditedTable[] = [
     // Pages find an entry by its subject and delegation, whatever round table it names.
     condition: "delegation_id IN (SELECT id FROM delegation WHERE conference_id = $1)",
     onlyLatest: true,
+    isFinal: ({ state }) => state !== "CURRENT",
   },
   {
     name: "vote_record",

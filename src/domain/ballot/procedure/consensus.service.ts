@@ -15,7 +15,7 @@ import type { ActingDelegation } from "../../round-table/acting-delegation.js";
 import { isDelegationPresent } from "../../round-table/quorum-status.js";
 import { refuseAbsent } from "../../spoken-entries/speaking-delegate.js";
 import { SpokenEntryKind } from "../../spoken-entries/spoken-entry.entity.js";
-import { addEntry } from "../../spoken-entries/write-entries.js";
+import { addEntry, findEntry, refuseOwnAnswer } from "../../spoken-entries/write-entries.js";
 import type { Ballot } from "../ballot.entity.js";
 import { BallotMode } from "../ballot.enums.js";
 import { requireAcceptingVotes, requireBeforeClose, withLockedBallot } from "../lock-ballot.js";
@@ -44,8 +44,11 @@ export class ConsensusService {
           ballot,
         ]);
       const earlier = await tx.findOneBy(ConsensusObjection, { ballotId: ballot.id, delegationId: seat.delegationId });
-      // This request is a retry.
-      if (earlier) return;
+      if (earlier) {
+        const isEntered = (await findEntry(tx, { subjectId: ballot.id, delegationId: seat.delegationId })) !== null;
+        if (isEntered === isByStaff) return; // a retry
+        if (isByStaff) refuseOwnAnswer(seat.delegationId);
+      }
       requireAcceptingVotes(ballot);
       await requireBeforeClose(tx, ballot);
       const { delegationId, delegateId } = seat;
@@ -60,7 +63,10 @@ export class ConsensusService {
   }
 }
 
-/** Otherwise the chair could next agree the amendment as unopposed. Staff replace no position that the delegation has taken itself. */
+/**
+ * Otherwise the chair could next agree the amendment as unopposed. Staff replace no position that the delegation has taken
+ * itself; then `loadOpponentIds()` finds the objection.
+ */
 async function oppose(tx: EntityManager, amendmentId: string, acting: ActingDelegation): Promise<void> {
   const wordings = await readSharedWordings(tx, amendmentId);
   const kept = acting.isByStaff ? await readPositions(tx, wordings) : [];

@@ -35,7 +35,7 @@ import type { SummarySentence } from "./summary-record.types.js";
 import { meaningOfYes } from "../../ballot/meaning-of-yes.rules.js";
 import { resultOf } from "../../ballot/motion.rules.js";
 import { Motion } from "../../ballot/motion.types.js";
-import { consensusRemarks, enteredAnswers, enteredSponsorSentences, speechSentence } from "./spoken-sentences.js";
+import { consensusRemarks, enteredAnswers, enteredSponsors, speechSentence } from "./spoken-sentences.js";
 
 /** Returns the sentences about an agenda item: its presentation, polls and breakout, then texts, speakers, straw polls and decisions by time, then what became of them. */
 export async function itemSentences(
@@ -125,7 +125,6 @@ class SentenceWriter {
     const symbols = new Map(amendments.map((one) => [one.id, amendmentSymbol(symbol, one.number)]));
     const others = await Promise.all([
       this.entryByStaff(source),
-      enteredSponsorSentences(context, wording, source),
       amendmentSentences(context, wording, source),
       editorialSentences(context, wording, source),
       groupSentences(context, wording, source),
@@ -145,6 +144,7 @@ class SentenceWriter {
       ...keys.map((key) => ({ source, at, text: wording.text(key, { symbol, title }) })),
       ...others.flat(),
     ];
+    sentences[0]!.text = [sentences[0]!.text, ...(await enteredSponsors(context, wording, source))].join(" ");
     const counted = ballots.filter(({ state }) => state === BallotState.CLOSED || state === BallotState.DECLARED);
     // A ballot has no sentence until it is declared, so the wording waits for that too.
     const adopting = counted.findLast((one) => !one.amendmentId && !one.motionId);

@@ -29,17 +29,14 @@ export async function speechSentence(context: Context, wording: Wording, source:
   return { source, text: parts.join(" "), at: source.startedAt ?? source.requestedAt };
 }
 
-export async function enteredSponsorSentences(
-  context: Context,
-  wording: Wording,
-  source: Recommendation,
-): Promise<TimedSentence[]> {
+/** They belong to the sentence of their text, so that a change of sponsors does not change the numbers that people cite. */
+export async function enteredSponsors(context: Context, wording: Wording, source: Recommendation): Promise<string[]> {
   const entries = await context.load(spokenEntriesOn, source.id);
   return Promise.all(
     entries.map(async (entry) => {
       const name = await delegationName(context, wording, entry.delegationId);
       const values = { name, symbol: source.symbol, by: await loadTypist(context, entry) };
-      return { source, text: wording.text("record.entered.SPONSORSHIP", values), at: entry.enteredAt };
+      return wording.text("record.entered.SPONSORSHIP", values);
     }),
   );
 }

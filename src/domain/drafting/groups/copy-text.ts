@@ -13,7 +13,7 @@ import { auditVersion, TEXT_CONTENT } from "../../recommendation/recommendation.
 import { Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { RecommendationRevisedEvent } from "../../recommendation/recommendation.events.js";
 import { isVotable } from "../../recommendation/recommendation.rules.js";
-import { addSponsor, sponsorsOf } from "../../recommendation/sponsorship.service.js";
+import { addSponsor, copySponsorEntries, sponsorsOf } from "../../recommendation/sponsorship.service.js";
 import * as versions from "../../recommendation/text-versions.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { carryAmendments } from "./carry-amendments.js";
@@ -59,6 +59,7 @@ export async function copyText(
   tx.auditNew(TEXT_CONTENT, id);
   await auditVersion(tx, versionId);
   for (const one of await sponsorsOf(tx, origin.id)) await addSponsor(tx, id, one.delegationId, one.sponsoredById);
+  await copySponsorEntries(tx, [origin.id], { id, roundTableId: roundTable.id });
   await tx.query(
     `INSERT INTO agreed_paragraph (recommendation_id, paragraph_id, text_hash)
      SELECT $2, paragraph_id, text_hash FROM agreed_paragraph WHERE recommendation_id = $1`,

@@ -1,4 +1,4 @@
-import { Suspense } from "react";
+import { Suspense, useEffect } from "react";
 import { t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
@@ -13,6 +13,8 @@ import { TranslationScope } from "../translation/scope.js";
 import { Participation } from "./participation.js";
 import { useBreakout } from "./use-breakout.js";
 import { DiscussionDownloads } from "../files/discussion-downloads.js";
+import { useNoticeFeed } from "../notices/notice-feed.js";
+import { rowsOf } from "../notices/notice-list.js";
 
 interface PhoneProps {
   readonly viewer: Viewer;
@@ -37,7 +39,8 @@ interface DraftedTopic {
 /** The breakout on the delegate page. */
 export function PhoneBreakout({ viewer, item, maySpeak, isSittingOver, isWide = false, onSent, onClose }: PhoneProps) {
   const { roundTable, delegation } = viewer;
-  const { breakout, error, reload, change, sendAnswer } = useBreakout(item, delegation.id);
+  const { breakout, error, reload, change, sendAnswer, checkAnswer } = useBreakout(item, delegation.id);
+  useEnteredPriorities(checkAnswer);
   useMarkIdeasRead(item.id, breakout?.ideas);
   const drafting = useView(`topic ${item.id}`);
   const source = drafting.value && (JSON.parse(drafting.value) as DraftedTopic);
@@ -97,4 +100,13 @@ export function PhoneBreakout({ viewer, item, maySpeak, isSittingOver, isWide = 
       )}
     </>
   );
+}
+
+/** With hidden names, only its notice tells the delegation that staff have entered priorities, or have taken them back. */
+function useEnteredPriorities(onChange: () => void): void {
+  const [notices] = useNoticeFeed();
+  const newestId = rowsOf(notices).find(({ spokenEntry }) => spokenEntry?.kind === "PRIORITIES")?.id;
+  useEffect(() => {
+    if (newestId) onChange();
+  }, [newestId, onChange]);
 }

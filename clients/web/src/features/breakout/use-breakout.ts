@@ -14,6 +14,8 @@ export interface LiveBreakout {
   /** Notes what the user has done and no event tells: the own idea or support. */
   readonly change: (change: Change) => void;
   readonly sendAnswer: SendAnswer;
+  /** Loads the delegation's priorities, unless events keep them current. */
+  readonly checkAnswer: () => void;
 }
 
 /** An agenda item as the main query of each page selects it. */
@@ -33,5 +35,12 @@ export function useBreakout(item: Pick<BreakoutItem, "id" | "breakout">, delegat
   useReturn(item.breakout && delegationId ? store.answer.noteReturn : null);
   const { data, error } = useStore(item.breakout && store);
   useOwnSupport(data, delegationId, store.change);
-  return { breakout: data, error, reload: store.reload, change: store.change, sendAnswer: store.answer.send };
+  return {
+    breakout: data,
+    error,
+    reload: store.reload,
+    change: store.change,
+    sendAnswer: store.answer.send,
+    checkAnswer: store.answer.noteReturn,
+  };
 }

@@ -27,13 +27,14 @@ interface EntryDialogProps extends Closable {
 /** Asks which delegation has said something aloud, and sends it in that delegation's name. */
 export function EntryDialog(props: EntryDialogProps) {
   const { title, words, mayBeObserver, ifAbsent = "aloud.absent", enter, takeBack, undo, onClose, children } = props;
-  const { seats } = useRoundTable();
+  const { seats, roundTable } = useRoundTable();
   const report = useReportChange();
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   // The field begins empty: whoever has the floor is seldom the one who raises a nameplate.
   const { field, delegation } = useDelegationField({ first: "", mayBeObserver, onChange: () => setProblem(null) });
   const isAbsent = delegation && !seats.get(delegation.id)?.isPresent;
+  const isOwn = delegation && delegation.id === roundTable.myAdmission.delegation?.id;
   const send = async (sending: Sending, done: "aloud.entered" | "aloud.takenBack"): Promise<null> => {
     if (!delegation || isBusy) return null;
     if (ifAbsent === "aloud.absent.refused" && isAbsent) return null;
@@ -58,7 +59,7 @@ export function EntryDialog(props: EntryDialogProps) {
       {children}
       {isAbsent && <p className="notice is-warning">{t(ifAbsent, { name: nameOf(delegation) })}</p>}
       {words && <p>{words}</p>}
-      <p className="small quiet">{t("aloud.words")}</p>
+      <p className="small quiet">{t(isOwn ? "aloud.own" : "aloud.words")}</p>
       {takeBack && (
         <p>
           <button

@@ -1,5 +1,8 @@
 import { useRef, useState } from "react";
-import { FacilitatorOpenSpeakersListDocument } from "../../../api/generated/facilitator-actions.js";
+import {
+  FacilitatorCloseSpeakersListDocument,
+  FacilitatorOpenSpeakersListDocument,
+} from "../../../api/generated/facilitator-actions.js";
 import { AloudRequestFloorDocument, AloudWithdrawRequestDocument } from "../../../api/generated/said-aloud.js";
 import type { InterventionKind } from "../../../api/generated/types.js";
 import { action, type ChairAction, unless, useNeeds } from "../../../features/chair/actions.js";
@@ -22,7 +25,7 @@ export function useFloorAloud(): ChairAction {
   return action("floorAloud", useNeeds().open ?? unless(item, "otherItem"), opening(FloorDialog, { item: item! }));
 }
 
-/** Puts a delegation that raises its nameplate on the list. The chair's entry opens a closed list. */
+/** Puts a delegation that raises its nameplate on the list. The chair can add it to a closed one, which opens only for that. */
 function FloorDialog({ item, onClose }: Closable & { readonly item: Item }) {
   const { roundTable, mayPreside } = useRoundTable();
   const send = useSend();
@@ -42,12 +45,12 @@ function FloorDialog({ item, onClose }: Closable & { readonly item: Item }) {
       input: { agendaItemId, kind, onBehalfOfId, ...subjects[kind] },
     });
     if (outcome.kind === "done") enteredId.current = outcome.success.intervention.id;
+    if (opensList) await send(FacilitatorCloseSpeakersListDocument, { input: { agendaItemId } });
     return outcome;
   };
   return (
     <EntryDialog
       title={t("aloud.floor")}
-      words={opensList ? t("aloud.floor.opens") : ""}
       mayBeObserver
       ifAbsent={mayPreside ? "aloud.absent.floor" : "aloud.absent.refused"}
       enter={enter}
