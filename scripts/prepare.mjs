@@ -14,7 +14,7 @@ import { createHash } from "node:crypto";
 import { accessSync, constants, existsSync, linkSync, mkdirSync, mkdtempSync, readdirSync } from "node:fs";
 import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join, relative } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { needsPostgres, providePostgres } from "./postgresql/install.mjs";
@@ -77,6 +77,10 @@ const isPackage = !existsSync(at("package-lock.json"));
 // npm also runs `prepare` after `npm ci` and `npm install` in a clone. Nothing is built then, because the first command
 // does that. npm sets this variable only if it makes or links a package.
 if (script === "prepare" && !process.env.npm_package_resolved) process.exit(0);
+
+// On Windows, `npm` is a batch file, which only a shell can start. The builds inherit this variable.
+if (process.platform === "win32")
+  process.env.npm_execpath ??= join(dirname(process.execPath), "node_modules/npm/bin/npm-cli.js");
 
 let outdated = [];
 try {
@@ -176,7 +180,7 @@ async function compile() {
 /** The compiler unpacks itself into the user's home folder. Users of services often have none that they can write. */
 async function loadCompiler() {
   try {
-    accessSync(process.env.HOME ?? "", constants.W_OK);
+    accessSync(process.env.HOME ?? process.env.USERPROFILE ?? "", constants.W_OK);
   } catch {
     const folder = mkdtempSync(join(tmpdir(), "rotunda-compiler-"));
     process.env.SWC_NATIVE_BINDING_CACHE ??= folder;
@@ -199,7 +203,7 @@ function outputOf(source) {
 
 /** Returns the last lines of the output. An incomplete output does not have them. */
 function endOf(source, text) {
-  const [name] = outputOf(source).split("/").slice(-1);
+  const name = basename(outputOf(source));
   return `//# sourceHash=${hashOf(tools, text)}\n//# sourceMappingURL=${name}.map\n`;
 }
 
@@ -223,7 +227,7 @@ async function compileOne(transform, source) {
 function orphans() {
   if (isPackage) return [];
   const folders = COMPILED.filter((folder) => existsSync(at(folder))); // a copy may have only dist/
-  const outputs = folders.flatMap((folder) => filesIn(join("dist", folder)));
+  const outputs = folders.flatMap((folder) => filesIn(`dist/${folder}`));
   return outputs.filter((output) => {
     const source = relative("dist", output).replace(/\.js(\.map)?$/, ".ts");
     return /\.js(\.map)?$/.test(output) && !existsSync(at(source));
@@ -319,13 +323,16 @@ function identityOf(pid) {
   return `${pid} ${started} ${root}`;
 }
 
-/** Returns all files below a folder, relative to the root; for a file, itself. Skips node_modules, which bench/ has too. */
+/**
+ * Returns all files below a folder, relative to the root and with "/" on every system; for a file, itself. Skips
+ * node_modules, which bench/ has too.
+ */
 function filesIn(folder) {
   if (!existsSync(at(folder))) return [];
   if (statSync(at(folder)).isFile()) return [folder];
   return readdirSync(at(folder), { withFileTypes: true }).flatMap((entry) => {
-    if (entry.isDirectory()) return entry.name === "node_modules" ? [] : filesIn(join(folder, entry.name));
-    return entry.isFile() ? [join(folder, entry.name)] : [];
+    if (entry.isDirectory()) return entry.name === "node_modules" ? [] : filesIn(`${folder}/${entry.name}`);
+    return entry.isFile() ? [`${folder}/${entry.name}`] : [];
   });
 }
 

@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { z } from "zod";
+import { dataFolder } from "./data-folder.js";
 import { type MailSettings, readSender, readSmtpUrl } from "./domain/mail/mail-settings.rules.js";
 import { checkMailVariables, mailSettings } from "./domain/mail/mail-variables.rules.js";
 import {
@@ -24,6 +25,11 @@ import { QUOTAS } from "./domain/quotas.rules.js";
 
 const flag = z.enum(["on", "off"], { error: "must be on or off" });
 
+const postgresUrl = z.url({
+  protocol: /^postgres(ql)?$/,
+  error: "must be a URL such as postgres://user:password@host:5432/database",
+});
+
 const wholeNumber = (what: string, least: number, most: number) =>
   z.coerce
     .number({ error: `must be ${what}` })
@@ -44,9 +50,7 @@ export const Environment = z.object({
   NODE_ENV: z.enum(["development", "test", "production"]).default("development"),
   HOST: z.string().min(1).default("127.0.0.1"),
   PORT: wholeNumber("a port from 0 to 65535", 0, 65_535).default(4000),
-  DATABASE_URL: z
-    .url({ protocol: /^postgres(ql)?$/, error: "must be a URL such as postgres://user:password@host:5432/database" })
-    .optional(),
+  DATABASE_URL: postgresUrl.optional(),
   DATABASE_URL_FILE: z.string().optional(),
   DATABASE_POOL: wholeNumber("a number of connections from 2 to 200", 2, 200).default(20),
   TRANSPORT: z.enum(["auto", "process", "postgres", "redis"]).default("auto"),
@@ -61,6 +65,7 @@ export const Environment = z.object({
   BALLOT_KEY_DIR: z.string().min(1).optional(),
   DEMO: z.enum(["auto", "on", "off"]).default("auto"),
   MEETING: flag.default("off"),
+  MEETING_DATABASE_URL: postgresUrl.optional(),
   MEETING_ADDRESS: z.string().refine(isHostName, HOST_NAME).optional(),
   MEETING_CERTIFICATE: z.string().optional(),
   MEETING_KEY: z.string().optional(),
@@ -211,14 +216,6 @@ export function readConfig(environment: NodeJS.ProcessEnv): Config {
   );
 }
 
-/** Throws `ConfigError` if the embedded database would be used in production. Some commands need no database at all. */
-export function requireDatabaseServer({ production, databaseUrl }: Config): void {
-  if (production && databaseUrl === null)
-    throw new ConfigError(
-      "DATABASE_URL is not set. Production needs a PostgreSQL server; the embedded database is only for the demo.",
-    );
-}
-
 export interface ConfigProblem {
   readonly variable: string;
   readonly message: string;
@@ -283,16 +280,17 @@ function configOf(env: Variables): Config {
   const isForDevelopers = !production && !meeting;
   const publicOrigin = env.PUBLIC_URL ? new URL(env.PUBLIC_URL).origin : null;
   const isBehindTlsProxy = publicOrigin?.startsWith("https:") && isLoopback(env.HOST);
-  const dataDir = resolve(env.DATA_DIR);
+  const dataDir = dataFolder(env.DATA_DIR);
+  const databaseUrl = env.DATABASE_URL ?? (meeting && env.MEETING_DATABASE_URL) ?? null;
   const keyDir = env.KEY_DIR ? resolve(env.KEY_DIR) : resolve(dataDir, "keys");
   return Object.freeze({
     production,
     isDurable: env.NODE_ENV !== "test",
     host: env.HOST,
     port: env.PORT,
-    databaseUrl: env.DATABASE_URL ?? null,
+    databaseUrl,
     databasePool: env.DATABASE_POOL,
-    transport: env.TRANSPORT === "auto" ? defaultTransport(env) : env.TRANSPORT,
+    transport: env.TRANSPORT === "auto" ? defaultTransport(env, databaseUrl) : env.TRANSPORT,
     redisUrl: env.REDIS_URL ?? null,
     eventRetentionDays: env.EVENT_RETENTION_DAYS,
     metrics: env.METRICS ? env.METRICS === "on" : isForDevelopers || env.METRICS_TOKEN !== undefined,
@@ -348,7 +346,7 @@ function providerSettings(env: Variables): ProviderSettings | null {
 }
 
 /** Several nodes can share a PostgreSQL server, but not the embedded database. */
-function defaultTransport(env: Variables): Config["transport"] {
+function defaultTransport(env: Variables, databaseUrl: string | null): Config["transport"] {
   if (env.REDIS_URL) return "redis";
-  return env.DATABASE_URL ? "postgres" : "process";
+  return databaseUrl ? "postgres" : "process";
 }

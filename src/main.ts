@@ -1,4 +1,5 @@
 import "reflect-metadata";
+import { mkdirSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { type App, createApp, INTERVALS } from "./server/app.js";
 import { type Config, readConfig } from "./config.js";
@@ -68,6 +69,7 @@ try {
     const notices = await infrastructure.database.read(secretariatNotices);
     const address = await listen(app.server, config);
     if (network) {
+      mkdirSync(config.dataDir, { recursive: true, mode: 0o700 }); // the database and the keys can both be elsewhere
       network.port = (app.server.address() as AddressInfo).port;
       watchAddress(network, console.log);
     }

@@ -1,5 +1,6 @@
 /** The part of the configuration that belongs to `rotunda meeting`, which serves a local network from one laptop. */
 import { resolve } from "node:path";
+import { dataFolder } from "./data-folder.js";
 
 export const DEMO_DATA_DIR = ".data";
 
@@ -40,8 +41,12 @@ export function checkMeetingVariables(
 ): void {
   if (env.NODE_ENV === "production")
     report("NODE_ENV", "must not be production for a meeting, which creates its own keys and database");
-  if (env.DATABASE_URL) report("DATABASE_URL", "must not be set for a meeting, which uses the embedded database");
-  if (resolve(env.DATA_DIR) === resolve(DEMO_DATA_DIR))
+  if (env.DATABASE_URL)
+    report(
+      "DATABASE_URL",
+      "must not be set for a meeting, which needs a database of its own; remove it, and name an installed PostgreSQL in MEETING_DATABASE_URL if you use one",
+    );
+  if (dataFolder(env.DATA_DIR) === dataFolder(DEMO_DATA_DIR))
     report("DATA_DIR", "is the folder of the demo; for a meeting, leave it out or name another folder");
   if (env.DEMO === "on") report("DEMO", "must not be on for a meeting: the codes of the demo are public");
   if (env.MEETING_CERTIFICATE && !env.MEETING_KEY)

@@ -18,11 +18,13 @@ const WITH_DATABASE = ["start", "meeting", "import", "admin", "token", "backup",
 
 /** `command`: the command of `rotunda` that runs next; undefined for tests. On Windows there is no embedded server. */
 export function needsPostgres(root, command) {
-  const { NODE_ENV, DATABASE_URL, DATABASE_URL_FILE } = process.env;
+  const { NODE_ENV, DATABASE_URL, DATABASE_URL_FILE, MEETING, MEETING_DATABASE_URL } = process.env;
   if (process.platform === "win32" || NODE_ENV === "production") return false;
   if (command !== undefined && !WITH_DATABASE.includes(command)) return false;
+  const isMeeting = command === "meeting" || MEETING === "on";
+  const hasServer = DATABASE_URL || DATABASE_URL_FILE || (isMeeting && MEETING_DATABASE_URL);
   // The dry run of an import uses an embedded server until the other database has its tables.
-  if ((DATABASE_URL || DATABASE_URL_FILE) && ![undefined, "import"].includes(command)) return false;
+  if (hasServer && ![undefined, "import"].includes(command)) return false;
   return !existsSync(join(root, "dist/postgresql/bin/postgres"));
 }
 

@@ -3,12 +3,14 @@ import { join } from "node:path";
 import { CommanderError } from "commander";
 import type { Client } from "pg";
 import type { EntityManager } from "typeorm";
-import { type Config, DATABASE_DIRECTORY, requireDatabaseServer } from "../config.js";
+import { type Config, ConfigError, DATABASE_DIRECTORY } from "../config.js";
 import { startEmbeddedServer } from "../embedded-postgres/embedded-server.js";
 import { runningServerUrl } from "../embedded-postgres/running-server.js";
 import { sqlState } from "../platform/database/errors.js";
 import { loggableError } from "../platform/monitoring/loggable-error.js";
 import type { Infrastructure } from "../server/infrastructure.js";
+import { namingDatabaseVariable } from "../server/meeting/hints.js";
+import { requireDatabaseServer } from "../server/require-database-server.js";
 import type { Reader } from "../platform/database/database.js";
 
 /** The command failed for a reason that the user can correct. Only its message is printed. Exit code 1. */
@@ -35,7 +37,8 @@ export function reportFailure(error: unknown): void {
     process.exitCode = error.exitCode === 0 ? 0 : 2; // it has printed the help or the mistake
     return;
   }
-  process.stderr.write(`${messageOf(error)}\n`);
+  const isMeeting = process.env["MEETING"] === "on" && !(error instanceof ConfigError);
+  process.stderr.write(`${namingDatabaseVariable(messageOf(error), isMeeting)}\n`);
   if (/^(debug|trace)$/.test(process.env["LOG_LEVEL"] ?? "")) console.error(loggableError(error));
   process.exitCode = error instanceof UsageError ? 2 : 1;
 }
@@ -114,6 +117,14 @@ export async function withConnection<T>(url: string, work: (client: Client) => P
   } finally {
     await client.end();
   }
+}
+
+/** Returns whether a server, or a command that writes, is connected to the same database. A server always is. */
+export async function isInUse(client: Client): Promise<boolean> {
+  const { rowCount } = await client.query(
+    "SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'rotunda' LIMIT 1",
+  );
+  return rowCount === 1;
 }
 
 /** Returns the id of the conference with a name such as HNCB/15. Throws `CommandRefused` if there is none. */

@@ -3,6 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Config } from "../config.js";
+import { IS_WINDOWS } from "../platform/shell.js";
 import type { Infrastructure } from "../server/infrastructure.js";
 import { CommandRefused, hasEmbeddedDatabase, withConnection, withDatabaseUrl, withInfrastructure } from "./command.js";
 import { migrationState } from "./migration-state.js";
@@ -10,14 +11,14 @@ import { migrationState } from "./migration-state.js";
 /**
  * Runs `work` like `withInfrastructure`, but never creates keys or changes tables for it. If the keys or the current tables
  * do not exist yet, `work` gets an empty database and new keys, which are deleted afterwards, and `isEmpty` is true. That
- * needs the embedded database, so it is refused in production.
+ * needs the embedded database, so it is refused in production and on Windows.
  */
 export async function withInfrastructureForDryRun<T>(
   config: Config,
   work: (infrastructure: Infrastructure, isEmpty: boolean) => Promise<T>,
 ): Promise<T> {
   if (await isPrepared(config)) return withInfrastructure(config, (infrastructure) => work(infrastructure, false));
-  if (config.production)
+  if (config.production || (IS_WINDOWS && config.databaseUrl))
     throw new CommandRefused("The database does not have the current tables yet. Start the server, then try again.");
   const directory = await mkdtemp(join(tmpdir(), "rotunda-dry-run-"));
   const empty = {

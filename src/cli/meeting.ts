@@ -6,7 +6,8 @@ import { runningServerUrl } from "../embedded-postgres/running-server.js";
 import { issueLink } from "../server/meeting/administrator.js";
 import { linkText, ORIGIN_FILE } from "../server/meeting/announce.js";
 import { commandLineFor } from "../server/meeting/hints.js";
-import { CommandRefused, say, withInfrastructure } from "./command.js";
+import { requireDatabaseServer } from "../server/require-database-server.js";
+import { CommandRefused, isInUse, say, withConnection, withInfrastructure } from "./command.js";
 
 interface MeetingOptions {
   readonly address?: string;
@@ -23,12 +24,18 @@ export async function meeting({ address, certificate, key, newLink }: MeetingOpt
 }
 
 async function printNewLink(config: Config): Promise<void> {
+  requireDatabaseServer(config);
   const originFile = join(config.dataDir, ORIGIN_FILE);
   // After a crash, the file is still there.
-  if (!existsSync(originFile) || !(await runningServerUrl(join(config.dataDir, DATABASE_DIRECTORY))))
+  if (!existsSync(originFile) || !(await isRunning(config)))
     throw new CommandRefused(
       `No meeting runs with the data in ${config.dataDir}. Start it, and it prints a link: ${commandLineFor(config, "meeting")}`,
     );
   const origin = readFileSync(originFile, "utf8");
   say(`\n${linkText(await withInfrastructure(config, (infrastructure) => issueLink(infrastructure, origin)))}`);
+}
+
+async function isRunning({ databaseUrl, dataDir }: Config): Promise<boolean> {
+  const url = databaseUrl ?? (await runningServerUrl(join(dataDir, DATABASE_DIRECTORY)));
+  return url !== null && withConnection(url, isInUse);
 }

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import type { Client } from "pg";
 import { packageRoot } from "../platform/package-root.js";
+import { IS_WINDOWS } from "../platform/shell.js";
 import { CommandRefused } from "./command.js";
 import { libpqConnection } from "./libpq-connection.js";
 
@@ -20,7 +21,8 @@ export async function serverVersion(client: Client): Promise<number> {
  */
 export function findPrograms(server: number): string[] {
   const found = candidates().flatMap((folder) => {
-    if (!["pg_dump", "pg_restore", "psql"].every((name) => existsSync(join(folder, name)))) return [];
+    if (!["pg_dump", "pg_restore", "psql"].every((name) => existsSync(join(folder, IS_WINDOWS ? `${name}.exe` : name))))
+      return [];
     const { stdout } = spawnSync(join(folder, "pg_dump"), ["--version"], { encoding: "utf8" });
     const version = Number(/\d+/.exec(stdout)?.[0]);
     return version >= server ? [{ folder, version }] : [];
@@ -31,7 +33,7 @@ export function findPrograms(server: number): string[] {
   );
 }
 
-/** Debian and Red Hat install each version in a folder of its own, outside of the PATH. */
+/** Debian, Red Hat and Windows install each version in a folder of its own, outside of the PATH. */
 function candidates(): string[] {
   const below = (parent: string, name: RegExp): string[] =>
     (existsSync(parent) ? readdirSync(parent) : [])
@@ -40,6 +42,7 @@ function candidates(): string[] {
   return [
     ...below("/usr/lib/postgresql", /^\d+$/),
     ...below("/usr", /^pgsql-\d+$/),
+    ...(IS_WINDOWS ? below(join(process.env["ProgramFiles"] ?? "C:/Program Files", "PostgreSQL"), /^\d+$/) : []),
     ...(process.env["PATH"] ?? "").split(delimiter).filter(Boolean),
     join(packageRoot(), "dist/postgresql/bin"),
   ];

@@ -14,7 +14,7 @@ export interface Binaries {
 /** Finds the programs that scripts/postgresql/install.mjs has provided. */
 export async function locateBinaries(): Promise<Binaries> {
   // There are binaries for Windows, but the guard is a /bin/sh script.
-  if (process.platform === "win32") throw new EmbeddedUnavailable("Windows is not supported; use WSL or a server.");
+  if (process.platform === "win32") throw new EmbeddedUnavailable("it does not run on Windows.");
   const link = join(packageRoot(), "dist/postgresql");
   try {
     const directory = await realpath(link); // another user may be able to read the directory, but not the link

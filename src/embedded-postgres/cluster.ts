@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
-import { chmod, chown, open, readFile, rename, writeFile } from "node:fs/promises";
+import { chmod, chown, readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { syncDirectory } from "../platform/sealing/durable-files.js";
 import { EmbeddedUnavailable, failureOf } from "./errors.js";
 import { LOCKED_ELSEWHERE, startGuarded } from "./guard.js";
 import type { RunAs } from "./run-as.js";
@@ -56,7 +57,7 @@ async function initialise(layout: Layout, runAs: RunAs, durable: boolean): Promi
   if (code === LOCKED_ELSEWHERE) return false;
   if (code !== 0) throw failureOf("initdb", code, lastLines, layout.dataDir);
   await rename(draft, layout.cluster);
-  if (durable) await syncDirectory(layout.dataDir);
+  if (durable) syncDirectory(layout.dataDir);
   return true;
 }
 
@@ -104,14 +105,4 @@ async function textOf(path: string): Promise<string | undefined> {
       throw error;
     },
   );
-}
-
-/** Writes the directory to the disk, so that a rename survives a power failure. */
-async function syncDirectory(path: string): Promise<void> {
-  const handle = await open(path, "r");
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
 }

@@ -2,6 +2,8 @@
 import { existsSync, realpathSync } from "node:fs";
 import { delimiter, dirname, join, relative, sep } from "node:path";
 
+export const IS_WINDOWS: boolean = process.platform === "win32";
+
 // eslint-disable-next-line no-restricted-properties -- the variables of the shell and of npm are not settings of the server
 const environment = process.env;
 const LOCAL_PROGRAMS = join("node_modules", ".bin");
@@ -34,9 +36,15 @@ export function shortPath(path: string): string {
   return path.startsWith(shellFolder() + sep) ? relative(shellFolder(), path) : path;
 }
 
-/** Returns a text as one word of a POSIX shell, with quotes only if it needs them. */
+/** Returns a text as one word of a POSIX shell or of Windows' Command Prompt, with quotes only if it needs them. */
 export function quote(text: string): string {
+  if (IS_WINDOWS) return /^[\w@+:./\\-]+$/.test(text) ? text : `"${text}"`;
   return /^[\w@%+:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}
+
+/** Returns a command line that runs with an environment variable. */
+export function withVariable(name: string, value: string | number, command: string): string {
+  return IS_WINDOWS ? `set "${name}=${value}" && ${command}` : `${name}=${quote(String(value))} ${command}`;
 }
 
 /** `npm run` changes to the folder of package.json. INIT_CWD is the folder in which the person typed the command. */

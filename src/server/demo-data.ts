@@ -19,6 +19,10 @@ export async function loadDemoIfWanted(config: Config, infrastructure: Infrastru
   const { database, transactions, codes } = infrastructure;
   const allowed = !config.production && !config.meeting && isLoopback(config.host);
   if (await hasDemo(database)) {
+    if (config.meeting && config.databaseUrl)
+      throw new DemoRefused(
+        "this database contains the demo conferences with their public access codes. Name a new one in MEETING_DATABASE_URL.",
+      );
     if (config.meeting) throw new DemoRefused(`${config.dataDir} ${DEMO_IN_MEETING}`);
     if (!allowed)
       throw new DemoRefused(

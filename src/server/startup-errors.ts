@@ -8,7 +8,8 @@ import { DataDirectoryInUse, EmbeddedUnavailable } from "../embedded-postgres/em
 import { commandLine } from "../platform/package-root.js";
 import { sqlState } from "../platform/database/errors.js";
 import { CONNECTION_LIMITS } from "../platform/http/limits.js";
-import { commandLineFor } from "./meeting/hints.js";
+import { withVariable } from "../platform/shell.js";
+import { commandLineFor, namingDatabaseVariable } from "./meeting/hints.js";
 import { explainSystemError } from "./system-errors.js";
 
 export class PortBusy extends Error {}
@@ -34,11 +35,13 @@ function listenError({ code, message }: NodeJS.ErrnoException, { host, port, mee
   if (code === "EADDRINUSE") {
     const other = port < 65_535 ? port + 1 : 4000;
     return new PortBusy(
-      `Port ${port} on ${host} is in use by another program. Stop it, or choose another port: PORT=${other} ${start}`,
+      `Port ${port} on ${host} is in use by another program. Stop it, or choose another port: ${withVariable("PORT", other, start)}`,
     );
   }
   if (code === "EACCES" || code === "EPERM")
-    return new ConfigError(`this user may not use port ${port}. Choose a port from 1024: PORT=4000 ${start}`);
+    return new ConfigError(
+      `this user may not use port ${port}. Choose a port from 1024: ${withVariable("PORT", 4000, start)}`,
+    );
   return new ConfigError(
     `HOST=${host} is not an address of this machine (${message}). Use 127.0.0.1, or 0.0.0.0 to accept connections from other machines.`,
   );
@@ -46,6 +49,10 @@ function listenError({ code, message }: NodeJS.ErrnoException, { host, port, mee
 
 /** Returns the text to print if the server cannot start: a sentence for known errors, a stack trace for others. */
 export function explainStartupError(error: unknown, config?: Config): string {
+  return namingDatabaseVariable(explain(error, config), Boolean(config?.meeting));
+}
+
+function explain(error: unknown, config?: Config): string {
   if (config?.meeting && error instanceof DataDirectoryInUse)
     return `Rotunda cannot start: ${error.message}\nIf that is your meeting and you need a new link, let it run and type: ${commandLineFor(config, "meeting", "--new-link")}`;
   if (config?.meeting && error instanceof WrongKeys) {

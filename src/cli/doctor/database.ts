@@ -2,11 +2,12 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { join } from "node:path";
 import type { Client } from "pg";
-import { type Config, isLoopback, requireDatabaseServer } from "../../config.js";
+import { type Config, isLoopback } from "../../config.js";
 import { EmbeddedUnavailable } from "../../embedded-postgres/errors.js";
 import { WrongKeys } from "../../platform/auth/key-binding.js";
 import { secrecyProblems } from "../../platform/database/settings-check.js";
 import { DEMO_IN_MEETING } from "../../server/meeting/hints.js";
+import { requireDatabaseServer } from "../../server/require-database-server.js";
 import { secretariatNotices } from "../../server/secretariat-notices.js";
 import { CommandRefused, describeDatabase, hasEmbeddedDatabase, withConnection, withDatabaseUrl } from "../command.js";
 import { migrationState } from "../migration-state.js";
@@ -128,7 +129,7 @@ async function* checkTables(config: Config, client: Client): AsyncFindings {
   else if (pending.length > 0)
     yield warning("tables", `The next start changes them (${pending.join(", ")}). Make a backup before.`);
   else yield ok("tables", "They are up to date.");
-  if ((await hasDemo(client)) && (config.production || !isLoopback(config.host)))
+  if ((await hasDemo(client)) && (config.production || config.meeting || !isLoopback(config.host)))
     yield error(SUBJECT, "The database contains the demo, whose access codes are public. Use another database.");
   try {
     await requireKeysOfDatabase(config, client);

@@ -1,5 +1,6 @@
 /** `rotunda doctor`: runs every check, also after one has failed, and changes nothing. */
 import { checkConfig } from "../../config.js";
+import { namingDatabaseVariable } from "../../server/meeting/hints.js";
 import { messageOf, say } from "../command.js";
 import { checkDatabase } from "./database.js";
 import { type AsyncFindings, error, type Finding, type Findings } from "./finding.js";
@@ -31,13 +32,15 @@ export async function doctor(): Promise<void> {
     say(`${level.padEnd(8)}${subject}: ${message}`);
   };
   for (const { variable, message } of problems) show(error(variable, `${message}.`));
+  const named = (text: string): string => namingDatabaseVariable(text, config.meeting !== null);
   for (const [subject, check] of Object.entries(checks)) {
     // The check of an invalid variable would examine the default, which the operator does not mean.
-    if (problems.some(({ variable }) => variable.startsWith(subject))) continue;
+    if (problems.some(({ variable }) => variable.startsWith(subject) || variable === named(subject))) continue;
     try {
-      for await (const finding of check()) show(finding);
+      for await (const finding of check())
+        show({ ...finding, subject: named(finding.subject), message: named(finding.message) });
     } catch (cause) {
-      show(error(subject, messageOf(cause)));
+      show(error(named(subject), named(messageOf(cause))));
     }
   }
   const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? "" : "s"}`;

@@ -4,9 +4,9 @@ import type { Client, ClientBase } from "pg";
 import type { Config } from "../../config.js";
 import { foreignKeyNotice, isOwnKey } from "../../domain/ballot/secret/ballot-keys.js";
 import { fingerprintsOf, requireSameKeys, storedFingerprints } from "../../platform/auth/key-binding.js";
-import { KEY_FILES, loadKeys, notPrivate } from "../../platform/auth/keys.js";
+import { KEY_FILES, loadKeys, notPrivate, requirePrivateFolder } from "../../platform/auth/keys.js";
 import { commandLine } from "../../platform/package-root.js";
-import { isPrivateFile } from "../../platform/sealing/durable-files.js";
+import { isPrivateFile } from "../../platform/sealing/private-files.js";
 import { directoryIdOf, listKeys, readMaster } from "../../platform/sealing/key-store.js";
 import { type AsyncFindings, error, type Findings, ok, warning } from "./finding.js";
 
@@ -17,6 +17,7 @@ export function* checkKeys({ keyDir, ballotKeyDir, production }: Config): Findin
   yield folderProblem
     ? error("BALLOT_KEY_DIR", `${folderProblem} ${NO_SECRET_BALLOTS} Choose a folder that the server can write to.`)
     : ok("BALLOT_KEY_DIR", `The server can write the keys of secret ballots to ${ballotKeyDir}.`);
+  requirePrivateFolder(keyDir);
   const files = KEY_FILES.map((name) => join(keyDir, name)).filter((path) => existsSync(path));
   if (files.length === 0 && !production) return yield ok("KEY_DIR", `The first start creates keys in ${keyDir}.`);
   const exposed = files.filter((path) => !isPrivateFile(path));

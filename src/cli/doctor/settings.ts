@@ -4,8 +4,7 @@ import { diffChars } from "diff";
 import { type Config, isLoopback, VARIABLE_NAMES } from "../../config.js";
 import { PDF_FONTS, PDF_MISSING } from "../../domain/documents/available-files.js";
 import { isClone, packageFile, packageRoot } from "../../platform/package-root.js";
-import { isPrivateFile } from "../../platform/sealing/durable-files.js";
-import { quote } from "../../platform/shell.js";
+import { isPrivateFile, privacyRemedy } from "../../platform/sealing/private-files.js";
 import { SECRET_NAMES } from "../../secret-variables.js";
 import { error, type Findings, warning } from "./finding.js";
 import { checkNodeVersion } from "./node-version.js";
@@ -33,10 +32,7 @@ export function* checkSettings(config: Config, environment: NodeJS.ProcessEnv): 
   for (const name of SECRET_NAMES) {
     const path = environment[`${name}_FILE`];
     if (path && existsSync(path) && !isPrivateFile(path))
-      yield warning(
-        `${name}_FILE`,
-        `Other users may be able to read or change ${path}. Run: chmod g-wx,o= ${quote(path)}`,
-      );
+      yield warning(`${name}_FILE`, `Other users may be able to read or change ${path}. ${privacyRemedy(path)}`);
   }
   for (const origin of config.allowedOrigins.filter((one) => !URL.canParse(one) || new URL(one).origin !== one))
     yield error("ALLOWED_ORIGINS", `${origin} matches no page. Write it like https://example.org, without a path.`);

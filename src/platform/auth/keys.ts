@@ -9,8 +9,8 @@ import {
 import { mkdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { commandLine } from "../package-root.js";
-import { isPrivateFile, publishDurably } from "../sealing/durable-files.js";
-import { quote } from "../shell.js";
+import { publishDurably } from "../sealing/durable-files.js";
+import { canBePrivate, isPrivateFile, privacyRemedy } from "../sealing/private-files.js";
 
 /** The secret keys of the server. They are stored in files, never in the database, and have no defaults. */
 export interface Keys {
@@ -56,7 +56,15 @@ export function loadKeys(directory: string, create: boolean): Keys {
 }
 
 export const notPrivate = (path: string): string =>
-  `${path} can be read by others, or changed by its group. Run: chmod g-wx,o= ${quote(path)}`;
+  `${path} can be read by others, or changed by its group. ${privacyRemedy(path)}`;
+
+/** Throws `KeysMissing` if keys that are written to this directory would not be private. */
+export function requirePrivateFolder(directory: string): void {
+  if (!canBePrivate(directory))
+    throw new KeysMissing(
+      `Other users may be able to read keys in ${directory}. Change KEY_DIR or DATA_DIR. ${privacyRemedy(directory)}`,
+    );
+}
 
 function readSigningKey(path: string): KeyObject {
   const content = readFileSync(path);
@@ -74,6 +82,7 @@ export function makeKeys(directory: string): void {
     throw new KeysMissing(
       `${directory} contains ${found[0]} but not the other key. Restore the missing file from your backup; without it no access code works.`,
     );
+  requirePrivateFolder(directory);
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   const { privateKey } = generateKeyPairSync("ed25519");
   publishDurably(join(directory, SIGNING), Buffer.from(privateKey.export({ type: "pkcs8", format: "pem" })));

@@ -1,7 +1,8 @@
 import { randomBytes } from "node:crypto";
-import { closeSync, fstatSync, fsyncSync, linkSync, openSync, rmSync, statSync } from "node:fs";
+import { closeSync, fstatSync, fsyncSync, linkSync, openSync, rmSync } from "node:fs";
 import { writeFileSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
+import { IS_WINDOWS } from "../shell.js";
 
 /**
  * Writes a new file and returns when it is safely on the disk. Throws if the file exists. A crash can leave an
@@ -56,15 +57,11 @@ export function destroyDurably(path: string): void {
 
 /** Writes the entries of a directory to the disk, so that new and deleted files survive a power failure. */
 export function syncDirectory(path: string): void {
+  if (IS_WINDOWS) return; // it refuses this with EPERM, and NTFS keeps a journal of these entries
   const directory = openSync(path, "r");
   try {
     fsyncSync(directory);
   } finally {
     closeSync(directory);
   }
-}
-
-/** Returns whether only the owner of a file can change it, and only the owner and the group can read it. */
-export function isPrivateFile(path: string): boolean {
-  return (statSync(path).mode & 0o037) === 0;
 }

@@ -10,7 +10,8 @@ import {
 } from "node:crypto";
 import { accessSync, constants, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { destroyDurably, isPrivateFile, publishDurably, syncDirectory, writeDurably } from "./durable-files.js";
+import { destroyDurably, publishDurably, syncDirectory, writeDurably } from "./durable-files.js";
+import { isPrivateFile } from "./private-files.js";
 import { rawPrivateKey, rawPublicKey } from "./sealed-box.js";
 
 const MASTER = "sealing-key";
