@@ -15,8 +15,8 @@ const at = (address: string, more: object = {}): NetworkInterfaceInfo[] => [
   { address, family: "IPv4", netmask: "255.255.255.0", mac: "02:00:00:00:00:01", internal: false, cidr: null, ...more },
 ];
 const WIFI = { lo: at("127.0.0.1", { internal: true }), docker0: at("172.17.0.1"), wlan0: at("192.168.1.20") };
-const networkOf = (variables: Variables, interfaces: Interfaces = WIFI): MeetingNetwork =>
-  new MeetingNetwork(configOf(variables), () => interfaces);
+const networkOf = (variables: Variables, interfaces: Interfaces = WIFI, kernel = "6.1.0"): MeetingNetwork =>
+  new MeetingNetwork(configOf(variables), () => interfaces, kernel);
 
 describe("the settings of a meeting", () => {
   it("serve the network from a folder of their own, without the tools of developers", () => {
@@ -24,6 +24,16 @@ describe("the settings of a meeting", () => {
     expect(configOf()).toMatchObject({ host: "0.0.0.0", port: 4400, dataDir: resolve(".meeting"), ...tools });
     const asked = configOf({ METRICS: "on", PLAYGROUND: "on", INTROSPECTION: "on" });
     expect(asked).toMatchObject({ metrics: true, playground: true, introspection: true });
+  });
+
+  it("can name an installed PostgreSQL, which no other server uses", () => {
+    const MEETING_DATABASE_URL = "postgres://127.0.0.1/meeting";
+    expect(configOf({ MEETING_DATABASE_URL })).toMatchObject({
+      databaseUrl: MEETING_DATABASE_URL,
+      transport: "postgres",
+    });
+    expect(readConfig({ MEETING_DATABASE_URL })).toMatchObject({ databaseUrl: null, transport: "process" });
+    expect(() => configOf({ MEETING_DATABASE_URL: "meeting" })).toThrow("MEETING_DATABASE_URL: must be a URL");
   });
 
   it("do not change npm start", () => {
@@ -69,6 +79,10 @@ describe("the choice of the address", () => {
     utun4: at("10.8.0.2"),
     office: at("10.9.0.2", { mac: "00:00:00:00:00:00" }),
     mesh: at("10.7.0.2", { netmask: "255.255.255.255" }),
+    "vEthernet (WSL (Hyper-V firewall))": at("172.29.0.1"),
+    "vEthernet (Default Switch)": at("172.30.0.1"),
+    "VMware Network Adapter VMnet8": at("192.168.80.1"),
+    "Ethernet 2": at("192.168.56.1", { mac: "0a:00:27:00:00:0c" }),
     en5: at("169.254.3.4"),
     en6: at("fd00::1", { family: "IPv6" }),
     lo: at("127.0.0.1", { internal: true }),
@@ -79,6 +93,10 @@ describe("the choice of the address", () => {
     ["a cable before them", { ...virtual, eth0: at("192.0.2.7") }, "eth0"],
     ["Wi-Fi before a cable", { eth0: at("10.0.0.5"), wlp3s0: at("192.168.1.20") }, "wlp3s0"],
     ["the Wi-Fi of a Mac", { en7: at("10.0.0.5"), en0: at("172.20.10.2") }, "en0"],
+    ["the Wi-Fi of Windows", { ...virtual, Ethernet: at("10.0.0.5"), "Wi-Fi 2": at("192.168.1.20") }, "Wi-Fi 2"],
+    ["the Wi-Fi of a German Windows", { Ethernet: at("10.0.0.5"), WLAN: at("192.168.1.20") }, "WLAN"],
+    ["a switch of Hyper-V last", { "vEthernet (Wi-Fi)": at("172.21.0.1"), Ethernet: at("10.0.0.5") }, "Ethernet"],
+    ["a switch that has taken over", { ...virtual, "vEthernet (Hall)": at("10.0.0.5") }, "vEthernet (Hall)"],
     ["a private address first", { eth0: at("192.0.2.7"), eth1: at("10.0.0.5") }, "eth1"],
     ["a bridge last", { bridge100: at("192.168.64.1"), en7: at("10.0.0.5") }, "en7"],
   ])("takes %s", (_name, interfaces, name) => {
@@ -102,6 +120,13 @@ describe("the addresses of a meeting", () => {
     const network = networkOf(variables);
     expect([network.publicOrigin(), network.ownOrigin()]).toEqual([forPhones, own]);
     expect(network.reach().advice.join(" ")).toContain(advice);
+  });
+
+  it("come with a warning under WSL 2, unless the facilitator has named one", () => {
+    const kernel = "5.15.153.1-microsoft-standard-WSL2";
+    const { isDoubtful, advice } = networkOf({}, { eth0: at("172.29.3.4") }, kernel).reach();
+    expect([isDoubtful, advice[0]]).toEqual([true, expect.stringContaining("an address of WSL")]);
+    expect(networkOf({ MEETING_ADDRESS: "laptop.test" }, WIFI, kernel).reach().isDoubtful).toBe(false);
   });
 
   it("stay while the system cannot list its interfaces", () => {

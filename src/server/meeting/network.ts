@@ -1,5 +1,5 @@
 import { isIP, isIPv6 } from "node:net";
-import { networkInterfaces } from "node:os";
+import { networkInterfaces, release } from "node:os";
 import { type Config, isLoopback } from "../../config.js";
 import { type Certificate, readCertificate } from "./certificate.js";
 import { chooseAddress, type Interfaces, type LocalAddress } from "./choose-address.js";
@@ -25,6 +25,7 @@ export class MeetingNetwork {
   constructor(
     private readonly config: Config,
     private readonly interfaces: () => Interfaces = networkInterfaces,
+    private readonly kernel: string = release(),
   ) {
     this.certificate = readCertificate(config);
     this.port = config.port;
@@ -61,6 +62,8 @@ export class MeetingNetwork {
       ...listOf("This laptop also", others),
     ];
     if (!chosen) return { origin: null, isDoubtful: true, advice: [NO_NETWORK, ...otherwise] };
+    if (WSL_KERNEL.test(this.kernel))
+      return { origin: this.originOf(chosen.address), isDoubtful: true, advice: [...IN_WSL, ...otherwise] };
     const advice = [`This is the address of ${chosen.name}. Phones must be in the same network.`, ...otherwise];
     return { origin: this.originOf(chosen.address), isDoubtful: false, advice };
   }
@@ -78,6 +81,13 @@ export class MeetingNetwork {
     return new URL(`${this.certificate ? "https" : "http"}://${isIPv6(host) ? `[${host}]` : host}:${this.port}`).origin;
   }
 }
+
+/** Only WSL 2 has a network of its own. */
+const WSL_KERNEL = /microsoft-standard/;
+const IN_WSL = [
+  "This is an address of WSL, which phones cannot reach by default.",
+  "Start the meeting in Windows itself, or switch WSL to mirrored networking.",
+];
 
 const NO_NETWORK =
   "This laptop seems to be in no network. Connect it to the Wi-Fi of the room; the meeting notices it.";
