@@ -1,19 +1,23 @@
-/** `rotunda backup` and `rotunda restore`. A backup is an archive of pg_dump, which pg_restore can also read alone. */
-import { existsSync, mkdirSync, openSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
-import { statSync, writeFileSync } from "node:fs";
+/** `rotunda backup` and `rotunda restore`. A backup is an archive of pg_dump or, on a laptop without it, a row copy. */
+import { createReadStream, createWriteStream, existsSync, mkdirSync, openSync, readdirSync } from "node:fs";
+import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { Sequencer } from "../audit-trail/sequencer.js";
 import { type Config, readConfig } from "../config.js";
 import { commandLineFor } from "../server/meeting/hints.js";
 import { trailTerms } from "../server/trail-terms.js";
 import { WrongKeys } from "../platform/auth/key-binding.js";
-import { KEY_FILES, loadKeys } from "../platform/auth/keys.js";
+import { KEY_FILES, loadKeys, requirePrivateFolder } from "../platform/auth/keys.js";
 import { packageVersion } from "../platform/package-root.js";
 import { publishDurably, syncDirectory } from "../platform/sealing/durable-files.js";
+import { canBePrivate } from "../platform/sealing/private-files.js";
 import {
   CommandRefused,
   describeDatabase,
+  isInUse,
+  messageOf,
   say,
   tableOf,
   withConnection,
@@ -22,7 +26,9 @@ import {
 } from "./command.js";
 import { requireKeysOfDatabase } from "./doctor/keys.js";
 import { migrationState } from "./migration-state.js";
-import { findPrograms, serverVersion, startProgram } from "./postgresql-programs.js";
+import { findPrograms, howToInstall, installedPrograms, serverVersion, startProgram } from "./postgresql-programs.js";
+import { copyRows } from "./row-copy/copy-rows.js";
+import { SIGNATURE } from "./row-copy/format.js";
 
 /** Standard output may be the backup itself, so this command reports on standard error. */
 const report = (text: string): void => void process.stderr.write(`${text}\n`);
@@ -44,15 +50,13 @@ export async function backUp(file: string, { keys: keyFolder }: { keys?: string 
       if (keyFolder !== undefined) await requireKeysOfDatabase(config, client);
       return serverVersion(client);
     });
+    const isLaptop = config.meeting !== null || config.databaseUrl === null;
     // The oldest pg_dump that fits, because an archive can be read only by the same version and newer ones.
-    const program = join(findPrograms(version)[0]!, "pg_dump");
-    const dump = async (...target: string[]): Promise<void> => {
-      const options = ["--format=custom", "--lock-wait-timeout=60s", ...target];
-      const failure = await startProgram(program, options, { url, input: "ignore", output: "inherit" }).failure;
-      if (failure) throw new CommandRefused(`${failure}\nThere is no backup.`);
-    };
+    const [programs] = isLaptop ? installedPrograms(version) : findPrograms(version);
+    if (programs === undefined) await requireStopped(config, url, version);
+    const write = (draft?: string): Promise<void> => (programs ? dump(programs, url, draft) : copy(url, draft));
     if (keyFolder !== undefined) copyKeys(config.keyDir, keyFolder);
-    await (file === "-" ? dump() : writeCompletely(file, (draft) => dump(`--file=${draft}`)));
+    await (file === "-" ? write() : writeCompletely(file, write));
   });
   report(file === "-" ? "The backup is complete." : `The backup is in ${file} (${megabytes(file)} MB).`);
   report(
@@ -60,6 +64,34 @@ export async function backUp(file: string, { keys: keyFolder }: { keys?: string 
       ? "It does not contain the server's keys, which a restore also needs. --keys FOLDER copies them."
       : `The keys are in ${keyFolder}. Store them apart from the backup.`,
   );
+  for (const path of [file, keyFolder])
+    if (path !== undefined && path !== "-" && !canBePrivate(path))
+      report(`Warning: ${path} is outside of your profile, so other users may be able to read it.`);
+}
+
+async function requireStopped({ meeting }: Config, url: string, version: number): Promise<void> {
+  if (await withConnection(url, isInUse))
+    throw new CommandRefused(
+      `There is no backup, because the ${meeting ? "meeting" : "server"} is running and pg_dump is missing. Stop it with Ctrl-C, repeat this command, and start it again; everybody stays signed in.\nFor backups while it runs: ${howToInstall(version)}`,
+    );
+}
+
+/** Without a file, this and `copy` write to standard output. */
+async function dump(programs: string, url: string, file?: string): Promise<void> {
+  const options = ["--format=custom", "--lock-wait-timeout=60s", ...(file ? [`--file=${file}`] : [])];
+  const streams = { url, input: "ignore", output: "inherit" } as const;
+  const failure = await startProgram(join(programs, "pg_dump"), options, streams).failure;
+  if (failure) throw new CommandRefused(`${failure}\nThere is no backup.`);
+}
+
+async function copy(url: string, file?: string): Promise<void> {
+  try {
+    await withConnection(url, (client) =>
+      copyRows(client, file ? createWriteStream(file, { flush: true }) : process.stdout),
+    );
+  } catch (error) {
+    throw new CommandRefused(`${messageOf(error)}\nThere is no backup.`);
+  }
 }
 
 /** The file gets its name only when it is complete and on the disk. Only its owner can read it. */
@@ -68,7 +100,7 @@ async function writeCompletely(file: string, write: (draft: string) => Promise<v
   const draft = `${file}.${process.pid}.incomplete`;
   writeFileSync(draft, "", { flag: "wx", mode: 0o600 });
   try {
-    await write(draft); // pg_dump flushes it to the disk
+    await write(draft); // this also flushes it to the disk
     renameSync(draft, file);
     syncDirectory(dirname(file));
   } finally {
@@ -96,7 +128,7 @@ export async function restore(file: string, { keys: keyFolder }: { keys?: string
   if (file !== "-" && !existsSync(file))
     throw new CommandRefused(`There is no file ${file}, or this user may not open its folder.`);
   if (file !== "-" && statSync(file).isDirectory()) throw new CommandRefused(`${file} is a folder, not a backup.`);
-  const input = file === "-" ? 0 : openSync(file, "r");
+  const input = file === "-" ? process.stdin : createReadStream(file, { fd: openSync(file, "r") });
   if (keyFolder === undefined && !KEY_FILES.some((name) => existsSync(join(config.keyDir, name))))
     throw new CommandRefused(
       `KEY_DIR is ${config.keyDir}, which ${existsSync(config.keyDir) ? "has no keys" : "does not exist"}. Set KEY_DIR to the folder with the server's keys, or name their backup with --keys FOLDER. Nothing was restored.`,
@@ -106,7 +138,7 @@ export async function restore(file: string, { keys: keyFolder }: { keys?: string
     requireNoBallotKeys(config.ballotKeyDir);
     if (keyFolder !== undefined) restoreKeys(keyFolder, config.keyDir);
     loadKeys(config.keyDir, false);
-    await load(findPrograms(version).at(-1)!, input, url);
+    await load(input, url, version).finally(() => input.destroy());
     await prepareForServers(config, url);
   };
   await withDatabaseUrl(config, work, { create: true });
@@ -118,6 +150,7 @@ export async function restore(file: string, { keys: keyFolder }: { keys?: string
 
 /** The user of a server often may not create KEY_DIR, for example below /etc. */
 function restoreKeys(from: string, keyDir: string): void {
+  requirePrivateFolder(keyDir);
   try {
     copyKeys(from, keyDir);
   } catch (error) {
@@ -158,17 +191,41 @@ function requireNoBallotKeys(folder: string): void {
     );
 }
 
+async function load(input: Readable, url: string, version: number): Promise<void> {
+  let start = Buffer.alloc(0);
+  for await (const chunk of input.iterator({ destroyOnReturn: false })) {
+    start = Buffer.concat([start, chunk as Buffer]);
+    if (start.length >= SIGNATURE.length) break;
+  }
+  async function* bytesFrom(offset: number): AsyncIterable<Buffer> {
+    yield start.subarray(offset);
+    yield* input;
+  }
+  if (start.subarray(0, SIGNATURE.length).equals(SIGNATURE)) {
+    const { loadRows } = await import("./row-copy/load-rows.js"); // it loads TypeORM, which a backup does not need
+    return loadRows(bytesFrom(SIGNATURE.length), url);
+  }
+  const programs = installedPrograms(version).at(-1);
+  if (programs) return loadArchive(programs, bytesFrom(0), url);
+  const problem =
+    start.toString("latin1", 0, 5) === "PGDMP"
+      ? `This backup was made with pg_dump. ${howToInstall(version)}`
+      : "The file is no backup, or it is compressed or encrypted.";
+  throw new CommandRefused(`${problem}\nNothing was restored.`);
+}
+
 /**
  * Pipes the SQL of pg_restore into psql. It is one transaction, and pg_restore writes the COMMIT last, so nothing is
  * loaded if either program fails.
  */
-async function load(programs: string, input: number, url: string): Promise<void> {
+async function loadArchive(programs: string, input: AsyncIterable<Buffer>, url: string): Promise<void> {
   const restoreOptions = ["--single-transaction", "--no-owner", "--no-privileges", "--no-comments", "--file=-"];
-  const reader = startProgram(join(programs, "pg_restore"), restoreOptions, { input, output: "pipe" });
+  const reader = startProgram(join(programs, "pg_restore"), restoreOptions, { input: "pipe", output: "pipe" });
   // Terse messages do not quote the rows of the backup.
   const psqlOptions = ["--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--set=VERBOSITY=terse"];
   const writer = startProgram(join(programs, "psql"), psqlOptions, { url, input: "pipe", output: "ignore" });
-  // If the pipe breaks, one of the programs reports why.
+  // If a pipe breaks, one of the programs reports why.
+  pipeline(input, reader.child.stdin!).catch(() => {});
   await pipeline(reader.child.stdout!, withoutNewSettings, writer.child.stdin!).catch(() => reader.child.kill());
   const rejected = await writer.failure;
   const unreadable = await reader.failure;

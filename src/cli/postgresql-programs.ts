@@ -20,6 +20,13 @@ export async function serverVersion(client: Client): Promise<number> {
  * version first. Throws `CommandRefused` if there is none.
  */
 export function findPrograms(server: number): string[] {
+  const folders = installedPrograms(server);
+  if (folders.length > 0) return folders;
+  throw new CommandRefused(`The programs for backups are missing. ${howToInstall(server)}`);
+}
+
+/** Like `findPrograms`, but the list can be empty. */
+export function installedPrograms(server: number): string[] {
   const found = candidates().flatMap((folder) => {
     if (!["pg_dump", "pg_restore", "psql"].every((name) => existsSync(join(folder, IS_WINDOWS ? `${name}.exe` : name))))
       return [];
@@ -27,10 +34,14 @@ export function findPrograms(server: number): string[] {
     const version = Number(/\d+/.exec(stdout)?.[0]);
     return version >= server ? [{ folder, version }] : [];
   });
-  if (found.length > 0) return found.sort((a, b) => a.version - b.version).map(({ folder }) => folder);
-  throw new CommandRefused(
-    `Backups need pg_dump, pg_restore and psql of PostgreSQL ${server} or newer. Install them, for example as the package postgresql-client-${server}.`,
-  );
+  return found.sort((a, b) => a.version - b.version).map(({ folder }) => folder);
+}
+
+export function howToInstall(server: number): string {
+  const source = IS_WINDOWS
+    ? 'the "Command Line Tools" of its installer, and add their folder to the PATH'
+    : `the package postgresql-client-${server}`;
+  return `Install pg_dump, pg_restore and psql of PostgreSQL ${server} or newer, for example as ${source}.`;
 }
 
 /** Debian, Red Hat and Windows install each version in a folder of its own, outside of the PATH. */

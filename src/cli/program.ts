@@ -63,7 +63,9 @@ program
 program
   .command("backup")
   .summary("writes the database to a file")
-  .description("Writes one consistent state of the database to a new file. Servers can keep running. Needs pg_dump.")
+  .description(
+    "Writes one consistent state of the database to a new file. With pg_dump, servers can keep running. Without it, only a stopped meeting or demo can be copied.",
+  )
   .argument("<file>", "the file to create, or - for standard output", path)
   .option("--keys <folder>", "also copy the server's keys to this folder; store them apart from the file", path)
   .action(lazy(() => import("./backup.js"), "backUp"));
@@ -72,7 +74,7 @@ program
   .command("restore")
   .summary("loads a backup into an empty database")
   .description(
-    "Loads a backup into an empty database, completely or not at all. It never replaces data or keys. Needs pg_restore and psql.",
+    "Loads a backup into an empty database, completely or not at all. It never replaces data or keys. A backup that was made with pg_dump needs pg_restore and psql.",
   )
   .argument("<file>", "a file that `backup` has written, or - for standard input", path)
   .option("--keys <folder>", "first copy the server's keys from this folder to KEY_DIR", path)

@@ -1,15 +1,16 @@
 import type { Config } from "../../config.js";
 import { locateBinaries } from "../../embedded-postgres/binaries.js";
+import { IS_WINDOWS } from "../../platform/shell.js";
 import { unencryptedWarning } from "../../server/meeting/hints.js";
 import { MeetingNetwork } from "../../server/meeting/network.js";
 import { messageOf } from "../command.js";
-import { findPrograms } from "../postgresql-programs.js";
+import { howToInstall, installedPrograms } from "../postgresql-programs.js";
 import { type AsyncFindings, type Finding, ok, warning } from "./finding.js";
 
 /** Checks what only a meeting from one laptop needs. Throws if its certificate cannot be used. */
 export async function* checkMeeting(config: Config): AsyncFindings {
   if (!config.meeting) return;
-  yield await checkBackupPrograms();
+  if (!config.databaseUrl && !IS_WINDOWS) yield await checkBackupPrograms();
   const network = new MeetingNetwork(config);
   const { origin, isDoubtful, advice } = network.reach();
   const reach = [origin ? `Phones get the address ${origin}.` : "There is no address for phones.", ...advice];
@@ -24,7 +25,10 @@ export async function* checkMeeting(config: Config): AsyncFindings {
 /** The embedded PostgreSQL from npm comes without them. */
 async function checkBackupPrograms(): Promise<Finding> {
   try {
-    const [folder] = findPrograms(parseInt((await locateBinaries()).version));
+    const version = parseInt((await locateBinaries()).version);
+    const [folder] = installedPrograms(version);
+    if (!folder)
+      return warning("backup", `Without pg_dump, you must stop the meeting for a backup. ${howToInstall(version)}`);
     return ok("backup", `The programs for backups are in ${folder}.`);
   } catch (cause) {
     return warning("backup", messageOf(cause).split("\n")[0]!);
