@@ -48,7 +48,7 @@ export default {
   ...settings,
   moduleNameMapper: { "^(pg|ws)$": "<rootDir>/test/support/$1.cjs", ...settings.moduleNameMapper },
   testMatch: ["<rootDir>/test/**/*.test.ts"],
-  testPathIgnorePatterns: ["<rootDir>/test/(web|cluster|verification|soak)/"],
+  testPathIgnorePatterns: ["<rootDir>/test/(web|cluster|verification|soak|windows)/"],
   testSequencer: "<rootDir>/test/support/short-suite.mjs",
   reporters: ["default", "<rootDir>/test/support/name-other-suites.mjs"],
 };

@@ -12,6 +12,7 @@ import { runningServerUrl } from "../../src/embedded-postgres/running-server.js"
 import { packageRoot } from "../../src/platform/package-root.js";
 import { makeCertificate } from "../support/certificates.js";
 import { Client, watchOn } from "../support/client.js";
+import { emptyDatabase } from "../support/database.mjs";
 import { query } from "../support/embedded-servers.js";
 import { eventually } from "../support/eventually.js";
 import { startRoundTable } from "../support/joining.js";
@@ -150,6 +151,24 @@ describe("a meeting without a certificate", () => {
     const restored = await startMeeting({ dataDir });
     await continues(await signIn(restored, restored.code));
     await Promise.all([restored.stop(), meeting.stop()]);
+  });
+});
+
+describe("a meeting with an installed PostgreSQL", () => {
+  it("gives a new link only while it runs, and names its own variable in advice", async () => {
+    const database = await emptyDatabase();
+    const environment = { MEETING_DATABASE_URL: database.url, KEY_DIR: temporaryFolder() };
+    const dataDir = join(temporaryFolder(), "new");
+    const meeting = await startMeeting({ dataDir, environment });
+    await signIn(meeting, linkIn(await run(dataDir, ["meeting", "--new-link"], environment)).code);
+    expect(await query(database.url, "SELECT FROM account WHERE is_admin")).toHaveLength(1);
+    await meeting.stop();
+    expect((await runForMeeting(dataDir, ["meeting", "--new-link"], environment)).err).toContain("No meeting runs");
+    await database.drop();
+    for (const command of ["meeting", "recount", "doctor"]) {
+      const { code, out, err } = await runForMeeting(dataDir, [command], environment);
+      expect([code, out + err]).toEqual([1, expect.stringMatching(/(of|in) MEETING_DATABASE_URL/)]);
+    }
   });
 });
 

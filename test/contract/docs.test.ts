@@ -95,7 +95,7 @@ it("a translated page has the headings, links and pictures of the English one", 
     expect([doc, outlineOf(doc)]).toEqual([doc, outlineOf(doc.replace(TRANSLATION, ".md"))]);
 });
 
-const config = [...read("src/config.ts").matchAll(/^ {2}([A-Z][A-Z_]+): (?:z|flag|wholeNumber)\b/gm)].map(
+const config = [...read("src/config.ts").matchAll(/^ {2}([A-Z][A-Z_]+): (?:z|flag|wholeNumber|postgresUrl)\b/gm)].map(
   ([, name]) => name!,
 );
 const programs = FILES.filter((path) => /^(scripts|test)\/.*\.(ts|mjs)$/.test(path)).map(read);
