@@ -66,6 +66,7 @@ export const INPUTS = {
   addDelegations: { delegations: [{ countryCode: "AW", regionId: "<regionId>" }, { organisation: "River Institute" }] },
   addStaff: { name: "Ada Banda", appointments: [{ roundTableId: "<roundTableId>", role: "RAPPORTEUR" }] },
   admitJoinRequests: { joinRequestIds: ["<joinRequestId>"], checkInAt: "<roundTableId>" },
+  admitWithoutDevice: { countryCode: "TV", name: "Sina Example", checkInAt: "<roundTableId>" },
   answerBilateralRequest: { isAccepted: true },
   answerPoll: { choices: [1] },
   answerStrawPoll: { option: 1 },
@@ -94,6 +95,7 @@ export const INPUTS = {
   changeAgendaItem: { plannedMinutes: 45 },
   changeBreakout: { question: "¿Qué frena a nuestras oficinas?", locale: "ES" },
   changeConference: { city: "Lusaka", timeZone: "Africa/Lusaka" },
+  changeCountry: { countryCode: "NR" },
   changeDelegateFunction: { function: "ALTERNATE" },
   changeDelegation: { regionId: "<regionId>", dryRun: true },
   changeProgramme: {
@@ -160,6 +162,7 @@ export const INPUTS = {
     text: "إن رؤساء المكاتب المركزية الوطنية،\n\nوإذ يدركون أن التدريب الذي تنظمه عدة مكاتب معاً يوفر الوقت والمال،\n\nيوصون المكاتب بأن تدرج الدورات التي تقدمها في تقويم واحد متاح لجميع المكاتب؛\n\nويوصون بأن تُعرض الأماكن الشاغرة على المكاتب المجاورة؛\n\nويطلبون إلى الأمانة العامة أن تتولى مسك هذا التقويم.",
   },
   focusParagraph: { paragraphId: "<paragraphId>" },
+  forgetStarter: { starterSecret: "The secret that you sent with startRoundTable" },
   formDraftingGroup: { delegationIds: ["<delegationId>", "<otherDelegationId>"] },
   handOverChair: { appointmentId: "<appointmentId>" },
   handOverHead: { toDelegateId: "<alternateId>" },

@@ -97,6 +97,8 @@ export interface Resources {
   readonly translationEngine: EngineSettings | null;
   /** Returns the origin at which phones reach the web app, without a final slash; null if the server does not know it. */
   readonly publicOrigin: () => string | null;
+  /** True under `rotunda meeting`, whose only administrator is the person at the laptop. */
+  readonly isMeeting: boolean;
   /** True if the server itself offers plain HTTP to a network, so that others there can read every request. */
   readonly isUnencrypted: boolean;
   readonly signIns: SignInService;

@@ -287,6 +287,7 @@ export const REASONS = {
   JOINING_CODE_UNKNOWN: "This joining code does not exist. Check it letter by letter, or scan the QR code.",
   JOINING_FULL: "Too many people are waiting. Try again when the secretariat has admitted or refused some.",
   NEW_COUNTRY_WAITS: "A new country must wait until the result of the ballot is declared.",
+  NOT_SAME_PERSON: "The person is not there for what the request names, or belongs to the secretariat.",
   TOO_MANY_JOINING_CODES: "Too many wrong joining codes came from this network. Scan the QR code, or wait a minute.",
 
   // Word and PDF files

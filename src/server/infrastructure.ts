@@ -115,6 +115,7 @@ type Setting =
   | "mailSettings"
   | "translationEngine"
   | "publicOrigin"
+  | "isMeeting"
   | "isUnencrypted";
 
 function settingsOf(config: Config, options: InfrastructureOptions): Pick<Resources, Setting> {
@@ -126,6 +127,7 @@ function settingsOf(config: Config, options: InfrastructureOptions): Pick<Resour
     mailSettings: config.mail,
     translationEngine: config.translationEngine,
     publicOrigin: options.publicOrigin ?? (() => config.publicOrigin),
+    isMeeting: config.meeting !== null,
     isUnencrypted: config.isUnencrypted,
   };
 }

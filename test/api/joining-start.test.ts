@@ -1,9 +1,11 @@
 import { expect, it } from "@jest/globals";
 import { download, downloadRows } from "../support/files.js";
-import { invitationOf, startRoundTable } from "../support/joining.js";
+import { invitationOf, newSecret, startRoundTable, visitor } from "../support/joining.js";
 import { followRoundTable } from "../support/open-round-table.js";
 import { recountAfter } from "../support/recount.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
+import { openMeeting, split } from "../support/split.js";
 import { change, outcomeOf, read, seatsAt } from "../support/structure.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
@@ -130,4 +132,55 @@ it("names what is wrong with the input, and refuses everybody but administrators
     expect(await outcomeOf(administrator, "startRoundTable", { title: "Cars", ...input })).toBe(outcome);
   const { chair } = await startRoundTable(server);
   expect(await outcomeOf(chair, "startRoundTable", { title: "Another" })).toBe("ADMINISTRATOR_ONLY");
+});
+
+const startedWith = async (secret: string): Promise<unknown[]> =>
+  (await server.client().send(`{ startedMeetings(secret: "${secret}") { title mayStartAnother } }`)).data
+    .startedMeetings;
+
+it("the starter's secret signs in as the chair until it is forgotten, and starts nothing on an ordinary server", async () => {
+  const starterSecret = newSecret();
+  const { chair, conferenceId } = await startRoundTable(server, { starterSecret, chairName: "Ada" });
+  const other = await startRoundTable(server);
+  const nameAfter = async (accessCode: string, startedConferenceId?: string): Promise<string | undefined> =>
+    (await visitor(server).mutate("signIn", { accessCode, startedConferenceId }, "viewer { displayName }")).viewer
+      ?.displayName;
+  expect(await startedWith(starterSecret)).toEqual([{ title: "Stolen cars", mayStartAnother: false }]);
+  expect(await nameAfter(starterSecret, conferenceId)).toBe("Ada");
+  expect(await nameAfter(starterSecret, other.conferenceId)).toBeUndefined();
+  expect(await nameAfter(newSecret(), conferenceId)).toBeUndefined();
+  expect(await outcomeOf(chair, "startRoundTable", { title: "Next", starterSecret })).toBe("ADMINISTRATOR_ONLY");
+  expect(await mutateTwice(chair, "forgetStarter", { starterSecret }, "meetingCount")).toMatchObject({
+    meetingCount: 1,
+  });
+  expect([await startedWith(starterSecret), await nameAfter(starterSecret, conferenceId)]).toEqual([[], undefined]);
+});
+
+it("an administrator who goes on with a meeting is remembered too, until the chair's code is replaced", async () => {
+  const { chair, conferenceId } = await startRoundTable(server);
+  const [administrator, starterSecret] = [await server.administrator(), newSecret()];
+  for (const [mutation, input] of [
+    ["startRoundTable", { title: "Next" }],
+    ["continueAsSecretariat", { conferenceId }],
+  ] as const)
+    expect(await outcomeOf(administrator, mutation, { ...input, starterSecret: "short" })).toBe(
+      "VALUE_INVALID starterSecret",
+    );
+  await change(administrator, "continueAsSecretariat", { conferenceId, starterSecret });
+  expect(await startedWith(starterSecret)).toHaveLength(1);
+  const { myParticipation } = await read(chair, "conference", conferenceId, "myParticipation { id }");
+  await change(chair, "reissueAccessCode", { participationId: myParticipation.id });
+  expect(await startedWith(starterSecret)).toEqual([]);
+});
+
+it("one correction renames the conference, its round table and the item that is named after it, also in the regions", async () => {
+  const { chair, conferenceId, agendaItemId } = await openMeeting(server, "KE", { title: "Stolen cras" });
+  await split(chair, agendaItemId);
+  const titles = async (): Promise<string> =>
+    JSON.stringify(await read(chair, "conference", conferenceId, "title roundTables { title agendaItems { title } }"));
+  await change(chair, "changeConference", { conferenceId, title: "Stolen cars", renamesNamesakes: true });
+  expect((await titles()).match(/Stolen \w+/g)).toEqual(Array(4).fill("Stolen cars"));
+  await change(chair, "changeConference", { conferenceId, title: "Vehicles" });
+  expect((await titles()).match(/Vehicles/g)).toHaveLength(1);
+  expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
 });

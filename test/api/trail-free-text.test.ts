@@ -20,7 +20,7 @@ const MUTATIONS = buildSchema(read("schema/schema.graphql")).getMutationType()!.
 
 /** Strings that are no free text: the server compares them with something that it has, and refuses others. */
 const COMPARED =
-  /\.(accessCode|refreshToken|token|secret|expectedText|expectedTitle|majorityName|country|wordingHash|part|destination|idempotencyKey)$/;
+  /\.(accessCode|refreshToken|token|secret|starterSecret|expectedText|expectedTitle|majorityName|country|wordingHash|part|destination|idempotencyKey)$/;
 
 /** Codes and names of a fixed format, which cannot hold a sentence. */
 const CODES = /\.(code|seriesCode|countryCodes?|timeZone|basedOn|majority|majorities|majorities\.name|topic)$/;
@@ -102,6 +102,10 @@ describe("free text and the audit trail", () => {
     const { code, admit, waiting } = await joiningAt(server, secretariat!, conferenceId);
     await send(server.client(), "askToJoin", { code, countryCode: "ZM", name: TEXT });
     await admit(await waiting(), { function: "ADVISER" });
+    await send(server.client(), "askToJoin", { code, countryCode: "ZZ", organisation: TEXT, name: TEXT });
+    await admit(await waiting(), { function: "HEAD" });
+    const checkInAt = conference.roundTableIds.get("plenary");
+    await send(secretariat!, "admitWithoutDevice", { conferenceId, countryCode: "TV", name: TEXT, checkInAt });
     await send(secretariat!, "closeJoining", { conferenceId });
   }
 

@@ -6,13 +6,15 @@ import { useServer } from "../support/server.js";
 import { builtSchema, minimalOperation, rootFields } from "../support/built-schema.js";
 
 /** The only operations that work without a token. Adding to this list affects the security of the whole server. */
-const RESULTS_WITHOUT_SECRET: Record<string, string | null> = {
+const RESULTS_WITHOUT_SECRET: Record<string, unknown> = {
   "mutation signIn": "AccessCodeRejected",
   "mutation refreshSession": "RefreshTokenRejected",
   "mutation requestMailLink": "AccessCodeRejected",
   "mutation askToJoin": "JoiningRefused",
   "query joiningInvitation": "JoiningRefused",
   "query joinRequest": null,
+  "query isReplacedDevice": false,
+  "query startedMeetings": [],
   "query mailInvitation": null,
 };
 const PUBLIC_OPERATIONS = Object.keys(RESULTS_WITHOUT_SECRET);
@@ -59,8 +61,8 @@ describe("a client without a token", () => {
   it.each(fields.filter(({ title }) => PUBLIC_OPERATIONS.includes(title)))(
     "can use $title over HTTP and WebSocket",
     async ({ title, name, query, variables }) => {
-      const __typename = RESULTS_WITHOUT_SECRET[title];
-      const error = { [name]: __typename && { __typename } };
+      const result = RESULTS_WITHOUT_SECRET[title];
+      const error = { [name]: typeof result === "string" ? { __typename: result } : result };
       expect((await server.client().send(query, variables)).data).toEqual(error);
       expect((await overSocket(query, variables)).data).toEqual(error);
     },

@@ -30,6 +30,8 @@ const WITHOUT_ROUND_TABLE = [
   "askToJoin",
   "joiningInvitation",
   "joinRequest",
+  "isReplacedDevice",
+  "startedMeetings",
   "mailInvitation",
   "conference",
   "conferences",

@@ -34,13 +34,24 @@ export async function joiningAt(server: Pick<TestServer, "url">, secretariat: Cl
   const { code } = (await read(secretariat, "conference", conferenceId, "joining { code }")).joining;
   const phone = visitor(server);
   const waiting = async (): Promise<any[]> =>
-    (await read(secretariat, "conference", conferenceId, "joinRequests { id number name obstacle country { code } }"))
-      .joinRequests;
-  const ask = async (countryCode: string, name = `Person of ${countryCode}`, secret = newSecret()) => {
+    (
+      await read(
+        secretariat,
+        "conference",
+        conferenceId,
+        "joinRequests(onlyCountries: false) { id number name obstacle country { code } }",
+      )
+    ).joinRequests;
+  const ask = async (
+    countryCode: string,
+    name = `Person of ${countryCode}`,
+    secret = newSecret(),
+    more: object = {},
+  ) => {
     const { joinRequest } = await change(
       phone,
       "askToJoin",
-      { code, countryCode, name, secret },
+      { code, countryCode, name, secret, ...more },
       "joinRequest { number }",
     );
     const { id } = (await waiting()).find(({ number }) => number === joinRequest.number);

@@ -4,6 +4,12 @@ import { Field, ID, InputType } from "type-graphql";
 export class ContinueAsSecretariatInput {
   @Field(() => ID, { description: "A conference that the viewer has imported." })
   conferenceId!: string;
+
+  @Field(() => String, {
+    nullable: true,
+    description: "A secret with which this device can continue later, as in `startRoundTable`.",
+  })
+  starterSecret?: string | null;
 }
 
 @InputType({ description: "Input for revoking the codes from before a handover." })

@@ -1,6 +1,7 @@
 import { Args, Ctx, Query, Resolver } from "type-graphql";
 import { connectionOf, loadPage, type Page, PageArgs } from "../../platform/graphql/connection.js";
 import type { Context } from "../../platform/graphql/context.js";
+import { InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult, NEW_SECRET, notRepeatable } from "../../platform/graphql/mutation.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { currentViewer, type Viewer, viewerOf } from "../identity/viewer.policy.js";
@@ -10,9 +11,14 @@ import { ConferenceSummary } from "./administration.types.js";
 
 const ConferenceSummaryConnection = connectionOf(ConferenceSummary, "ConferenceSummary");
 
-const ContinueAsSecretariat = mutationResult("continueAsSecretariat", "The viewer can sign in as the secretariat.", {
-  accessCode: [String, "A code for `signIn`. It works once, within five minutes."],
-});
+const ContinueAsSecretariat = mutationResult(
+  "continueAsSecretariat",
+  "The viewer can sign in as the secretariat.",
+  {
+    accessCode: [String, "A code for `signIn`. It works once, within five minutes."],
+  },
+  [InvalidInput],
+);
 
 /** The conferences of a server, for its administrators. */
 @Resolver()
@@ -47,10 +53,10 @@ export class AdministrationResolver {
     "Lets the administrator who imported a conference sign in as its secretariat. This uses the access code that the import issued, and is possible until that code expires or the secretariat replaces it. The audit trail records it.",
   )
   async continueAsSecretariat(
-    @input(ContinueAsSecretariatInput) { conferenceId }: ContinueAsSecretariatInput,
+    @input(ContinueAsSecretariatInput) { conferenceId, starterSecret }: ContinueAsSecretariatInput,
     @currentViewer viewer: Viewer,
   ) {
-    const accessCode = await this.administration.continueAsSecretariat(viewer, conferenceId);
+    const accessCode = await this.administration.continueAsSecretariat(viewer, conferenceId, starterSecret);
     return ContinueAsSecretariat.success({ accessCode });
   }
 }

@@ -8,6 +8,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { ContinuedAsSecretariatEvent } from "../conference/conference.events.js";
 import { issueOneTimeCode } from "../identity/one-time-codes.js";
 import { VALID_CODE } from "../identity/open-sessions.js";
+import { rememberStarter, requireSecret } from "../identity/starter-secrets.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import type { ConferenceSummary } from "./administration.types.js";
 
@@ -19,15 +20,17 @@ export class AdministrationService {
   ) {}
 
   /** Returns a one-time code. Its session belongs to the access code of the import, and ends when that code is replaced. */
-  async continueAsSecretariat(viewer: Viewer, conferenceId: string): Promise<string> {
+  async continueAsSecretariat(viewer: Viewer, conferenceId: string, starterSecret?: string | null): Promise<string> {
     if (!viewer.isAdmin) return refuse(new NotFound());
     const id = requireId(conferenceId);
+    if (starterSecret != null) requireSecret("starterSecret", starterSecret);
     return this.transactions.run(viewer, async (tx) => {
       const [code]: { id: string; accountId: string }[] = await tx.query(
         `SELECT c.id, a.id AS "accountId" ${codeOfImport("$2")}`,
         [viewer.accountId, id],
       );
       if (!code) return refuse(new NotFound());
+      if (starterSecret) await rememberStarter(tx, this.keys, starterSecret, code.id);
       tx.publish(ContinuedAsSecretariatEvent, id, { accountId: code.accountId });
       return issueOneTimeCode(tx, this.keys, code.id, null);
     });

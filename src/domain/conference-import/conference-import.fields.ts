@@ -4,6 +4,7 @@ import { rejectArgument } from "../../platform/graphql/input.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { alpha3, COUNTRY_CODES, countryNames } from "../conference/country-names.rules.js";
 import { Country } from "../conference/country.types.js";
+import { isStarter } from "../identity/starter-secrets.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { ListedCountry } from "./conference-import.types.js";
 import { MAX_LIST_LENGTH, MAX_LIST_PARTS, readCountryList } from "./read-country-list.rules.js";
@@ -23,13 +24,14 @@ export class ConferenceImportResolver {
   @Query(() => [ListedCountry], {
     nullable: true,
     description:
-      "Reads a pasted list of countries: names in Arabic, English, French or Spanish, or ISO 3166-1 codes, in lines or with commas, with or without numbering. Returns every name in the order of the list, also unknown and ambiguous ones. Only for administrators of the server; null for others.",
+      "Reads a pasted list of countries: names in Arabic, English, French or Spanish, or ISO 3166-1 codes, in lines or with commas, with or without numbering. Returns every name in the order of the list, also unknown and ambiguous ones. Only for administrators of the server and chairs with a `starterSecret`; null for others.",
   })
-  readCountryList(
+  async readCountryList(
     @Arg("text", () => String, { description: "The list, with up to 40,000 characters and 2,000 names." }) text: string,
     @Ctx() context: Context,
-  ): ListedCountry[] | null {
-    if (!viewerOf(context).isAdmin) return null;
+  ): Promise<ListedCountry[] | null> {
+    const { isAdmin, accountId } = viewerOf(context);
+    if (!isAdmin && !(await context.reader.read((tx) => isStarter(tx, accountId)))) return null;
     const limits = `a list can have ${MAX_LIST_LENGTH} characters and ${MAX_LIST_PARTS} names.`;
     return readCountryList(text) ?? rejectArgument("text", limits);
   }

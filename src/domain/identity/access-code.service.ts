@@ -5,6 +5,7 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { newAccessCode, normalAccessCode } from "./access-codes.rules.js";
 import type { SignInService } from "./sign-in.service.js";
 import type { Viewer } from "./viewer.policy.js";
+import { type HashedCode, insertHashedCodes } from "./write-access-codes.js";
 
 /** A new access code. `code` cannot be read later, because only its hash is stored. */
 export interface IssuedCode {
@@ -71,6 +72,14 @@ export class AccessCodeService {
     for (const { id } of replaced) await this.revoke(tx, id);
     await this.revokeProgramAccess(tx, [accountId]);
     return issued;
+  }
+
+  /** Like `replace`, with a secret that another device of the person has. The ended sign-ins can learn why. */
+  async moveToDevice(tx: Transaction, code: HashedCode): Promise<void> {
+    const ids = (await this.activeCodes(tx, [code.accountId])).map(({ id }) => id);
+    await this.signIns.endSessionsOfCodes(tx, ids, "NEW_DEVICE");
+    await this.revokeAll(tx, [code.accountId]);
+    await insertHashedCodes(tx, [code]);
   }
 
   /** Revokes all codes of these accounts, and returns those that were valid. */

@@ -1,4 +1,4 @@
-import { Field, InputType } from "type-graphql";
+import { Field, ID, InputType } from "type-graphql";
 
 @InputType({ description: "Input for signing in with a personal access code." })
 export class SignInInput {
@@ -14,6 +14,12 @@ export class SignInInput {
       "Only for the link of a mail, which works once: a random, secret text. If there was no response, the same key lets you try again for ten minutes.",
   })
   idempotencyKey?: string | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description: "A conference of `startedMeetings`. With it, `accessCode` must be the `starterSecret`.",
+  })
+  startedConferenceId?: string | null;
 }
 
 @InputType({ description: "Input for getting new tokens." })

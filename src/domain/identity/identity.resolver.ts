@@ -120,7 +120,7 @@ export class IdentityResolver {
     @Ctx() context: Context,
   ): Promise<object> {
     const result = await returnDomainErrors(async () => {
-      const signedIn = await this.signIns.signIn(input.accessCode, context.clientAddress, input.idempotencyKey);
+      const signedIn = await this.signIns.signIn(input.accessCode, context.clientAddress, input);
       context.signInAs(signedIn.viewer);
       return new SignInSuccess(signedIn);
     });

@@ -204,7 +204,7 @@ export async function renewSession(
 /** Returns why the session of a refresh token has ended, also for a replaced token; null if it is unknown or has not. */
 export async function endReasonOf(tx: EntityManager, tokenHash: Buffer): Promise<SessionEndReason | null> {
   const [row]: { reason: SessionEndReason }[] = await tx.query(
-    `SELECT CASE WHEN s.end_reason = 'SIGNED_OUT' THEN 'SIGNED_OUT'
+    `SELECT CASE WHEN s.end_reason IN ('SIGNED_OUT', 'NEW_DEVICE') THEN s.end_reason
        WHEN c.revoked_at IS NULL AND a.suspended_at IS NULL THEN CASE WHEN c.expires_at > now() THEN 'EXPIRED' ELSE 'CODE_EXPIRED' END
        WHEN EXISTS (SELECT FROM access_code c WHERE c.account_id = a.id AND ${VALID_CODE}) THEN 'CODE_REVOKED'
        ELSE 'ACCESS_ENDED' END AS reason

@@ -6,6 +6,7 @@ export enum SessionEndReason {
   CODE_EXPIRED = "CODE_EXPIRED",
   CODE_REVOKED = "CODE_REVOKED",
   ACCESS_ENDED = "ACCESS_ENDED",
+  NEW_DEVICE = "NEW_DEVICE",
 }
 registerEnumType(SessionEndReason, {
   name: "SessionEndReason",
@@ -18,5 +19,6 @@ registerEnumType(SessionEndReason, {
       description: "Its access code, invitation or identity link was revoked. The person has another one.",
     },
     ACCESS_ENDED: { description: "The person's access was revoked, and nothing replaces it." },
+    NEW_DEVICE: { description: "The secretariat has given the person's access to another device that asked to join." },
   },
 });

@@ -27,7 +27,7 @@ export class SignInSession {
   @Column({ type: "timestamptz", nullable: true })
   endedAt!: Date | null;
 
-  /** SIGNED_OUT or CODE_REVOKED. Sessions of older versions could also end with REFRESH_REUSED. */
+  /** SIGNED_OUT, CODE_REVOKED or NEW_DEVICE. Sessions of older versions could also end with REFRESH_REUSED. */
   @Column({ type: "text", nullable: true })
   endReason!: string | null;
 }

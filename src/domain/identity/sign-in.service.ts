@@ -11,6 +11,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { accessCodeForms, newRefreshToken } from "./access-codes.rules.js";
 import { authenticateApiToken, findValidApiTokens } from "./api-token-viewers.js";
 import { AccessCodeRejected, RefreshTokenRejected, TooManyAttempts } from "./identity.errors.js";
+import type { SignInInput } from "./identity.inputs.js";
 import { isMailToken, redeemMailToken } from "./mail-links.js";
 import { isOneTimeCode, redeemOneTimeCode } from "./one-time-codes.js";
 import {
@@ -28,6 +29,7 @@ import {
   type TokenRequest,
   toViewer,
 } from "./open-sessions.js";
+import { findStarterCodes } from "./starter-secrets.js";
 import type { Viewer } from "./viewer.policy.js";
 
 /** New tokens for an access code or a refresh token. Neither token is stored in plain text. */
@@ -38,7 +40,7 @@ export interface SignedIn {
   readonly viewer: Viewer;
 }
 
-type EndReason = "SIGNED_OUT" | "CODE_REVOKED";
+type EndReason = "SIGNED_OUT" | "CODE_REVOKED" | "NEW_DEVICE";
 
 /** The maximum number of sign-ins in one transaction, and of sessions in one query. */
 const MAX_BATCH = 200;
@@ -94,12 +96,16 @@ export class SignInService {
   async signIn(
     accessCode: string,
     source: string,
-    idempotencyKey: string | null = null,
+    { idempotencyKey = null, startedConferenceId }: Omit<SignInInput, "accessCode"> = {},
   ): Promise<SignedIn & { readonly newCodes: readonly NewCode[] }> {
     const refreshToken = newRefreshToken();
     const refreshTokenHash = this.refreshTokenHash(refreshToken);
     let opened: OpenedSession | null = null;
-    if (isOneTimeCode(accessCode))
+    if (startedConferenceId != null) {
+      const codes = await this.database.read((tx) => findStarterCodes(tx, this.keys, accessCode));
+      const code = codes.find(({ conferenceId }) => conferenceId === startedConferenceId.toLowerCase());
+      if (code) opened = await this.openSession({ secretHash: code.codeHash, refreshTokenHash });
+    } else if (isOneTimeCode(accessCode))
       opened = await this.database.transaction((tx) => redeemOneTimeCode(tx, this.keys, accessCode, refreshTokenHash));
     else if (isMailToken(accessCode))
       opened = await this.database.transaction((tx) =>
@@ -151,8 +157,12 @@ export class SignInService {
   }
 
   /** Ends all sessions of access codes, in the transaction that revokes the codes. */
-  async endSessionsOfCodes(tx: Transaction, accessCodeIds: readonly string[]): Promise<void> {
-    const ids = await endSessions(tx, "CODE_REVOKED", "access_code_id = ANY($1)", accessCodeIds);
+  async endSessionsOfCodes(
+    tx: Transaction,
+    accessCodeIds: readonly string[],
+    reason: EndReason = "CODE_REVOKED",
+  ): Promise<void> {
+    const ids = await endSessions(tx, reason, "access_code_id = ANY($1)", accessCodeIds);
     tx.afterCommit(() => this.announceEnd(ids));
   }
 

@@ -7,15 +7,16 @@ import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
 import { outcomeOf, refuse } from "../../platform/kernel/refusal.js";
 import { COUNTRY_CODES } from "../conference/country-names.rules.js";
 import { LENGTHS } from "../conference/structure.rules.js";
+import { isSecret, requireSecret } from "../identity/starter-secrets.js";
 import { refuseInput } from "../refusals.js";
 import { requireLine } from "../structure/require-values.js";
 import { findOwnRequest } from "./find-own-request.js";
 import { JoiningRefused } from "./joining.errors.js";
 import type { AskToJoinInput } from "./joining.inputs.js";
-import { countryFor, delegationsByCountry, findJoining, type JoiningState } from "./joining.loaders.js";
-import { isSecret, JOINING_LIMITS, longCodeOf, readJoiningCode } from "./joining.rules.js";
+import { countryFor, delegationsByIdentity, findJoining, type JoiningState } from "./joining.loaders.js";
+import { JOINING_LIMITS, longCodeOf, NO_COUNTRY, readJoiningCode, type Represented } from "./joining.rules.js";
 import { JoiningInvitation, type OwnJoinRequest } from "./joining.types.js";
-import { type NewRequest, requireOpen, storeRequests } from "./store-requests.js";
+import { type NewRequest, refuseCountry, requireOpen, storeRequests } from "./store-requests.js";
 
 interface SentRequest {
   readonly input: AskToJoinInput;
@@ -46,10 +47,10 @@ export class AskingService {
   async invitation(typed: string, address: string): Promise<JoiningInvitation> {
     const joining = (await this.findByCode(typed, address)) ?? refuse((await this.countGuesses(typed, address, 1))[0]!);
     requireOpen(joining);
-    const delegations = (await delegationsByCountry(this.database, [joining.conferenceId]))[0]!;
+    const delegations = (await delegationsByIdentity(this.database, [joining.conferenceId]))[0]!;
     const codes = COUNTRY_CODES.filter((code) => joining.allowsNewCountries || delegations.has(code));
     const { conferenceId, title, titleTranslations } = joining;
-    const countries = codes.map((code) => countryFor(code, delegations));
+    const countries = codes.map((code) => countryFor(code, delegations.get(code)?.countryNames));
     const longCode = longCodeOf(joining);
     return Object.assign(new JoiningInvitation(), { conferenceId, title, titleTranslations, longCode, countries });
   }
@@ -63,6 +64,17 @@ export class AskingService {
   /** Returns null if the request was refused or has expired, or if the access that it gave has ended. */
   async ownRequest(secret: string): Promise<OwnJoinRequest | null> {
     return isSecret(secret) ? this.database.read((tx) => findOwnRequest(tx, this.hashOf(secret))) : null;
+  }
+
+  async isReplacedDevice(secret: string): Promise<boolean> {
+    const rows: unknown[] = await this.database.read((tx) =>
+      tx.query(
+        `SELECT FROM access_code c JOIN sign_in_session s ON s.access_code_id = c.id
+         WHERE c.code_hash = $1 AND s.end_reason = 'NEW_DEVICE' LIMIT 1`,
+        [this.hashOf(secret)],
+      ),
+    );
+    return isSecret(secret) && rows.length > 0;
   }
 
   /** Checks what needs no lock. All requests have the same address and code. Only the valid ones count for its limit. */
@@ -81,10 +93,9 @@ export class AskingService {
 
   private requireInput(input: AskToJoinInput, { code, conferenceId }: JoiningState): CheckedRequest {
     const secret = input.secret ?? randomBytes(32).toString("hex");
-    if (!isSecret(secret)) refuseInput("VALUE_INVALID", "secret", "It must be 64 hexadecimal digits in lower case.");
+    requireSecret("secret", secret);
     const name = requireLine("name", input.name, LENGTHS.name);
-    const countryCode = input.countryCode.trim().toUpperCase();
-    return { code, conferenceId, secret, secretHash: this.hashOf(secret), name, countryCode };
+    return { code, conferenceId, secret, secretHash: this.hashOf(secret), name, ...requireRepresented(input) };
   }
 
   /** An address that has guessed too often learns nothing about a short code, not even that it is right. */
@@ -117,6 +128,19 @@ export class AskingService {
   private hashOf(secret: string): Buffer {
     return this.keys.hash("access-code", secret);
   }
+}
+
+function requireRepresented(input: AskToJoinInput): Represented {
+  const countryCode = input.countryCode.trim().toUpperCase();
+  const organisation =
+    input.organisation == null ? null : requireLine("organisation", input.organisation, LENGTHS.name);
+  if (organisation && input.isTranslator)
+    refuseInput("VALUES_CONFLICT", "organisation", "Send either organisation or isTranslator, not both.");
+  if (organisation || input.isTranslator) {
+    if (countryCode !== NO_COUNTRY)
+      refuseInput("VALUES_CONFLICT", "countryCode", `With organisation or isTranslator, send ${NO_COUNTRY}.`);
+  } else if (countryCode === NO_COUNTRY) refuseCountry();
+  return { countryCode, organisation };
 }
 
 const refused = (error: JoiningRefused): Outcome<never> => outcomeOf(() => refuse(error));

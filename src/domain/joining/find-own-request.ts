@@ -1,10 +1,10 @@
 import type { EntityManager } from "typeorm";
 import { anyOf, queryPrepared } from "../../platform/database/prepared-statements.js";
-import { countryNames, type NamesByTag } from "../conference/country-names.rules.js";
-import { countryOf } from "../conference/country.types.js";
+import type { NamesByTag } from "../conference/country-names.rules.js";
 import { VALID_CODE } from "../identity/open-sessions.js";
 import { admissionsOf } from "../round-table/admission.policy.js";
 import { ownRoundTableOf } from "../split/split.loaders.js";
+import { countryOfRequest } from "./joining.loaders.js";
 import { OwnJoinRequest } from "./joining.types.js";
 
 type Row = Omit<OwnJoinRequest, "country"> & {
@@ -17,12 +17,15 @@ type Row = Omit<OwnJoinRequest, "country"> & {
 const ownRequestOf = (hash: string): string => `
   SELECT o.*, f.title, f.title_translations AS "titleTranslations" FROM (
     SELECT r.conference_id AS "conferenceId", false AS "isAdmitted", r.number, r.name,
-      r.country_code AS "countryCode", d.country_names AS "ownNames", NULL::uuid AS "roundTableId"
+      r.country_code AS "countryCode", d.country_names AS "ownNames", r.organisation,
+      NULL AS "representedCountryCode", NULL::uuid AS "roundTableId"
     FROM join_request r
     LEFT JOIN delegation d ON d.conference_id = r.conference_id AND d.country_code = r.country_code
     WHERE r.secret_hash = ${hash} AND r.expires_at > now() AND NOT r.is_admitted
     UNION ALL
-    SELECT a.conference_id, true, NULL, a.display_name, NULL, NULL, coalesce(
+    SELECT a.conference_id, true, NULL, a.display_name, NULL, NULL, NULL,
+      (SELECT n.country_code FROM participation p JOIN delegate d ON d.participation_id = p.id AND d.withdrawn_at IS NULL
+       JOIN delegation n ON n.id = d.delegation_id WHERE p.account_id = a.id), coalesce(
       (SELECT (array_agg(round_table_id))[1] FROM (${admissionsOf("p.account_id = c.account_id")}) own HAVING count(*) = 1),
       (SELECT id FROM (${ownRoundTableOf("c.account_id", "a.conference_id")}) found WHERE EXISTS (
         SELECT FROM round_table t JOIN agenda_item i ON i.round_table_id = t.id
@@ -56,8 +59,7 @@ export async function findUsedSecrets(
 }
 
 export function toOwnRequest(row: Omit<Row, "conferenceId">): OwnJoinRequest {
-  const { countryCode, ownNames } = row;
-  const names = countryCode ? (ownNames ?? countryNames(countryCode)) : null;
-  const country = countryOf({ countryCode, countryNames: names, bureau: null });
+  const { countryCode, organisation, ownNames } = row;
+  const country = countryCode ? countryOfRequest({ countryCode, organisation }, ownNames) : null;
   return Object.assign(new OwnJoinRequest(), row, { country });
 }

@@ -35,14 +35,22 @@ export class JoinRequest {
   @Column({ type: "text" })
   number!: string;
 
+  /** `NO_COUNTRY` for an organisation, and without one for a translator. */
   @Column({ type: "text" })
   countryCode!: string;
+
+  @Field(() => String, {
+    nullable: true,
+    description: "The organisation that the person has typed instead of a country.",
+  })
+  @Column({ type: "text", nullable: true })
+  organisation!: string | null;
 
   /** Null while it is admitted, so that a correction or an erasure of the person's name misses nothing. */
   @Column({ type: "text", nullable: true })
   name!: string | null;
 
-  /** The person whom the admission has created. */
+  /** The person whom the admission has created, or to whom it has given a new device. */
   @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
@@ -54,6 +62,9 @@ export class JoinRequest {
 
   @Column({ type: "boolean", default: false })
   hasAddedDelegation!: boolean;
+
+  @Column({ type: "boolean", default: false })
+  isNewDevice!: boolean;
 
   @Field(() => Date, { description: "When the person asked." })
   @Column({ type: "timestamptz", default: () => "now()" })

@@ -5,14 +5,21 @@ export enum JoinObstacle {
   SEVERAL_REQUESTS = "SEVERAL_REQUESTS",
   BALLOT = "BALLOT",
   NO_DELEGATION = "NO_DELEGATION",
+  NO_COUNTRY = "NO_COUNTRY",
 }
 registerEnumType(JoinObstacle, {
   name: "JoinObstacle",
   description: "Why a request cannot be admitted together with others.",
   valuesConfig: {
-    COUNTRY_HAS_PEOPLE: { description: "The country has people already. Admit the request alone, with a `function`." },
+    COUNTRY_HAS_PEOPLE: {
+      description: "The country has people already. Admit the request alone, with a `function` or a `participationId`.",
+    },
     SEVERAL_REQUESTS: { description: "Somebody else asks for the same country. Admit one alone, with a `function`." },
     BALLOT: { description: "The country is new, and waits until the result of the plenary's ballot is declared." },
+    NO_COUNTRY: {
+      description:
+        "It is that of an organisation or a translator. Admit it alone, with a `function`, `asTranslator` or a `participationId`.",
+    },
     NO_DELEGATION: {
       description:
         "The country has no delegation, and joining adds none, or none whose credentials were decided before. Use `addDelegations` first.",

@@ -12,11 +12,22 @@ export class JoiningOpenedEvent extends StructureEvent<{ allowsNewCountries: boo
 @roundTableEvent("JOINING_CLOSED", actorForStaff, "People can no longer ask to join.")
 export class JoiningClosedEvent extends StructureEvent {}
 
-// Only the audit trail reads the last two.
+// Only the audit trail reads the following ones.
 
 /** The device that has asked can now sign in as this person. */
 @eventKind("JOIN_REQUEST_ADMITTED")
 export class JoinRequestAdmittedEvent extends DeclaredEvent<AccountPayload & { delegationId: string }> {}
+
+@eventKind("TRANSLATOR_ADMITTED")
+export class TranslatorAdmittedEvent extends DeclaredEvent<AccountPayload> {}
+
+/** The device that has asked can now sign in as this person, who was there before. No other can. */
+@eventKind("NEW_DEVICE_ADMITTED")
+export class NewDeviceAdmittedEvent extends DeclaredEvent<AccountPayload> {}
+
+/** The attendance leaves out that this delegate was there for this delegation. */
+@eventKind("ATTENDANCE_CORRECTED")
+export class AttendanceCorrectedEvent extends DeclaredEvent<{ delegationId: string; delegateId: string }> {}
 
 @eventKind("JOIN_ADMISSION_UNDONE")
 export class JoinAdmissionUndoneEvent extends DeclaredEvent<AccountPayload> {}

@@ -4,19 +4,32 @@ import { Locale, textIn } from "../../platform/graphql/locale.js";
 import { returnDomainErrors } from "../../platform/graphql/mutation.js";
 import { anyone, guard } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
+import { areSimilar, spellingOf } from "../accreditation/person-names.rules.js";
 import { Conference } from "../conference/conference.entity.js";
 import { participationById, participationIn } from "../conference/conference.loaders.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Country } from "../conference/country.types.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
+import { Participation } from "../conference/participation.entity.js";
 import type { AskingService } from "./asking.service.js";
 import { JoinRequest } from "./join-request.entity.js";
 import { JoinObstacle } from "./joining.enums.js";
 import { JoiningRefused } from "./joining.errors.js";
 import { CODE } from "./joining.inputs.js";
-import { countryFor, delegationsByCountry, joiningOf, obstaclesOf, waitingRequestsOf } from "./joining.loaders.js";
-import { longCodeOf } from "./joining.rules.js";
-import { JoiningInvitation, JoiningObject, OwnJoinRequest } from "./joining.types.js";
+import {
+  countryOfRequest,
+  delegationFor,
+  delegationsByIdentity,
+  joiningOf,
+  obstacleFor,
+  obstaclesOf,
+  peopleForRequests,
+  peopleKeyOf,
+  waitingRequestsOf,
+} from "./joining.loaders.js";
+import { isTranslator, longCodeOf, NO_COUNTRY } from "./joining.rules.js";
+import { JoiningInvitation, JoiningObject, OwnJoinRequest, StartedMeeting } from "./joining.types.js";
+import type { StarterService } from "./starter.service.js";
 
 @Resolver(() => Conference)
 export class ConferenceJoiningResolver {
@@ -42,8 +55,18 @@ export class ConferenceJoiningResolver {
     description:
       "The up to 1,000 people who wait to be admitted, the oldest request first. No event announces a request, so ask every few seconds. Null unless the viewer belongs to the secretariat.",
   })
-  async joinRequests(@Root() { id }: Conference, @Ctx() context: Context): Promise<JoinRequest[] | null> {
-    return mayManage(await participationIn(context, id)) ? context.load(waitingRequestsOf, id) : null;
+  async joinRequests(
+    @Root() { id }: Conference,
+    @Arg("onlyCountries", () => Boolean, {
+      defaultValue: true,
+      description: "False also lists translators and organisations.",
+    })
+    onlyCountries: boolean,
+    @Ctx() context: Context,
+  ): Promise<JoinRequest[] | null> {
+    if (!mayManage(await participationIn(context, id))) return null;
+    const requests = await context.load(waitingRequestsOf, id);
+    return onlyCountries ? requests.filter(({ countryCode }) => countryCode !== NO_COUNTRY) : requests;
   }
 }
 
@@ -54,14 +77,46 @@ export class JoinRequestResolver {
     return name ?? (await context.load(participationById, participationId!))!.displayName;
   }
 
-  @FieldResolver(() => Country, { description: "The country for which the person asks." })
-  async country(@Root() { conferenceId, countryCode }: JoinRequest, @Ctx() context: Context): Promise<Country> {
-    return countryFor(countryCode, await context.load(delegationsByCountry, conferenceId));
+  @FieldResolver(() => Country, {
+    description:
+      "The country for which the person asks. Without one, it has the code ZZ, and the name of the organisation or the word for a translator.",
+  })
+  async country(@Root() request: JoinRequest, @Ctx() context: Context): Promise<Country> {
+    return countryOfRequest(request, (await this.delegation(request, context))?.countryNames);
   }
 
-  @FieldResolver(() => Delegation, { nullable: true, description: "The delegation of the country; null if it is new." })
+  @FieldResolver(() => Boolean, { description: "Whether the person asks to translate." })
+  isTranslator(@Root() request: JoinRequest): boolean {
+    return isTranslator(request);
+  }
+
+  @FieldResolver(() => Delegation, {
+    nullable: true,
+    description: "The delegation of the country or organisation; null if there is none yet.",
+  })
   async delegation(@Root() request: JoinRequest, @Ctx() context: Context): Promise<Delegation | null> {
-    return (await context.load(delegationsByCountry, request.conferenceId)).get(request.countryCode) ?? null;
+    return delegationFor(request, await context.load(delegationsByIdentity, request.conferenceId)) ?? null;
+  }
+
+  @FieldResolver(() => [Participation], {
+    description:
+      "The people whose new phone this can be: those of the delegation with the head first, or the translators. Never the secretariat.",
+  })
+  async people(@Root() request: JoinRequest, @Ctx() context: Context): Promise<Participation[]> {
+    const key = peopleKeyOf(request, await context.load(delegationsByIdentity, request.conferenceId));
+    const ids = key ? await context.load(peopleForRequests, key) : [];
+    return Promise.all(ids.map(async (id) => (await context.load(participationById, id))!));
+  }
+
+  @FieldResolver(() => Participation, {
+    nullable: true,
+    description:
+      "The first of `people` who has the typed name, apart from case and accents. Anybody can type a name, so this proves nothing.",
+  })
+  async namesake(@Root() request: JoinRequest, @Ctx() context: Context): Promise<Participation | null> {
+    const typed = spellingOf(await this.name(request, context));
+    const people = await this.people(request, context);
+    return people.find(({ displayName }) => areSimilar(typed, spellingOf(displayName))) ?? null;
   }
 
   @FieldResolver(() => JoinObstacle, {
@@ -70,7 +125,8 @@ export class JoinRequestResolver {
   })
   async obstacle(@Root() request: JoinRequest, @Ctx() context: Context): Promise<JoinObstacle | null> {
     if (request.isAdmitted) return null;
-    return (await context.load(obstaclesOf, request.conferenceId)).get(request.countryCode) ?? null;
+    const obstacles = await context.load(obstaclesOf, request.conferenceId);
+    return obstacleFor(request, obstacles, await context.load(delegationsByIdentity, request.conferenceId));
   }
 }
 
@@ -123,8 +179,37 @@ export class OwnJoinRequestResolver {
     return this.asking.ownRequest(secret);
   }
 
+  @guard(anyone)
+  @Extensions({ oncePerOperation: true })
+  @Query(() => Boolean, {
+    description:
+      "Whether the device with this secret was signed out because the secretariat admitted a new one for its person. Does not require an access token. Allowed once per operation.",
+  })
+  isReplacedDevice(
+    @Arg("secret", () => String, { description: "The secret of `askToJoin`." }) secret: string,
+  ): Promise<boolean> {
+    return this.asking.isReplacedDevice(secret);
+  }
+
   @FieldResolver(() => String, TITLE)
   title(@Root() root: OwnJoinRequest, @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null): string {
     return textIn(locale, root.title, root.titleTranslations);
+  }
+}
+
+@Resolver()
+export class StartedMeetingResolver {
+  constructor(private readonly starters: StarterService) {}
+
+  @guard(anyone)
+  @Extensions({ oncePerOperation: true })
+  @Query(() => [StartedMeeting], {
+    description:
+      "The up to 20 meetings with which this secret can continue, the newest first. Does not require an access token. Allowed once per operation.",
+  })
+  startedMeetings(
+    @Arg("secret", () => String, { description: "The `starterSecret` of `startRoundTable`." }) secret: string,
+  ): Promise<StartedMeeting[]> {
+    return this.starters.meetingsOf(secret);
   }
 }

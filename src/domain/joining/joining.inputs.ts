@@ -35,6 +35,19 @@ export class StartRoundTableInput extends RetryableInput {
 
   @Field(() => String, { defaultValue: "Chair", description: "The name of the chair, up to 200 characters." })
   chairName!: string;
+
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "32 random bytes as 64 hexadecimal digits in lower case, which the device keeps for `startedMeetings`. They sign in as the chair until `forgetStarter` gets them or the chair's access code ends. One secret can serve several meetings.",
+  })
+  starterSecret?: string | null;
+}
+
+@InputType({ description: "Input for ending the secret of a device that has started meetings." })
+export class ForgetStarterInput {
+  @Field(() => String, { description: "The secret of `startRoundTable`." })
+  starterSecret!: string;
 }
 
 @InputType({ description: "Input for closing joining." })
@@ -67,8 +80,17 @@ export class AskToJoinInput {
   @Field(() => String, { description: CODE })
   code!: string;
 
-  @Field(() => String, { description: "The ISO 3166-1 alpha-2 code of a country of `joiningInvitation`." })
+  @Field(() => String, {
+    description:
+      "The ISO 3166-1 alpha-2 code of a country of `joiningInvitation`. With `organisation` or `isTranslator`, send ZZ.",
+  })
   countryCode!: string;
+
+  @Field(() => String, { nullable: true, description: "An organisation that wants to observe, up to 200 characters." })
+  organisation?: string | null;
+
+  @Field(() => Boolean, { nullable: true, description: "Whether the person asks to translate." })
+  isTranslator?: boolean | null;
 
   @Field(() => String, { description: "The name of the person, up to 200 characters." })
   name!: string;
@@ -94,7 +116,13 @@ export abstract class JoinRequestsInput {
 export class RefuseJoinRequestsInput extends JoinRequestsInput {}
 
 @InputType({ description: "Input for undoing the admission of people who asked to join." })
-export class UndoJoinAdmissionsInput extends JoinRequestsInput {}
+export class UndoJoinAdmissionsInput extends JoinRequestsInput {
+  @Field(() => Boolean, {
+    nullable: true,
+    description: "Whether the people also leave the attendance, as with `changeCountry`.",
+  })
+  correctsAttendance?: boolean | null;
+}
 
 @InputType({ description: "Input for admitting people who ask to join." })
 export class AdmitJoinRequestsInput extends JoinRequestsInput {
@@ -107,7 +135,51 @@ export class AdmitJoinRequestsInput extends JoinRequestsInput {
 
   @Field(() => ID, {
     nullable: true,
+    description:
+      "Same person, new phone: gives the only request to this one of its `people`. As with `reissueAccessCode`, all other access of the person ends. Function and votes stay.",
+  })
+  participationId?: string | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "Admits the only request, which is a translator's, to the desk of `checkInAt`, by default of the plenary. That of the plenary includes the regions into which it was split.",
+  })
+  asTranslator?: boolean | null;
+
+  @Field(() => ID, {
+    nullable: true,
     description: "A round table at which to check in those of the people who have a seat there.",
   })
   checkInAt?: string | null;
+}
+
+@InputType({ description: "Input for admitting a head of delegation who has no device." })
+export class AdmitWithoutDeviceInput {
+  @Field(() => ID, { description: "The conference." })
+  conferenceId!: string;
+
+  @Field(() => String, { description: "The ISO 3166-1 alpha-2 code of a country that has no head." })
+  countryCode!: string;
+
+  @Field(() => String, { description: "The name of the person, up to 200 characters." })
+  name!: string;
+
+  @Field(() => ID, { nullable: true, description: "A round table at which to check the person in." })
+  checkInAt?: string | null;
+}
+
+@InputType({ description: "Input for correcting the country for which somebody was admitted." })
+export class ChangeCountryInput {
+  @Field(() => ID, { description: "A person who is in a delegation." })
+  participationId!: string;
+
+  @Field(() => String, { description: "The ISO 3166-1 alpha-2 code of the right country." })
+  countryCode!: string;
+
+  @Field(() => DelegateFunction, {
+    nullable: true,
+    description: "The function there. It is needed if the country has people; by default the first is its head.",
+  })
+  function?: DelegateFunction | null;
 }

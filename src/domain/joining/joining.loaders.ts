@@ -3,14 +3,16 @@ import type { Reader } from "../../platform/database/database.js";
 import { groupByKey, orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
-import { alpha3, countryNames } from "../conference/country-names.rules.js";
+import { alpha3, countryNames, type NamesByTag } from "../conference/country-names.rules.js";
 import { Country } from "../conference/country.types.js";
 import { Delegation, TAKING_PART } from "../conference/delegations/delegation.entity.js";
 import { Region } from "../conference/region.entity.js";
 import { suggestedRegionCode } from "../conference/suggested-regions.rules.js";
+import { identityOf } from "../structure/add-delegations.js";
 import { JoinRequest } from "./join-request.entity.js";
 import type { Joining } from "./joining.entity.js";
 import { JoinObstacle } from "./joining.enums.js";
+import { isTranslator, NO_COUNTRY, type Represented } from "./joining.rules.js";
 import type { Titled } from "./joining.types.js";
 
 /** Joining as it works now: it ends with its code and its conference. */
@@ -44,22 +46,58 @@ export const waitingRequestsOf = rowsBy(JoinRequest, "conferenceId", {
   orderBy: "asked_at, id",
 });
 
-/** The current delegations of countries in each conference, by country code. */
-export async function delegationsByCountry(
+/** The current delegations of each conference. The key of a country's is its code. */
+export async function delegationsByIdentity(
   reader: Reader,
   conferenceIds: readonly string[],
 ): Promise<Map<string, Delegation>[]> {
   const rows = await reader.read((tx) => tx.findBy(Delegation, { conferenceId: In(conferenceIds), ...TAKING_PART }));
   const byConference = groupBy(rows, ({ conferenceId }) => conferenceId);
-  return conferenceIds.map(
-    (id) => new Map((byConference.get(id) ?? []).flatMap((one) => (one.countryCode ? [[one.countryCode, one]] : []))),
-  );
+  return conferenceIds.map((id) => new Map(byConference.get(id)?.map((row) => [identityOf(row), row])));
 }
 
-/** A country under the name that it has at the conference, and without its bureau. */
-export function countryFor(code: string, delegations: ReadonlyMap<string, Delegation>): Country {
-  return new Country(code, alpha3(code)!, delegations.get(code)?.countryNames ?? countryNames(code), null);
+export function delegationFor(
+  { countryCode, organisation }: Represented,
+  delegations: ReadonlyMap<string, Delegation>,
+): Delegation | undefined {
+  return delegations.get(identityOf({ countryCode: organisation === null ? countryCode : null, organisation }));
 }
+
+/** A country without its bureau. `names` are those that it has at the conference. */
+export function countryFor(code: string, names?: NamesByTag | null): Country {
+  return new Country(code, alpha3(code)!, names ?? countryNames(code), null);
+}
+
+const TRANSLATOR = { ar: "مترجم", en: "Translator", es: "Traductor", fr: "Traducteur" };
+
+export function countryOfRequest({ countryCode, organisation: name }: Represented, names?: NamesByTag | null): Country {
+  if (countryCode !== NO_COUNTRY) return countryFor(countryCode, names);
+  return new Country(NO_COUNTRY, "ZZZ", name === null ? TRANSLATOR : { ar: name, en: name, es: name, fr: name }, null);
+}
+
+/**
+ * The people to whom the secretariat can give a request, heads first. A key is the id of a delegation, or that of a
+ * conference for its translators. Nobody becomes the secretariat by a request, or a delegate by that of a translator.
+ */
+export async function peopleForRequests(reader: Reader, keys: readonly string[]): Promise<string[][]> {
+  const rows: { key: string; id: string }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT key, id FROM (
+         SELECT d.delegation_id AS key, p.id, p.is_secretariat, d.function = 'HEAD' AS is_head
+         FROM delegate d JOIN participation p ON p.id = d.participation_id WHERE d.delegation_id = ANY($1) AND d.withdrawn_at IS NULL
+         UNION
+         SELECT p.conference_id, p.id, p.is_secretariat, false FROM participation p JOIN translator t ON t.participation_id = p.id
+         WHERE p.conference_id = ANY($1) AND NOT EXISTS (SELECT FROM delegate WHERE participation_id = p.id AND withdrawn_at IS NULL)
+       ) found WHERE NOT is_secretariat ORDER BY is_head DESC, id`,
+      [keys],
+    ),
+  );
+  return groupByKey(keys, rows, ({ key }) => key).map((own) => own.map(({ id }) => id));
+}
+
+/** The key of a request for `peopleForRequests`; undefined if its delegation is new. */
+export const peopleKeyOf = (request: JoinRequest, delegations: ReadonlyMap<string, Delegation>): string | undefined =>
+  isTranslator(request) ? request.conferenceId : delegationFor(request, delegations)?.id;
 
 /** The regions of each conference that has a regional round table. Without one, a new country gets no region. */
 export const regionsForNewCountries = rowsBy(Region, "conferenceId", {
@@ -111,11 +149,23 @@ export async function obstaclesOf(
   );
 }
 
+/** `obstacles` is from `obstaclesOf`. Of those without a country, only a new organisation needs a seat. */
+export function obstacleFor(
+  request: Represented,
+  obstacles: ReadonlyMap<string, JoinObstacle | null>,
+  delegations: ReadonlyMap<string, Delegation>,
+): JoinObstacle | null {
+  const needsNoSeat = isTranslator(request) || (request.organisation !== null && delegationFor(request, delegations));
+  return needsNoSeat ? JoinObstacle.NO_COUNTRY : (obstacles.get(request.countryCode) ?? null);
+}
+
 function obstacleOf(
   country: CountryRow,
   { allowsNewCountries }: JoiningState,
   regions: readonly Region[],
 ): JoinObstacle | null {
+  if (country.countryCode === NO_COUNTRY)
+    return country.votingAt.includes(null) ? JoinObstacle.BALLOT : JoinObstacle.NO_COUNTRY;
   if (!country.hasDelegation && (!allowsNewCountries || country.hadCredentials)) return JoinObstacle.NO_DELEGATION;
   const places = [null, regionFor(country.countryCode, regions)?.id];
   if (!country.hasDelegation && country.votingAt.some((place) => places.includes(place))) return JoinObstacle.BALLOT;

@@ -4,19 +4,26 @@ import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/
 import { input, mutation, mutationResult, notRepeatable, returnDomainErrors } from "../../platform/graphql/mutation.js";
 import { anyone, guard } from "../../platform/graphql/policy.js";
 import { Conference } from "../conference/conference.entity.js";
+import { Delegate } from "../conference/delegations/delegate.entity.js";
+import { Participation } from "../conference/participation.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { ViewerObject } from "../identity/viewer.types.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { FOR_SECRETARIAT, REFUSALS } from "../structure/structure-results.js";
 import type { StructureService } from "../structure/structure.service.js";
+import { admitWithoutDevice } from "./admit-without-device.js";
 import { admit } from "./admit.js";
 import type { AskingService } from "./asking.service.js";
+import { changeCountry } from "./change-country.js";
 import { JoinRequest } from "./join-request.entity.js";
 import { JoiningRefused } from "./joining.errors.js";
 import {
   AdmitJoinRequestsInput,
+  AdmitWithoutDeviceInput,
   AskToJoinInput,
+  ChangeCountryInput,
   CloseJoiningInput,
+  ForgetStarterInput,
   OpenJoiningInput,
   RefuseJoinRequestsInput,
   StartRoundTableInput,
@@ -27,6 +34,7 @@ import { OwnJoinRequest } from "./joining.types.js";
 import { closeJoining, openJoining } from "./open-joining.js";
 import { refuseRequests } from "./refuse-requests.js";
 import type { StartRoundTableService } from "./start-round-table.service.js";
+import type { StarterService } from "./starter.service.js";
 import { undoAdmissions } from "./undo-admissions.js";
 
 const StartRoundTable = mutationResult(
@@ -47,6 +55,10 @@ const StartRoundTable = mutationResult(
   },
   [InvalidInput, IdempotencyConflict],
 );
+
+const ForgetStarter = mutationResult("forgetStarter", "The secret no longer works.", {
+  meetingCount: [Int, "How many meetings it had."],
+});
 
 const CONFERENCE = { conference: [Conference, "The conference, with its `joining`."] } as const;
 const OpenJoining = mutationResult("openJoining", "People can ask to join.", CONFERENCE, REFUSALS);
@@ -83,11 +95,32 @@ const UndoJoinAdmissions = mutationResult(
   [InvalidInput, InvalidState],
 );
 
+const AdmitWithoutDevice = mutationResult(
+  "admitWithoutDevice",
+  "The country has a head.",
+  { delegate: [Delegate, "The new head of delegation."] },
+  [InvalidInput, InvalidState],
+);
+
+const ChangeCountry = mutationResult(
+  "changeCountry",
+  "The person is a delegate of the right country.",
+  {
+    delegate: [Delegate, "The person in the right delegation."],
+    isAttendanceCorrected: [
+      Boolean,
+      "Whether this has taken the person's check-ins for the wrong country out of the attendance.",
+    ],
+  },
+  [InvalidInput, InvalidState],
+);
+
 /** Starting a round table, and letting people join with their phones. */
 @Resolver()
 export class JoiningMutations {
   constructor(
     private readonly starting: StartRoundTableService,
+    private readonly starters: StarterService,
     private readonly asking: AskingService,
     private readonly structure: StructureService,
   ) {}
@@ -95,7 +128,7 @@ export class JoiningMutations {
   @Extensions({ oncePerOperation: true })
   @mutation(
     StartRoundTable,
-    "Creates a conference with one round table, and opens joining. The caller goes on as its secretariat and chair, with the tokens of the result. The conference can grow like any other. Only administrators of the server may do this. Allowed once per operation.",
+    "Creates a conference with one round table, and opens joining. The caller goes on as its secretariat and chair, with the tokens of the result. The conference can grow like any other. Only administrators of the server may do this and, under `rotunda meeting`, a chair who sends the `starterSecret` of the own meeting. Allowed once per operation.",
   )
   async startRoundTable(
     @input(StartRoundTableInput) input: StartRoundTableInput,
@@ -105,6 +138,14 @@ export class JoiningMutations {
     const { signedIn, ...started } = await this.starting.start(viewer, input, context.clientAddress);
     context.signInAs(signedIn.viewer);
     return StartRoundTable.success({ ...started, ...signedIn, viewer: new ViewerObject(signedIn.viewer) });
+  }
+
+  @mutation(
+    ForgetStarter,
+    "Ends a `starterSecret` for all its meetings. Send it before `signOut`. Everybody who has the secret may do this.",
+  )
+  async forgetStarter(@input(ForgetStarterInput) input: ForgetStarterInput, @currentViewer viewer: Viewer) {
+    return ForgetStarter.success({ meetingCount: await this.starters.forget(viewer, input.starterSecret) });
   }
 
   @mutation(
@@ -130,7 +171,7 @@ export class JoiningMutations {
   @Extensions({ oncePerOperation: true })
   @notRepeatable("the sender has no account for a key, so only the same `secret` identifies a retry")
   @Mutation(() => AskToJoin.union as ClassType, {
-    description: `Asks the secretariat to admit a new person for a country. Follow the request with \`joinRequest\`. It expires after ${JOINING_LIMITS.requestHours} hours. Does not require an access token. Allowed once per operation.`,
+    description: `Asks the secretariat to admit a person for a country, for an organisation or as a translator. Follow the request with \`joinRequest\`. It expires after ${JOINING_LIMITS.requestHours} hours. Does not require an access token. Allowed once per operation.`,
   })
   askToJoin(@input(AskToJoinInput) input: AskToJoinInput, @Ctx() context: Context): Promise<object> {
     return returnDomainErrors(async () => AskToJoin.success(await this.asking.ask(input, context.clientAddress)));
@@ -138,11 +179,34 @@ export class JoiningMutations {
 
   @mutation(
     AdmitJoinRequests,
-    `Makes a new delegate of each person, and gives access to the device that has asked. A new country gets a delegation, whose credentials this does not accept. Requests with an \`obstacle\` keep waiting; if that leaves none, it is refused. ${FOR_SECRETARIAT}`,
+    `Gives access to each device that has asked, by default as a new delegate. A new country gets a delegation, whose credentials this does not accept. Requests with an \`obstacle\` keep waiting; if that leaves none, it is refused. ${FOR_SECRETARIAT}`,
   )
   async admitJoinRequests(@input(AdmitJoinRequestsInput) input: AdmitJoinRequestsInput, @currentViewer viewer: Viewer) {
     return this.structure.change(viewer, [Conference, input.conferenceId], async (change) =>
       AdmitJoinRequests.success({ joinRequests: await admit(change, input), conference: change.conference }),
+    );
+  }
+
+  @mutation(
+    AdmitWithoutDevice,
+    `Adds a head of delegation who gets no access. A new country gets a delegation in its suggested region, which is refused during a ballot. \`admitJoinRequests\` can give the person a phone later. ${FOR_SECRETARIAT}`,
+  )
+  async admitWithoutDevice(
+    @input(AdmitWithoutDeviceInput) input: AdmitWithoutDeviceInput,
+    @currentViewer viewer: Viewer,
+  ) {
+    return this.structure.change(viewer, [Conference, input.conferenceId], async (change) =>
+      AdmitWithoutDevice.success({ delegate: await admitWithoutDevice(change, input) }),
+    );
+  }
+
+  @mutation(
+    ChangeCountry,
+    `Undoes the admission of a person, and admits the person for another country. Access and check-in stay, and appointments end. The wrong country leaves the attendance, unless it has acted or was eligible in a ballot. It is withdrawn if it came by joining and has nobody else. Refused while a round table of either country has an undeclared ballot. ${FOR_SECRETARIAT}`,
+  )
+  async changeCountry(@input(ChangeCountryInput) input: ChangeCountryInput, @currentViewer viewer: Viewer) {
+    return this.structure.change(viewer, [Participation, input.participationId], async (change) =>
+      ChangeCountry.success(await changeCountry(change, input)),
     );
   }
 
@@ -161,7 +225,7 @@ export class JoiningMutations {
 
   @mutation(
     UndoJoinAdmissions,
-    `Within ${JOINING_LIMITS.undoMinutes} minutes of their admission, withdraws and anonymises people, and lets their requests wait again. A delegation that came with one of them and has nobody else is withdrawn too, which is refused during a ballot. ${FOR_SECRETARIAT}`,
+    `Within ${JOINING_LIMITS.undoMinutes} minutes of their admission, withdraws and anonymises people, and lets their requests wait again. A delegation that came with one of them and has nobody else is withdrawn too, which is refused during a ballot. Somebody who had only got a new phone stays, without access. ${FOR_SECRETARIAT}`,
   )
   async undoJoinAdmissions(
     @input(UndoJoinAdmissionsInput) input: UndoJoinAdmissionsInput,

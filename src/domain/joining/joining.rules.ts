@@ -47,8 +47,17 @@ export function readJoiningCode(typed: string): { code: string; linkKey: string 
   return code ? { code, linkKey } : null;
 }
 
-/** After admission a secret is an access code. No other access code has this form, so a secret can name nobody else. */
-export const isSecret = (text: string): boolean => /^[0-9a-f]{64}$/.test(text);
+/** ISO 3166-1 leaves this code to its users. Released types demand a country of every request. */
+export const NO_COUNTRY = "ZZ";
+
+/** For whom somebody asks, or is admitted. */
+export interface Represented {
+  readonly countryCode: string;
+  readonly organisation: string | null;
+}
+
+export const isTranslator = ({ countryCode, organisation }: Represented): boolean =>
+  countryCode === NO_COUNTRY && organisation === null;
 
 /** Returns four digits that are not taken. */
 export function newNumber(taken: ReadonlySet<string>): string {

@@ -79,10 +79,46 @@ export class OwnJoinRequest implements Titled {
   @Field(() => Country, { nullable: true, description: "The country for which the person asks; null after admission." })
   country!: Country | null;
 
+  @Field(() => String, {
+    nullable: true,
+    description: "The organisation for which the person asks; null after admission.",
+  })
+  organisation!: string | null;
+
+  @Field(() => String, {
+    nullable: true,
+    description: "After admission: the code of the country that the person represents now.",
+  })
+  representedCountryCode!: string | null;
+
   @Field(() => ID, {
     nullable: true,
     description:
       "After admission: the round table of the person if there is exactly one, or `Conference.myRoundTable` once an item was split by region.",
   })
   roundTableId!: string | null;
+}
+
+@ObjectType({ description: "A meeting with which the device that has its `starterSecret` can continue." })
+@guard(inherited)
+export class StartedMeeting {
+  @Field(() => ID, { description: "The conference, for `startedConferenceId` of `signIn`." })
+  conferenceId!: string;
+
+  @Field(() => ID, { nullable: true, description: "Its plenary; null if it has none." })
+  roundTableId!: string | null;
+
+  @Field(() => String, { description: "The title of the conference." })
+  title!: string;
+
+  @Field(() => ID, { description: "The id that `viewer` has after the sign-in." })
+  viewerId!: string;
+
+  @Field(() => String, { description: "The name of that person." })
+  chairName!: string;
+
+  @Field(() => Boolean, {
+    description: "Whether that person may send `startRoundTable` with the secret. Only `rotunda meeting` allows it.",
+  })
+  mayStartAnother!: boolean;
 }

@@ -3,6 +3,7 @@ import { ConferenceLoader } from "../conference-import/conference-loader.service
 import type { DomainModule } from "../domain-module.js";
 import { StructureService } from "../structure/structure.service.js";
 import { AskingService } from "./asking.service.js";
+import { JoinAdmission } from "./join-admission.entity.js";
 import { JoinRequest } from "./join-request.entity.js";
 import { Joining } from "./joining.entity.js";
 import * as joiningEvents from "./joining.events.js";
@@ -11,30 +12,39 @@ import {
   JoiningInvitationResolver,
   JoinRequestResolver,
   OwnJoinRequestResolver,
+  StartedMeetingResolver,
 } from "./joining.fields.js";
 import { JoiningMutations } from "./joining.mutations.js";
 import { StartRoundTableService } from "./start-round-table.service.js";
+import { StarterService } from "./starter.service.js";
 
 const DELETE_EXPIRED =
   "DELETE FROM join_request WHERE id IN (SELECT id FROM join_request WHERE expires_at <= now() FOR UPDATE SKIP LOCKED)";
 
-/** The joining code only lets people ask. Only the secretariat admits them, and always as new people. */
+/** The joining code only lets people ask. Only the secretariat admits them, and only it can give a request to an existing person. */
 export const joiningModule: DomainModule = {
-  entities: [Joining, JoinRequest],
+  entities: [Joining, JoinRequest, JoinAdmission],
   events: [joiningEvents],
-  create({ database, transactions, keys, codes, signIns, hooks, publicOrigin }) {
+  create({ database, transactions, keys, codes, signIns, hooks, publicOrigin, isMeeting }) {
     const asking = new AskingService(database, keys);
     const loader = new ConferenceLoader(transactions, codes);
     const administration = new AdministrationService(transactions, keys);
-    const starting = new StartRoundTableService(transactions, loader, administration, signIns);
+    const starters = new StarterService(database, transactions, keys, isMeeting);
+    const starting = new StartRoundTableService(transactions, loader, administration, signIns, starters);
     const deleteExpired = (): Promise<unknown> => database.transaction((tx) => tx.query(DELETE_EXPIRED));
     return {
       resolvers: [
-        new JoiningMutations(starting, asking, new StructureService(transactions, codes, hooks.onProgrammeChange)),
+        new JoiningMutations(
+          starting,
+          starters,
+          asking,
+          new StructureService(transactions, codes, hooks.onProgrammeChange),
+        ),
         new ConferenceJoiningResolver(publicOrigin),
         new JoinRequestResolver(),
         new JoiningInvitationResolver(asking),
         new OwnJoinRequestResolver(asking),
+        new StartedMeetingResolver(starters),
       ],
       jobs: [{ name: "deleteJoinRequests", interval: 60_000, run: deleteExpired }],
     };

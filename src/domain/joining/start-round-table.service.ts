@@ -13,8 +13,8 @@ import { Conference } from "../conference/conference.entity.js";
 import { LENGTHS, MOST } from "../conference/structure.rules.js";
 import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
 import type { SignedIn, SignInService } from "../identity/sign-in.service.js";
+import { requireSecret } from "../identity/starter-secrets.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseViewer } from "../refusals.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { fileOfNewConference } from "../structure/create-conference.service.js";
 import { requireCountry, requireLength, requireLine } from "../structure/require-values.js";
@@ -22,6 +22,7 @@ import { DecisionMethod } from "./joining.enums.js";
 import { JoiningOpenedEvent } from "./joining.events.js";
 import type { StartRoundTableInput } from "./joining.inputs.js";
 import { storeJoining } from "./open-joining.js";
+import type { StarterService } from "./starter.service.js";
 
 export interface StartedRoundTable {
   readonly conference: Conference;
@@ -39,11 +40,13 @@ export class StartRoundTableService {
     private readonly loader: ConferenceLoader,
     private readonly administration: AdministrationService,
     private readonly signIns: SignInService,
+    private readonly starters: StarterService,
   ) {}
 
-  async start(viewer: Viewer, input: StartRoundTableInput, address: string): Promise<StartedRoundTable> {
-    if (!viewer.isAdmin)
-      refuseViewer("ADMINISTRATOR_ONLY", "Only an administrator of the server may start a round table.");
+  async start(caller: Viewer, input: StartRoundTableInput, address: string): Promise<StartedRoundTable> {
+    const { starterSecret } = input;
+    const viewer = await this.starters.requireAdministrator(caller, starterSecret);
+    if (starterSecret != null) requireSecret("starterSecret", starterSecret);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const started = await this.transactions.run(viewer, async (tx) => {
       const newId = uuidv7();
@@ -54,7 +57,7 @@ export class StartRoundTableService {
       const plenary = await tx.findOneBy(RoundTable, { conferenceId, kind: RoundTableKind.PLENARY });
       return { conference, roundTable: plenary ?? refuse(new NotFound()), accessCode };
     });
-    const oneTimeCode = await this.administration.continueAsSecretariat(viewer, started.conference.id);
+    const oneTimeCode = await this.administration.continueAsSecretariat(viewer, started.conference.id, starterSecret);
     return { ...started, signedIn: await this.signIns.signIn(oneTimeCode, address) };
   }
 

@@ -8,16 +8,15 @@ import { refuseInput, requireRoom } from "../refusals.js";
 import { findUsedSecrets, toOwnRequest } from "./find-own-request.js";
 import { JoiningRefused } from "./joining.errors.js";
 import { joiningOf, type JoiningState } from "./joining.loaders.js";
-import { JOINING_LIMITS, newNumber } from "./joining.rules.js";
+import { JOINING_LIMITS, newNumber, NO_COUNTRY, type Represented } from "./joining.rules.js";
 import type { OwnJoinRequest } from "./joining.types.js";
 import { lockJoining } from "./lock-requests.js";
 
-export interface NewRequest {
+export interface NewRequest extends Represented {
   /** The short joining code, which may have been replaced since it was checked. */
   readonly code: string;
   readonly secretHash: Buffer;
   readonly name: string;
-  readonly countryCode: string;
 }
 
 /** Stores a batch of requests to one conference. Returns the outcomes that they would have one after the other. */
@@ -38,7 +37,7 @@ export async function storeRequests(
     outcomeOf(() => {
       if (joining?.code !== request.code) return refuse(new JoiningRefused("JOINING_CODE_UNKNOWN"));
       if (used.has(keyOf(request))) return used.get(keyOf(request)) ?? refuseSecret();
-      const { number, name, countryCode } = enter(list, joining, request);
+      const { number, name, countryCode, organisation } = enter(list, joining, request);
       const { title, titleTranslations } = joining;
       const ownNames = list.countries.get(countryCode)?.names ?? null;
       return toOwnRequest({
@@ -47,7 +46,9 @@ export async function storeRequests(
         number,
         name,
         countryCode,
+        organisation,
         ownNames,
+        representedCountryCode: null,
         isAdmitted: false,
         roundTableId: null,
       });
@@ -60,6 +61,9 @@ export async function storeRequests(
 export function requireOpen({ isOpen }: JoiningState): void {
   if (!isOpen) refuse(new JoiningRefused("JOINING_CLOSED"));
 }
+
+export const refuseCountry = (): never =>
+  refuseInput("VALUE_UNKNOWN", "countryCode", "Choose one of the countries of joiningInvitation.");
 
 const keyOf = ({ secretHash }: NewRequest): string => secretHash.toString("hex");
 
@@ -76,14 +80,13 @@ interface WaitingList {
   count: number;
 }
 
-interface Entry {
+interface Entry extends Represented {
   readonly id: string;
   /** The hash of the secret in hexadecimal. */
   readonly key: string;
   readonly conferenceId: string;
   readonly number: string;
   readonly name: string;
-  readonly countryCode: string;
   readonly hasExpired?: boolean;
 }
 
@@ -102,7 +105,8 @@ async function readWaitingList(
     await tx.query(
       `SELECT array_agg(number) AS numbers, count(*) FILTER (WHERE expires_at > now())::int AS count,
        ARRAY(SELECT json_build_object('id', id, 'key', encode(secret_hash, 'hex'), 'conferenceId', conference_id,
-               'number', number, 'name', name, 'countryCode', country_code, 'hasExpired', expires_at <= now())
+               'number', number, 'name', name, 'countryCode', country_code, 'organisation', organisation,
+               'hasExpired', expires_at <= now())
              FROM join_request WHERE secret_hash = ANY($2)) AS stored,
        ARRAY(SELECT json_build_object('code', country_code, 'names', country_names, 'takesPart', withdrawn_at IS NULL)
              FROM delegation WHERE conference_id = $1 AND country_code = ANY($3)) AS countries
@@ -126,19 +130,21 @@ async function readWaitingList(
 /** A changed request gets a new id, so that the secretariat admits only what it has seen. It keeps its number. */
 function enter(list: WaitingList, joining: JoiningState, request: NewRequest): Entry {
   const { conferenceId } = joining;
-  const { countryCode, name } = request;
+  const { countryCode, organisation, name } = request;
   const key = keyOf(request);
   const known = list.changed.get(key) ?? list.stored.get(key);
   const earlier = known?.hasExpired ? undefined : known;
   if (earlier && earlier.conferenceId !== conferenceId) refuseSecret();
-  if (earlier?.countryCode === countryCode && earlier.name === name) return earlier;
+  if (earlier?.countryCode === countryCode && earlier.organisation === organisation && earlier.name === name)
+    return earlier;
   // People who wait can still correct a slip after joining was closed.
   if (!earlier) requireOpen(joining);
   const isOffered = joining.allowsNewCountries
     ? COUNTRY_CODES.includes(countryCode)
     : list.countries.get(countryCode)?.takesPart;
-  if (!isOffered) refuseInput("VALUE_UNKNOWN", "countryCode", "Choose one of the countries of joiningInvitation.");
-  const entry = { id: uuidv7(), key, conferenceId, number: earlier?.number ?? takeNumber(list), name, countryCode };
+  if (!isOffered && countryCode !== NO_COUNTRY) refuseCountry();
+  const number = earlier?.number ?? takeNumber(list);
+  const entry = { id: uuidv7(), key, conferenceId, number, name, countryCode, organisation };
   list.changed.set(key, entry);
   return entry;
 }
@@ -163,9 +169,10 @@ async function writeChanges(
   const replacedIds = entries.flatMap(({ key }) => stored.get(key)?.id ?? []);
   if (replacedIds.length > 0) await tx.query("DELETE FROM join_request WHERE id = ANY($1)", [replacedIds]);
   const inserted: { key: string }[] = await tx.query(
-    `INSERT INTO join_request (id, conference_id, secret_hash, number, name, country_code, expires_at)
-     SELECT id, $1, decode(key, 'hex'), number, name, country_code, now() + make_interval(hours => $2)
-     FROM unnest($3::uuid[], $4::text[], $5::text[], $6::text[], $7::text[]) AS n(id, key, number, name, country_code)
+    `INSERT INTO join_request (id, conference_id, secret_hash, number, name, country_code, organisation, expires_at)
+     SELECT id, $1, decode(key, 'hex'), number, name, country_code, organisation, now() + make_interval(hours => $2)
+     FROM unnest($3::uuid[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[])
+       AS n(id, key, number, name, country_code, organisation)
      ON CONFLICT (secret_hash) DO NOTHING RETURNING encode(secret_hash, 'hex') AS key`,
     [
       conferenceId,
@@ -175,6 +182,7 @@ async function writeChanges(
       entries.map(({ number }) => number),
       entries.map(({ name }) => name),
       entries.map(({ countryCode }) => countryCode),
+      entries.map(({ organisation }) => organisation),
     ],
   );
   for (const { key } of inserted) lost.delete(key);

@@ -12,10 +12,11 @@ import { withdrawDelegates } from "../round-table/withdraw-delegates.js";
 import { endAccess, endFunctions } from "../structure/end-access.js";
 import { requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
 import { withdrawDelegations } from "../structure/withdraw-delegation.js";
+import { correctAttendance } from "./correct-attendance.js";
 import { JoinRequest } from "./join-request.entity.js";
 import { JoinAdmissionUndoneEvent } from "./joining.events.js";
 import type { UndoJoinAdmissionsInput } from "./joining.inputs.js";
-import { delegationsByCountry } from "./joining.loaders.js";
+import { delegationFor, delegationsByIdentity } from "./joining.loaders.js";
 import { JOINING_LIMITS } from "./joining.rules.js";
 import { lockRequests } from "./lock-requests.js";
 
@@ -29,14 +30,19 @@ export async function undoAdmissions(change: StructureChange, input: UndoJoinAdm
   // A delegation can go only after the people who came to it later.
   const inOrder = requests.toSorted((one, other) => Number(one.hasAddedDelegation) - Number(other.hasAddedDelegation));
   const admitted = inOrder.filter(({ isAdmitted }) => isAdmitted);
-  if (admitted.length > 0) await undo(change, admitted);
+  if (admitted.length > 0) await undo(change, admitted, Boolean(input.correctsAttendance));
   return tx.find(JoinRequest, {
     where: { id: In(requests.map(({ id }) => id)) },
     order: { askedAt: "ASC", id: "ASC" },
   });
 }
 
-async function undo(change: StructureChange, requests: readonly JoinRequest[]): Promise<void> {
+/** Somebody who has only got a new device loses the access, and keeps everything else. */
+async function undo(
+  change: StructureChange,
+  requests: readonly JoinRequest[],
+  correctsAttendance: boolean,
+): Promise<void> {
   const { tx, codes, actor, conference } = change;
   const ids = requests.map(({ participationId }) => participationId!);
   const byId = new Map((await tx.findBy(Participation, { id: In(ids) })).map((person) => [person.id, person]));
@@ -44,8 +50,12 @@ async function undo(change: StructureChange, requests: readonly JoinRequest[]): 
   const colleague = people.find(({ isSecretariat }) => isSecretariat);
   if (colleague)
     refuseState("JOIN_REQUEST_GONE", "ADMITTED", "This person belongs to the secretariat now.", [colleague]);
-  await endFunctions(change, people);
-  await leaveDelegations(change, requests);
+  const creating = requests.filter(({ isNewDevice }) => !isNewDevice);
+  const created = creating.map(({ participationId }) => byId.get(participationId!)!);
+  await endFunctions(change, created);
+  const leave = (): Promise<void> => leaveDelegations(change, creating);
+  const leaving = { participationId: In(created.map(({ id }) => id)), withdrawnAt: IsNull() };
+  await (correctsAttendance ? correctAttendance(change, await tx.findBy(Delegate, leaving), leave) : leave());
   await endAccess(change, people);
   await releaseSecrets(
     tx,
@@ -54,30 +64,30 @@ async function undo(change: StructureChange, requests: readonly JoinRequest[]): 
   // The name goes back from the person to the request, so that a refusal leaves none.
   await tx.query(
     `UPDATE join_request r SET is_admitted = false, name = p.display_name, participation_id = NULL,
-       has_added_delegation = false, expires_at = now() + make_interval(hours => $2)
+       has_added_delegation = false, is_new_device = false, expires_at = now() + make_interval(hours => $2)
      FROM participation p WHERE p.id = ANY($1) AND r.participation_id = p.id`,
     [ids, JOINING_LIMITS.requestHours],
   );
   for (const { accountId } of people) tx.publish(JoinAdmissionUndoneEvent, conference.id, { accountId });
-  await forgetPeople(tx, codes, actor, people);
+  if (created.length > 0) await forgetPeople(tx, codes, actor, created);
 }
 
 /** A delegation goes with the person with whom it came, if nobody else is left in it. */
 async function leaveDelegations(change: StructureChange, requests: readonly JoinRequest[]): Promise<void> {
   const { tx, conference } = change;
-  const delegations = (await findIn(tx, delegationsByCountry, conference.id))!;
+  const delegations = (await findIn(tx, delegationsByIdentity, conference.id))!;
   const delegates = await tx.findBy(Delegate, { conferenceId: conference.id, withdrawnAt: IsNull() });
   const delegateOf = new Map(delegates.map((delegate) => [delegate.participationId, delegate]));
   const sizes = new Map<string, number>();
   for (const { delegationId } of delegates) sizes.set(delegationId, (sizes.get(delegationId) ?? 0) + 1);
   const leavingAlone: string[] = [];
   const emptied: Delegation[] = [];
-  for (const { participationId, countryCode, hasAddedDelegation } of requests) {
-    const delegate = delegateOf.get(participationId!);
+  for (const request of requests) {
+    const delegate = delegateOf.get(request.participationId!);
     if (!delegate) continue;
     const remaining = sizes.get(delegate.delegationId)! - 1;
     sizes.set(delegate.delegationId, remaining);
-    const added = hasAddedDelegation ? delegations.get(countryCode) : undefined;
+    const added = request.hasAddedDelegation ? delegationFor(request, delegations) : undefined;
     if (added?.id === delegate.delegationId && remaining === 0) emptied.push(added);
     else leavingAlone.push(delegate.id);
   }

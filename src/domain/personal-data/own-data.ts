@@ -82,7 +82,7 @@ export const SECTIONS: readonly Section[] = [
     ["mails", "mail.participation_id", "kind, queued_at, state, last_attempt_at, reply"],
     ["mailLinks", "mail_link.participation_id", "created_at, expires_at, used_at"],
     ["delegations", "delegate.participation_id", `${DELEGATION}, function, withdrawn_at`],
-    ["requestsToJoin", "join_request.participation_id", "country_code, asked_at, is_admitted"],
+    ["requestsToJoin", "join_request.participation_id", "country_code, organisation, asked_at, is_admitted"],
     ["appointments", "appointment.participation_id", `${ROUND_TABLE}, role, appointed_at, ended_at`],
     ["presiding", "round_table.presiding_id", "title AS round_table"],
     ["chairTaken", "chair_record.participation_id", `${ROUND_TABLE}, at`],

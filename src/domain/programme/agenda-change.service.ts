@@ -111,6 +111,19 @@ export async function copyItemTo(tx: Transaction, roundTable: RoundTable, origin
   return tx.findOneByOrFail(AgendaItem, { id: copy.id });
 }
 
+/** Corrects the items of a locked round table that have the title `before`. */
+export async function renameItems(
+  tx: Transaction,
+  roundTable: RoundTable,
+  before: string,
+  titles: Partial<Pick<AgendaItem, "title" | "titleTranslations">>,
+): Promise<void> {
+  const items = await itemsOf(tx, roundTable.id);
+  if (items.every(({ title }) => title !== before)) return;
+  const renamed = items.map((item) => (item.title === before ? { ...item, ...titles } : item));
+  await saveAgenda(tx, { roundTable, items }, renamed);
+}
+
 interface LockedAgenda {
   readonly roundTable: RoundTableAccess["roundTable"];
   readonly items: readonly AgendaItem[];

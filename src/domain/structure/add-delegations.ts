@@ -78,7 +78,7 @@ export async function addDelegations(
 type Represented = Pick<Delegation, "countryCode" | "organisation">;
 
 /** Equal for two delegations that a conference cannot both have. */
-const identityOf = ({ countryCode, organisation }: Represented): string =>
+export const identityOf = ({ countryCode, organisation }: Represented): string =>
   countryCode ?? ` ${organisationKey(organisation!)}`;
 
 function requireRepresented({ countryCode, organisation }: NewDelegationInput, field: string): Represented {

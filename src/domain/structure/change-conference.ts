@@ -12,7 +12,10 @@ import { rulesOf } from "../conference/rule-set.rules.js";
 import { Series } from "../conference/series.entity.js";
 import { LENGTHS, SERIES_CODE } from "../conference/structure.rules.js";
 import { asJson } from "../identity/idempotency.js";
+import { renameItems } from "../programme/agenda-change.service.js";
 import { refuseInput } from "../refusals.js";
+import { RoundTableState } from "../round-table/round-table.entity.js";
+import { changeRoundTable } from "./change-round-tables.js";
 import type { ChangeConferenceInput } from "./conference-details.inputs.js";
 import { moveDates } from "./move-dates.js";
 import { requireDetails } from "./require-details.js";
@@ -45,13 +48,30 @@ export async function changeConference(change: StructureChange, input: ChangeCon
   const hasMoved = await moveDates(change, details, input.moveSittingsByDays ?? null);
   const hasNewDetails = canonicalJson(asJson({ ...before, ...details })) !== canonicalJson(asJson(before));
   if (!hasNewCode && !hasNewSeriesTitle && !hasMoved && !hasNewDetails) return before;
-  if (details.title !== before.title || !isDeepStrictEqual(details.titleTranslations, before.titleTranslations))
+  if (details.title !== before.title || !isDeepStrictEqual(details.titleTranslations, before.titleTranslations)) {
     await keepPublishedTitle(change);
+    if (input.renamesNamesakes) await renameNamesakes(change, input, details);
+  }
   await tx.update(Conference, { id }, details);
   if (details.workingLanguages.join() !== before.workingLanguages.join())
     await followLanguages(change, details.workingLanguages);
   publishToAll(change, ConferenceChangedEvent, {});
   return tx.findOneByOrFail(Conference, { id });
+}
+
+async function renameNamesakes(
+  change: StructureChange,
+  { titleTranslations = null }: ChangeConferenceInput,
+  details: Pick<Conference, "title" | "titleTranslations">,
+): Promise<void> {
+  const { title } = details;
+  const titles = titleTranslations ? { title, titleTranslations: details.titleTranslations } : { title };
+  for (const roundTable of change.roundTables) {
+    if (roundTable.state === RoundTableState.CANCELLED) continue;
+    await renameItems(change.tx, roundTable, change.conference.title, titles);
+    if (roundTable.title === change.conference.title)
+      await changeRoundTable(change, { roundTableId: roundTable.id, title, titleTranslations });
+  }
 }
 
 /** Later editions may read what earlier ones have concluded, so a conference cannot change its place among them. */

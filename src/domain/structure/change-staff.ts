@@ -41,13 +41,7 @@ export async function addStaff(change: StructureChange, input: AddStaffInput): P
       "Send isSecretariat, isCredentialsOfficer, an appointment or translatedRoundTableIds.",
     );
   if (appointments.length > 0) requireLength("appointments", appointments, QUOTAS.appointmentsOfPerson);
-  const [{ count }]: [{ count: number }] = await tx.query(
-    `SELECT count(*)::int AS count FROM participation p WHERE conference_id = $1 AND api_token_id IS NULL
-       AND NOT EXISTS (SELECT FROM delegate WHERE participation_id = p.id)
-       AND NOT EXISTS (SELECT FROM hall_screen WHERE participation_id = p.id)`,
-    [conference.id],
-  );
-  requireRoom("QUOTA_REACHED", count, MOST.staff, "The staff can have {quota} people, with those who have left.");
+  await requireRoomForStaff(change);
   const row = { id, accountId: uuidv7(), displayName, isSecretariat, isCredentialsOfficer };
   await insertPeople(tx, conference.id, [{ path: [], row }]);
   const requireRoundTable = (field: string, given: string): string =>
@@ -64,6 +58,16 @@ export async function addStaff(change: StructureChange, input: AddStaffInput): P
   await notifySecondPeople(tx, conference.id);
   publishToAll(change, StaffAddedEvent, { participationId: id, isSecretariat });
   return tx.findOneByOrFail(Participation, { id });
+}
+
+export async function requireRoomForStaff({ tx, conference }: StructureChange): Promise<void> {
+  const [{ count }]: [{ count: number }] = await tx.query(
+    `SELECT count(*)::int AS count FROM participation p WHERE conference_id = $1 AND api_token_id IS NULL
+       AND NOT EXISTS (SELECT FROM delegate WHERE participation_id = p.id)
+       AND NOT EXISTS (SELECT FROM hall_screen WHERE participation_id = p.id)`,
+    [conference.id],
+  );
+  requireRoom("QUOTA_REACHED", count, MOST.staff, "The staff can have {quota} people, with those who have left.");
 }
 
 export async function changeStaff(change: StructureChange, input: ChangeStaffInput): Promise<Participation> {

@@ -72,6 +72,13 @@ export class ChangeConferenceInput extends ConferenceDetailsInput {
   })
   title?: string | null;
 
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "Whether the round tables and agenda items that have the title of the conference follow `title` and `titleTranslations`. `startRoundTable` names them so.",
+  })
+  renamesNamesakes?: boolean | null;
+
   @Field(() => Day, { nullable: true, description: "The first day." })
   startsOn?: string | null;
 

@@ -38,7 +38,8 @@ const SET_UP: Step[] = [
   step("withdrawDelegate", { delegateId: "<addedDelegateId>" }),
   ...each("openJoining askToJoin openJoining"),
   step("admitJoinRequests", { checkInAt: null, function: "ADVISER" }),
-  ...each(`undoJoinAdmissions closeJoining addStaff appointCredentialsOfficer dismissCredentialsOfficer correctName`),
+  ...each("undoJoinAdmissions closeJoining admitWithoutDevice changeCountry"),
+  ...each(`addStaff appointCredentialsOfficer dismissCredentialsOfficer correctName`),
   ...each(`prepareConsultation openConsultation saveAnswerPart submitAnswer closeConsultation`),
   step("fileThemes", { themes: [{ title: "Borders", delegationIds: ["<otherDelegationId>"] }] }),
   ...each("publishThemes"),
@@ -167,7 +168,7 @@ export const NOT_PLAYED: Readonly<Record<string, readonly string[]>> = {
     continueAsSecretariat createApiToken createCalendar createWebhook deleteCalendar deleteWebhook issueAccessCode
     issueAccessCodes linkIdentities redeliverWebhook refreshSession reissueAccessCode requestMailLink revokeAccessCodes
     revokeApiToken revokeEarlierAccessCodes sendInvitations sendReminders setContact setExternalId signIn signOut
-    unlinkIdentity`),
+    forgetStarter unlinkIdentity`),
   "creates another conference, or sends other mutations": names(`
     createConference importConference startRehearsal startRoundTable stopRehearsal`),
   "changes only fields that liveRoundTable refuses or does not reach": names(`

@@ -16,6 +16,15 @@ export async function loadAttendanceRecord(context: Context, roundTableId: strin
   };
 }
 
+/** The check-ins and check-outs, without those of people who were admitted for the wrong country. */
+const RECORDS = `(SELECT * FROM presence_record r
+  WHERE NOT EXISTS (SELECT FROM join_admission WHERE delegate_id = r.delegate_id AND is_void))`;
+
+/** The seats, without those that only such an admission has brought. */
+const SEATS = `(SELECT * FROM seat x WHERE x.ended_at IS NULL OR NOT EXISTS (
+  SELECT FROM delegate w JOIN join_admission j ON j.delegate_id = w.id
+  WHERE w.delegation_id = x.delegation_id AND x.id = ANY(j.void_seat_ids)))`;
+
 /**
  * A round table that an import or an earlier release has closed has no time of its close. No seat had changed by then.
  * If a delegation left and returned before the count, its earlier seat is left out, so that the delegation is listed once.
@@ -24,20 +33,20 @@ const RECORDED_SEATS = `
   SELECT t.id AS "roundTableId", s.delegation_id AS "delegationId", s.delegation_kind AS "delegationKind",
     is_counted AS "isCounted", CASE WHEN s.began_at >= counts_at THEN s.began_at END AS "beganAt",
     CASE WHEN s.ended_at < closes_at THEN s.ended_at END AS "endedAt", ${PRESENT_SEAT} AS "isPresent",
-    (SELECT min(p.at) FROM seat o JOIN presence_record p ON p.seat_id = o.id AND p.number = 1
+    (SELECT min(p.at) FROM seat o JOIN ${RECORDS} p ON p.seat_id = o.id AND p.number = 1
      WHERE o.round_table_id = t.id AND o.delegation_id = s.delegation_id AND (is_counted OR o.id = s.id)) AS "firstCheckedInAt"
   FROM round_table t
   CROSS JOIN LATERAL (
     SELECT CASE WHEN t.state = 'CLOSED' THEN coalesce(t.closed_at, '-infinity') ELSE 'infinity' END AS closes_at) c
   CROSS JOIN LATERAL (SELECT coalesce(min(opened_at), c.closes_at) AS counts_at FROM ballot WHERE round_table_id = t.id) m
-  JOIN seat s ON s.round_table_id = t.id JOIN delegation d ON d.id = s.delegation_id
+  JOIN ${SEATS} s ON s.round_table_id = t.id JOIN delegation d ON d.id = s.delegation_id
   CROSS JOIN LATERAL (SELECT coalesce(s.began_at < counts_at, true) AND coalesce(s.ended_at > counts_at, true) AS is_counted) k
   WHERE t.id = ANY($1) AND coalesce(s.began_at < closes_at, true)
-    AND (coalesce(s.ended_at > counts_at, true) OR EXISTS (SELECT FROM presence_record WHERE seat_id = s.id)
+    AND (coalesce(s.ended_at > counts_at, true) OR EXISTS (SELECT FROM ${RECORDS} p WHERE seat_id = s.id)
       AND NOT EXISTS (
-        SELECT FROM seat o WHERE o.round_table_id = t.id AND o.delegation_id = s.delegation_id
+        SELECT FROM ${SEATS} o WHERE o.round_table_id = t.id AND o.delegation_id = s.delegation_id
           AND o.began_at >= s.ended_at AND o.began_at < counts_at
-          AND (coalesce(o.ended_at > counts_at, true) OR EXISTS (SELECT FROM presence_record WHERE seat_id = o.id))))
+          AND (coalesce(o.ended_at > counts_at, true) OR EXISTS (SELECT FROM ${RECORDS} p WHERE seat_id = o.id))))
   ORDER BY d.position, s.began_at NULLS FIRST`;
 
 async function recordedSeatsOf(reader: Reader, roundTableIds: readonly string[]): Promise<RecordedSeat[][]> {

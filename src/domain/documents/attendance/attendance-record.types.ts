@@ -43,7 +43,7 @@ export class RecordedSeat {
 
 @ObjectType({
   description:
-    "Who attended a round table. It counts the seats at the opening of the first ballot, without a ballot those at the close, and until then the current ones. Changes after the close are left out.",
+    "Who attended a round table. It counts the seats at the opening of the first ballot, without a ballot those at the close, and until then the current ones. Changes after the close are left out, and so is a country that `changeCountry` has corrected before it took part.",
 })
 @guard(inherited)
 @shareable
