@@ -147,6 +147,7 @@ describeInBrowser("starting and joining", () => {
         await press(tab, "Continue as Issa");
         await tab.locator("header.strip .menu > summary").click();
         await press(tab, "Sign out");
+        await press(tab.getByRole("dialog"), "Sign out");
         await tab.locator("form.code-form").waitFor();
         expect(await tab.evaluate(`localStorage.getItem("rotunda.joined")`)).toBeNull();
       },
@@ -189,6 +190,19 @@ describeInBrowser("starting and joining", () => {
     await expectCount(latecomers, 0);
     expect(await seatsAt(table.chair, table.roundTableId)).toEqual(["KE", "MW", "ML", "TG"]);
     await expectCount(chair.locator("img[src=x]"), 0);
+  });
+
+  it("a phone that was offline while its country was changed follows when it is back", async () => {
+    const table = await startRoundTable(environment.server);
+    const request = await table.ask("GM");
+    await table.admit([request], { checkInAt: table.roundTableId });
+    const { page: phone } = await environment.visit(request.secret, `/table/${table.roundTableId}`);
+    await expectText(phone.locator("header.strip"), /Live[^]*Gambia/);
+    const { people } = await read(table.chair, "node", request.id, "... on JoinRequest { people { id } }");
+    environment.network.cut();
+    await change(table.chair, "changeCountry", { participationId: people[0].id, countryCode: "ZM" });
+    environment.network.restore();
+    await expectText(phone.locator("header.strip"), /Live[^]*Zambia/);
   });
 
   it("a chair who is alone is offered a second person for an annulment", async () => {

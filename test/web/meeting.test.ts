@@ -154,12 +154,12 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       await expectCount(chair.locator("main [role=alert]"), 0);
     });
 
-    await step("the used link and a new tab of the chair say how to get back in", async () => {
+    await step("the used link and a new tab of the chair offer the way back in", async () => {
       await expectText(chair.locator("header.strip"), "Ada Banda");
       for (const url of [meeting.link, chair.url()]) {
         const tab = await laptop.context.newPage();
         await tab.goto(url);
-        await expectText(tab.locator("main"), "npm run meeting -- --new-link");
+        await expectText(tab.locator("main"), /Continue as .?Ada Banda/);
         await expectAccessible(tab, "the way back");
       }
     });

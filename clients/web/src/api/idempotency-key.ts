@@ -4,3 +4,6 @@
  */
 export const idempotencyKey = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+
+/** The secret of a device: 32 random bytes in hexadecimal. */
+export const newSecret = (): string => idempotencyKey() + idempotencyKey();

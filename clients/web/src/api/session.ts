@@ -1,7 +1,8 @@
 import { SessionTokens } from "../../../sdk/session-tokens.js";
-import { WebSignIn, WebSignOut, type Text } from "./generated/sign-in.js";
+import { WebSignIn, WebSignOut, WebSignOutStarter, type Text } from "./generated/sign-in.js";
 import type { WebSignInMutation } from "./generated/types.js";
 import { Drafts } from "./drafts.js";
+import { newSecret } from "./idempotency-key.js";
 import { tryToStore } from "./try-to-store.js";
 
 /** The result of signing in: "SIGNED_IN", or the error code of the API. */
@@ -23,8 +24,10 @@ const STORAGE_KEY = "rotunda.tokens";
 const NEW_CODES_KEY = "rotunda.new-codes";
 /** In localStorage: the secrets with which this browser has asked to join. */
 export const JOINED_KEY = "rotunda.joined";
-/** Set in a browser that has started a round table. */
+/** In localStorage: the secret with which this browser has started round tables. Empty after a sign-out. */
 export const STARTED_KEY = "rotunda.started";
+/** In sessionStorage: set in a tab that has shown a hall screen. */
+export const HALL_KEY = "rotunda.hall";
 export const API = "/graphql";
 /** How long signing in and out wait for a response, in milliseconds. */
 const TIMEOUT = 10_000;
@@ -70,6 +73,26 @@ export class Session {
     return this.tokens.current !== null;
   }
 
+  /** What signing out makes this browser forget. Its owner has no code to come back with. */
+  get remembered(): "starter" | "admission" | null {
+    if (this.lasting.getItem(STARTED_KEY)) return "starter";
+    return this.lasting.getItem(JOINED_KEY) ? "admission" : null;
+  }
+
+  /** Null on a hall screen, which anybody in the room can walk up to. */
+  get starterSecret(): string | null {
+    const isHall = this.storage.getItem(HALL_KEY) !== null || location.pathname.includes("/hall/");
+    return (!isHall && this.lasting.getItem(STARTED_KEY)) || null;
+  }
+
+  /** Returns the secret to send with a start. It is stored first, so that a lost response locks nobody out. */
+  ensureStarterSecret(): string {
+    const secret = this.lasting.getItem(STARTED_KEY) || newSecret();
+    tryToStore(this.lasting, STARTED_KEY, secret);
+    this.storage.removeItem(HALL_KEY);
+    return secret;
+  }
+
   /** Calls the listener after each sign-in and sign-out. Returns a function that removes it. */
   onChange(listener: () => void): () => void {
     this.listeners.add(listener);
@@ -86,8 +109,8 @@ export class Session {
   }
 
   /** Signs in as somebody else. The current sign-in ends only if this succeeds. */
-  async switchTo(accessCode: string): Promise<SignInResult> {
-    const { signIn } = await post(WebSignIn, { accessCode });
+  async switchTo(accessCode: string, startedConferenceId?: string): Promise<SignInResult> {
+    const { signIn } = await post(WebSignIn, { accessCode, ...(startedConferenceId && { startedConferenceId }) });
     return "accessToken" in signIn ? this.switchWith(signIn) : signIn;
   }
 
@@ -96,6 +119,12 @@ export class Session {
     if (this.isSignedIn) await this.signOutOnServer();
     this.switchCount += 1;
     return this.begin(signIn);
+  }
+
+  /** Loads all pages anew, because the user has another delegation now. */
+  reopen(): void {
+    this.switchCount += 1;
+    this.notify();
   }
 
   /** Forgets the new access codes after the user has seen them. */
@@ -108,7 +137,9 @@ export class Session {
     // Before the request, because the next person may already use the computer while the server does not answer.
     this.drafts.clear();
     this.lasting.removeItem(JOINED_KEY);
-    await this.signOutOnServer();
+    const starterSecret = this.lasting.getItem(STARTED_KEY);
+    if (starterSecret) tryToStore(this.lasting, STARTED_KEY, "");
+    await this.signOutOnServer(starterSecret);
     this.clear();
   }
 
@@ -127,8 +158,10 @@ export class Session {
     return "SIGNED_IN";
   }
 
-  private async signOutOnServer(): Promise<void> {
-    const body = JSON.stringify({ query: WebSignOut });
+  private async signOutOnServer(starterSecret: string | null = null): Promise<void> {
+    const body = JSON.stringify(
+      starterSecret ? { query: WebSignOutStarter, variables: { input: { starterSecret } } } : { query: WebSignOut },
+    );
     const headers = { "content-type": "application/json" };
     const signal = AbortSignal.timeout(TIMEOUT);
     await this.fetch(API, { method: "POST", headers, body, signal }).catch(() => undefined);

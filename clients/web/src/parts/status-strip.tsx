@@ -8,6 +8,7 @@ import { type Guide, guideAddress } from "./guides.js";
 import { Languages } from "./languages.js";
 import { Menu } from "./menu.js";
 import { Strip } from "./strip.js";
+import { useSignOut } from "./use-sign-out.js";
 
 interface StatusStripProps {
   readonly title: string;
@@ -68,44 +69,43 @@ interface AccountMenuProps {
 
 /** The guide, the language, the colours, the other meetings, and signing out. */
 export function AccountMenu({ who, guide = "delegate", foldsLanguages, children }: AccountMenuProps) {
-  const { session } = useApp();
   const [, navigate] = useLocation();
-  const signOut = (): void => {
-    // The next user of this tab starts with their own round tables, not with this page.
-    navigate("/");
-    void session.signOut();
-  };
+  // The next user of this tab starts with their own round tables, not with this page.
+  const { signOut, question } = useSignOut(() => navigate("/"));
   return (
-    <Menu label={who}>
-      {children}
-      {guide && (
-        // In another tab, so that the meeting stays open.
-        <a className="button" href={guideAddress(guide)} target="_blank" rel="noreferrer">
-          {t("page.guide")}
-        </a>
-      )}
-      <Link className="button" href="/search">
-        {t("page.search")}
-      </Link>
-      {foldsLanguages ? (
-        <details>
-          <summary className="button is-wide">{t("page.languages")}</summary>
+    <>
+      <Menu label={who}>
+        {children}
+        {guide && (
+          // In another tab, so that the meeting stays open.
+          <a className="button" href={guideAddress(guide)} target="_blank" rel="noreferrer">
+            {t("page.guide")}
+          </a>
+        )}
+        <Link className="button" href="/search">
+          {t("page.search")}
+        </Link>
+        {foldsLanguages ? (
+          <details>
+            <summary className="button is-wide">{t("page.languages")}</summary>
+            <Languages />
+          </details>
+        ) : (
           <Languages />
-        </details>
-      ) : (
-        <Languages />
-      )}
-      <ThemeButton />
-      <Link className="button" href="/">
-        {t("page.toLobby")}
-      </Link>
-      <Link className="button" href="/my-data">
-        {t("page.ownData")}
-      </Link>
-      <button type="button" className="button" data-leaves onClick={signOut}>
-        {t("page.signOut")}
-      </button>
-    </Menu>
+        )}
+        <ThemeButton />
+        <Link className="button" href="/">
+          {t("page.toLobby")}
+        </Link>
+        <Link className="button" href="/my-data">
+          {t("page.ownData")}
+        </Link>
+        <button type="button" className="button" data-leaves onClick={signOut}>
+          {t("page.signOut")}
+        </button>
+      </Menu>
+      {question}
+    </>
   );
 }
 
@@ -154,7 +154,7 @@ function Ended({
     return (
       <p className="connection" data-phase="ended" role="alert">
         {t("connection.signInAgain")}
-        <button type="button" className="button is-small" onClick={() => void session.signOut()}>
+        <button type="button" className="button is-small" onClick={() => session.clear()}>
           {t("signIn.enter")}
         </button>
       </p>

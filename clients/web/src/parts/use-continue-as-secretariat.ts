@@ -13,13 +13,14 @@ interface ContinueAsSecretariat {
 }
 
 /** Lets the administrator who created a conference go on as its secretariat, without typing a code. */
-export function useContinueAsSecretariat(conferenceId: string): ContinueAsSecretariat {
+export function useContinueAsSecretariat(conferenceId: string, { isRemembered = false } = {}): ContinueAsSecretariat {
   const { session } = useApp();
   const [, navigate] = useLocation();
   const action = useAction(ContinueAsSecretariatDocument);
   const [state, setState] = useState<"idle" | "signingIn" | "failed">("idle");
   const run = async (page: string | null = "overview"): Promise<void> => {
-    const outcome = await action.run({ input: { conferenceId } });
+    const starterSecret = isRemembered ? session.ensureStarterSecret() : null;
+    const outcome = await action.run({ input: { conferenceId, starterSecret } });
     if (outcome?.kind !== "done") return;
     setState("signingIn");
     const result = await session.switchTo(outcome.success.accessCode).catch(() => null);

@@ -1,13 +1,14 @@
 import "./joining.css";
-import { useId } from "react";
+import { useId, useState } from "react";
 import { JoiningColleaguesDocument, JoiningRefuseDocument } from "../../api/generated/joining.js";
 import { list } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
+import { Loading } from "../../parts/loading.js";
 import { StepButton } from "../../parts/step-button.js";
-import { useQuery } from "../../parts/use-query.js";
+import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useSend } from "../../parts/use-send.js";
 import { useReportChange } from "../chair/undo.js";
-import { useAdmitting } from "./use-admitting.js";
+import { type Choice, useAdmitting } from "./use-admitting.js";
 import type { Joining, JoinRequest } from "./use-joining.js";
 
 export interface JoiningProps {
@@ -16,6 +17,7 @@ export interface JoiningProps {
 
 /** Each question loads the people of its country, so the others follow as these are decided. */
 const SHOWN_QUESTIONS = 10;
+const PEOPLE_SECONDS = 5;
 
 /** The people who wait: those who can be admitted together, and those on whom the secretariat must decide alone. */
 export function Waiting({ joining }: JoiningProps) {
@@ -79,42 +81,72 @@ function Rows({ joining, requests }: JoiningProps & { readonly requests: readonl
 type RequestProps = JoiningProps & { readonly request: JoinRequest };
 
 function Question({ joining, request }: RequestProps) {
-  const { id, name, number, obstacle } = request;
-  const country = request.country.name;
+  const { id, name, number } = request;
   const { admit, isBusy } = useAdmitting(joining);
-  const [{ data }] = useQuery({ query: JoiningColleaguesDocument, variables: { id }, requestPolicy: "network-only" });
-  const colleagues = (data?.node && "delegation" in data.node && data.node.delegation?.delegates) || [];
-  const isSecond = obstacle === "COUNTRY_HAS_PEOPLE";
+  const { data, error, reload } = usePolledQuery(JoiningColleaguesDocument, { id }, PEOPLE_SECONDS);
+  const { people, namesake } = (data?.node && "people" in data.node && data.node) || {};
+  const [isOther, setOther] = useState(false);
   const heading = useId();
+  // The choices depend on the people, and must not change under the pointer.
+  if (!people) return <Loading error={error} retry={reload} />;
+  const same = isOther ? null : namesake;
+  const kind = same ? "again" : kindOf(request, people.length);
+  const names = list(people.map(({ displayName }) => displayName));
+  const choices: LabelledChoice[] = same
+    ? [[t("joining.samePerson"), { participationId: same.id }]]
+    : [...newPeopleOf(kind), ...people.map(newPhoneOf)];
   return (
     <div className="notice is-warning waiting-question" role="group" aria-labelledby={heading}>
       <p className="waiting-top">
-        <strong id={heading}>{t(isSecond ? "joining.second" : "joining.rival", { country, name })}</strong>
+        <strong id={heading}>{t(`asking.${kind}`, { country: request.country.name, name })}</strong>
         <span className="waiting-number number">{number}</span>
       </p>
-      <p className="small">
-        {!isSecond && t("joining.rivalWords")}
-        {colleagues.length > 0 &&
-          t("joining.secondWords", { names: list(colleagues.map(({ participation }) => participation.displayName)) })}
-      </p>
+      <p className="small">{t(`askingWords.${kind}`, { names, number })}</p>
       <p className="row-of-buttons">
-        {(isSecond ? (["ADVISER", "ALTERNATE"] as const) : (["HEAD"] as const)).map((as) => (
+        {choices.map(([label, choice]) => (
           <button
-            key={as}
+            key={JSON.stringify(choice)}
             type="button"
-            className="button is-small"
+            className={same ? "button is-wide" : "button is-small"}
             disabled={isBusy}
-            onClick={() => void admit([request], as)}
+            onClick={({ detail }) => void (detail < 2 && admit([request], choice))}
           >
-            {t(`joining.admitAs.${as}`)}
+            {label}
           </button>
         ))}
+        {same && (
+          <button type="button" className="button is-plain is-small" onClick={() => setOther(true)}>
+            {t("joining.otherPerson")}
+          </button>
+        )}
         <Refuse joining={joining} request={request} />
       </p>
-      {isSecond && <p className="small quiet">{t("joining.functions")}</p>}
+      {kind === "second" && !request.organisation && <p className="small quiet">{t("joining.functions")}</p>}
+      {people.length > 0 && <p className="small quiet">{t("joining.newPhoneWords")}</p>}
     </div>
   );
 }
+
+type Kind = "again" | "second" | "rival" | "organisation" | "translator";
+type LabelledChoice = readonly [label: string, choice: Choice];
+
+function kindOf({ isTranslator, organisation, obstacle }: JoinRequest, peopleCount: number): Kind {
+  if (isTranslator) return "translator";
+  if (obstacle === "COUNTRY_HAS_PEOPLE" || peopleCount > 0) return "second";
+  return organisation ? "organisation" : "rival";
+}
+
+function newPeopleOf(kind: Kind): LabelledChoice[] {
+  if (kind === "translator") return [[t("joining.admitAs.translator"), { asTranslator: true }]];
+  if (kind === "organisation") return [[t("joining.admitAs.observer"), { function: "HEAD" }]];
+  const functions = kind === "second" ? (["ADVISER", "ALTERNATE"] as const) : (["HEAD"] as const);
+  return functions.map((as) => [t(`joining.admitAs.${as}`), { function: as }]);
+}
+
+const newPhoneOf = ({ id, displayName }: { readonly id: string; readonly displayName: string }): LabelledChoice => [
+  t("joining.newPhoneOf", { name: displayName }),
+  { participationId: id },
+];
 
 /** The person can ask again, so it needs neither a question nor an undo. */
 function Refuse({ joining: { conferenceId }, request: { id, name, country } }: RequestProps) {

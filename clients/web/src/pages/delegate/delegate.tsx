@@ -11,7 +11,7 @@ import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { PageLoading } from "../../parts/page-loading.js";
 import { currentBallots, type Viewer, viewerIn } from "../../features/delegation/viewer.js";
 import { DelegatePage } from "./delegate-page.js";
-import { useDelegateFeed, useOwnChanges } from "./use-delegate-feed.js";
+import { useCountryChange, useDelegateFeed, useOwnChanges } from "./use-delegate-feed.js";
 import { useReadingLanguage } from "./use-reading-language.js";
 import { OtherPage } from "../../features/moving/other-page.js";
 import { useMoving } from "../../features/moving/use-moving.js";
@@ -37,6 +37,7 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   const data = useRoundTableData(DelegateRoundTableDocument);
   const viewer = data && viewerIn(data);
   useOwnChanges(viewer);
+  useCountryChange(viewer);
   useMoving(viewer?.roundTable);
   // The name of the region leaves room for the time.
   const place = (viewer?.roundTable.splitItem && viewer.roundTable.region?.name) ?? viewer?.roundTable.title;

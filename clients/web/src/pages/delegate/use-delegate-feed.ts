@@ -1,15 +1,17 @@
-import { useLayoutEffect } from "react";
+import { useEffect, useLayoutEffect } from "react";
 import {
   DelegateDetailsDocument,
   DelegateRoundTableDocument,
   DelegateSeatsDocument,
 } from "../../api/generated/delegate.js";
 import { OwnRoundTableDocument } from "../../api/generated/session.js";
+import { OwnDelegationDocument } from "../../api/generated/session.js";
 import type { Viewer } from "../../features/delegation/viewer.js";
 import { ofType, renamesOneOf } from "../../live/event-subjects.js";
+import { queryServer } from "../../live/repeated-queries.js";
 import type { RoundTableFeed } from "../../live/round-table-feed.js";
 import { locale } from "../../messages/messages.js";
-import { useFeed } from "../../parts/app-context.js";
+import { useApp, useFeed, useFeedState } from "../../parts/app-context.js";
 import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 
 const changesSeats = ofType(/^(Seats|Delegation)ChangedEvent/);
@@ -46,4 +48,18 @@ export function useOwnChanges(viewer: Viewer | null | undefined): void {
       if (isAppointed || mayMove || renamesOneOf(event, people)) feed.restart();
     });
   }, [feed, delegates, ownId, isWaiting]);
+}
+
+/** Opens the page anew when the secretariat has corrected the user's country. That ends the feed. */
+export function useCountryChange(viewer: Viewer | null | undefined): void {
+  const { api, session } = useApp();
+  const { ended } = useFeedState();
+  const delegationId = viewer?.delegation.id;
+  useEffect(() => {
+    if (!ended || !delegationId) return;
+    void queryServer(api.urql, OwnDelegationDocument, {}, Infinity).then(({ data }) => {
+      const own = data?.viewer.participations[0]?.delegation;
+      if (own && own.id !== delegationId) session.reopen();
+    });
+  }, [api, session, ended, delegationId]);
 }

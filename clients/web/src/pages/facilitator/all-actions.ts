@@ -21,7 +21,7 @@ import { useObjectionAloud, useReservationAloud } from "./ballot/consensus-aloud
 import { useVoteActions } from "./ballot/vote-actions.js";
 import { useItemActions, useMeetingActions, useOwnActions, usePauseActions } from "./meeting/meeting-actions.js";
 import { useFloorAloud } from "./people/floor-aloud.js";
-import { usePeopleActions } from "./people/people-actions.js";
+import { usePeopleActions, useSeatActions } from "./people/people-actions.js";
 import { useShowsWall } from "./regions/use-shows-wall.js";
 import { ShortcutsDialog } from "./shortcuts.js";
 import { useChangeActions } from "./text/change-actions.js";
@@ -76,7 +76,7 @@ export function useAllActions(): ActionGroup[] {
       actions: [...useVoteActions(), useObjectionAloud(ballot), useReservationAloud(lastBallot)],
     },
     { home: t("panel.speakers"), actions: [useFloorAloud()] },
-    { home: t("panel.people"), actions: usePeopleActions() },
+    { home: t("panel.people"), actions: [...usePeopleActions(), ...useSeatActions()()] },
     { home: t("facilitator.presiding"), actions: useOwnActions() },
     { home: t("page.guide"), actions: [action("shortcuts", null, opening(ShortcutsDialog, {}))] },
     ...useSignposts(),

@@ -1,6 +1,8 @@
 import { useEffect, useRef, useState } from "react";
 import type { CombinedError } from "urql";
 import { HallBallotDocument, HallRoundTableDocument, HallTextDocument } from "../../api/generated/hall.js";
+import { HALL_KEY } from "../../api/session.js";
+import { tryToStore } from "../../api/try-to-store.js";
 import { ofBallot, ofText, ofType } from "../../live/event-subjects.js";
 import { TimesProvider, useApp, useFeed, useFeedState } from "../../parts/app-context.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
@@ -23,6 +25,7 @@ const CHANGES_BALLOT =
 
 export function HallScreen({ leave }: { readonly leave: () => void }) {
   useProjector();
+  useEffect(() => void tryToStore(sessionStorage, HALL_KEY, ""), []);
   const roundTable = useRoundTable(leave);
   // An observer delegation follows its region. The screen of a hall stays.
   useMoving(roundTable?.myAdmission.delegation ? roundTable : undefined);

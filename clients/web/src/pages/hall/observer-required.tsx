@@ -1,10 +1,10 @@
 import { Link } from "wouter";
 import { t } from "../../messages/messages.js";
-import { useApp } from "../../parts/app-context.js";
+import { useSignOut } from "../../parts/use-sign-out.js";
 
 /** What a person gets who may see more than the hall. */
 export function ObserverRequired({ id }: { readonly id: string }) {
-  const { session } = useApp();
+  const { signOut, question } = useSignOut();
   return (
     <main className="page hall-refusal">
       <h1>{t("takingPart.ownCode")}</h1>
@@ -14,10 +14,11 @@ export function ObserverRequired({ id }: { readonly id: string }) {
         <Link className="button" href={`/table/${id}`}>
           {t("takingPart.toTable")}
         </Link>
-        <button type="button" className="button" onClick={() => void session.signOut()}>
+        <button type="button" className="button" onClick={signOut}>
           {t("page.signOut")}
         </button>
       </p>
+      {question}
     </main>
   );
 }

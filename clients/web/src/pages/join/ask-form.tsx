@@ -1,23 +1,20 @@
 import { type FormEvent, type ReactNode, useId, useRef, useState } from "react";
 import { JoinAsk, JoinInvitation } from "../../api/generated/join.js";
 import type { JoinInvitationQuery } from "../../api/generated/types.js";
+import { newSecret } from "../../api/idempotency-key.js";
 import { send } from "../../api/session.js";
-import { locale, t, tag, loadRefusals } from "../../messages/messages.js";
+import { locale, t, loadRefusals } from "../../messages/messages.js";
 import { errorMessage } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { LimitedInput } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { CodeForm } from "./code-form.js";
-import { newSecret, type OwnRequest, remember } from "./own-requests.js";
+import { type OwnRequest, remember } from "./own-requests.js";
+import { inputOf, RepresentedFields, type Typed } from "./represented-fields.js";
 import { useAnswer } from "./use-answer.js";
 
 /** In milliseconds. Only the reason of a refusal tells a newcomer what to do. */
 const WAIT_FOR_REASON = 10_000;
-
-export interface Typed {
-  readonly countryCode: string;
-  readonly name: string;
-}
 
 interface AskFormProps {
   readonly code: string;
@@ -69,8 +66,6 @@ function Fields({ invitation, earlier, typed, onType, onAsked, children }: AskFo
   const { ask, isBusy, problem } = useAsking(invitation, earlier, onAsked);
   const id = useId();
   const name = useRef<HTMLInputElement>(null);
-  const isPointing = useRef(true);
-  const { compare } = new Intl.Collator(tag());
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (!isBusy) void ask(typed);
@@ -82,30 +77,12 @@ function Fields({ invitation, earlier, typed, onType, onAsked, children }: AskFo
         <p className="quiet">{t("join.joining")}</p>
         <h1 dir="auto">{invitation.title}</h1>
       </div>
-      <div className="join-field">
-        <label htmlFor={`${id}-country`}>{t("join.country")}</label>
-        <select
-          id={`${id}-country`}
-          required
-          value={typed.countryCode}
-          onPointerDown={() => (isPointing.current = true)}
-          onKeyDown={() => (isPointing.current = false)}
-          onChange={({ target }) => {
-            onType({ ...typed, countryCode: target.value });
-            // This saves a touch. With the keyboard, each arrow key is a change, so the focus must stay.
-            if (isPointing.current && typed.name === "") name.current?.focus();
-          }}
-        >
-          <option value="">{t("join.choose")}</option>
-          {invitation.countries
-            .toSorted((one, other) => compare(one.name, other.name))
-            .map((country) => (
-              <option key={country.code} value={country.code}>
-                {country.name}
-              </option>
-            ))}
-        </select>
-      </div>
+      <RepresentedFields
+        countries={invitation.countries}
+        typed={typed}
+        onType={onType}
+        onPicked={() => typed.name === "" && name.current?.focus()}
+      />
       <div className="join-field">
         <label htmlFor={`${id}-name`}>{t("join.name")}</label>
         <LimitedInput
@@ -150,9 +127,10 @@ function useAsking(
     setBusy(true);
     setProblem(null);
     remember(request);
-    const response = await send(JoinAsk, { input: { code, secret: request.secret, ...typed }, locale: locale() }).catch(
-      () => null,
-    );
+    const response = await send(JoinAsk, {
+      input: { code, secret: request.secret, ...inputOf(typed) },
+      locale: locale(),
+    }).catch(() => null);
     const result = response?.askToJoin;
     if (result && "code" in result) await loadRefusals(WAIT_FOR_REASON);
     setBusy(false);

@@ -1,12 +1,15 @@
 import "./join.css";
 import { type ReactNode, useState } from "react";
 import { Link, useLocation } from "wouter";
-import type { Session } from "../../api/session.js";
-import { t } from "../../messages/messages.js";
+import { JoinOwnRequest } from "../../api/generated/join.js";
+import { send, type Session } from "../../api/session.js";
+import { locale, t } from "../../messages/messages.js";
+import { ContinueMeeting, useStartedMeetings } from "../../parts/started-meetings.js";
 import { VisitorStrip } from "../../parts/strip.js";
-import { AskForm, type Typed } from "./ask-form.js";
+import { AskForm } from "./ask-form.js";
 import { CodeForm } from "./code-form.js";
 import { forget, isSameCode, type OwnRequest, ownRequests, requestOfTab } from "./own-requests.js";
+import { type Typed, typedOf } from "./represented-fields.js";
 import { asksBeforeEntering, Ticket } from "./ticket.js";
 
 interface JoinProps {
@@ -38,18 +41,26 @@ function Page({ children }: { readonly children: ReactNode }) {
 function Returning({ session, signIn }: JoinProps) {
   const [, navigate] = useLocation();
   const [request, setRequest] = useState(() => requestOfTab() ?? ownRequests()[0]);
-  const [gone, setGone] = useState<OwnRequest | null>(null);
+  const [gone, setGone] = useState<{ code: string; isReplaced: boolean } | null>(null);
+  const [started] = useStartedMeetings(session) ?? [];
   if (!request)
     return signIn(
       gone && (
-        <Link href={`/join/${gone.code}`} className="button is-wide">
-          {t("join.askAgain")}
-        </Link>
+        <>
+          {gone.isReplaced && !session.endedToken && (
+            <p className="notice is-warning" role="alert">
+              {t("signedOut.NEW_DEVICE")}
+            </p>
+          )}
+          <Link href={`/join/${gone.code}`} className="button is-wide">
+            {t("join.askAgain")}
+          </Link>
+        </>
       ),
     );
-  const end = (): void => {
+  const end = (isReplaced: boolean): void => {
     forget(request);
-    setGone(request);
+    setGone({ code: request.code, isReplaced });
     setRequest(undefined);
   };
   return (
@@ -59,15 +70,16 @@ function Returning({ session, signIn }: JoinProps) {
           {t("join.haveBadge")}
         </button>
       </Ticket>
+      {started && <ContinueMeeting session={session} meeting={started} />}
     </Page>
   );
 }
 
 /** What somebody has typed outlives a change of language, which replaces all components. */
-let lastTyped: Typed = { countryCode: "", name: "" };
+let lastTyped: Typed = { choice: "", organisation: "", name: "" };
 
 /** "first" shows the form, and changes to the ticket if this browser has asked in the same conference with an earlier code. */
-type View = "first" | "ticket" | "form" | "refused";
+type View = "first" | "ticket" | "form" | "refused" | "replaced";
 
 /** Prefers the request that this tab follows. */
 const findRequest = (matches: (request: OwnRequest) => boolean): OwnRequest | undefined =>
@@ -86,6 +98,7 @@ function Joining({ session, code }: { readonly session: Session; readonly code: 
   const recognise = (conferenceId: string): void => {
     const earlier = view === "first" && findRequest((one) => one.conferenceId === conferenceId);
     if (earlier) show("ticket", earlier);
+    else if (view === "first") void suggestLastPerson(type);
   };
   if (view !== "ticket" || !request)
     return (
@@ -97,16 +110,16 @@ function Joining({ session, code }: { readonly session: Session; readonly code: 
         onInvited={recognise}
         onAsked={(asked) => show("ticket", asked)}
       >
-        {view === "refused" && (
+        {(view === "refused" || view === "replaced") && (
           <p className="notice is-warning" role="alert">
-            {t("join.gone")}
+            {t(view === "refused" ? "join.gone" : "signedOut.NEW_DEVICE")}
           </p>
         )}
       </AskForm>
     );
-  const end = (): void => {
+  const end = (isReplaced: boolean): void => {
     forget(request);
-    show("refused", undefined);
+    show(isReplaced ? "replaced" : "refused", undefined);
   };
   return (
     <Ticket
@@ -123,4 +136,11 @@ function Joining({ session, code }: { readonly session: Session; readonly code: 
       )}
     </Ticket>
   );
+}
+
+/** Fills an untouched form with the name and country that this browser had at its last meeting. */
+async function suggestLastPerson(type: (typed: Typed) => void): Promise<void> {
+  const [last] = ownRequests();
+  const answer = last && (await send(JoinOwnRequest, { secret: last.secret, locale: locale() }).catch(() => null));
+  if (answer?.joinRequest && !lastTyped.choice && !lastTyped.name) type(typedOf(answer.joinRequest));
 }

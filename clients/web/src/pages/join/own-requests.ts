@@ -1,4 +1,3 @@
-import { idempotencyKey } from "../../api/idempotency-key.js";
 import { JOINED_KEY } from "../../api/session.js";
 import { tryToStore } from "../../api/try-to-store.js";
 
@@ -35,8 +34,6 @@ export function remember(request: OwnRequest): void {
 export function forget(request: OwnRequest): void {
   store(others(request));
 }
-
-export const newSecret = (): string => idempotencyKey() + idempotencyKey();
 
 /** Whether two codes begin with the same six letters. */
 export const isSameCode = (one: string, other: string): boolean => shortOf(one) === shortOf(other);

@@ -1,18 +1,18 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { JoinOwnRequest } from "../../api/generated/join.js";
+import { JoinIsReplaced, JoinOwnRequest } from "../../api/generated/join.js";
 import type { OwnRequestFragment } from "../../api/generated/types.js";
 import { send, type Session } from "../../api/session.js";
 import { locale, t } from "../../messages/messages.js";
 import { Problem } from "../../parts/problem.js";
-import type { Typed } from "./ask-form.js";
 import { type OwnRequest, remember, requestOfTab } from "./own-requests.js";
+import { type Typed, typedOf } from "./represented-fields.js";
 import { useAnswer } from "./use-answer.js";
 
 interface TicketProps {
   readonly session: Session;
   readonly request: OwnRequest;
-  /** The request was refused or has expired, or its access has ended. */
-  readonly onGone: () => void;
+  /** The request was refused or has expired, or its access has ended, perhaps for a new phone. */
+  readonly onGone: (isReplaced: boolean) => void;
   readonly onChange: (shown: Typed) => void;
   readonly onEntered?: (roundTableId: string | null) => void;
   /** Further buttons. */
@@ -37,22 +37,25 @@ interface FollowingProps extends TicketProps {
 }
 
 function Following({ session, request, asksFirst, onGone, onChange, onEntered, onContinue, children }: FollowingProps) {
-  const mayEnter = useRef(!asksFirst);
+  const hasWaited = useRef(false);
   // The callbacks are not called in effects: at other addresses than /join, signing in removes this component.
   const follow = async (): Promise<OwnRequestFragment | "again" | "over"> => {
     const { joinRequest } = await send(JoinOwnRequest, { secret: request.secret, locale: locale() });
-    if (!joinRequest) return (onGone(), "over");
-    mayEnter.current ||= !joinRequest.isAdmitted;
-    if (!joinRequest.isAdmitted || !mayEnter.current) return joinRequest;
+    if (!joinRequest)
+      return (onGone((await send(JoinIsReplaced, { secret: request.secret })).isReplacedDevice), "over");
+    hasWaited.current ||= !joinRequest.isAdmitted;
+    if (!joinRequest.isAdmitted || (asksFirst && !hasWaited.current)) return joinRequest;
     remember(request);
     // The admission may just have been undone.
     if ((await session.switchTo(request.secret)) !== "SIGNED_IN") return "again";
+    // A new phone would be warned of the codes that it has just replaced.
+    if (hasWaited.current) session.hideNewCodes();
     onEntered?.(joinRequest.roundTableId);
     return "over";
   };
   const { value, hasFailed } = useAnswer(follow, (last) => last === "again" || (last !== "over" && !last.isAdmitted));
   if (typeof value !== "object") return <p role="status">{t(hasFailed ? "join.offline" : "page.loading")}</p>;
-  const { isAdmitted, title, name, country } = value;
+  const { isAdmitted, title, name } = value;
   return (
     <section className="is-waiting">
       <p className="quiet" dir="auto">
@@ -65,7 +68,7 @@ function Following({ session, request, asksFirst, onGone, onChange, onEntered, o
         <button
           type="button"
           className={isAdmitted ? "button is-main is-wide" : "button is-plain is-wide"}
-          onClick={() => (isAdmitted ? onContinue() : onChange({ countryCode: country!.code, name }))}
+          onClick={() => (isAdmitted ? onContinue() : onChange(typedOf(value)))}
         >
           {isAdmitted ? t("join.continueAs", { name }) : t("join.change")}
         </button>

@@ -3,12 +3,14 @@ import { useState } from "react";
 import { Link } from "wouter";
 import { LobbyDocument } from "../../api/generated/lobby.js";
 import { locale, t } from "../../messages/messages.js";
+import { useApp } from "../../parts/app-context.js";
 import { Empty } from "../../parts/empty.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { LoadingContent } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { PlaceAndDays } from "../../parts/place-and-days.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
+import { mayStartAnother, useStartedMeetings } from "../../parts/started-meetings.js";
 import { useQuery } from "../../parts/use-query.js";
 import { NextSitting } from "./next-sitting.js";
 import { RoundTables } from "./round-tables.js";
@@ -64,16 +66,7 @@ export default function Lobby() {
             </ErrorBoundary>
           </>
         )}
-        {data?.viewer.isAdmin && (
-          <p className="row-of-buttons">
-            <Link className={participation ? "button" : "button is-main"} href="/conference/new">
-              {t("lobby.import")}
-            </Link>
-            <Link className="button" href="/start">
-              {t("lobby.start")}
-            </Link>
-          </p>
-        )}
+        {data && <NewMeeting viewerId={data.viewer.id} isAdmin={data.viewer.isAdmin} />}
         {data?.viewer.isAdmin && (
           <ErrorBoundary>
             <Conferences />
@@ -81,6 +74,23 @@ export default function Lobby() {
         )}
       </main>
     </div>
+  );
+}
+
+function NewMeeting({ viewerId, isAdmin }: { readonly viewerId: string; readonly isAdmin: boolean }) {
+  const meetings = useStartedMeetings(useApp().session);
+  if (!isAdmin && !mayStartAnother(meetings, viewerId)) return null;
+  return (
+    <p className="row-of-buttons">
+      {isAdmin && (
+        <Link className="button is-main" href="/conference/new">
+          {t("lobby.import")}
+        </Link>
+      )}
+      <Link className="button" href="/start">
+        {t("lobby.start")}
+      </Link>
+    </p>
   );
 }
 

@@ -4,6 +4,7 @@ import { useLocation } from "wouter";
 import { type Session, STARTED_KEY } from "../../api/session.js";
 import { t } from "../../messages/messages.js";
 import { isDemo } from "../../parts/demo-visit.js";
+import { ContinueMeeting, useStartedMeetings } from "../../parts/started-meetings.js";
 import { VisitorStrip } from "../../parts/strip.js";
 import { AccessCodeForm, type AccessCodeFormProps } from "./access-code-form.js";
 import { SignedOut } from "./signed-out.js";
@@ -15,6 +16,8 @@ export function SignIn({ children, ...props }: PropsWithChildren<Omit<AccessCode
   const [path] = useLocation();
   const isStarter = !isDemo && (path === "/start" || localStorage.getItem(STARTED_KEY) !== null);
   const singleSignOn = useSingleSignOn(props.session);
+  const meetings = useStartedMeetings(props.session);
+  const hasNone = meetings?.length === 0;
   const { endedToken } = props.session;
   return (
     <>
@@ -23,10 +26,18 @@ export function SignIn({ children, ...props }: PropsWithChildren<Omit<AccessCode
         <div className="door-card">
           <h1>{t("signIn.title")}</h1>
           {endedToken && <SignedOut refreshToken={endedToken} />}
+          {meetings?.map((meeting, index) => (
+            <ContinueMeeting
+              key={meeting.conferenceId}
+              session={props.session}
+              meeting={meeting}
+              isNextStep={index === 0}
+            />
+          ))}
           <p>{t("signIn.words")}</p>
-          <AccessCodeForm {...props} isNextStep />
+          <AccessCodeForm {...props} isNextStep={hasNone} />
           {singleSignOn}
-          {isStarter && <StarterHint />}
+          {isStarter && hasNone && !path.startsWith("/hall/") && <StarterHint />}
           {children}
         </div>
       </main>

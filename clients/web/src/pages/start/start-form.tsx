@@ -1,4 +1,4 @@
-import { type FormEvent, type ReactNode, useEffect, useId, useState } from "react";
+import { type FormEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { ReadCountryListDocument } from "../../api/generated/set-up.js";
 import { LOCALES, t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
@@ -8,9 +8,12 @@ import type { DraftField } from "../../parts/use-draft.js";
 import { useQuery } from "../../parts/use-query.js";
 import { itemsOf, readingOf, useStart } from "./use-start.js";
 
-export function StartForm() {
-  const { title, agenda, countries, chairName, choices, choose, start, isBusy, problem } = useStart();
+export function StartForm({ lastChairName }: { readonly lastChairName: string }) {
+  const { title, agenda, countries, chairName, choices, choose, start, isBusy, problem } = useStart(lastChairName);
   const { workingLanguages, hasList, decisionMethod } = choices;
+  // Browsers follow `autofocus` only until something else has had the focus.
+  const first = useRef<HTMLInputElement>(null);
+  useEffect(() => first.current?.focus(), []);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     void start();
@@ -25,7 +28,7 @@ export function StartForm() {
           limit={300}
           required
           dir="auto"
-          autoFocus
+          fieldRef={first}
           value={title.text}
           onChange={({ target }) => title.write(target.value)}
         />

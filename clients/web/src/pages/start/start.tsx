@@ -5,7 +5,9 @@ import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
+import { useApp } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
+import { ContinueMeeting, mayStartAnother, useStartedMeetings } from "../../parts/started-meetings.js";
 import { useContinueAsSecretariat } from "../../parts/use-continue-as-secretariat.js";
 import { useQuery } from "../../parts/use-query.js";
 import { StartForm } from "./start-form.js";
@@ -13,12 +15,17 @@ import { StartForm } from "./start-form.js";
 const STAGES = ["start.hall", "start.scan", "start.admit"] as const;
 const MOST_EARLIER = 3;
 
-/** The page on which an administrator starts a round table, or goes on with one, for example after a restart. */
+/** The page on which an administrator, or the chair at the laptop of a meeting, starts a round table or goes on with one. */
 export default function Start() {
   const [{ data, error }, refetch] = useQuery({ query: StartPageDocument, requestPolicy: "network-only" });
-  if (!data?.viewer.isAdmin)
-    return <MissingPage isLoading={!data && !error} error={error} reason="start.adminOnly" retry={refetch} />;
-  const earlier = data.conferenceSummaries!.nodes.filter(
+  const { session } = useApp();
+  const meetings = useStartedMeetings(session);
+  if (!data || !(data.viewer.isAdmin || mayStartAnother(meetings, data.viewer.id)))
+    return (
+      <MissingPage isLoading={!(data && meetings) && !error} error={error} reason="start.adminOnly" retry={refetch} />
+    );
+  const { isAdmin } = data.viewer;
+  const earlier = (data.conferenceSummaries?.nodes ?? []).filter(
     (one) => one.mayContinueAsSecretariat && one.state !== "CLOSED",
   );
   return (
@@ -30,7 +37,7 @@ export default function Start() {
           {earlier.slice(0, MOST_EARLIER).map(({ conferenceId, title }) => (
             <Earlier key={conferenceId} id={conferenceId} title={title} />
           ))}
-          <StartForm />
+          <StartForm lastChairName={isAdmin ? "" : meetings![0]!.chairName} />
         </div>
         <aside>
           <section className="panel">
@@ -43,9 +50,15 @@ export default function Start() {
               ))}
             </ol>
           </section>
-          <p className="small quiet">
-            {t("start.more")} <Link href="/conference/new">{t("start.fullConference")}</Link>
-          </p>
+          {isAdmin ? (
+            <p className="small quiet">
+              {t("start.more")} <Link href="/conference/new">{t("start.fullConference")}</Link>
+            </p>
+          ) : (
+            meetings?.map((meeting) => (
+              <ContinueMeeting key={meeting.conferenceId} session={session} meeting={meeting} />
+            ))
+          )}
         </aside>
       </main>
     </div>
@@ -53,7 +66,7 @@ export default function Start() {
 }
 
 function Earlier({ id, title }: { readonly id: string; readonly title: string }) {
-  const enter = useContinueAsSecretariat(id);
+  const enter = useContinueAsSecretariat(id, { isRemembered: true });
   return (
     <div className="notice">
       <p className="quick-start-earlier">

@@ -3,8 +3,6 @@ import { useLocation } from "wouter";
 import { StartPageStartDocument } from "../../api/generated/joining.js";
 import { ReadCountryListDocument } from "../../api/generated/set-up.js";
 import type { DecisionMethod, Locale, ReadCountryListQuery } from "../../api/generated/types.js";
-import { STARTED_KEY } from "../../api/session.js";
-import { tryToStore } from "../../api/try-to-store.js";
 import { queryServer } from "../../live/repeated-queries.js";
 import { deviceTimeZone, list } from "../../messages/formats.js";
 import { LOCALES, t } from "../../messages/messages.js";
@@ -20,11 +18,11 @@ interface Choices {
 }
 
 /** The values of the form, which outlive a reload and a change of language, and the function that sends them. */
-export function useStart() {
+export function useStart(lastChairName: string) {
   const { session, api } = useApp();
   const [, navigate] = useLocation();
   const [title, agenda, countries] = [useDraft("start title"), useDraft("start agenda"), useDraft("start countries")];
-  const chairName = useDraft("start chair");
+  const chairName = useDraft("start chair", lastChairName);
   const stored = useDraft("start choices");
   const choices: Choices = {
     workingLanguages: LOCALES,
@@ -57,12 +55,12 @@ export function useStart() {
         decisionMethod,
         timeZone: !timeZone || timeZone === "Etc/Unknown" ? "UTC" : timeZone,
         chairName: chairName.text.trim() || t("start.chair"),
+        starterSecret: session.ensureStarterSecret(),
         idempotencyKey: action.key(),
       },
     });
     if (outcome?.kind !== "done") return;
     for (const draft of [title, agenda, countries, chairName, stored]) draft.remove();
-    tryToStore(localStorage, STARTED_KEY, "");
     await session.switchWith({ ...outcome.success, newAccessCodes: [] });
     navigate(`/table/${outcome.success.roundTable.id}`, { replace: true });
   };

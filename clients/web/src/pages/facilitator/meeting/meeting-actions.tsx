@@ -14,10 +14,13 @@ import { EarlierDialog } from "../../../features/straw-poll/earlier-dialog.js";
 import { ofType } from "../../../live/event-subjects.js";
 import { locale, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
+import { useApp } from "../../../parts/app-context.js";
 import type { Closable } from "../../../parts/form-dialog.js";
+import { useStartedMeetings } from "../../../parts/started-meetings.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 import { useSplitAction } from "../regions/split-action.js";
 import { HallScreenDialog } from "./hall-screen-dialog.js";
+import { RenameDialog } from "./rename-dialog.js";
 import { CloseSittingDialog, EndTodayDialog, SuspendDialog } from "./sitting-dialogs.js";
 import { useAgendaMoves } from "./use-agenda-moves.js";
 
@@ -29,6 +32,8 @@ export function useMeetingActions(): ChairAction[] {
   const moves = useAgendaMoves();
   const [, navigate] = useLocation();
   const mayOpen = needs.chair ?? obstacleTo("openSitting", roundTable, null);
+  const manages = unless(conference.myParticipation?.isSecretariat, "notSecretariat");
+  const started = useStartedMeetings(useApp().session)?.find(({ conferenceId }) => conferenceId === conference.id);
   return [
     action("hall", needs.chair, opening(HallScreenDialog, { roundTable })),
     action("changeAgenda", needs.chair ?? needs.notOver, () => navigate(`/table/${id}/agenda`)),
@@ -36,9 +41,9 @@ export function useMeetingActions(): ChairAction[] {
       navigate(`/desk/${id}`),
     ),
     action("download", null, () => navigate(`/conference/${conference.id}/files`)),
-    action("setUp", unless(conference.myParticipation?.isSecretariat, "notSecretariat"), () =>
-      navigate(`/conference/${conference.id}/set-up`),
-    ),
+    action("renameMeeting", manages, opening(RenameDialog, {})),
+    action("setUp", manages, () => navigate(`/conference/${conference.id}/set-up`)),
+    action("newMeeting", manages ?? unless(started?.mayStartAnother, "notStarter"), () => navigate("/start")),
     state === "SCHEDULED"
       ? action("openMeeting", mayOpen, moves.open)
       : action("pauseOrEnd", needs.chair ?? needs.noSplit ?? needs.free, opening(PauseDialog, {})),

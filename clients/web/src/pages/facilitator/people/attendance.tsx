@@ -1,15 +1,20 @@
 import { useState } from "react";
 import { FacilitatorCallAttendanceDocument } from "../../../api/generated/facilitator-actions.js";
+import { PeopleOfSeatsDocument } from "../../../api/generated/people.js";
 import { ActionMenu } from "../../../features/chair/action-menu.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { RoundTable, Seat } from "../../../features/chair/types.js";
 import { useReportChange } from "../../../features/chair/undo.js";
+import { useJoining } from "../../../features/joining/use-joining.js";
+import { ofType } from "../../../live/event-subjects.js";
 import { t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
 import { Icon } from "../../../parts/icon.js";
 import { nameOf, searchable } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
-import { usePeopleActions } from "./people-actions.js";
+import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { usePeopleActions, useSeatActions } from "./people-actions.js";
+import type { SeatProps } from "./seat-dialogs.js";
 
 /** A longer list has a search. */
 const MOST_WITHOUT_SEARCH = 12;
@@ -20,6 +25,7 @@ export function Attendance() {
   const { seats } = roundTable;
   const record = useAction(FacilitatorCallAttendanceDocument);
   const report = useReportChange();
+  const people = usePeople();
   const [search, setSearch] = useState("");
   const found = seats.filter(({ delegation }) => searchable(nameOf(delegation)).includes(searchable(search.trim())));
   const set = (delegationId: string, isPresent: boolean) =>
@@ -64,11 +70,34 @@ export function Attendance() {
               />
               <bdi className="seat-name">{nameOf(seat.delegation)}</bdi>
             </label>
+            {people && <SeatPeople delegation={seat.delegation} people={people.get(seat.id) ?? []} />}
           </li>
         ))}
       </ul>
     </>
   );
+}
+
+function SeatPeople(seat: SeatProps) {
+  const first = seat.people.find((delegate) => delegate.function === "HEAD") ?? seat.people[0];
+  return (
+    <>
+      <span className="seat-person small quiet">
+        <bdi>{first?.participation.displayName}</bdi>
+      </span>
+      <ActionMenu subject={nameOf(seat.delegation)} actions={useSeatActions()(seat)} />
+    </>
+  );
+}
+
+const changesPeople = ofType(/^(Delegate|AdmissionEnded|HeadHandedOver|PersonRenamed)/);
+
+/** The people by the id of their seat; null for a chair who does not admit people. */
+function usePeople(): ReadonlyMap<string, SeatProps["people"]> | null {
+  const { id } = useRoundTable().roundTable;
+  const pause = !useJoining();
+  const { data } = useRoundTableQuery(PeopleOfSeatsDocument, { id }, { pause, changedBy: changesPeople });
+  return pause ? null : new Map(data?.roundTable?.seats.map((seat) => [seat.id, seat.delegation.delegates]));
 }
 
 function presenceOf({ seats, state, quorum }: RoundTable): string {

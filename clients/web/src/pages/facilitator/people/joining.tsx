@@ -82,10 +82,11 @@ export function Gathering() {
   );
 }
 
-export function JoiningDialog({ onClose }: Closable) {
+export function JoiningDialog({ words, onClose }: Closable & { readonly words?: string }) {
   const joining = useJoining();
   return (
     <PlainDialog title={t("desk.joining")} onClose={onClose}>
+      {words && <p>{words}</p>}
       {joining && <CodePanel joining={joining} showsQr />}
     </PlainDialog>
   );

@@ -14,6 +14,7 @@ import { Loading } from "../../../parts/loading.js";
 import { nameOf, sortNames } from "../../../parts/names.js";
 import { useMinutesLeft } from "../../../parts/use-minutes-left.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { Attendance } from "../people/attendance.js";
 
 const MORE_MINUTES = 5;
 const MAX_MINUTES = 1440;
@@ -50,6 +51,7 @@ export default function SplitWall() {
           <h1 dir="auto">{question ?? item?.title}</h1>
         </div>
         <Latecomers />
+        <PeopleButton />
         <TimeLeft itemId={itemId} mayChange={isSecretariat} />
       </header>
       {waiting.length > 0 && <p className="notice small">{t("split.waiting", { names: list(sortNames(waiting)) })}</p>}
@@ -102,6 +104,27 @@ function LatecomersDialog({ onClose }: Closable) {
     <PlainDialog title={t("joining.waiting", { count: joining?.requests.length ?? 0 })} onClose={onClose}>
       {joining && <Waiting joining={joining} />}
       {joining && <AdmitButton joining={joining} />}
+    </PlainDialog>
+  );
+}
+
+/** The wall takes the place of the panel, in which a country is mended. */
+function PeopleButton() {
+  const open = useOpening()(PeopleDialog, {});
+  if (!useJoining()) return null;
+  return (
+    <button type="button" className="button is-small" onClick={open}>
+      {t("panel.people")} …
+    </button>
+  );
+}
+
+function PeopleDialog({ onClose }: Closable) {
+  return (
+    <PlainDialog title={t("panel.people")} onClose={onClose}>
+      <section className="delegations">
+        <Attendance />
+      </section>
     </PlainDialog>
   );
 }
