@@ -50,6 +50,7 @@ export const VARIABLES = {
     },
   },
   ErasableTexts: { text: "border" },
+  IsReplacedDevice: { secret: "<joinSecret>" },
   JoiningInvitation: { code: "<joiningCode>" },
   LiveComments: { after: "<liveCursor>" },
   LiveVotes: { after: "<liveCursor>" },
@@ -61,6 +62,7 @@ export const VARIABLES = {
   OpenRollCall: { input: { recommendationId: "<recommendationId>", mode: "ROLL_CALL" } },
   OpenSecretBallot: { input: { recommendationId: "<recommendationId>", mode: "SECRET" } },
   OwnJoinRequest: { secret: "<joinSecret>" },
+  StartedMeetings: { secret: "The secret that you sent with startRoundTable" },
   ParagraphNumbering: {
     locale: "EN",
     paragraphs: [

@@ -150,7 +150,7 @@ it("the starter's secret signs in as the chair until it is forgotten, and starts
   expect(await nameAfter(starterSecret, other.conferenceId)).toBeUndefined();
   expect(await nameAfter(newSecret(), conferenceId)).toBeUndefined();
   expect(await outcomeOf(chair, "startRoundTable", { title: "Next", starterSecret })).toBe("ADMINISTRATOR_ONLY");
-  expect(await mutateTwice(chair, "forgetStarter", { starterSecret }, "meetingCount")).toMatchObject({
+  expect(await mutateTwice(chair, "removeStarterSecret", { starterSecret }, "meetingCount")).toMatchObject({
     meetingCount: 1,
   });
   expect([await startedWith(starterSecret), await nameAfter(starterSecret, conferenceId)]).toEqual([[], undefined]);

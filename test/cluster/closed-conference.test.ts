@@ -57,7 +57,7 @@ const EXCEPTIONS = {
     showPollResults showPriorityTable showQuestion startSpeaking stopCountdown supportQuestion takeChair
     takeUpRecommendation undoAgreement undoRoundTableOpening withdrawAnnouncement withdrawQuestionSupport`),
   notSent: names(
-    "createConference forgetStarter importConference refreshSession signIn signOut startRehearsal startRoundTable stopRehearsal",
+    "createConference removeStarterSecret importConference refreshSession signIn signOut startRehearsal startRoundTable stopRehearsal",
   ),
 };
 

@@ -30,6 +30,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   DelegateAgendaOrigins: "One person opens the agenda.",
   PrivateDrafts: "One person opens the agenda, and sees the drafts of that delegation.",
   OwnNotices: "One person opens the notices.",
+  OwnDelegation: "One phone asks when its admission has ended.",
   DiscussionFiles: "One person opens the downloads.",
   WritingTopicIdeas: "One person drafts a text from a topic.",
   WritingDraft: "One person opens a draft.",

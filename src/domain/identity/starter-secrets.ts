@@ -44,7 +44,7 @@ export async function rememberStarter(
 }
 
 /** Returns for how many meetings the secret was stored. */
-export async function forgetStarter(tx: EntityManager, keys: Keys, secret: string): Promise<number> {
+export async function removeStarterSecret(tx: EntityManager, keys: Keys, secret: string): Promise<number> {
   return (await tx.delete(StarterSecret, { secretHash: hashOf(keys, secret) })).affected ?? 0;
 }
 

@@ -39,13 +39,13 @@ export class StartRoundTableInput extends RetryableInput {
   @Field(() => String, {
     nullable: true,
     description:
-      "32 random bytes as 64 hexadecimal digits in lower case, which the device keeps for `startedMeetings`. They sign in as the chair until `forgetStarter` gets them or the chair's access code ends. One secret can serve several meetings.",
+      "32 random bytes as 64 hexadecimal digits in lower case, which the device keeps for `startedMeetings`. They sign in as the chair until `removeStarterSecret` gets them or the chair's access code ends. One secret can serve several meetings.",
   })
   starterSecret?: string | null;
 }
 
 @InputType({ description: "Input for ending the secret of a device that has started meetings." })
-export class ForgetStarterInput {
+export class RemoveStarterSecretInput {
   @Field(() => String, { description: "The secret of `startRoundTable`." })
   starterSecret!: string;
 }

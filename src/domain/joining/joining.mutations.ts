@@ -23,7 +23,7 @@ import {
   AskToJoinInput,
   ChangeCountryInput,
   CloseJoiningInput,
-  ForgetStarterInput,
+  RemoveStarterSecretInput,
   OpenJoiningInput,
   RefuseJoinRequestsInput,
   StartRoundTableInput,
@@ -56,7 +56,7 @@ const StartRoundTable = mutationResult(
   [InvalidInput, IdempotencyConflict],
 );
 
-const ForgetStarter = mutationResult("forgetStarter", "The secret no longer works.", {
+const RemoveStarterSecret = mutationResult("removeStarterSecret", "The secret no longer works.", {
   meetingCount: [Int, "How many meetings it had."],
 });
 
@@ -141,11 +141,14 @@ export class JoiningMutations {
   }
 
   @mutation(
-    ForgetStarter,
+    RemoveStarterSecret,
     "Ends a `starterSecret` for all its meetings. Send it before `signOut`. Everybody who has the secret may do this.",
   )
-  async forgetStarter(@input(ForgetStarterInput) input: ForgetStarterInput, @currentViewer viewer: Viewer) {
-    return ForgetStarter.success({ meetingCount: await this.starters.forget(viewer, input.starterSecret) });
+  async removeStarterSecret(
+    @input(RemoveStarterSecretInput) input: RemoveStarterSecretInput,
+    @currentViewer viewer: Viewer,
+  ) {
+    return RemoveStarterSecret.success({ meetingCount: await this.starters.remove(viewer, input.starterSecret) });
   }
 
   @mutation(

@@ -3,7 +3,7 @@ import type { Keys } from "../../platform/auth/keys.js";
 import type { Database } from "../../platform/database/database.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { findStarterCodes, forgetStarter, type StarterCode } from "../identity/starter-secrets.js";
+import { findStarterCodes, removeStarterSecret, type StarterCode } from "../identity/starter-secrets.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
 import type { StartedMeeting } from "./joining.types.js";
@@ -43,10 +43,10 @@ export class StarterService {
   }
 
   /** Whoever has the secret may end it, because anybody can be signed in on its device. */
-  forget(viewer: Viewer, secret: string): Promise<number> {
+  remove(viewer: Viewer, secret: string): Promise<number> {
     return this.transactions.run(
       viewer,
-      async (tx) => (await forgetStarter(tx, this.keys, secret)) || refuse(new NotFound()),
+      async (tx) => (await removeStarterSecret(tx, this.keys, secret)) || refuse(new NotFound()),
     );
   }
 

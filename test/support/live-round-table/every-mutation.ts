@@ -38,7 +38,9 @@ const SET_UP: Step[] = [
   step("withdrawDelegate", { delegateId: "<addedDelegateId>" }),
   ...each("openJoining askToJoin openJoining"),
   step("admitJoinRequests", { checkInAt: null, function: "ADVISER" }),
-  ...each("undoJoinAdmissions closeJoining admitWithoutDevice changeCountry"),
+  ...each("undoJoinAdmissions closeJoining admitWithoutDevice"),
+  step("changeCountry", { participationId: "<newcomerId>" }),
+  step("withdrawDelegation", { delegationId: "<newCountryId>" }, { then: { delegationId: "nigeriaId" } }),
   ...each(`addStaff appointCredentialsOfficer dismissCredentialsOfficer correctName`),
   ...each(`prepareConsultation openConsultation saveAnswerPart submitAnswer closeConsultation`),
   step("fileThemes", { themes: [{ title: "Borders", delegationIds: ["<otherDelegationId>"] }] }),
@@ -168,7 +170,7 @@ export const NOT_PLAYED: Readonly<Record<string, readonly string[]>> = {
     continueAsSecretariat createApiToken createCalendar createWebhook deleteCalendar deleteWebhook issueAccessCode
     issueAccessCodes linkIdentities redeliverWebhook refreshSession reissueAccessCode requestMailLink revokeAccessCodes
     revokeApiToken revokeEarlierAccessCodes sendInvitations sendReminders setContact setExternalId signIn signOut
-    forgetStarter unlinkIdentity`),
+    removeStarterSecret unlinkIdentity`),
   "creates another conference, or sends other mutations": names(`
     createConference importConference startRehearsal startRoundTable stopRehearsal`),
   "changes only fields that liveRoundTable refuses or does not reach": names(`

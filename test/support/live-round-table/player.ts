@@ -23,6 +23,7 @@ const DETAILS: Record<string, string> = {
   AgendaItem: "regionalItems { breakout { breakoutId: id } }",
   Ballot: "options { optionId: id }",
   Conference: "joining { joiningCode: code } joinRequests { joinRequestId: id }",
+  Delegate: "participation { newcomerId: id delegation { newCountryId: id } }",
   Motion: "ballot { ballotId: id }",
   PriorityReport: "topics { reportedTopicId: id }",
   PriorityTable: "rows { rowId: id isArranged }",

@@ -44,8 +44,10 @@ export function useOwnChanges(viewer: Viewer | null | undefined): void {
     const people = delegates?.map(({ participation }) => participation) ?? [];
     return feed.onEvent((event) => {
       const isAppointed = event.__typename === "AdmissionGrantedEvent" && event.participation.id === ownId;
+      // Only a phone that has slept through a change of its country gets this.
+      const isReadmitted = event.__typename === "AdmissionEndedEvent" && event.participation.id === ownId;
       const mayMove = isWaiting && event.__typename === "DelegationChangedEvent";
-      if (isAppointed || mayMove || renamesOneOf(event, people)) feed.restart();
+      if (isAppointed || isReadmitted || mayMove || renamesOneOf(event, people)) feed.restart();
     });
   }, [feed, delegates, ownId, isWaiting]);
 }

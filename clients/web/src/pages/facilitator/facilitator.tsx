@@ -12,6 +12,7 @@ import { Announcements } from "./announcements.js";
 import { Header } from "./header.js";
 import { useEndOfBreak } from "./meeting/use-break.js";
 import { JoiningProvider } from "./people/joining.js";
+import { PeopleButton } from "./people/people.js";
 import { ProgressProvider } from "./progress-provider.js";
 import { SplitBar } from "./regions/split-bar.js";
 import { useShowsWall } from "./regions/use-shows-wall.js";
@@ -65,7 +66,9 @@ function Frame() {
       <SplitBar showsWall={showsWall} />
       {showsWall ? (
         <Suspense fallback={null}>
-          <SplitWall />
+          <SplitWall>
+            <PeopleButton />
+          </SplitWall>
         </Suspense>
       ) : (
         <>

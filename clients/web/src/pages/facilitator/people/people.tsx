@@ -1,10 +1,14 @@
+import { PlainDialog } from "../../../features/chair/plain-dialog.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { useOpening } from "../../../features/chair/use-opening.js";
 import { addressOf } from "../../../features/joining/address.js";
 import { CodePanel } from "../../../features/joining/code-panel.js";
 import { useJoining } from "../../../features/joining/use-joining.js";
 import { AdmitButton, Waiting } from "../../../features/joining/waiting.js";
 import { CredentialsWarning } from "../../../features/limits/warnings.js";
 import { t } from "../../../messages/messages.js";
+import type { Closable } from "../../../parts/form-dialog.js";
+import { Attendance } from "./attendance.js";
 import { Delegations } from "./delegations.js";
 import { HallButton, useIsGathering } from "./joining.js";
 
@@ -37,5 +41,26 @@ export function People() {
         </p>
       )}
     </>
+  );
+}
+
+/** During a split, the wall takes the place of the panel, in which a country is mended. */
+export function PeopleButton() {
+  const open = useOpening()(PeopleDialog, {});
+  if (!useJoining()) return null;
+  return (
+    <button type="button" className="button is-small" onClick={open}>
+      {t("panel.people")} …
+    </button>
+  );
+}
+
+function PeopleDialog({ onClose }: Closable) {
+  return (
+    <PlainDialog title={t("panel.people")} onClose={onClose}>
+      <section className="delegations">
+        <Attendance />
+      </section>
+    </PlainDialog>
   );
 }

@@ -1,4 +1,5 @@
 import "./split.css";
+import type { ReactNode } from "react";
 import { SplitIntoRegionsDocument, SplitRegionsDocument } from "../../../api/generated/regions.js";
 import { PlainDialog } from "../../../features/chair/plain-dialog.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
@@ -14,13 +15,12 @@ import { Loading } from "../../../parts/loading.js";
 import { nameOf, sortNames } from "../../../parts/names.js";
 import { useMinutesLeft } from "../../../parts/use-minutes-left.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
-import { Attendance } from "../people/attendance.js";
 
 const MORE_MINUTES = 5;
 const MAX_MINUTES = 1440;
 
-/** The chair's page of the plenary while the regions meet. */
-export default function SplitWall() {
+/** The chair's page of the plenary while the regions meet. `children` stand in its header. */
+export default function SplitWall({ children }: { readonly children: ReactNode }) {
   const { roundTable, item } = useRoundTable();
   const itemId = roundTable.splitItem?.id ?? "";
   const isSecretariat = Boolean(roundTable.conference.myParticipation?.isSecretariat);
@@ -51,7 +51,7 @@ export default function SplitWall() {
           <h1 dir="auto">{question ?? item?.title}</h1>
         </div>
         <Latecomers />
-        <PeopleButton />
+        {children}
         <TimeLeft itemId={itemId} mayChange={isSecretariat} />
       </header>
       {waiting.length > 0 && <p className="notice small">{t("split.waiting", { names: list(sortNames(waiting)) })}</p>}
@@ -104,27 +104,6 @@ function LatecomersDialog({ onClose }: Closable) {
     <PlainDialog title={t("joining.waiting", { count: joining?.requests.length ?? 0 })} onClose={onClose}>
       {joining && <Waiting joining={joining} />}
       {joining && <AdmitButton joining={joining} />}
-    </PlainDialog>
-  );
-}
-
-/** The wall takes the place of the panel, in which a country is mended. */
-function PeopleButton() {
-  const open = useOpening()(PeopleDialog, {});
-  if (!useJoining()) return null;
-  return (
-    <button type="button" className="button is-small" onClick={open}>
-      {t("panel.people")} …
-    </button>
-  );
-}
-
-function PeopleDialog({ onClose }: Closable) {
-  return (
-    <PlainDialog title={t("panel.people")} onClose={onClose}>
-      <section className="delegations">
-        <Attendance />
-      </section>
     </PlainDialog>
   );
 }
