@@ -107,9 +107,11 @@ describe("same person, new phone", () => {
     await change(await newPhone("ZM"), cast, vote);
     await change(heads["SN"]!, cast, vote);
     await meeting.decide(ballotId);
-    expect(await server.sql("SELECT eligible, votes_for FROM decision WHERE ballot_id = $1", [ballotId])).toEqual([
-      { eligible: 3, votes_for: 3 },
-    ]);
+    expect(
+      await server.sql("SELECT eligible, coalesce(papers, votes_for) AS votes FROM decision WHERE ballot_id = $1", [
+        ballotId,
+      ]),
+    ).toEqual([{ eligible: 3, votes: 3 }]);
     expect(await verifiedKinds(meeting, "NEW_DEVICE|REISSUED")).toHaveLength(4);
   });
 

@@ -156,10 +156,14 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
 
     await step("the used link and a new tab of the chair offer the way back in", async () => {
       await expectText(chair.locator("header.strip"), "Ada Banda");
-      for (const url of [meeting.link, chair.url()]) {
+      // The printed link has another origin than the chair has used here, so the browser remembers nothing there.
+      for (const [url, way] of [
+        [meeting.link, /npm run meeting -- --new-link/],
+        [chair.url(), /Continue as .?Ada Banda/],
+      ] as const) {
         const tab = await laptop.context.newPage();
         await tab.goto(url);
-        await expectText(tab.locator("main"), /Continue as .?Ada Banda/);
+        await expectText(tab.locator("main"), way);
         await expectAccessible(tab, "the way back");
       }
     });
