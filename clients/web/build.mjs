@@ -26,7 +26,7 @@ export async function buildWebApp(target = join(here, "../../dist/clients/web"))
   mkdirSync(staging, { recursive: true });
   const files = [];
   for (const file of filesIn(raw)) {
-    const name = relative(raw, file);
+    const name = relative(raw, file).replaceAll("\\", "/");
     if (name !== "index.html") files.push(await write(staging, name, readFileSync(file)));
   }
   const script = readFileSync(join(here, "early.js"));

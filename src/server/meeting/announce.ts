@@ -32,8 +32,10 @@ export async function announceMeeting(config: Config, resources: Resources, netw
     encryption,
     ...(PDF_FONTS ? [] : [paragraph("Files", [PDF_MISSING])]),
     paragraph("Data", [
-      `They are kept in ${config.dataDir}, also when you stop.`,
-      "Run the following commands in a second terminal, in the same folder.",
+      config.databaseUrl
+        ? `They are kept in the database of MEETING_DATABASE_URL, and its keys in ${config.keyDir}.`
+        : `They are kept in ${config.dataDir}, also when you stop.`,
+      `Run the following commands in a second terminal, in the same folder${config.databaseUrl ? " and with that variable" : ""}.`,
     ]),
     `  New link  ${commandLineFor(config, "meeting", "--new-link")}`,
     `  Backup    ${commandLineFor(config, "backup", "meeting.dump --keys rotunda-keys")}`,
