@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { postIdea } from "../support/breakout.js";
+import { createTopic, openBreakout, openRanking, postIdea } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { newSecret, ownRequest, startRoundTable } from "../support/joining.js";
 import { recountAfter } from "../support/recount.js";
@@ -245,6 +245,47 @@ describe("changing the country", () => {
     expect(await attendanceOf(meeting)).toBe("(GM) KE");
   });
 
+  it("lets nobody count twice in an open ranking or straw poll", async () => {
+    const meeting = await openMeeting(server, "GM KE", { countryCodes: ["GM", "KE", "ZM"] });
+    const { chair, heads, agendaItemId } = meeting;
+    const breakoutId = await openBreakout(chair, agendaItemId);
+    const topicIds = [await createTopic(chair, breakoutId, "Ports"), await createTopic(chair, breakoutId, "Data")];
+    const rankingId = await openRanking(chair, breakoutId);
+    const strawPollId = (await change(chair, "openStrawPoll", { agendaItemId }, "strawPoll { id }")).strawPoll.id;
+    const answer = async () => [
+      (await change(heads["GM"]!, "namePriorities", { rankingId, topicIds }, "ranking { answerCount }")).ranking
+        .answerCount,
+      (await change(heads["GM"]!, "answerStrawPoll", { strawPollId, option: 1 }, "strawPoll { counts }")).strawPoll
+        .counts[0],
+    ];
+    await answer();
+    await move(meeting, heads["GM"]!, "ZM");
+    expect(await answer()).toEqual([1, 1]);
+  });
+
+  it("takes neither an entry that staff took back nor a comment for another country as an act", async () => {
+    const meeting = await openMeeting(server, "KE ZM");
+    const { chair, heads, agendaItemId } = meeting;
+    await change(chair, "takeUpAgendaItem", { agendaItemId });
+    const text = { agendaItemId, title: "Ports", text: "Urges members to check cars." };
+    const recommendationId = (await change(heads["KE"]!, "proposeRecommendation", text, "recommendation { id }"))
+      .recommendation.id;
+    await change(heads["ZM"]!, "postComment", { recommendationId, body: "Agreed." });
+    expect(await move(meeting, heads["ZM"]!, "GM")).toBe(false);
+    const onBehalfOfId = (await own(heads["ZM"]!, "delegate { delegation { id } }")).delegate.delegation.id;
+    for (const step of ["sponsorRecommendation", "withdrawSponsorship"])
+      await change(chair, step, { recommendationId, onBehalfOfId });
+    const { intervention } = await change(
+      chair,
+      "requestFloor",
+      { agendaItemId, kind: "POINT_OF_ORDER", onBehalfOfId },
+      "intervention { id }",
+    );
+    await change(chair, "withdrawRequest", { interventionId: intervention.id, onBehalfOfId });
+    expect(await move(meeting, heads["ZM"]!, "ZM")).toBe(true);
+    expect(await attendanceOf(meeting)).toBe("KE ZM");
+  });
+
   it("waits for the result of a ballot, also if no seat would change", async () => {
     const meeting = await openMeeting(server, "GM KE", { countryCodes: ["GM", "KE", "ZM"] });
     await meeting.openBallot();
@@ -287,6 +328,14 @@ describe("people without a country", () => {
     const again = await ask();
     await meeting.admit([again], { participationId: person.id });
     expect(await idOf(await server.signIn(again.secret))).toBe(person.id);
+    await change(chair, "appoint", {
+      roundTableId: meeting.roundTableId,
+      participationId: person.id,
+      role: "VICE_CHAIR",
+    });
+    expect(await admitting(meeting, [await ask()], { participationId: person.id })).toBe(
+      "NOT_SAME_PERSON participationId",
+    );
     expect(await verifiedKinds(meeting, "TRANSLATOR_ADMITTED")).toHaveLength(2);
   });
 

@@ -197,6 +197,9 @@ it("with credentials, a new country's are pending, and a withdrawn one does not 
   expect(credentials).toBe("PENDING");
   await change(secretariat, "acceptCredentials", { delegationIds: [id], reason: "In order" });
   await change(secretariat, "withdrawDelegation", { delegationId: id });
+  expect(
+    await outcomeOf(secretariat, "admitWithoutDevice", { conferenceId, countryCode: "ZM", name: "Stranger" }),
+  ).toBe("COUNTRY_NOT_LISTED");
   const stranger = await joining.ask("ZM", "Stranger");
   expect(await outcomeOf(secretariat, "admitJoinRequests", joining.input([stranger]))).toBe("COUNTRY_NOT_LISTED");
 });

@@ -179,7 +179,8 @@ describe("the title of a series", () => {
 describe("the administrator who created a conference", () => {
   const enter = (client: Client, conferenceId: string): Promise<any> =>
     client.mutate("continueAsSecretariat", { conferenceId }, "accessCode");
-  const SUMMARIES = "{ conferenceSummaries(first: 100) { nodes { conferenceId startsOn mayContinueAsSecretariat } } }";
+  const SUMMARIES =
+    "{ conferenceSummaries(first: 100) { nodes { conferenceId startsOn mayContinueAsSecretariat isQuickMeeting } } }";
   const summaryOf = async (id: string): Promise<any> =>
     (await administrator.send(SUMMARIES)).data.conferenceSummaries.nodes.find((one: any) => one.conferenceId === id);
   // The server is shared, and the list begins with the latest conference.
@@ -188,7 +189,12 @@ describe("the administrator who created a conference", () => {
 
   it("goes on as its secretariat, on the record, until the secretariat replaces its code", async () => {
     const { id, secretariat } = await create(late);
-    expect(await summaryOf(id)).toEqual({ conferenceId: id, startsOn: "2999-01-01", mayContinueAsSecretariat: true });
+    expect(await summaryOf(id)).toEqual({
+      conferenceId: id,
+      startsOn: "2999-01-01",
+      mayContinueAsSecretariat: true,
+      isQuickMeeting: false,
+    });
     const { accessCode } = await enter(administrator, id);
     const creator = await server.signIn(accessCode as string);
     const participationId = await participationOf(secretariat);

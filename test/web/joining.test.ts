@@ -73,6 +73,9 @@ describeInBrowser("starting and joining", () => {
       .first()
       .click();
     await heading(again, "Scan to join");
+    const tab = await again.context().newPage();
+    await tab.goto(again.url());
+    await tab.getByRole("button", { name: /^Continue as/ }).waitFor();
   });
 
   it("a phone mends its slips: a wrong code, a lost answer, a wrong country, a refusal, an undone admission", async () => {

@@ -240,6 +240,23 @@ describeInBrowser("people are remembered, from an empty meeting", () => {
         expect(await runForMeeting(room.meeting.dataDir, ["audit", "verify"])).toMatchObject({ code: 0 });
       });
 
+      await step("a country that is left with an adviser gets a head: one click", async () => {
+        const head = { conferenceId, countryCode: "NE", name: "Wrong" };
+        const { delegate } = await change(
+          staff,
+          "admitWithoutDevice",
+          head,
+          "delegate { participation { id } delegation { id } }",
+        );
+        await change(staff, "addDelegate", { delegationId: delegate.delegation.id, name: "Issa", function: "ADVISER" });
+        await change(staff, "changeCountry", { participationId: delegate.participation.id, countryCode: "NG" });
+        await chair.locator(".seat-headless").scrollIntoViewIfNeeded();
+        await inspect(chair, "a country without a head");
+        await press(chair, t("mend.makeHead", { name: "Issa" }));
+        await expectCount(chair.locator(".seat-headless"), 0);
+        await expectClicks(1);
+      });
+
       await step("a delegation that has gone home is removed, after a question", async () => {
         await act(nameOf("SN"), "removeDelegation");
         await press(chair, t("mend.remove", { name: nameOf("SN") }));

@@ -54,9 +54,9 @@ describeInBrowser("what is said aloud", () => {
     };
 
     await step("a nameplate gets a place, and a shorter time reaches it on a closed list", async () => {
+      await chooseAction(chair, "Kenya", "Add a speaker …");
+      await press("Enter it");
       await showTab(chair, "speakers");
-      await press("Add a speaker …");
-      await enter("ken");
       await expectText(chair.locator(".queue"), /Kenya/);
       await undo(chair);
       await expectText(phone.locator(".latest-notice"), /was taken back[^]*A request for the floor/);

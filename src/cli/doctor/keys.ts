@@ -6,7 +6,7 @@ import { foreignKeyNotice, isOwnKey } from "../../domain/ballot/secret/ballot-ke
 import { fingerprintsOf, requireSameKeys, storedFingerprints } from "../../platform/auth/key-binding.js";
 import { KEY_FILES, loadKeys, notPrivate, requirePrivateFolder } from "../../platform/auth/keys.js";
 import { commandLine } from "../../platform/package-root.js";
-import { isPrivateFile } from "../../platform/sealing/private-files.js";
+import { canBePrivate, isPrivateFile } from "../../platform/sealing/private-files.js";
 import { directoryIdOf, listKeys, readMaster } from "../../platform/sealing/key-store.js";
 import { type AsyncFindings, error, type Findings, ok, warning } from "./finding.js";
 
@@ -33,6 +33,7 @@ export function* checkKeys({ keyDir, ballotKeyDir, production }: Config): Findin
 
 /** The server creates a missing folder, so then the nearest existing one counts. */
 function problemOfFolder(folder: string): string | null {
+  if (!canBePrivate(folder)) return `${folder} is outside of your profile.`;
   let existing = folder;
   while (!existsSync(existing)) existing = dirname(existing);
   if (!statSync(existing).isDirectory()) return `${existing} is a file.`;

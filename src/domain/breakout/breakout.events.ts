@@ -215,7 +215,10 @@ export class RankingAnsweredEvent extends RankingEvent<{ delegationId: string; t
     return isShown ? context.load(delegationById, this.payload.delegationId) : null;
   }
 
-  @Field(() => Boolean, { description: "Whether staff have taken back what they entered, so that there is no answer." })
+  @Field(() => Boolean, {
+    description:
+      "Whether the answer is gone: staff took back their entry, or `changeCountry` left the delegation empty.",
+  })
   get isTakenBack(): boolean {
     return this.payload.topicIds.length === 0;
   }

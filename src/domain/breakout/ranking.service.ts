@@ -14,7 +14,7 @@ import { limitRate } from "../round-table/limit-rate.js";
 import { RoomQueue } from "../round-table/room-queue.js";
 import { replaceEntries } from "../spoken-entries/write-entries.js";
 import type { Breakout } from "./breakout.entity.js";
-import { RankingClosedEvent, RankingOpenedEvent } from "./breakout.events.js";
+import { RankingAnsweredEvent, RankingClosedEvent, RankingOpenedEvent } from "./breakout.events.js";
 import { expectedCounts, latestRankingOf, rankingById, topicsWithRemoved } from "./breakout.loaders.js";
 import { enterPriorities } from "./enter-priorities.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
@@ -124,4 +124,24 @@ export async function removePriority(
     roundTableId: breakout.roundTableId,
     breakoutId: breakout.id,
   });
+}
+
+/** Deletes a delegation's answers to the open rankings of a round table, which must be locked for writing. */
+export async function withdrawOpenPriorities(
+  tx: Transaction,
+  roundTableId: string,
+  delegationId: string,
+): Promise<void> {
+  const deleted: { rankingId: string; breakoutId: string; agendaItemId: string }[] = await tx.query(
+    `WITH deleted AS (
+       DELETE FROM ranking_answer a USING ranking r JOIN breakout b ON b.id = r.breakout_id
+       WHERE a.delegation_id = $2 AND r.id = a.ranking_id AND r.round_table_id = $1 AND r.result IS NULL
+       RETURNING r.id AS "rankingId", b.id AS "breakoutId", b.agenda_item_id AS "agendaItemId")
+     SELECT * FROM deleted`,
+    [roundTableId, delegationId],
+  );
+  for (const keys of deleted) {
+    await replaceEntries(tx, keys.rankingId, [delegationId]);
+    tx.publish(RankingAnsweredEvent, roundTableId, { ...keys, delegationId, topicIds: [] });
+  }
 }

@@ -5,6 +5,7 @@ import { orderByKey } from "../../platform/graphql/context.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { ROUND_TABLE_RULES_CODE } from "../conference/checks/shipped-rule-sets.rules.js";
 import { ContinuedAsSecretariatEvent } from "../conference/conference.events.js";
 import { issueOneTimeCode } from "../identity/one-time-codes.js";
 import { VALID_CODE } from "../identity/open-sessions.js";
@@ -45,9 +46,10 @@ export function summariesFor(
     const rows: ConferenceSummary[] = await reader.read((tx) =>
       tx.query(
         `SELECT f.id, s.code AS "seriesCode", f.number, f.title, f.city, f.state, f.starts_on::text AS "startsOn",
-                f.ends_on::text AS "endsOn", EXISTS (SELECT ${codeOfImport("f.id")}) AS "mayContinueAsSecretariat"
+                f.ends_on::text AS "endsOn", EXISTS (SELECT ${codeOfImport("f.id")}) AS "mayContinueAsSecretariat",
+                (SELECT code = $3 FROM rule_set WHERE id = f.rule_set_id) AS "isQuickMeeting"
          FROM conference f JOIN series s ON s.id = f.series_id WHERE f.id = ANY($2)`,
-        [viewer.accountId, ids],
+        [viewer.accountId, ids, ROUND_TABLE_RULES_CODE],
       ),
     );
     return orderByKey(ids, rows, ({ id }) => id);

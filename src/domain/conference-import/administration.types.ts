@@ -27,6 +27,11 @@ export class ConferenceSummary {
   state!: ConferenceState;
   @Field(() => Boolean, { description: "Whether the viewer may use `continueAsSecretariat` for this conference." })
   mayContinueAsSecretariat!: boolean;
+
+  @Field(() => Boolean, {
+    description: "Whether it has the rules with which `startRoundTable` begins, or a later version of them.",
+  })
+  isQuickMeeting!: boolean;
 }
 
 @ObjectType({ description: "An access code that somebody may know who had an earlier code of the viewer." })

@@ -1,14 +1,17 @@
 import { type EntityManager, In, IsNull } from "typeorm";
 import { findIn } from "../../platform/graphql/row-loaders.js";
+import { withdrawOpenPriorities } from "../breakout/ranking.service.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import { refuseInput, refuseState } from "../refusals.js";
+import { isOver } from "../round-table/access.js";
 import { type RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { withdrawDelegates } from "../round-table/withdraw-delegates.js";
 import { requireBallotsDeclared } from "../structure/affected-round-tables.js";
 import { endFunctions } from "../structure/end-access.js";
+import { endTakingPart } from "../structure/end-with-seats.js";
 import { requireCountry } from "../structure/require-values.js";
 import { findOwn, requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
 import { withdrawDelegations } from "../structure/withdraw-delegation.js";
@@ -54,12 +57,23 @@ export async function changeCountry(
     tx.publish(JoinAdmissionUndoneEvent, conference.id, { accountId: person.accountId });
     const newcomer = { id: person.id, accountId: person.accountId, countryCode, organisation: null };
     delegates = await placePeople(change, [newcomer], input.function ?? DelegateFunction.HEAD);
+    await endOpenAnswers(change, earlier.delegationId);
     // Last, because it ends the access of former members who have no other place.
     if (await isLeftOver(tx, earlier.delegationId))
       await withdrawDelegations(change, await tx.findBy(Delegation, { id: earlier.delegationId }));
   });
   for (const roundTable of places) await checkIn(change, roundTable, delegates);
   return { delegate: delegates[0]!, isAttendanceCorrected: correctedCount > 0 };
+}
+
+/** If nobody is left to stand by them. The person can answer again for the right country, and must not count twice. */
+async function endOpenAnswers({ tx, roundTables }: StructureChange, delegationId: string): Promise<void> {
+  if (await tx.existsBy(Delegate, { delegationId, withdrawnAt: IsNull() })) return;
+  for (const { roundTableId } of await tx.findBy(Seat, { delegationId })) {
+    if (roundTables.some((roundTable) => roundTable.id === roundTableId && isOver(roundTable))) continue;
+    await endTakingPart(tx, roundTableId, [delegationId]);
+    await withdrawOpenPriorities(tx, roundTableId, delegationId);
+  }
 }
 
 /** Where a delegate is checked in. A region in a split stands for the plenary, which leads to the new region. */

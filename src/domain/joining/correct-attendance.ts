@@ -22,7 +22,10 @@ export async function correctAttendance(
   return idle.length;
 }
 
-/** Answers to a presentation are personal and secret, so they do not count. A closed round table keeps its attendance. */
+/**
+ * Answers to a presentation are personal and secret, so they do not count. Nor do entries that staff took back, and comments
+ * that the person wrote for another country. A closed round table keeps its attendance.
+ */
 const IDLE_DELEGATES = `
   SELECT d.id AS "delegateId", d.delegation_id AS "delegationId",
     ARRAY(SELECT id FROM seat WHERE delegation_id = d.delegation_id AND ended_at IS NULL) AS "seatIds"
@@ -33,13 +36,16 @@ const IDLE_DELEGATES = `
     UNION ALL SELECT FROM idea_support WHERE delegation_id = d.delegation_id
     UNION ALL SELECT FROM ranking_answer WHERE delegation_id = d.delegation_id
     UNION ALL SELECT FROM straw_poll_answer WHERE delegation_id = d.delegation_id
-    UNION ALL SELECT FROM intervention WHERE delegation_id = d.delegation_id
+    UNION ALL SELECT FROM intervention i WHERE delegation_id = d.delegation_id
+      AND NOT EXISTS (SELECT FROM spoken_entry WHERE subject_id = i.id AND state = 'TAKEN_BACK')
     UNION ALL SELECT FROM recommendation WHERE d.delegation_id IN (proposed_by_id, entered_for_id)
-    UNION ALL SELECT FROM sponsorship WHERE delegation_id = d.delegation_id
+    UNION ALL SELECT FROM sponsorship WHERE delegation_id = d.delegation_id HAVING count(*) > (
+      SELECT count(*) FROM spoken_entry WHERE delegation_id = d.delegation_id AND kind = 'SPONSORSHIP' AND state = 'TAKEN_BACK')
     UNION ALL SELECT FROM proposal WHERE proposed_by_id = d.delegation_id
     UNION ALL SELECT FROM amendment WHERE proposed_by_id = d.delegation_id
     UNION ALL SELECT FROM amendment_position WHERE delegation_id = d.delegation_id
     UNION ALL SELECT FROM comment WHERE author_id = d.participation_id
+      AND posted_at > (SELECT coalesce(max(withdrawn_at), '-infinity') FROM delegate WHERE participation_id = d.participation_id)
     UNION ALL SELECT FROM seat s JOIN comment c USING (round_table_id)
       WHERE s.delegation_id = d.delegation_id AND s.delegation_id = ANY(c.supporter_ids)
     UNION ALL SELECT FROM presence_record p JOIN seat s ON s.id = p.seat_id JOIN round_table t ON t.id = s.round_table_id

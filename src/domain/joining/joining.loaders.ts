@@ -77,7 +77,7 @@ export function countryOfRequest({ countryCode, organisation: name }: Represente
 
 /**
  * The people to whom the secretariat can give a request, heads first. A key is the id of a delegation, or that of a
- * conference for its translators. Nobody becomes the secretariat by a request, or a delegate by that of a translator.
+ * conference for its translators. Nobody becomes the secretariat by a request, or more than a translator by that of one.
  */
 export async function peopleForRequests(reader: Reader, keys: readonly string[]): Promise<string[][]> {
   const rows: { key: string; id: string }[] = await reader.read((tx) =>
@@ -88,6 +88,7 @@ export async function peopleForRequests(reader: Reader, keys: readonly string[])
          UNION
          SELECT p.conference_id, p.id, p.is_secretariat, false FROM participation p JOIN translator t ON t.participation_id = p.id
          WHERE p.conference_id = ANY($1) AND NOT EXISTS (SELECT FROM delegate WHERE participation_id = p.id AND withdrawn_at IS NULL)
+           AND NOT p.is_credentials_officer AND NOT EXISTS (SELECT FROM appointment WHERE participation_id = p.id AND ended_at IS NULL)
        ) found WHERE NOT is_secretariat ORDER BY is_head DESC, id`,
       [keys],
     ),

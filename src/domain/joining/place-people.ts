@@ -6,8 +6,9 @@ import { requireRoomForDelegates } from "../accreditation/delegate-quota.js";
 import { requireVacancy } from "../accreditation/delegate.service.js";
 import { roundTablesOf } from "../accreditation/delegation-rosters.js";
 import { Delegate, type DelegateFunction } from "../conference/delegations/delegate.entity.js";
-import type { Delegation } from "../conference/delegations/delegation.entity.js";
+import { Credentials, type Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import type { Participation } from "../conference/participation.entity.js";
+import { refuseState } from "../refusals.js";
 import { isOver } from "../round-table/access.js";
 import { type RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { checkInDelegates } from "../round-table/set-presence.js";
@@ -83,6 +84,15 @@ async function delegationsFor(
   const added = missing.length
     ? await addDelegations(change, { conferenceId, delegations: missing, dryRun: false }, { needsRegion: false })
     : [];
+  // A withdrawn country would come back with the credentials of other people.
+  const isExamined = ({ kind, credentials }: Delegation): boolean =>
+    kind === DelegationKind.MEMBER && credentials !== Credentials.PENDING;
+  if (change.conference.requiresCredentials && added.some(isExamined))
+    refuseState(
+      "COUNTRY_NOT_LISTED",
+      "WITHDRAWN",
+      "The country was withdrawn after its credentials were examined. Add its delegation first.",
+    );
   for (const delegation of added) known.set(identityOf(delegation), delegation);
   return {
     delegations: people.map((person) => delegationFor(person, known)!),

@@ -54,7 +54,7 @@ export class StrawPollAnsweredEvent extends StrawPollEvent<{ delegationId: strin
 @roundTableEvent(
   "STRAW_POLL_ANSWER_WITHDRAWN",
   actorForNobody,
-  "An answer to the open straw poll no longer counts: the delegation has lost its seat, or staff have taken back what they entered.",
+  "An answer to the open straw poll no longer counts: the delegation has lost its seat, `changeCountry` has left it empty, or staff have taken back what they entered.",
 )
 export class StrawPollAnswerWithdrawnEvent extends StrawPollEvent<{ delegationId: string }> {
   @Field(() => Delegation, { description: "The delegation." })

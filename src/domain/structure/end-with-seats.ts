@@ -23,14 +23,23 @@ export async function endWithSeats(
   inTurn = false,
 ): Promise<void> {
   if (delegationIds.length === 0 || state === RoundTableState.CLOSED || state === RoundTableState.CANCELLED) return;
-  await clearFloorOfDelegations(tx, roundTableId, delegationIds);
-  await withdrawOpenAnswers(tx, roundTableId, delegationIds);
-  await endPositions(tx, roundTableId, delegationIds);
+  await endTakingPart(tx, roundTableId, delegationIds);
   await endSponsorships(tx, roundTableId, delegationIds, inTurn);
   await lapseProposals(tx, { roundTableId, proposedById: In(delegationIds) }, ProposalLapseCause.SEAT_ENDED);
 }
 
-/** The same for the seats that ended while a round table was closed, when it is reopened. */
+/** Ends requests for the floor, answers to the open straw poll, and positions on open amendments. */
+export async function endTakingPart(
+  tx: Transaction,
+  roundTableId: string,
+  delegationIds: readonly string[],
+): Promise<void> {
+  await clearFloorOfDelegations(tx, roundTableId, delegationIds);
+  await withdrawOpenAnswers(tx, roundTableId, delegationIds);
+  await endPositions(tx, roundTableId, delegationIds);
+}
+
+/** Like `endWithSeats`, for the seats that ended while a round table was closed, when it is reopened. */
 export async function endWithFormerSeats(tx: Transaction, id: string): Promise<void> {
   const rows: { id: string }[] = await tx.query(
     "SELECT delegation_id AS id FROM seat WHERE round_table_id = $1 GROUP BY 1 HAVING bool_and(ended_at IS NOT NULL) ORDER BY 1",

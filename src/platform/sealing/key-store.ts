@@ -11,7 +11,7 @@ import {
 import { accessSync, constants, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { destroyDurably, publishDurably, syncDirectory, writeDurably } from "./durable-files.js";
-import { isPrivateFile } from "./private-files.js";
+import { canBePrivate, isPrivateFile } from "./private-files.js";
 import { rawPrivateKey, rawPublicKey } from "./sealed-box.js";
 
 const MASTER = "sealing-key";
@@ -57,8 +57,8 @@ export interface KeyStore {
 
 /**
  * Opens the key store. With `create`, creates the master key if it is missing. Returns null if the master key is
- * missing, damaged or readable by other users, or if the folder for the keys of ballots is not writable. Secret ballots
- * are then not possible.
+ * missing, damaged or readable by other users, or if the folder for the keys of ballots is not writable or cannot be private.
+ * Secret ballots are then not possible.
  */
 export function openKeyStore(
   directory: string,
@@ -67,7 +67,7 @@ export function openKeyStore(
 ): KeyStore | null {
   if (create && !existsSync(join(directory, MASTER))) makeMaster(directory);
   const master = readMaster(directory);
-  return master && makeFolder(ballotDirectory) && isWritable(ballotDirectory)
+  return master && canBePrivate(ballotDirectory) && makeFolder(ballotDirectory) && isWritable(ballotDirectory)
     ? new FileKeyStore(ballotDirectory, master)
     : null;
 }

@@ -13,6 +13,8 @@ interface EntryDialogProps extends Closable {
   readonly title: string;
   /** What follows from the entry. */
   readonly words?: string;
+  /** What the field of the delegation begins with. */
+  readonly first?: string;
   readonly mayBeObserver?: boolean;
   /** What to say about a delegation that is not present. */
   readonly ifAbsent?: "aloud.absent" | "aloud.absent.floor" | "aloud.absent.refused";
@@ -31,8 +33,12 @@ export function EntryDialog(props: EntryDialogProps) {
   const report = useReportChange();
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
-  // The field begins empty: whoever has the floor is seldom the one who raises a nameplate.
-  const { field, delegation } = useDelegationField({ first: "", mayBeObserver, onChange: () => setProblem(null) });
+  // Not the delegation that has the floor, which is seldom the one who raises a nameplate.
+  const { field, delegation } = useDelegationField({
+    first: props.first ?? "",
+    mayBeObserver,
+    onChange: () => setProblem(null),
+  });
   const isAbsent = delegation && !seats.get(delegation.id)?.isPresent;
   const isOwn = delegation && delegation.id === roundTable.myAdmission.delegation?.id;
   const send = async (sending: Sending, done: "aloud.entered" | "aloud.takenBack"): Promise<null> => {

@@ -34,8 +34,8 @@ export default function Start() {
       <main className="page quick-start">
         <h1>{t("start.title")}</h1>
         <div className="quick-start-main">
-          {earlier.slice(0, MOST_EARLIER).map(({ conferenceId, title }) => (
-            <Earlier key={conferenceId} id={conferenceId} title={title} />
+          {earlier.slice(0, MOST_EARLIER).map(({ conferenceId, title, isQuickMeeting }) => (
+            <Earlier key={conferenceId} id={conferenceId} title={title} isRemembered={isQuickMeeting} />
           ))}
           <StartForm lastChairName={isAdmin ? "" : meetings![0]!.chairName} />
         </div>
@@ -65,8 +65,15 @@ export default function Start() {
   );
 }
 
-function Earlier({ id, title }: { readonly id: string; readonly title: string }) {
-  const enter = useContinueAsSecretariat(id, { isRemembered: true });
+interface EarlierProps {
+  readonly id: string;
+  readonly title: string;
+  /** For the secretariat of a whole conference, closing the tab must be enough to leave. */
+  readonly isRemembered: boolean;
+}
+
+function Earlier({ id, title, isRemembered }: EarlierProps) {
+  const enter = useContinueAsSecretariat(id, { isRemembered });
   return (
     <div className="notice">
       <p className="quick-start-earlier">

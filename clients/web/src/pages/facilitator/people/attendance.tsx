@@ -1,10 +1,12 @@
 import { useState } from "react";
 import { FacilitatorCallAttendanceDocument } from "../../../api/generated/facilitator-actions.js";
-import { PeopleOfSeatsDocument } from "../../../api/generated/people.js";
+import { PeopleMakeHeadDocument, PeopleOfSeatsDocument } from "../../../api/generated/people.js";
 import { ActionMenu } from "../../../features/chair/action-menu.js";
+import { useNeeds } from "../../../features/chair/actions.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { RoundTable, Seat } from "../../../features/chair/types.js";
 import { useReportChange } from "../../../features/chair/undo.js";
+import { useAct } from "../../../features/chair/use-act.js";
 import { useJoining } from "../../../features/joining/use-joining.js";
 import { ofType } from "../../../live/event-subjects.js";
 import { t } from "../../../messages/messages.js";
@@ -13,6 +15,7 @@ import { Icon } from "../../../parts/icon.js";
 import { nameOf, searchable } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useFloorAloud } from "./floor-aloud.js";
 import { usePeopleActions, useSeatActions } from "./people-actions.js";
 import type { SeatProps } from "./seat-dialogs.js";
 
@@ -85,12 +88,37 @@ function SeatPeople(seat: SeatProps) {
       <span className="seat-person small quiet">
         <bdi>{first?.participation.displayName}</bdi>
       </span>
-      <ActionMenu subject={nameOf(seat.delegation)} actions={useSeatActions()(seat)} />
+      <ActionMenu
+        subject={nameOf(seat.delegation)}
+        actions={[useFloorAloud(nameOf(seat.delegation)), ...useSeatActions()(seat)]}
+      />
+      {first && first.function !== "HEAD" && <MakeHead {...seat} />}
     </>
   );
 }
 
-const changesPeople = ofType(/^(Delegate|AdmissionEnded|HeadHandedOver|PersonRenamed)/);
+/** A head can leave for another country. Advisers alone look present, and cannot vote. */
+function MakeHead({ people }: SeatProps) {
+  const { act } = useAct();
+  if (useNeeds().notOver || people.some((delegate) => delegate.function === "ALTERNATE")) return null;
+  return (
+    <div className="notice is-warning small seat-headless">
+      <p>{t("mend.noHead")}</p>
+      {people.map(({ id: delegateId, participation }) => (
+        <button
+          key={delegateId}
+          type="button"
+          className="button is-small"
+          onClick={() => void act(PeopleMakeHeadDocument, { input: { delegateId, function: "HEAD" } })}
+        >
+          {t("mend.makeHead", { name: participation.displayName })}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+const changesPeople = ofType(/^(Delegate(?!Checked)|AdmissionEnded|HeadHandedOver|PersonRenamed)/);
 
 /** The people by the id of their seat; null for a chair who does not admit people. */
 function usePeople(): ReadonlyMap<string, SeatProps["people"]> | null {

@@ -19,14 +19,19 @@ import type { Closable } from "../../../parts/form-dialog.js";
 import { useSend } from "../../../parts/use-send.js";
 import { USUAL_SPEAKING_SECONDS } from "./list-controls.js";
 
-export function useFloorAloud(): ChairAction {
+/** `first`: the name of the delegation, if the action stands beside one. */
+export function useFloorAloud(first = ""): ChairAction {
   const item = currentItem(useRoundTable().roundTable);
   const opening = useOpening();
-  return action("floorAloud", useNeeds().open ?? unless(item, "otherItem"), opening(FloorDialog, { item: item! }));
+  return action(
+    "floorAloud",
+    useNeeds().open ?? unless(item, "otherItem"),
+    opening(FloorDialog, { item: item!, first }),
+  );
 }
 
 /** Puts a delegation that raises its nameplate on the list. The chair can add it to a closed one, which opens only for that. */
-function FloorDialog({ item, onClose }: Closable & { readonly item: Item }) {
+function FloorDialog({ item, first, onClose }: Closable & { readonly item: Item; readonly first: string }) {
   const { roundTable, mayPreside } = useRoundTable();
   const send = useSend();
   const subjects = useSubjects();
@@ -51,6 +56,7 @@ function FloorDialog({ item, onClose }: Closable & { readonly item: Item }) {
   return (
     <EntryDialog
       title={t("aloud.floor")}
+      first={first}
       mayBeObserver
       ifAbsent={mayPreside ? "aloud.absent.floor" : "aloud.absent.refused"}
       enter={enter}
