@@ -198,7 +198,8 @@ describeInBrowser("the chair's four steps, from an empty meeting", () => {
         await filledButton(chair, label).waitFor();
         await room.inspect("the changes");
         const { controls, words } = await countInSight(chair);
-        expect(controls).toBeLessThanOrEqual(26);
+        // Each country in the list of people also has its menu.
+        expect(controls).toBeLessThanOrEqual(26 + room.phones.length);
         expect(words).toBeLessThanOrEqual(140);
         await room.takeStep(label);
         await vote("the vote on a change");
