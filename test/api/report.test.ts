@@ -84,3 +84,14 @@ it("the files of a lone round table wait for the announcement, and are provision
   await change(chair, "reopenRoundTable", { roundTableId, reason: "Closed too early." });
   expect(await both()).toMatch(/Provisional[^]*adopted so far/);
 });
+
+it("counts the reservations to a consensus, and names no delegation", async () => {
+  const meeting = await startRoundTable(server);
+  const [kenya] = await meeting.join("KE");
+  const ballotId = await meeting.openBallot({ mode: "CONSENSUS" });
+  await meeting.decide(ballotId);
+  await change(kenya!, "recordVoteIntention", { ballotId, statement: "Not for river ports." });
+  const words = await wordsOf(meeting.chair, meeting.roundTableId);
+  expect(words).toMatch(/Objections: 0\.\s*Reservations: 1\./);
+  expect(words).not.toContain("Kenya");
+});

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { createTopic, openBreakout, openRanking } from "../support/breakout.js";
 import { startRoundTable } from "../support/joining.js";
 import { step } from "../support/step.js";
-import { change, read, signInAs } from "../support/structure.js";
+import { change, read } from "../support/structure.js";
 import { chooseAction, filledButton, findAction, named, showStep, showTab, takeStep, undo } from "./chair-page.js";
 import {
   describeInBrowser,
@@ -15,6 +15,7 @@ import {
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
+import { isWhollyInSight } from "./in-sight.js";
 
 describeInBrowser("what is said aloud", () => {
   let environment: TestEnvironment;
@@ -165,10 +166,15 @@ describeInBrowser("what is said aloud", () => {
       await dialog.getByRole("radio", { name: "No" }).check();
       await press("Record it");
       await dialog.waitFor({ state: "hidden" });
-      const { readIns } = await read(staff, "ballot", ballotId, "readIns { id }");
-      await change(await signInAs(environment.server, staff, participation.id), "confirmReadIn", {
-        readInId: readIns[0].id,
+      const badge = await change(staff, "issueAccessCode", { participationId: participation.id }, "accessCode");
+      const { page: second } = await environment.visit(badge.accessCode, `/table/${roundTableId}`, {
+        width: 360,
+        height: 640,
       });
+      const confirm = second.getByRole("button", { name: "I heard the same" });
+      await expectValue(() => isWhollyInSight(confirm), true);
+      await confirm.click();
+      await confirm.waitFor({ state: "hidden" });
       await table.decide(ballotId);
       expect(await read(staff, "ballot", ballotId, "tally { against }")).toEqual({ tally: { against: 1 } });
     });

@@ -18,6 +18,7 @@ import {
   BallotProcedureResolver,
   ConsensusObjectionResolver,
   ConsensusReservationResolver,
+  DecisionReservationsResolver,
   ReadInResolver,
   VoteIntentionResolver,
 } from "./procedure/procedure.fields.js";
@@ -112,6 +113,7 @@ export const ballotModule: DomainModule = {
         new AnnulmentResolver(),
         new ConsensusObjectionResolver(),
         new ConsensusReservationResolver(),
+        new DecisionReservationsResolver(),
         new VoteIntentionResolver(),
         new ReadInResolver(),
       ],

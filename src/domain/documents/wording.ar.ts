@@ -265,6 +265,7 @@ export const ar: typeof en = {
   "record.FORWARDED": "أُحيل {symbol} إلى الجلسة العامة.",
   "record.MERGED": "دُمج {symbol} مع نصوص أخرى.",
   "report.title": "ما اتفقنا عليه",
+  "report.reservations": "التحفظات: {count}. ويرد نصها في المحضر الموجز.",
   "report.adopted": "النصوص المعتمدة",
   "report.noneAdopted": "لم يُعتمد أي نص.",
   "report.notAdopted": "النصوص غير المعتمدة",

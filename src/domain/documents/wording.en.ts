@@ -268,6 +268,7 @@ export const en = {
   "record.FORWARDED": "{symbol} was forwarded to the plenary.",
   "record.MERGED": "{symbol} was merged with other texts.",
   "report.title": "What we agreed",
+  "report.reservations": "Reservations: {count}. Their words are in the summary record.",
   "report.adopted": "Adopted texts",
   "report.noneAdopted": "No text was adopted.",
   "report.notAdopted": "Texts not adopted",

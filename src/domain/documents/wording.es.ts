@@ -272,6 +272,7 @@ export const es: typeof en = {
   "record.FORWARDED": "Se remitió {symbol} al pleno.",
   "record.MERGED": "{symbol} se fusionó con otros textos.",
   "report.title": "Lo que acordamos",
+  "report.reservations": "Reservas: {count}. Su texto figura en el acta resumida.",
   "report.adopted": "Textos aprobados",
   "report.noneAdopted": "No se aprobó ningún texto.",
   "report.notAdopted": "Textos no aprobados",

@@ -272,6 +272,7 @@ export const fr: typeof en = {
   "record.FORWARDED": "{symbol} a été transmis à la plénière.",
   "record.MERGED": "{symbol} a été fusionné avec d’autres textes.",
   "report.title": "Ce dont nous sommes convenus",
+  "report.reservations": "Réserves : {count}. Leur texte figure dans le compte rendu.",
   "report.adopted": "Textes adoptés",
   "report.noneAdopted": "Aucun texte n’a été adopté.",
   "report.notAdopted": "Textes non adoptés",

@@ -14,6 +14,7 @@ import { Ballot } from "../ballot.entity.js";
 import { BallotMode } from "../ballot.enums.js";
 import { ballotById } from "../ballot.loaders.js";
 import { maySeeProposals, maySeeVotes, visibleTo } from "../ballot.policy.js";
+import { Decision } from "../decision.entity.js";
 import type { BallotCall } from "./procedure.entity.js";
 import { Annulment, ConsensusObjection, ReadIn, VoteIntention } from "./procedure.entity.js";
 import { ConsensusReservation } from "./reservation.entity.js";
@@ -119,6 +120,15 @@ export class BallotProcedureResolver {
   })
   supersededBy(@Root() ballot: Ballot, @Ctx() context: Context): Promise<Ballot | null> {
     return context.load(load.supersedingBallotOf, ballot.id);
+  }
+}
+
+@Resolver(() => Decision)
+export class DecisionReservationsResolver {
+  @shareable
+  @FieldResolver(() => Int, { description: "The number of `Ballot.reservations`. They are not part of the proof." })
+  async reservationCount(@Root() { ballotId }: Decision, @Ctx() context: Context): Promise<number> {
+    return (await context.load(load.reservationsOf, ballotId)).length;
   }
 }
 

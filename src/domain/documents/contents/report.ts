@@ -69,6 +69,7 @@ function adoptedBlocks(
   wording: Wording,
 ): Block[] {
   if (!correctedText) return [];
+  const count = decision?.reservationCount ?? 0;
   const mode = decision?.majority === "CONSENSUS" ? BallotMode.CONSENSUS : BallotMode.RECORDED;
   return [
     { kind: "subheading", text: wording.list([correctedText.title]) },
@@ -78,6 +79,7 @@ function adoptedBlocks(
     },
     ...optionalBlock("strong", decision?.proof?.isIntact === false && wording.text("ballot.altered")),
     ...optionalBlock("small", decision && wording.result(mode, decision)),
+    ...optionalBlock("small", count > 0 && wording.text("report.reservations", { count })),
     ...optionalBlock("small", correctedText.locale !== wording.locale && wording.text("conclusions.original")),
     ...correctedText.paragraphs.map((paragraph) => paragraphBlock(paragraph)),
     ...corrigenda
@@ -97,7 +99,7 @@ const TEXTS = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
     recommendations {
       symbol state title(locale: $locale) ${CORRIGENDA}
-      decision { outcome majority objectionCount tally { for against abstain } proof { isIntact } }
+      decision { outcome majority objectionCount reservationCount tally { for against abstain } proof { isIntact } }
       correctedText(locale: $locale) { locale title paragraphs { level label text } }
     }
   }
@@ -129,6 +131,6 @@ interface Text {
   state: string;
   title: string;
   corrigenda: CorrigendumData[];
-  decision: (Result & { majority: string; proof: { isIntact: boolean } | null }) | null;
+  decision: (Result & { majority: string; reservationCount: number; proof: { isIntact: boolean } | null }) | null;
   correctedText: { locale: Locale; title: string; paragraphs: LabelledParagraph[] } | null;
 }

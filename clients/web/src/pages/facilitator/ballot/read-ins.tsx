@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from "react";
+import { type FormEvent, useEffect, useRef, useState } from "react";
 import { FacilitatorEligibleDelegatesDocument } from "../../../api/generated/facilitator.js";
 import {
   FacilitatorConfirmReadInDocument,
@@ -36,8 +36,8 @@ export function pendingReadIns({ readIns, eligibleDelegations }: Ballot): readon
 export function ReadIns({ ballot }: { readonly ballot: Ballot }) {
   return (
     <div className="read-ins">
-      {pendingReadIns(ballot).map((readIn) => (
-        <PendingReadIn key={readIn.id} readIn={readIn} />
+      {pendingReadIns(ballot).map((readIn, index) => (
+        <PendingReadIn key={readIn.id} readIn={readIn} isFirst={index === 0} />
       ))}
     </div>
   );
@@ -45,7 +45,7 @@ export function ReadIns({ ballot }: { readonly ballot: Ballot }) {
 
 type ReadIn = NonNullable<Ballot["readIns"]>[number];
 
-function PendingReadIn({ readIn }: { readonly readIn: ReadIn }) {
+function PendingReadIn({ readIn, isFirst }: { readonly readIn: ReadIn; readonly isFirst: boolean }) {
   const { seats, roundTable } = useRoundTable();
   // Another person than the one who recorded the vote must confirm it.
   const isOwn = roundTable.conference.myParticipation?.id === readIn.proposedBy.id;
@@ -56,8 +56,13 @@ function PendingReadIn({ readIn }: { readonly readIn: ReadIn }) {
   const problem = confirm.problem ?? reject.problem;
   const name = seat ? nameOf(seat.delegation) : "?";
   const choice = enumLabel("choice", readIn.choice);
+  const notice = useRef<HTMLDivElement>(null);
+  // On the phone of the second person, it would stand below the counts and out of sight.
+  useEffect(() => {
+    if (!isOwn && isFirst) notice.current?.scrollIntoView({ block: "nearest" });
+  }, [isOwn, isFirst]);
   return (
-    <div className="notice is-warning">
+    <div className="notice is-warning" ref={notice}>
       <p>
         {isOwn
           ? t("readIn.own", { name, choice })

@@ -15,6 +15,7 @@ import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
 import { LimitedInput } from "../../../parts/limited-field.js";
 import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
+import { AddSecondPerson } from "../ballot/second-person.js";
 import { type Country, CountrySearch } from "./country-search.js";
 
 export interface SeatProps {
@@ -126,6 +127,9 @@ export function WithoutDeviceDialog({ onClose }: Closable) {
           isBusy={action.isBusy}
           onChoose={(country) => void add(country)}
         />
+        <p>
+          <AddSecondPerson />
+        </p>
       </div>
     </PlainDialog>
   );

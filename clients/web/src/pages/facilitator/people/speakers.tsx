@@ -60,7 +60,7 @@ function useOfferUndo() {
 }
 
 function CurrentSpeaker({ speaker }: { readonly speaker: Speaker }) {
-  const { mayPreside, seats } = useRoundTable();
+  const { mayPreside, seats, roundTable } = useRoundTable();
   const isPresent = seats.get(speaker.delegation.id)?.isPresent;
   const isSettled = useSettled();
   const start = useAction(FacilitatorStartSpeakingDocument);
@@ -74,7 +74,7 @@ function CurrentSpeaker({ speaker }: { readonly speaker: Speaker }) {
     ["start", start, speaker.state === "CALLED"],
     ["skip", skip, speaker.state === "CALLED"],
     ["pause", pause, speaker.state === "SPEAKING"],
-    ["resume", resume, speaker.state === "PAUSED"],
+    ["resume", resume, speaker.state === "PAUSED" && roundTable.state === "OPEN"],
     ["end", end, speaker.state === "SPEAKING" || speaker.state === "PAUSED"],
   ] as const;
   const problem = [start, pause, resume, end, skip, extend].find((action) => action.problem !== null)?.problem;
