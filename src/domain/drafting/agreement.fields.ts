@@ -8,13 +8,13 @@ import { conferenceById, ruleSetById } from "../conference/conference.loaders.js
 import { rulesOf } from "../conference/rule-set.rules.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { amendmentById, amendmentsOf } from "../recommendation/amendments/amendment.loaders.js";
-import { loadPositions, loadSharedWordings } from "../recommendation/amendments/positions/position.loaders.js";
+import { Stance } from "../recommendation/amendments/positions/position.enums.js";
+import { loadDelegationIds } from "../recommendation/amendments/positions/position.loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { isEditable, isVotable } from "../recommendation/recommendation.rules.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { isAgreement, isUntouched } from "./agreement.loaders.js";
 import { isLastChange, obstacleToAgreement } from "./agreement.rules.js";
-import { loadOpponentIds } from "./opponents.loaders.js";
 
 @Resolver(() => Amendment)
 export class AmendmentAgreementResolver {
@@ -26,12 +26,7 @@ export class AmendmentAgreementResolver {
   async canBeAgreed(@Root() amendment: Amendment, @Ctx() context: Context): Promise<boolean> {
     if (amendment.settledAt !== null || !(await allowsConsensus(context, amendment.roundTableId))) return false;
     const all = await context.load(amendmentsOf, amendment.recommendationId);
-    const [wordings, positions] = [
-      await loadSharedWordings(context, amendment),
-      await loadPositions(context, amendment),
-    ];
-    const opponentIds = await loadOpponentIds(context, wordings, positions, amendment.recommendationId);
-    return obstacleToAgreement(amendment, all, opponentIds) === null;
+    return obstacleToAgreement(amendment, all, await loadDelegationIds(context, amendment, Stance.OPPOSE)) === null;
   }
 }
 

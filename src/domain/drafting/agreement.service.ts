@@ -2,7 +2,6 @@ import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
-import { loadsIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { adoptByConsensus } from "../ballot/adopt-by-consensus.js";
@@ -14,6 +13,7 @@ import { Annulment } from "../ballot/procedure/procedure.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
+import { Stance } from "../recommendation/amendments/positions/position.enums.js";
 import * as stored from "../recommendation/amendments/positions/stored-positions.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { requireSeenVersion } from "../recommendation/require-seen-version.js";
@@ -23,7 +23,6 @@ import { AGREEMENT_ROWS } from "./agreement.audit.js";
 import { Agreement } from "./agreement.entity.js";
 import type { AgreeAmendmentInput } from "./agreement.inputs.js";
 import { isLastChange, obstacleToAgreement } from "./agreement.rules.js";
-import { loadOpponentIds } from "./opponents.loaders.js";
 
 /** Adopts amendments that nobody opposes, and takes that back. */
 export class AgreementService {
@@ -82,7 +81,7 @@ async function requireAgreeable(
   const amendment = all.find(({ id }) => id === amendmentId)!;
   const wordings = await stored.readSharedWordings(tx, amendmentId);
   const positions = await stored.readPositions(tx, wordings);
-  const opponentIds = await loadOpponentIds(loadsIn(tx), wordings, positions, recommendationId);
+  const opponentIds = positions.flatMap(({ stance, delegationId }) => (stance === Stance.OPPOSE ? delegationId : []));
   const obstacle = obstacleToAgreement(amendment, all, opponentIds);
   if (obstacle) refuseState(obstacle.reason, amendment.state, obstacle.message, obstacle.objects);
   return stored.requireWording(wordings, amendment, seenHash);

@@ -1,17 +1,11 @@
-import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
 import { requireText } from "../../../platform/graphql/input.js";
 import { Stance } from "../../recommendation/amendments/positions/position.enums.js";
-import {
-  readPositions,
-  readSharedWordings,
-  writePosition,
-} from "../../recommendation/amendments/positions/stored-positions.js";
+import { readSharedWordings, writePosition } from "../../recommendation/amendments/positions/stored-positions.js";
 import { refuseState } from "../../refusals.js";
 import { requireCheckedIn } from "../../round-table/presence.service.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { requireChair } from "../../round-table/access.js";
-import type { ActingDelegation } from "../../round-table/acting-delegation.js";
 import { isDelegationPresent } from "../../round-table/quorum-status.js";
 import { refuseAbsent } from "../../spoken-entries/speaking-delegate.js";
 import { SpokenEntryKind } from "../../spoken-entries/spoken-entry.entity.js";
@@ -57,19 +51,12 @@ export class ConsensusService {
       if (isByStaff) await addEntry(tx, admission, SpokenEntryKind.OBJECTION, { subjectId: ballot.id, delegationId });
       await tx.insert(ConsensusObjection, { ballotId: ballot.id, delegationId, delegateId, reason: why });
       publishBallotEvent(tx, ConsensusObjectedEvent, ballot, { ballotId: ballot.id, delegationId });
-      if (ballot.amendmentId !== null) await oppose(tx, ballot.amendmentId, { delegationId, isByStaff });
+      if (ballot.amendmentId !== null) {
+        // Otherwise the chair could next agree the amendment as unopposed. The objection is later than any support.
+        const wordings = await readSharedWordings(tx, ballot.amendmentId);
+        await writePosition(tx, wordings, { delegationId, isByStaff }, Stance.OPPOSE);
+      }
       await closeBallot(tx, ballot, admission.participationId, null);
     });
   }
-}
-
-/**
- * Otherwise the chair could next agree the amendment as unopposed. Staff replace no position that the delegation has taken
- * itself; then `loadOpponentIds()` finds the objection.
- */
-async function oppose(tx: EntityManager, amendmentId: string, acting: ActingDelegation): Promise<void> {
-  const wordings = await readSharedWordings(tx, amendmentId);
-  const kept = acting.isByStaff ? await readPositions(tx, wordings) : [];
-  if (kept.some(({ delegationId, isNotedByStaff }) => delegationId === acting.delegationId && !isNotedByStaff)) return;
-  await writePosition(tx, wordings, acting, Stance.OPPOSE);
 }
