@@ -218,6 +218,13 @@ describe("the floor", () => {
     expect(await room.record()).not.toContain("point of order");
     expect(await noticesOf(room.kenya)).toEqual(["FLOOR_REQUEST TAKEN_BACK Ada"]);
 
+    const noticed = {
+      interventionId: await room.floor(chair, { kind: "POINT_OF_ORDER", onBehalfOfId: room.idOf("KE") }),
+    };
+    await change(room.kenya, "withdrawRequest", noticed);
+    expect(await enter("withdrawRequest", "KE", noticed)).toBe("OK");
+    expect(await room.record()).not.toContain("point of order");
+
     const skipped = { interventionId: await room.floor(chair, { onBehalfOfId: room.idOf("PE") }) };
     await change(chair, "skipSpeaker", skipped);
     expect(
@@ -394,6 +401,21 @@ it("lets staff take back only a sponsor that they entered, and not bring back on
   await room.expectProved();
 });
 
+it("takes a sponsor again that had lost its seat, and does not say that a proposer without a device has answered", async () => {
+  const room = await openRoom();
+  const { chair, enter, roundTableId, agendaItemId } = room;
+  const input = { recommendationId: room.recommendationId };
+  expect(await enter("sponsorRecommendation", "PE", input)).toBe("OK");
+  await change(chair, "changeSeats", { roundTableId, unseatDelegationIds: [room.idOf("PE")] });
+  await change(chair, "changeSeats", { roundTableId, seatDelegationIds: [room.idOf("PE")] });
+  expect(await enter("sponsorRecommendation", "PE", input)).toBe("OK");
+
+  const text = { agendaItemId, title: "Rivers", text: "Urges members to check boats.", onBehalfOfId: room.idOf("PE") };
+  const { recommendation } = await change(chair, "proposeRecommendation", text, "recommendation { id }");
+  await change(room.kenya, "sponsorRecommendation", { recommendationId: recommendation.id });
+  expect(await enter("withdrawSponsorship", "PE", { recommendationId: recommendation.id })).toBe("PROPOSER_ONLY");
+});
+
 it("keeps the mark of an entered sponsor on a text that goes from a split region to the plenary", async () => {
   const { chair, zambia, enter, conferenceId, ...room } = await openRoom();
   await change(chair, "splitByRegion", { agendaItemId: room.agendaItemId });
@@ -436,20 +458,24 @@ describe("a consensus", () => {
     expect(await room.enter("recordVoteIntention", "KE", { ...input, statement: "No." })).toBe("NO_CONSENSUS");
   });
 
-  it("notes a spoken objection to an amendment as opposition, but keeps a delegation's own position", async () => {
+  it("counts a spoken objection to an amendment as opposition, also to the same words, until the delegation relents", async () => {
     const room = await openRoom();
-    const amendmentId = await replaceWords(room.kenya, room.recommendationId, "cars", "boats");
-    for (const code of ["KE", "PE"]) {
-      const ballotId = await room.ask({ amendmentId });
-      expect(await room.enter("objectToConsensus", code, { ballotId })).toBe("OK");
-      await change(room.chair, "declareDecision", { ballotId });
-      expect(await readNode(room.chair, amendmentId, "Amendment", "canBeAgreed")).toEqual({ canBeAgreed: false });
-      expect(await outcomeOf(room.chair, "agreeAmendment", { amendmentId })).toBe("AMENDMENT_OPPOSED");
-    }
-    expect(await readNode(room.chair, amendmentId, "Amendment", "supporterIds opponentIds")).toEqual({
-      supporterIds: [room.idOf("KE")],
-      opponentIds: [room.idOf("PE")],
-    });
+    const { chair, zambia, kenya, recommendationId } = room;
+    const first = await replaceWords(zambia, recommendationId, "cars", "boats");
+    await change(kenya, "takePosition", { amendmentId: first, stance: "SUPPORT" });
+    const ballotId = await room.ask({ amendmentId: first });
+    expect(await room.enter("objectToConsensus", "KE", { ballotId })).toBe("OK");
+    await change(chair, "declareDecision", { ballotId });
+    const opposed = { canBeAgreed: false, supporterIds: [room.idOf("ZM")], opponentIds: [room.idOf("KE")] };
+    const positionsOn = (id: string) => readNode(chair, id, "Amendment", "canBeAgreed supporterIds opponentIds");
+    expect(await positionsOn(first)).toEqual(opposed);
+
+    await change(zambia, "withdrawAmendment", { amendmentId: first });
+    const amendmentId = await replaceWords(zambia, recommendationId, "cars", "boats");
+    expect(await positionsOn(amendmentId)).toEqual(opposed);
+    expect(await outcomeOf(chair, "agreeAmendment", { amendmentId })).toBe("AMENDMENT_OPPOSED");
+    await change(kenya, "takePosition", { amendmentId, stance: "SUPPORT" });
+    expect(await outcomeOf(chair, "agreeAmendment", { amendmentId })).toBe("OK");
   });
 
   it("has its reservations below the decision, and keeps its proof", async () => {

@@ -261,7 +261,10 @@ export class SponsorshipResolver {
   }
 
   @shareable
-  @FieldResolver(() => String, ENTERED_BY)
+  @FieldResolver(() => String, {
+    ...ENTERED_BY,
+    description: `${ENTERED_BY.description} For the delegation that proposed the text, see \`Recommendation.enteredBy\`.`,
+  })
   enteredBy(@Root() { recommendationId, delegationId }: Sponsorship, @Ctx() context: Context): Promise<string | null> {
     return loadEnteredBy(context, recommendationId, delegationId);
   }

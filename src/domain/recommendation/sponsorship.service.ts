@@ -6,7 +6,7 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
-import { refuseState } from "../refusals.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { type Admission } from "../round-table/admission.policy.js";
 import { lockRow, requireNotOver } from "../round-table/access.js";
 import { type ActingDelegation, requireActingDelegation } from "../round-table/acting-delegation.js";
@@ -42,7 +42,7 @@ export class SponsorshipService {
       if (await isChairsText(tx, recommendation))
         refuseState("CHAIRS_TEXT", recommendation, "A chair's text needs no sponsors, and takes none.");
       if (isByStaff) {
-        await requireNeverLeft(tx, recommendation.id, delegationId);
+        await requireNeverLeft(tx, recommendation, delegationId);
         await addEntry(tx, admission, SpokenEntryKind.SPONSORSHIP, key);
       } else {
         await limitRate(tx, admission, "drafting", RATES.drafting);
@@ -64,6 +64,8 @@ export class SponsorshipService {
     return this.asDelegation(viewer, input, async (tx, recommendation, { delegationId, isByStaff }) => {
       const own = await activeSponsorship(tx, recommendation.id, delegationId);
       if (!own) return;
+      if (isByStaff && own.number === 1 && delegationId === recommendation.enteredForId)
+        refuseViewer("PROPOSER_ONLY", "This sponsor came with the text. Only the delegation can leave its sponsors.");
       if (isByStaff) await takeBackEntry(tx, await requireEntry(tx, { subjectId: recommendation.id, delegationId }));
       const others = (await sponsorsOf(tx, recommendation.id)).filter((one) => one.id !== own.id);
       if (others.length === 0 && !(await isChairsText(tx, recommendation)))
@@ -178,10 +180,14 @@ async function activeSponsorship(
   return (await sponsorsOf(tx, recommendationId)).find((one) => one.delegationId === delegationId) ?? null;
 }
 
-/** Each earlier sponsorship of the delegation must be one that staff have taken back. */
-async function requireNeverLeft(tx: EntityManager, recommendationId: string, delegationId: string): Promise<void> {
-  const earlier = await tx.countBy(Sponsorship, { recommendationId, delegationId });
-  const state = SpokenEntryState.TAKEN_BACK;
-  const takenBack = await tx.countBy(SpokenEntry, { subjectId: recommendationId, delegationId, state });
-  if (earlier > takenBack) refuseOwnAnswer(delegationId);
+/** Since the delegation got its seat, each of its sponsorships must be one that staff have taken back. */
+async function requireNeverLeft(tx: EntityManager, text: Recommendation, delegationId: string): Promise<void> {
+  const [{ hasLeft }]: [{ hasLeft: boolean }] = await tx.query(
+    `SELECT (SELECT count(*) FROM sponsorship WHERE recommendation_id = $1 AND delegation_id = $2 AND withdrawn_at > since) > (
+         SELECT count(*) FROM spoken_entry
+         WHERE subject_id = $1 AND delegation_id = $2 AND state = 'TAKEN_BACK' AND entered_at > since) AS "hasLeft"
+     FROM (SELECT coalesce(max(began_at), '-infinity') AS since FROM seat WHERE round_table_id = $3 AND delegation_id = $2) s`,
+    [text.id, delegationId, text.roundTableId],
+  );
+  if (hasLeft) refuseOwnAnswer(delegationId);
 }

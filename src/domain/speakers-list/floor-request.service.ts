@@ -17,11 +17,10 @@ import { isDelegationPresent } from "../round-table/quorum-status.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import { type DelegateAtSeat, refuseAbsent, requireSpeakingDelegate } from "../spoken-entries/speaking-delegate.js";
 import { SpokenEntryKind } from "../spoken-entries/spoken-entry.entity.js";
-import { addEntry, requireEntry, takeBackEntry } from "../spoken-entries/write-entries.js";
+import { addEntry, findEntry, requireEntry, takeBackEntry } from "../spoken-entries/write-entries.js";
 import { Intervention } from "./intervention.entity.js";
 import { FloorRequestedEvent, FloorRequestWithdrawnEvent, PointOfOrderRaisedEvent } from "./speakers-list.events.js";
-import type { WithdrawRequestInput } from "./speakers-list.inputs.js";
-import { type RequestFloorInput } from "./speakers-list.inputs.js";
+import type { RequestFloorInput, WithdrawRequestInput } from "./speakers-list.inputs.js";
 import { settingsOf } from "./speakers-queue.js";
 import {
   floorHolderIn,
@@ -93,9 +92,11 @@ export class FloorRequestService {
           intervention,
           `The intervention is ${state}. It can only be withdrawn before it begins.`,
         );
-      if ("stays" in step) return intervention;
-      if (!isOwn) await takeBackEntry(tx, await requireEntry(tx, { subjectId: id, delegationId }));
-      const withdrawn = await setInterventionState(tx, id, step.to);
+      const key = { subjectId: id, delegationId };
+      // The delegation may have been quicker to withdraw a slip of the staff, which must still leave the record.
+      if ("stays" in step && (isOwn || !(await findEntry(tx, key)))) return intervention;
+      if (!isOwn) await takeBackEntry(tx, await requireEntry(tx, key));
+      const withdrawn = "stays" in step ? intervention : await setInterventionState(tx, id, step.to);
       const topicId = withdrawn.roundTableId;
       const payload = interventionPayload(withdrawn);
       tx.publish(FloorRequestWithdrawnEvent, topicId, payload);
