@@ -134,8 +134,12 @@ describe("same person, new phone", () => {
     expect(await outcomeOf(chair, "undoJoinAdmissions", meeting.input([old]))).toBe("JOIN_REQUEST_GONE");
     await change(chair, "undoJoinAdmissions", meeting.input([request], { correctsAttendance: true }));
     expect([await signsIn(request.secret), await presentAt(chair, meeting)]).toEqual([false, "ZM"]);
-    await meeting.admit([request], { participationId });
-    expect(await own(await server.signIn(request.secret), "id displayName")).toEqual({
+    expect(await read(chair, "conference", meeting.conferenceId, "joinRequests { name }")).toEqual({
+      joinRequests: [],
+    });
+    const again = await meeting.ask("ZM", "M. Specimen");
+    await meeting.admit([again], { participationId });
+    expect(await own(await server.signIn(again.secret), "id displayName")).toEqual({
       id: participationId,
       displayName: "Mutale",
     });

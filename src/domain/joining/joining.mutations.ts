@@ -228,7 +228,7 @@ export class JoiningMutations {
 
   @mutation(
     UndoJoinAdmissions,
-    `Within ${JOINING_LIMITS.undoMinutes} minutes of their admission, withdraws and anonymises people, and lets their requests wait again. A delegation that came with one of them and has nobody else is withdrawn too, which is refused during a ballot. Somebody who had only got a new phone stays, without access. ${FOR_SECRETARIAT}`,
+    `Within ${JOINING_LIMITS.undoMinutes} minutes of their admission, withdraws and anonymises people, and lets their requests wait again. A delegation that came with one of them and has nobody else is withdrawn too, which is refused during a ballot. Somebody who had only got a new phone stays, without access, and must ask again. ${FOR_SECRETARIAT}`,
   )
   async undoJoinAdmissions(
     @input(UndoJoinAdmissionsInput) input: UndoJoinAdmissionsInput,

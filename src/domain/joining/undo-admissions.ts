@@ -37,7 +37,7 @@ export async function undoAdmissions(change: StructureChange, input: UndoJoinAdm
   });
 }
 
-/** Somebody who has only got a new device loses the access, and keeps everything else. */
+/** Somebody who has only got a new device loses the access and the request, and keeps everything else. */
 async function undo(
   change: StructureChange,
   requests: readonly JoinRequest[],
@@ -61,10 +61,12 @@ async function undo(
     tx,
     requests.map(({ secretHash }) => secretHash),
   );
+  // Its typed name is gone. With that of the person, a stranger's request would look like the right one.
+  await tx.delete(JoinRequest, { participationId: In(ids), isNewDevice: true });
   // The name goes back from the person to the request, so that a refusal leaves none.
   await tx.query(
     `UPDATE join_request r SET is_admitted = false, name = p.display_name, participation_id = NULL,
-       has_added_delegation = false, is_new_device = false, expires_at = now() + make_interval(hours => $2)
+       has_added_delegation = false, expires_at = now() + make_interval(hours => $2)
      FROM participation p WHERE p.id = ANY($1) AND r.participation_id = p.id`,
     [ids, JOINING_LIMITS.requestHours],
   );
