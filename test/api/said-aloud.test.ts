@@ -121,7 +121,7 @@ it("lets a delegation without a device speak, sponsor, rank, answer, object and 
   const record = await room.record();
   expect(record).toContain("Peru made a statement. Ada entered the request for the delegation.");
   expect(record).toMatch(/Peru joined the sponsors of \S+; Ada entered this\./);
-  expect(record).toMatch(/Data: rank 1, named by 1\..* Answers given aloud and entered by Ada: 1\./);
+  expect(record).toMatch(/Data: rank 1, named by 1\..* Number of answers given aloud and entered by Ada: 1\./);
   expect(record).toMatch(/No: 1\..* Answers given aloud and entered by Ada: Peru\./);
   expect(record).toContain("Objections: 1. Peru objected aloud; Ada entered this.");
   for (const locale of ["FR", "ES", "AR"]) expect((await room.record(locale)).match(/Ada/g)).toHaveLength(5);

@@ -246,7 +246,7 @@ export const ar: typeof en = {
   "record.reservation": "أبدى وفد {name} تحفظا: «{statement}»",
   "record.entered.FLOOR_REQUEST": "أُدخل الطلب باسم الوفد على يد {by}.",
   "record.entered.SPONSORSHIP": "انضم وفد {name} إلى مقدمي {symbol}، وأُدخل ذلك على يد {by}.",
-  "record.entered.PRIORITIES": "الإجابات المقدمة شفويا والمدخلة على يد {by}: {count}.",
+  "record.entered.PRIORITIES": "عدد الإجابات المقدمة شفويا والمدخلة على يد {by}: {count}.",
   "record.entered.STRAW_POLL_ANSWER": "الإجابات المقدمة شفويا والمدخلة على يد {by}: {names}.",
   "record.entered.OBJECTION": "اعترض وفد {name} شفويا، وأُدخل ذلك على يد {by}.",
   "record.entered.RESERVATION": "وأُدخل باسم الوفد على يد {by}.",

@@ -249,7 +249,7 @@ export const en = {
   "record.reservation": "{name} made a reservation: “{statement}”",
   "record.entered.FLOOR_REQUEST": "{by} entered the request for the delegation.",
   "record.entered.SPONSORSHIP": "{name} joined the sponsors of {symbol}; {by} entered this.",
-  "record.entered.PRIORITIES": "Answers given aloud and entered by {by}: {count}.",
+  "record.entered.PRIORITIES": "Number of answers given aloud and entered by {by}: {count}.",
   "record.entered.STRAW_POLL_ANSWER": "Answers given aloud and entered by {by}: {names}.",
   "record.entered.OBJECTION": "{name} objected aloud; {by} entered this.",
   "record.entered.RESERVATION": "{by} entered it for the delegation.",

@@ -253,7 +253,7 @@ export const es: typeof en = {
   "record.entered.FLOOR_REQUEST": "{by} registró la solicitud por la delegación.",
   "record.entered.SPONSORSHIP":
     "Una delegación ({name}) se sumó a los patrocinadores de {symbol} (registrado por {by}).",
-  "record.entered.PRIORITIES": "Respuestas dadas oralmente y registradas por {by}: {count}.",
+  "record.entered.PRIORITIES": "Número de respuestas dadas oralmente y registradas por {by}: {count}.",
   "record.entered.STRAW_POLL_ANSWER": "Respuestas dadas oralmente y registradas por {by}: {names}.",
   "record.entered.OBJECTION": "Una delegación ({name}) objetó oralmente (registrado por {by}).",
   "record.entered.RESERVATION": "{by} la registró por la delegación.",

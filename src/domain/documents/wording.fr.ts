@@ -252,7 +252,7 @@ export const fr: typeof en = {
   "record.reservation": "Une délégation ({name}) a formulé une réserve : « {statement} »",
   "record.entered.FLOOR_REQUEST": "{by} a saisi la demande pour la délégation.",
   "record.entered.SPONSORSHIP": "Une délégation ({name}) s’est portée coauteur de {symbol} (saisi par {by}).",
-  "record.entered.PRIORITIES": "Réponses données oralement et saisies par {by} : {count}.",
+  "record.entered.PRIORITIES": "Nombre de réponses données oralement et saisies par {by} : {count}.",
   "record.entered.STRAW_POLL_ANSWER": "Réponses données oralement et saisies par {by} : {names}.",
   "record.entered.OBJECTION": "Une délégation ({name}) a fait objection oralement (saisi par {by}).",
   "record.entered.RESERVATION": "{by} l’a saisie pour la délégation.",
