@@ -216,7 +216,7 @@ describeInBrowser("starting and joining", () => {
     await change(table.chair, "closeBallot", { ballotId });
     await change(table.chair, "proposeAnnulment", { ballotId, reason: "The wrong text" });
     const { page } = await environment.visit(table.accessCode, `/table/${table.roundTableId}`);
-    await page.getByRole("link", { name: "Add a second person …" }).click();
+    await page.getByRole("button", { name: "Add a second person …" }).click();
     await page.getByRole("dialog").getByLabel("Name").fill("Colleague");
     await page.keyboard.press("Enter");
     await expectValue(

@@ -160,6 +160,8 @@ describeInBrowser("people are remembered, from an empty meeting", () => {
         await translator.locator(`a[href$="/desk/${roundTableId}"]`).waitFor();
         await press(chair, t("joining.admitAs.observer"));
         await expectText(observer.locator("main.hall"), "Stolen cars");
+        await observer.getByRole("link", named(t("page.toLobby"))).click();
+        await expectText(header(observer), "Olu");
         await expectClicks(2);
         for (const page of [translator, observer]) await page.close();
       });
@@ -191,17 +193,14 @@ describeInBrowser("people are remembered, from an empty meeting", () => {
         },
       );
 
-      await step("a new phone during a vote: one click, and the old one is told why", async () => {
-        const text = {
-          agendaItemId,
-          title: "Ports",
-          text: "Urges members to check cars at ports.",
-          isChairsText: true,
-        };
-        const recommendationId = (await change(staff, "proposeRecommendation", text, "recommendation { id }"))
-          .recommendation.id;
-        const terms = { recommendationId, mode: "RECORDED", majority: "SIMPLE" };
+      const openVote = async (title: string): Promise<void> => {
+        const text = { agendaItemId, title, text: "Urges members to check cars.", isChairsText: true };
+        const { recommendation } = await change(staff, "proposeRecommendation", text, "recommendation { id }");
+        const terms = { recommendationId: recommendation.id, mode: "RECORDED", majority: "SIMPLE" };
         ballotId = (await change(staff, "openBallot", terms, "ballot { id }")).ballot.id;
+      };
+      await step("a new phone during a vote: one click, and the old one is told why", async () => {
+        await openVote("Ports");
         const phone = await ask("KE", "delegate of ke");
         const question = chair.locator(".waiting-question");
         await expectText(question, await phone.locator(".join-number").innerText());
@@ -255,6 +254,32 @@ describeInBrowser("people are remembered, from an empty meeting", () => {
         await press(chair, t("mend.makeHead", { name: "Issa" }));
         await expectCount(chair.locator(".seat-headless"), 0);
         await expectClicks(1);
+      });
+
+      await step("an adviser with a misspelt name is made head, and the phone can vote without a reload", async () => {
+        const phone = await ask("ZM", "Mutlae");
+        await press(chair, t("joining.admitAs.ADVISER"));
+        await expectText(header(phone), nameOf("ZM"));
+        const edit = async (person: string, fill: (dialog: Locator) => Promise<unknown>): Promise<void> => {
+          await act(nameOf("ZM"), "changePerson");
+          const dialog = chair.getByRole("dialog");
+          await dialog.getByRole("combobox").first().selectOption({ label: person });
+          await fill(dialog);
+          await inspect(chair, "a name or function");
+          await press(dialog, t("structure.save"));
+          await dialog.waitFor({ state: "hidden" });
+        };
+        await edit("Mutlae", (dialog) => dialog.getByRole("combobox").last().selectOption("HEAD"));
+        await openVote("Rivers");
+        await choose(phone, "AGAINST");
+        await send(phone);
+        await waitForRecordedVote(phone, "AGAINST");
+        await declare(staff, ballotId);
+        // Afterwards, because a new name makes the phone load its page again.
+        await edit("Mutlae", (dialog) => dialog.getByRole("textbox").fill("Mutale"));
+        await expectText(chair.locator(".seat", { hasText: nameOf("ZM") }), "Mutale");
+        await phone.close();
+        await chair.evaluate("counts.clicks = 0");
       });
 
       await step("a delegation that has gone home is removed, after a question", async () => {

@@ -74,6 +74,9 @@ describeInBrowser("what is said aloud", () => {
 
     await step("a ruling is on all screens, also after a reload", async () => {
       await change(zambia!, "requestFloor", { agendaItemId, kind: "POINT_OF_ORDER" });
+      for (const place of [chair.locator(".speakers"), phone.locator("main")])
+        await expectText(place, /Peru.? goes on after the point of order/);
+      await expectText(hall.locator(".hall-next"), /Peru/);
       await press("Uphold the point of order");
       await dialog.getByRole("textbox").fill("Keep to <b>the item</b>.");
       await press("Give the ruling");
@@ -81,6 +84,21 @@ describeInBrowser("what is said aloud", () => {
       for (const page of [chair, phone, hall]) await expectText(page.locator(".ruling, .hall-ruling"), ruling);
       await hall.reload();
       await expectText(hall.locator(".hall-ruling"), ruling);
+      await press("End the speech");
+    });
+
+    await step("a phone that has the floor can read the ruling, and says that its clock is stopped", async () => {
+      await press("Add a speaker …");
+      await enter("Kenya");
+      await press("Give the floor to Kenya");
+      await press("Start the clock");
+      await expectText(chair.locator(".on-floor"), /Pause/);
+      await change(zambia!, "requestFloor", { agendaItemId, kind: "POINT_OF_ORDER" });
+      await press("Uphold the point of order");
+      await dialog.getByRole("textbox").fill("Speak slowly.");
+      await press("Give the ruling");
+      await expectText(phone.locator(".floor-screen"), /Clock stopped[^]*Speak slowly/);
+      await expectAccessible(phone, "a ruling beside the clock");
       await press("End the speech");
     });
 
@@ -153,12 +171,6 @@ describeInBrowser("what is said aloud", () => {
       await expectText(chair.locator(".objections"), /Peru.*typed by .?Ada/);
       await takeStep(chair, "Announce the result");
       await filledButton(chair, /^Vote/).waitFor();
-      const { participation } = await change(
-        staff,
-        "addStaff",
-        { conferenceId, name: "Ben", isSecretariat: true },
-        "participation { id }",
-      );
       const ballotId = await open(textId, "RECORDED");
       await filledButton(chair, /^Close the vote/).waitFor();
       await chooseAction(chair, "Vote", "Record a spoken vote …");
@@ -166,8 +178,13 @@ describeInBrowser("what is said aloud", () => {
       await dialog.getByRole("radio", { name: "No" }).check();
       await press("Record it");
       await dialog.waitFor({ state: "hidden" });
-      const badge = await change(staff, "issueAccessCode", { participationId: participation.id }, "accessCode");
-      const { page: second } = await environment.visit(badge.accessCode, `/table/${roundTableId}`, {
+      await press("Add a second person …");
+      await dialog.getByLabel("Name").fill("Ben");
+      await press("Add the person");
+      const link = new URL(await dialog.locator("code").innerText());
+      await expectAccessible(chair, "the code of a second person");
+      await chair.keyboard.press("Escape");
+      const { page: second } = await environment.visit(link.hash.replace("#code=", ""), link.pathname, {
         width: 360,
         height: 640,
       });

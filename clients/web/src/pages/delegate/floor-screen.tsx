@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import { DelegateEndSpeechDocument } from "../../api/generated/delegate.js";
 import { announceNow } from "../../parts/announcer.js";
 import { useAction } from "../../parts/action.js";
+import { interruptedBy } from "../../parts/interrupted.js";
 import { nameOf } from "../../parts/names.js";
 import { useSecondsLeft, useSecondsSpoken } from "../../parts/speaking-time.js";
 import { minutes } from "../../messages/formats.js";
@@ -35,6 +36,11 @@ export function FloorScreen({ viewer }: { readonly viewer: Viewer }) {
           {t("delegate.floor.yours")}
         </h2>
         <Time speaker={speaker} />
+        <p role="status">
+          {viewer.roundTable.state === "SUSPENDED"
+            ? t("other.suspended")
+            : speaker.state === "PAUSED" && t("hall.paused")}
+        </p>
       </div>
       <div>
         {ruled && speaker.kind !== "POINT_OF_ORDER" && <NewRuling ruled={ruled} />}
@@ -80,8 +86,10 @@ function Time({ speaker }: { readonly speaker: NonNullable<Viewer["roundTable"][
   );
 }
 
-/** Returns the name of the next speaker who is present. */
+/** Returns the name of the speaker who was interrupted, or else of the next one who is present. */
 function nextSpeaker({ roundTable }: Viewer): string | undefined {
+  const interrupted = interruptedBy(roundTable.speaker);
+  if (interrupted) return nameOf(interrupted.delegation);
   const present = new Set(roundTable.seats.filter((seat) => seat.isPresent).map(({ delegation }) => delegation.id));
   const next = currentItem(roundTable)?.speakersList.queue.find(
     ({ id, state, delegation }) => state === "QUEUED" && id !== roundTable.speaker?.id && present.has(delegation.id),

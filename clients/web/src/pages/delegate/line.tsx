@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { Countdown } from "../../parts/countdown.js";
 import { Icon, type IconName } from "../../parts/icon.js";
+import { interruptedBy } from "../../parts/interrupted.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
 import type { Viewer } from "../../features/delegation/viewer.js";
@@ -40,9 +41,11 @@ export function Line({ icon, title, children, onOpen }: LineProps) {
 
 export function SpeakerLine({ speaker }: { readonly speaker: Viewer["roundTable"]["speaker"] }) {
   if (!speaker) return null;
+  const interrupted = interruptedBy(speaker);
   return (
     <Line icon="speaker" title={t("delegate.floor.has", { name: nameOf(speaker.delegation) })}>
       {enumLabel("intervention", speaker.kind)}
+      {interrupted && ` · ${t("speakers.interrupted", { name: nameOf(interrupted.delegation) })}`}
       {speaker.endsAt && (
         <>
           {" · "}

@@ -10,6 +10,7 @@ import {
   whyPersonMayNotVote,
 } from "../../features/delegation/viewer.js";
 import { t } from "../../messages/messages.js";
+import { interruptedBy } from "../../parts/interrupted.js";
 import { enumLabel } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { RequestStatement } from "./floor.js";
@@ -106,7 +107,7 @@ function lastResult({ agendaItems }: Viewer["roundTable"]) {
 
 /** Returns whether the delegation speaks or is on the list already. */
 const isOnList = ({ roundTable, delegation }: Viewer): boolean =>
-  [roundTable.speaker, ...(currentItem(roundTable)?.speakersList.queue ?? [])].some(
+  [roundTable.speaker, interruptedBy(roundTable.speaker), ...(currentItem(roundTable)?.speakersList.queue ?? [])].some(
     (one) => one?.delegation.id === delegation.id,
   );
 

@@ -4,8 +4,7 @@ import {
   DelegateRoundTableDocument,
   DelegateSeatsDocument,
 } from "../../api/generated/delegate.js";
-import { OwnRoundTableDocument } from "../../api/generated/session.js";
-import { OwnDelegationDocument } from "../../api/generated/session.js";
+import { OwnDelegationDocument, OwnRoundTableDocument } from "../../api/generated/session.js";
 import type { Viewer } from "../../features/delegation/viewer.js";
 import { ofType, renamesOneOf } from "../../live/event-subjects.js";
 import { queryServer } from "../../live/repeated-queries.js";
@@ -17,6 +16,7 @@ import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 const changesSeats = ofType(/^(Seats|Delegation)ChangedEvent/);
 const changesPlace = ofType(/^SplitChangedEvent/);
 const changesDetails = ofType(/^(Conference|Rules|RoundTable)ChangedEvent/);
+const changesFunctions = ofType(/^(DelegateFunctionChanged|HeadHandedOver)Event/);
 
 /** Follows a round table for a phone. After a change of the structure, it sends one small query that all phones share. */
 export function useDelegateFeed(id: string): RoundTableFeed | null {
@@ -33,12 +33,13 @@ export function useDelegateFeed(id: string): RoundTableFeed | null {
 }
 
 /**
- * Loads the page again when the name of somebody in the own delegation is corrected, or the user gets a function. Whoever
+ * Loads the page again when a name or function in the own delegation changes, or the user is appointed. Whoever
  * waits in a split plenary can also get a region.
  */
 export function useOwnChanges(viewer: Viewer | null | undefined): void {
   const feed = useFeed();
   const [delegates, ownId] = [viewer?.delegation.delegates, viewer?.participationId];
+  const delegationId = viewer?.delegation.id;
   const isWaiting = viewer?.roundTable.kind === "PLENARY" && viewer.roundTable.splitItem !== null;
   useLayoutEffect(() => {
     const people = delegates?.map(({ participation }) => participation) ?? [];
@@ -47,9 +48,10 @@ export function useOwnChanges(viewer: Viewer | null | undefined): void {
       // Only a phone that has slept through a change of its country gets this.
       const isReadmitted = event.__typename === "AdmissionEndedEvent" && event.participation.id === ownId;
       const mayMove = isWaiting && event.__typename === "DelegationChangedEvent";
-      if (isAppointed || isReadmitted || mayMove || renamesOneOf(event, people)) feed.restart();
+      const hasNewFunctions = changesFunctions(event) && "delegation" in event && event.delegation.id === delegationId;
+      if (isAppointed || isReadmitted || mayMove || hasNewFunctions || renamesOneOf(event, people)) feed.restart();
     });
-  }, [feed, delegates, ownId, isWaiting]);
+  }, [feed, delegates, delegationId, ownId, isWaiting]);
 }
 
 /** Opens the page anew when the secretariat has corrected the user's country. That ends the feed. */

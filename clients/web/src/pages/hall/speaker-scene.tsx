@@ -1,5 +1,6 @@
 import type { CSSProperties } from "react";
 import { HallSpeakersDocument } from "../../api/generated/hall.js";
+import { interruptedBy } from "../../parts/interrupted.js";
 import { nameOf } from "../../parts/names.js";
 import { useSecondsLeft, useSecondsSpoken } from "../../parts/speaking-time.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
@@ -79,14 +80,14 @@ export function NextSpeakers({ roundTable }: { readonly roundTable: HallRoundTab
   const present = new Map(
     roundTable.seats.filter(({ isPresent }) => isPresent).map(({ delegation }) => [delegation.id, delegation]),
   );
-  const next = data?.roundTable?.agendaItems
+  const waiting = data?.roundTable?.agendaItems
     .find(({ state }) => state === "UNDER_DISCUSSION")
-    ?.speakersList.queue.filter(({ id, state }) => state === "QUEUED" && id !== roundTable.speaker?.id)
-    .flatMap(({ id, delegation }) => {
-      const found = present.get(delegation.id);
-      return found ? [{ id, name: nameOf(found) }] : [];
-    });
-  if (!next?.length) return null;
+    ?.speakersList.queue.filter(({ id, state }) => state === "QUEUED" && id !== roundTable.speaker?.id);
+  const next = [interruptedBy(roundTable.speaker) ?? [], waiting ?? []].flat().flatMap(({ id, delegation }) => {
+    const found = present.get(delegation.id);
+    return found ? [{ id, name: nameOf(found) }] : [];
+  });
+  if (next.length === 0) return null;
   return (
     <p className="hall-next">
       <span>{t("hall.next")}</span>

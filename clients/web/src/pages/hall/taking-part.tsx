@@ -1,5 +1,6 @@
 import "./taking-part.css";
 import { type ComponentProps, useEffect } from "react";
+import { Link } from "wouter";
 import { JoiningStateDocument } from "../../api/generated/joining-state.js";
 import type { JoiningFieldsFragment } from "../../api/generated/types.js";
 import { Multilingual } from "../../features/hall/hall-languages.js";
@@ -39,10 +40,16 @@ function addressAt(now: number, joining: JoiningFieldsFragment): Address {
   return addressOf(hasExpired ? { ...joining, code: null, path: null } : joining);
 }
 
-/** One line at the foot of every scene, for people who come late. */
+/** One line at the foot of every scene, for people who come late. An observing delegation gets the way to its menu instead. */
 export function TakingPartLine({ roundTable }: Props) {
   const address = useAddress(roundTable);
   const { state } = roundTable;
+  if (roundTable.myAdmission.delegation)
+    return (
+      <Link className="hall-way-out" href="/">
+        {t("page.toLobby")}
+      </Link>
+    );
   if (!address || state === "CLOSED" || state === "CANCELLED") return null;
   const { host, typed, code } = address;
   return (

@@ -15,6 +15,7 @@ import { useReportDownload } from "../../../features/ending/use-report-download.
 import { ClosePollDialog } from "../../../features/presentation/close-poll-dialog.js";
 import { ReopenButton } from "../../../features/structure/reopen-button.js";
 import { t, type Values } from "../../../messages/messages.js";
+import { interruptedBy } from "../../../parts/interrupted.js";
 import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { CloseSittingDialog } from "./sitting-dialogs.js";
@@ -67,7 +68,8 @@ export function SittingButton({ step }: { readonly step: SittingStep }) {
 /** Those whom the end of the item would cut off. */
 function SpeakersLeft() {
   const { roundTable } = useRoundTable();
-  const turns = [roundTable.speaker, ...(currentItem(roundTable)?.speakersList.queue ?? [])];
+  const { speaker } = roundTable;
+  const turns = [speaker, interruptedBy(speaker), ...(currentItem(roundTable)?.speakersList.queue ?? [])];
   const names = turns.flatMap((turn) => (turn ? nameOf(turn.delegation) : []));
   return names.length > 0 && <p className="notice is-warning">{t("steps.speakersLeft", { names: someOf(names) })}</p>;
 }

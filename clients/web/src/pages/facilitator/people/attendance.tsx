@@ -92,7 +92,7 @@ function SeatPeople(seat: SeatProps) {
         subject={nameOf(seat.delegation)}
         actions={[useFloorAloud(nameOf(seat.delegation)), ...useSeatActions()(seat)]}
       />
-      {first && first.function !== "HEAD" && <MakeHead {...seat} />}
+      {first && seat.people.every((delegate) => delegate.function === "ADVISER") && <MakeHead {...seat} />}
     </>
   );
 }
@@ -100,16 +100,16 @@ function SeatPeople(seat: SeatProps) {
 /** A head can leave for another country. Advisers alone look present, and cannot vote. */
 function MakeHead({ people }: SeatProps) {
   const { act } = useAct();
-  if (useNeeds().notOver || people.some((delegate) => delegate.function === "ALTERNATE")) return null;
+  if (useNeeds().notOver) return null;
   return (
     <div className="notice is-warning small seat-headless">
       <p>{t("mend.noHead")}</p>
-      {people.map(({ id: delegateId, participation }) => (
+      {people.map(({ id: toDelegateId, participation }) => (
         <button
-          key={delegateId}
+          key={toDelegateId}
           type="button"
           className="button is-small"
-          onClick={() => void act(PeopleMakeHeadDocument, { input: { delegateId, function: "HEAD" } })}
+          onClick={() => void act(PeopleMakeHeadDocument, { input: { toDelegateId } })}
         >
           {t("mend.makeHead", { name: participation.displayName })}
         </button>

@@ -13,6 +13,7 @@ import { useApp } from "../../../parts/app-context.js";
 import { causeOf } from "../../../parts/failure.js";
 import { nameOf } from "../../../parts/names.js";
 import { JoiningDialog } from "./joining.js";
+import { PersonDialog } from "./person-dialog.js";
 import { ChangeCountryDialog, RemoveDialog, type SeatProps, WithoutDeviceDialog } from "./seat-dialogs.js";
 
 export function usePeopleActions(): ChairAction[] {
@@ -59,6 +60,7 @@ export function useSeatActions(): (seat?: SeatProps) => ChairAction[] {
         opening(ChangeCountryDialog, seat!),
       ),
       action("newPhone", ofPeople, opening(JoiningDialog, { words })),
+      action("changePerson", ofPeople, opening(PersonDialog, seat!)),
       action("removeDelegation", lack ?? needs.noVote, opening(RemoveDialog, seat!)),
     ];
   };

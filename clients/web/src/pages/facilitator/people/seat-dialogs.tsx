@@ -80,7 +80,7 @@ interface PersonChoiceProps extends Pick<SeatProps, "people"> {
   readonly onChoose: (person: SeatProps["people"][number]) => void;
 }
 
-function PersonChoice({ people, chosenId, onChoose }: PersonChoiceProps) {
+export function PersonChoice({ people, chosenId, onChoose }: PersonChoiceProps) {
   return (
     <label>
       {t("mend.person")}

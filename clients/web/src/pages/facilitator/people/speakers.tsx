@@ -21,6 +21,7 @@ import { t } from "../../../messages/messages.js";
 import { type Item, type RoundTable, useRoundTable } from "../../../features/chair/round-table-context.js";
 import { currentItem } from "../../../features/chair/shown.js";
 import { useReportChange } from "../../../features/chair/undo.js";
+import { interruptedBy } from "../../../parts/interrupted.js";
 import { Problem } from "../../../parts/problem.js";
 import { RulingNotice } from "../../../parts/ruling.js";
 import { useSettled } from "../../../parts/step-button.js";
@@ -32,6 +33,7 @@ type Speaker = NonNullable<RoundTable["speaker"]>;
 /** The current speaker with the remaining time, and the queue. */
 export function Speakers({ roundTable }: { readonly roundTable: RoundTable }) {
   const item = currentItem(roundTable);
+  const interrupted = interruptedBy(roundTable.speaker);
   const ruled = item?.speakersList.lastRuling;
   return (
     <section className="speakers" data-part="speakers" aria-labelledby="speakers-title">
@@ -44,6 +46,9 @@ export function Speakers({ roundTable }: { readonly roundTable: RoundTable }) {
       {(!item || roundTable.state !== "OPEN") && <p className="quiet">{t("panel.noItem")}</p>}
       {roundTable.speaker && (
         <CurrentSpeaker key={`${roundTable.speaker.id} ${roundTable.speaker.state}`} speaker={roundTable.speaker} />
+      )}
+      {interrupted && (
+        <p className="small interrupted">{t("speakers.interrupted", { name: nameOf(interrupted.delegation) })}</p>
       )}
       {item && roundTable.state === "OPEN" && <Queue item={item} isFloorFree={roundTable.speaker === null} />}
       {ruled && <RulingNotice ruled={ruled} />}

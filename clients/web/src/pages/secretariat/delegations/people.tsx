@@ -7,6 +7,7 @@ import {
 } from "../../../api/generated/secretariat.js";
 import type { DelegateFunction } from "../../../api/generated/types.js";
 import { enumLabel, useAction } from "../../../parts/action.js";
+import { FUNCTIONS } from "../../../parts/delegate-functions.js";
 import { LimitedInput } from "../../../parts/limited-field.js";
 import { Select } from "../../../parts/select.js";
 import { useDraft } from "../../../parts/use-draft.js";
@@ -14,8 +15,6 @@ import { t } from "../../../messages/messages.js";
 import type { Delegation } from "../parts/types.js";
 import { Problem } from "../../../parts/problem.js";
 import { UndoWithdrawal, type Withdrawal } from "./undo-withdrawal.js";
-
-export const FUNCTIONS: readonly DelegateFunction[] = ["HEAD", "ALTERNATE", "DELEGATE", "ADVISER"];
 
 interface PeopleProps {
   readonly delegation: Delegation;

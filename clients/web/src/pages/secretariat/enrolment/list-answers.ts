@@ -3,7 +3,7 @@ import { enumLabel } from "../../../parts/action.js";
 import { nameOf, sortNames } from "../../../parts/names.js";
 import { list as listOf } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { FUNCTIONS } from "../delegations/people.js";
+import { FUNCTIONS } from "../../../parts/delegate-functions.js";
 import type { DelegateList, DelegationNames, ListAnswers } from "../parts/types.js";
 
 /** A question about a list of delegates, with the values and labels of the possible answers. */
