@@ -230,6 +230,11 @@ describe("the floor", () => {
     expect(
       (await change(chair, "restoreIntervention", skipped, "intervention { enteredBy }")).intervention.enteredBy,
     ).toBe("Ada");
+
+    const cut = { interventionId: await room.floor(chair, { kind: "POINT_OF_ORDER", onBehalfOfId: room.idOf("PE") }) };
+    await change(chair, "closeAgendaItem", { agendaItemId });
+    expect(await enter("withdrawRequest", "PE", cut)).toBe("OK");
+    expect(await room.record()).toContain("Peru raised a point of order");
     await room.expectProved();
   });
 

@@ -181,7 +181,9 @@ describeInBrowser("what is said aloud", () => {
       await press("Add a second person …");
       await dialog.getByLabel("Name").fill("Ben");
       await press("Add the person");
-      const link = new URL(await dialog.locator("code").innerText());
+      await dialog.locator("input[dir=ltr]:focus").waitFor();
+      await chair.keyboard.press("Enter");
+      const link = new URL(await dialog.getByLabel("Link").inputValue());
       await expectAccessible(chair, "the code of a second person");
       await chair.keyboard.press("Escape");
       const { page: second } = await environment.visit(link.hash.replace("#code=", ""), link.pathname, {

@@ -9,7 +9,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
-import { lockRow, requireOpen, type RoundTableAccess } from "../round-table/access.js";
+import { isOver, lockRow, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { mayPreside, viewerRoleOf } from "../round-table/admission.policy.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { checkInDelegate, requireCheckedIn } from "../round-table/presence.service.js";
@@ -73,7 +73,7 @@ export class FloorRequestService {
   async withdraw(viewer: Viewer, input: WithdrawRequestInput): Promise<Intervention> {
     const [id, onBehalfOfId] = [requireId(input.interventionId), optionalId(input.onBehalfOfId)];
     return this.transactions.run(viewer, async (tx) => {
-      const { row: intervention, admission } = await lockRow(tx, viewer, Intervention, id, "write");
+      const { row: intervention, roundTable, admission } = await lockRow(tx, viewer, Intervention, id, "write");
       const { delegationId } = intervention;
       const isOwn = isOwnIntervention(admission, intervention) && !(admission.isPresiding && onBehalfOfId !== null);
       if (!isOwn && (onBehalfOfId === null || viewerRoleOf(admission) !== "STAFF"))
@@ -94,7 +94,8 @@ export class FloorRequestService {
         );
       const key = { subjectId: id, delegationId };
       // The delegation may have been quicker to withdraw a slip of the staff, which must still leave the record.
-      if ("stays" in step && (isOwn || !(await findEntry(tx, key)))) return intervention;
+      const mayTakeBack = !isOwn && !isOver(roundTable) && intervention.stateAtItemEnd === null;
+      if ("stays" in step && !(mayTakeBack && (await findEntry(tx, key)))) return intervention;
       if (!isOwn) await takeBackEntry(tx, await requireEntry(tx, key));
       const withdrawn = "stays" in step ? intervention : await setInterventionState(tx, id, step.to);
       const topicId = withdrawn.roundTableId;

@@ -75,8 +75,13 @@ function CodeDialog({ name, code, onClose }: Closable & { readonly name: string;
       <div className="form second-person">
         <p>{t("secondPerson.codeWords")}</p>
         <Qr text={link} label={t("secondPerson.codeTitle", { name })} />
-        <p className="link-row">
-          <code dir="ltr">{link}</code> <CopyButton text={link} />
+        {/* A field takes the focus. On the button, a second Enter would close the dialog and lose the code. */}
+        <label>
+          {t("secondPerson.link")}
+          <input readOnly dir="ltr" value={link} />
+        </label>
+        <p>
+          <CopyButton text={link} />
         </p>
       </div>
     </PlainDialog>
