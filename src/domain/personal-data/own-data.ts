@@ -66,6 +66,7 @@ export const SECTIONS: readonly Section[] = [
   ]),
   ...sections(DELEGATE, [
     ["attendance", "presence_record.delegate_id", "at, number % 2 = 1 AS is_check_in, source, note"],
+    ["admissions", "join_admission.delegate_id", "has_added_delegation, is_void AS is_left_out_of_attendance"],
     ["votes", "vote.delegate_id", `ballot_id, ${QUESTION}, choice, cast_at, source`],
     ["votesReadIn", "read_in.delegate_id", "ballot_id, choice, proposed_at, confirmed_at, rejected_at"],
     ["voteIntentions", "vote_intention.delegate_id", `ballot_id, ${QUESTION}, choice, statement, recorded_at`],
