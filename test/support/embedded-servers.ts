@@ -148,8 +148,8 @@ export async function kill({ child }: Writer): Promise<void> {
 /** Copies what the launcher needs to a directory that the user `nobody` can read, and links the PostgreSQL programs. */
 export function copyRuntime(target: string): void {
   const copy = (path: string): void => cpSync(join(ROOT, path), join(target, path), { recursive: true });
-  for (const path of [COMPILED, "dist/src/platform/package-root.js", "dist/src/platform/shell.js", "package.json"])
-    copy(path);
+  for (const path of [COMPILED, "package.json"]) copy(path);
+  for (const name of ["package-root", "shell", "sealing/durable-files"]) copy(`dist/src/platform/${name}.js`);
   symlinkSync(realpathSync(join(ROOT, "dist/postgresql")), join(target, "dist/postgresql"));
   const packages = new Set(["pg"]);
   for (const name of packages) {
