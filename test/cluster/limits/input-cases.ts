@@ -6,6 +6,7 @@ import {
   type GraphQLInputType,
   isInputObjectType,
   isListType,
+  isRequiredInputField,
 } from "graphql";
 import { LIMITS } from "../../../src/platform/graphql/limits.js";
 import { openBreakout } from "../../support/breakout.js";
@@ -113,6 +114,7 @@ const EXCEPTIONS: Readonly<Record<string, (scene: Scene) => Prepared | Promise<P
 /** What one field needs besides that. */
 const FURTHER_VALUES: Readonly<Record<string, Values>> = {
   "addDelegations.delegations": { delegations: [{ organisation: "Institute" }] },
+  "askToJoin.organisation": { countryCode: "ZZ" },
   "correctText.text": { paragraphId: randomUUID(), title: undefined },
   "linkIdentities.links": { links: [{ participationId: randomUUID(), subject: "a" }] },
   "prepareConsultation.questions": { questions: QUESTIONS },
@@ -120,7 +122,7 @@ const FURTHER_VALUES: Readonly<Record<string, Values>> = {
   "proposeInOwnLanguage.startText": { paragraphId: randomUUID() },
 };
 
-/** An input takes only one field of each pair. */
+/** An input takes only one field of each pair, unless it requires the other. */
 const ALTERNATIVES: Readonly<Record<string, string>> = {
   text: "paragraphs",
   paragraphs: "text",
@@ -218,8 +220,10 @@ function inputWith(
   last: (type: GraphQLInputType, example: unknown) => unknown,
 ): unknown {
   if (first === undefined) return last(type, example);
-  const { [ALTERNATIVES[first] ?? ""]: _, ...values } = firstEntry(type, example) as Values;
-  const field = (getNamedType(type) as GraphQLInputObjectType).getFields()[first]!;
+  const fields = (getNamedType(type) as GraphQLInputObjectType).getFields();
+  const [field, other] = [fields[first]!, fields[ALTERNATIVES[first] ?? ""]];
+  const values = { ...(firstEntry(type, example) as Values) };
+  if (other && !isRequiredInputField(other)) delete values[other.name];
   return inList(type, { ...values, [first]: inputWith(field.type, rest, values[first], last) });
 }
 
