@@ -90,7 +90,12 @@ it("counts the reservations to a consensus, and names no delegation", async () =
   const [kenya] = await meeting.join("KE");
   const ballotId = await meeting.openBallot({ mode: "CONSENSUS" });
   await meeting.decide(ballotId);
-  await change(kenya!, "recordVoteIntention", { ballotId, statement: "Not for river ports." });
+  await change(kenya!, "recordVoteIntention", {
+    ballotId,
+    choice: "FOR",
+    isReservation: true,
+    statement: "Not for river ports.",
+  });
   const words = await wordsOf(meeting.chair, meeting.roundTableId);
   expect(words).toMatch(/Objections: 0\.\s*Reservations: 1\./);
   expect(words).not.toContain("Kenya");

@@ -10,6 +10,8 @@ import { findingsAfter, verifiedTrail } from "../support/verified-trail.js";
 
 const server = useServer();
 
+const RESERVING = { choice: "FOR", isReservation: true };
+
 /** Zambia and Kenya have phones. Peru is present without one, Chile is absent, and Fiji has sent nobody. */
 async function openRoom() {
   const started = await startRoundTable(server, { chairName: "Ada" });
@@ -336,7 +338,7 @@ const ANSWERS = {
   async STRAW_POLL_ANSWER(room: Room) {
     const strawPollId = await room.poll();
     const stored = async () => (await read(room.kenya, "strawPoll", strawPollId, "ourAnswer")).ourAnswer ?? 0;
-    return { mutation: "answerStrawPoll", inputs: [null, 1, 2].map((option) => ({ strawPollId, option })), stored };
+    return { mutation: "answerStrawPoll", inputs: [0, 1, 2].map((option) => ({ strawPollId, option })), stored };
   },
   async RESERVATION(room: Room) {
     const ballotId = await room.ask();
@@ -349,7 +351,7 @@ const ANSWERS = {
       );
     return {
       mutation: "recordVoteIntention",
-      inputs: [null, "1", "2"].map((statement) => ({ ballotId, statement })),
+      inputs: [null, "1", "2"].map((statement) => ({ ballotId, ...RESERVING, statement })),
       stored,
     };
   },
@@ -460,7 +462,9 @@ describe("a consensus", () => {
     });
     expect(await outcomeOf(room.kenya, "objectToConsensus", { ...input, reason: "Our words." })).toBe("BALLOT_CLOSED");
     expect(await noticesOf(room.kenya)).toEqual(["OBJECTION CURRENT Ada Ports"]);
-    expect(await room.enter("recordVoteIntention", "KE", { ...input, statement: "No." })).toBe("NO_CONSENSUS");
+    expect(await room.enter("recordVoteIntention", "KE", { ...input, ...RESERVING, statement: "No." })).toBe(
+      "NO_CONSENSUS",
+    );
   });
 
   it("counts a spoken objection to an amendment as opposition, also to the same words, until the delegation relents", async () => {
@@ -486,14 +490,15 @@ describe("a consensus", () => {
   it("has its reservations below the decision, and keeps its proof", async () => {
     const room = await openRoom();
     const ballotId = await room.ask();
-    const own = { ballotId, statement: "Not for river ports." };
+    const own = { ballotId, ...RESERVING, statement: "Not for river ports." };
     const reserve = (input: object) => outcomeOf(room.kenya, "recordVoteIntention", { ...own, ...input });
     expect(await reserve({})).toBe("BALLOT_STATE");
     await room.decide(ballotId);
     const decision = () =>
       read(room.zambia, "ballot", ballotId, "intentions { choice } decision { outcome proof { hash isIntact } }");
     const before = await decision();
-    expect(await reserve({ choice: "ABSTAIN" })).toBe("BALLOT_MODE");
+    expect(await reserve({ isReservation: null })).toBe("BALLOT_MODE");
+    expect(await reserve({ choice: "ABSTAIN" })).toBe("VALUES_CONFLICT choice");
     expect(await reserve({ onBehalfOfId: room.idOf("PE") })).toBe("STAFF_ONLY");
     expect([await reserve({}), await reserve({}), await reserve({ statement: "Or lakes." })]).toEqual([
       "OK",
@@ -503,7 +508,7 @@ describe("a consensus", () => {
     expect(await room.enter("recordVoteIntention", "PE", { ballotId, choice: "FOR" })).toBe(
       "VALUES_CONFLICT onBehalfOfId",
     );
-    expect(await room.enter("recordVoteIntention", "PE", { ballotId, statement: "From 2030." })).toBe("OK");
+    expect(await room.enter("recordVoteIntention", "PE", { ...own, statement: "From 2030." })).toBe("OK");
     expect(await decision()).toEqual(before);
     expect(await room.record()).toContain(
       "Objections: 0. Kenya made a reservation: “Not for river ports.” Peru made a reservation: “From 2030.” Ada entered it for the delegation.",

@@ -22,7 +22,7 @@ export async function enterAnswer(tx: Transaction, viewer: Viewer, input: Answer
   if (!isByStaff) return recordAlone(tx, prepareAnswers, { subjectId: strawPollId, roundTable }, request);
 
   const key = { subjectId: strawPollId, delegationId };
-  const option = input.option === null ? null : requireOption(poll, input.option);
+  const option = input.option === 0 ? null : requireOption(poll, input.option);
   const earlier = await tx.findOneBy(StrawPollAnswer, { strawPollId, delegationId });
   const entry = earlier && (await requireEntry(tx, key));
   if (option === (earlier?.option ?? null)) return poll;

@@ -10,17 +10,14 @@ import type { Recorder, RoomBatch } from "../round-table/room-queue.js";
 import { isEntered, replaceEntries } from "../spoken-entries/write-entries.js";
 import type { StrawPoll } from "./straw-poll.entity.js";
 import { StrawPollAnsweredEvent } from "./straw-poll.events.js";
-import type { AnswerStrawPollInput } from "./straw-poll.inputs.js";
 import { strawPollById } from "./straw-poll.loaders.js";
 import { optionsOf } from "./straw-poll.rules.js";
-
-export type SentOption = AnswerStrawPollInput["option"];
 
 /** Prepares a batch of answers to a straw poll. An item is the number of an option. */
 export async function prepareAnswers(
   tx: Transaction,
-  { subjectId: strawPollId, requests }: RoomBatch<SentOption>,
-): Promise<Recorder<SentOption, StrawPoll>> {
+  { subjectId: strawPollId, requests }: RoomBatch<number>,
+): Promise<Recorder<number, StrawPoll>> {
   const poll = (await findIn(tx, strawPollById, strawPollId))!;
   // The lock on a delegation's counter also keeps other nodes from changing its answer, so it comes before the read.
   const rates = await lockRates(tx, requests, "strawPollAnswers", RATES.strawPollAnswers);
@@ -66,14 +63,10 @@ export async function prepareAnswers(
   };
 }
 
-export function requireOption(poll: StrawPoll, option: SentOption): number {
+export function requireOption(poll: StrawPoll, option: number): number {
   const count = optionsOf(poll, Locale.EN).length;
-  if (option != null && option >= 1 && option <= count) return option;
-  return refuseInput(
-    option == null ? "VALUE_MISSING" : "VALUE_OUT_OF_RANGE",
-    "option",
-    `Choose an option from 1 to ${count}.`,
-  );
+  if (option >= 1 && option <= count) return option;
+  return refuseInput("VALUE_OUT_OF_RANGE", "option", `Choose an option from 1 to ${count}.`);
 }
 
 export function requireOpenPoll(poll: StrawPoll): void {

@@ -51,11 +51,9 @@ export class AnswerStrawPollInput {
   strawPollId!: string;
 
   @Field(() => Int, {
-    nullable: true,
-    description:
-      "The number of the option, starting at 1. It is required; only staff send null, to take back what they entered.",
+    description: "The number of the option, starting at 1. With `onBehalfOfId`, 0 takes back what staff have entered.",
   })
-  option?: number | null;
+  option!: number;
 
   @Field(() => ID, {
     nullable: true,

@@ -17,7 +17,7 @@ import { lockRow, requireChair, requireItemNotOver, requireOpen } from "../round
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoomQueue } from "../round-table/room-queue.js";
 import { replaceEntries } from "../spoken-entries/write-entries.js";
-import { prepareAnswers, type SentOption } from "./prepare-answers.js";
+import { prepareAnswers } from "./prepare-answers.js";
 import { isRespelling } from "./spelling.rules.js";
 import { copyTranslationsTo } from "../translation/stored-translations.js";
 import { enterAnswer } from "./enter-answer.js";
@@ -29,11 +29,11 @@ import {
   StrawPollDiscardedEvent,
   StrawPollOpenedEvent,
 } from "./straw-poll.events.js";
-import type { AnswerStrawPollInput } from "./straw-poll.inputs.js";
-import {
-  type CorrectStrawPollInput,
-  type OpenStrawPollInput,
-  type StrawPollParagraphInput,
+import type {
+  AnswerStrawPollInput,
+  CorrectStrawPollInput,
+  OpenStrawPollInput,
+  StrawPollParagraphInput,
 } from "./straw-poll.inputs.js";
 import { type Words, wordsOf } from "./straw-poll.rules.js";
 
@@ -43,7 +43,7 @@ const MAX_OPTION_LENGTH = 100;
 
 /** Opening and closing take the exclusive lock of the round table and answers the shared one, so no answer comes after the close. */
 export class StrawPollService {
-  private readonly answers: RoomQueue<SentOption, StrawPoll>;
+  private readonly answers: RoomQueue<number, StrawPoll>;
 
   constructor(private readonly transactions: Transactions) {
     this.answers = new RoomQueue(transactions, { subject: StrawPoll, prepare: prepareAnswers });

@@ -45,6 +45,8 @@ export async function holdMeeting(server: TestServer): Promise<Meeting> {
   const agreedId = await agree(plenary.chair, await replaceWords(kenya, textId, "six months", "ten years"));
   await send(plenary.chair, "recordVoteIntention", {
     ballotId: agreedId,
+    choice: "FOR",
+    isReservation: true,
     statement: "Nine would do.",
     onBehalfOfId: await delegationIdOf(kenya),
   });

@@ -80,10 +80,13 @@ export class RecordVoteIntentionInput {
   ballotId!: string;
 
   @Field(() => VoteChoice, {
-    nullable: true,
-    description: "How the delegation intended to vote. Omit it to record `statement` as a reservation to a consensus.",
+    description:
+      "How the delegation intended to vote. With a reservation it is FOR, because the delegation has not objected.",
   })
-  choice?: VoteChoice | null;
+  choice!: VoteChoice;
+
+  @Field(() => Boolean, { nullable: true, description: "Whether `statement` is a reservation to a consensus." })
+  isReservation?: boolean | null;
 
   @Field(() => String, { nullable: true, description: "A statement of the delegation; up to 2,000 characters." })
   statement?: string | null;

@@ -186,7 +186,7 @@ export class ProcedureMutations {
 
   @mutation(
     RecordVoteIntention,
-    "Records, after the close, how the viewer's delegation intended to vote. The intention is shown next to the votes and is never counted. Without a choice, it records a reservation to a consensus, which stands below the decision and does not change it.",
+    "Records, after the close, how the viewer's delegation intended to vote. The intention is shown next to the votes and is never counted. With `isReservation`, it records a reservation to a consensus, which stands below the decision and does not change it.",
   )
   async recordVoteIntention(
     @input(RecordVoteIntentionInput) input: RecordVoteIntentionInput,

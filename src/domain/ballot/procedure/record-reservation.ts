@@ -13,7 +13,7 @@ import {
 } from "../../spoken-entries/write-entries.js";
 import { RESERVATION_ROWS } from "../ballot.audit.js";
 import type { Ballot } from "../ballot.entity.js";
-import { BallotMode, BallotState, Outcome } from "../ballot.enums.js";
+import { BallotMode, BallotState, Outcome, VoteChoice } from "../ballot.enums.js";
 import { Decision } from "../decision.entity.js";
 import type { LockedBallot } from "../lock-ballot.js";
 import { publishBallotEvent } from "../publish-ballot-event.js";
@@ -37,6 +37,8 @@ export async function recordReservation(
     ? requireNamedVoter(tx, locked, namedId)
     : requireVoterOf(tx, ballot, admission));
   await requireConsensus(tx, ballot);
+  if (input.choice !== VoteChoice.FOR)
+    refuseInput("VALUES_CONFLICT", "choice", "A reservation does not leave the consensus, so send FOR.");
   const statement =
     isByStaff && input.statement === null ? null : requireText("statement", input.statement ?? "", 2000);
 
@@ -68,7 +70,7 @@ export async function recordReservation(
 async function requireConsensus(tx: Transaction, ballot: Ballot): Promise<void> {
   const { id: ballotId, mode, state } = ballot;
   if (mode !== BallotMode.CONSENSUS)
-    refuseInput("VALUE_MISSING", "choice", `This ballot is ${mode}. Only a reservation to a consensus has no choice.`);
+    refuseState("BALLOT_MODE", mode, `This ballot is ${mode}. Only a consensus takes a reservation.`, [ballot]);
   if (state !== BallotState.CLOSED && state !== BallotState.DECLARED)
     refuseState("BALLOT_STATE", ballot, `The ballot is ${state}. A reservation needs one that is CLOSED or DECLARED.`);
   if (!(await tx.existsBy(Decision, { ballotId, outcome: Outcome.ADOPTED })))

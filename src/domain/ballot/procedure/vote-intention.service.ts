@@ -20,7 +20,7 @@ export class VoteIntentionService {
   /** Records one intention for each delegation and ballot. A retry with the same input does nothing. */
   async record(viewer: Viewer, input: RecordVoteIntentionInput): Promise<Ballot> {
     const { ballotId, choice, statement } = input;
-    if (choice == null)
+    if (input.isReservation)
       return withLockedBallot(this.transactions, viewer, ballotId, (tx, locked) =>
         recordReservation(tx, locked, input),
       );
@@ -37,7 +37,7 @@ export class VoteIntentionService {
         refuseState(
           "BALLOT_MODE",
           ballot.mode,
-          `This ballot is ${ballot.mode}. Intentions can be recorded only in the modes RECORDED and ROLL_CALL. A reservation to a consensus has a statement and no choice.`,
+          `This ballot is ${ballot.mode}. Intentions can be recorded only in the modes RECORDED and ROLL_CALL. For a reservation to a consensus, send isReservation.`,
           [ballot],
         );
       if (ballot.state !== BallotState.CLOSED && ballot.state !== BallotState.DECLARED)

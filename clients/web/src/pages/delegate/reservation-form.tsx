@@ -26,7 +26,8 @@ export function ReservationForm({ ballot, viewer }: { readonly ballot: Ballot; r
   };
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
-    if ((await reserve.run({ input: { ballotId: ballot.id, statement: text.trim() } }))?.kind !== "done") return;
+    const input = { ballotId: ballot.id, choice: "FOR" as const, isReservation: true, statement: text.trim() };
+    if ((await reserve.run({ input }))?.kind !== "done") return;
     setSent(true);
     stop();
   };

@@ -50,7 +50,7 @@ function ReservationDialog({ ballotId, onClose }: DialogProps) {
   const send = useSend();
   const { field, sending } = useWords(`reservation aloud ${ballotId}`, t("reservation.statement"), true);
   const reserve = (onBehalfOfId: string, statement: string | null) =>
-    send(AloudReserveDocument, { input: { ballotId, onBehalfOfId, statement } });
+    send(AloudReserveDocument, { input: { ballotId, choice: "FOR", isReservation: true, onBehalfOfId, statement } });
   return (
     <EntryDialog
       title={t("aloud.reservation")}
