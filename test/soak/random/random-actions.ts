@@ -51,8 +51,7 @@ export async function runRandomActions(
 async function runAction(name: string, mutation: Action, counts: ActionCounts): Promise<void> {
   const count = (key: string): void => void counts.set(key, (counts.get(key) ?? 0) + 1);
   try {
-    await mutation();
-    count(name);
+    if ((await mutation()) !== SKIPPED) count(name);
   } catch (error) {
     // The database may be temporarily unavailable. Clients can retry, but it must be rare.
     if (isTemporary(error)) return count(UNAVAILABLE);
@@ -94,7 +93,8 @@ type ActionContext = {
 } & ReturnType<typeof pickPeople>;
 type ActionKind = readonly [string, (context: ActionContext) => Action];
 
-const nothing: Action = async () => undefined;
+const SKIPPED = Symbol("skipped");
+const nothing: Action = async () => SKIPPED;
 const mostlyLast = <T>(of: readonly T[], random: SeededRandom): T => (random.maybe(0.7) ? of.at(-1)! : random.pick(of));
 
 /** Actions on recommendations and amendments. */
@@ -150,14 +150,14 @@ const TEXT_KINDS: readonly ActionKind[] = [
     ({ services, random, knownIds, person }) =>
       knownIds.amendments.length === 0
         ? nothing
-        : () => services.amendments.withdraw(person.viewer, mostlyLast(knownIds.amendments, random)),
+        : () => services.amendments.withdraw(person.viewer, { amendmentId: mostlyLast(knownIds.amendments, random) }),
   ],
   [
     "sponsor",
     ({ services, random, knownIds, person }) =>
       knownIds.texts.length === 0
         ? nothing
-        : () => services.sponsoring.sponsor(person.viewer, mostlyLast(knownIds.texts, random)),
+        : () => services.sponsoring.sponsor(person.viewer, { recommendationId: mostlyLast(knownIds.texts, random) }),
   ],
   [
     "open",
@@ -248,11 +248,18 @@ const WEIGHTS: Readonly<Record<string, number>> = {
   call: 8,
   "check in": 8,
   declare: 3,
-  change: 2,
+  change: 4,
   close: 2,
   lock: 2,
   object: 3,
   rule: 3,
+  amend: 4,
+  accept: 3,
+  "withdraw amendment": 2,
+  "note a vote": 2,
+  "confirm a vote": 3,
+  "propose to annul": 2,
+  "confirm annulment": 2,
 };
 const weighted = (kinds: readonly ActionKind[]): ActionKind[] =>
   kinds.flatMap((kind) => Array.from({ length: WEIGHTS[kind[0]] ?? 1 }, () => kind));
@@ -293,6 +300,16 @@ const castSecretVote = async (
   if (!votes.has(of.id)) votes.set(of.id, CHOICES[place]!);
 };
 
+async function noteVote(
+  { services, conductor, person, random, knownIds }: ActionContext,
+  ballotId: string,
+): Promise<string> {
+  const choice = random.pick(CHOICES) as never;
+  const { id } = await services.readIns.propose(conductor, { ballotId, delegateId: person.delegateId, choice });
+  knownIds.readIns.push(id);
+  return id;
+}
+
 const BALLOT_KINDS: readonly ActionKind[] = [
   vote,
   ["cast secretly", onBallot((context, ballotId) => castSecretVote(context, ballotId, context.delegation))],
@@ -327,7 +344,10 @@ const BALLOT_KINDS: readonly ActionKind[] = [
       services.casting.change(person.viewer, { ballotId, choice: random.pick(CHOICES) as never }),
     ),
   ],
-  ["object", onBallot(({ services, person }, ballotId) => services.consensus.object(person.viewer, ballotId, "No."))],
+  [
+    "object",
+    onBallot(({ services, person }, ballotId) => services.consensus.object(person.viewer, { ballotId, reason: "No." })),
+  ],
   [
     "call",
     onBallot(async ({ services, conference, conductor, random }, ballotId) => {
@@ -356,7 +376,7 @@ const BALLOT_KINDS: readonly ActionKind[] = [
   [
     "cancel",
     onBallot(({ services, conductor, random }, ballotId) =>
-      random.maybe(0.5) ? Promise.resolve() : services.closing.cancel(conductor, ballotId, "Called off."),
+      random.maybe(0.5) ? nothing() : services.closing.cancel(conductor, ballotId, "Called off."),
     ),
   ],
   ["declare", onBallot(({ services, conductor }, ballotId) => services.closing.declare(conductor, ballotId))],
@@ -366,23 +386,17 @@ const BALLOT_KINDS: readonly ActionKind[] = [
       () =>
         services.closing.closeDue(),
   ],
-  [
-    "note a vote",
-    onBallot(async ({ services, conductor, person, random, knownIds }, ballotId) => {
-      const made = await services.readIns.propose(conductor, {
-        ballotId,
-        delegateId: person.delegateId,
-        choice: random.pick(CHOICES) as never,
-      });
-      knownIds.readIns.push(made.id);
-    }),
-  ],
+  ["note a vote", onBallot(noteVote)],
   [
     "confirm a vote",
-    ({ services, knownIds, random, conductor }) =>
-      knownIds.readIns.length === 0
-        ? nothing
-        : () => services.readIns.confirm(conductor, mostlyLast(knownIds.readIns, random)),
+    onBallot(async (context, ballotId) => {
+      const { services, conference, random, knownIds, conductor } = context;
+      // An earlier note has seldom outlasted its ballot.
+      if (knownIds.readIns.length > 0 && random.maybe(0.3))
+        return services.readIns.confirm(conductor, mostlyLast(knownIds.readIns, random));
+      const id = await noteVote({ ...context, conductor: conference.chair }, ballotId);
+      return services.readIns.confirm(conference.secretary, id);
+    }),
   ],
   [
     "reject a vote",
@@ -394,13 +408,13 @@ const BALLOT_KINDS: readonly ActionKind[] = [
   [
     "intend",
     onBallot(({ services, person, random }, ballotId) =>
-      services.intentions.record(person.viewer, ballotId, random.pick(CHOICES) as never),
+      services.intentions.record(person.viewer, { ballotId, choice: random.pick(CHOICES) as never }),
     ),
   ],
   [
     "propose to annul",
     onBallot(({ services, conductor, random }, ballotId) =>
-      random.maybe(0.5) ? Promise.resolve() : services.annulments.propose(conductor, ballotId, "Wrong conference."),
+      random.maybe(0.5) ? nothing() : services.annulments.propose(conductor, ballotId, "Wrong conference."),
     ),
   ],
   [
@@ -480,6 +494,8 @@ const DELEGATION_KINDS: readonly ActionKind[] = [
         services.chairs.take(random.pick([conference.chair, conference.vice]), conference.tableId),
   ],
 ];
+
+export const ACTION_NAMES = [...TEXT_KINDS, ...BALLOT_KINDS, ...DELEGATION_KINDS].map(([name]) => name);
 
 const TEXT_ACTIONS = weighted(TEXT_KINDS);
 const BALLOT_ACTIONS = weighted(BALLOT_KINDS);

@@ -7,7 +7,7 @@ import { readSeed } from "../../support/seed.js";
 import { SeededRandom } from "../../support/seeded-random.js";
 import { verifiedTrail } from "../../support/verified-trail.js";
 import { createServices, openRandomConference } from "./random-conference.js";
-import { type ActionCounts, runRandomActions, UNAVAILABLE } from "./random-actions.js";
+import { ACTION_NAMES, type ActionCounts, runRandomActions, UNAVAILABLE } from "./random-actions.js";
 import { compareWithReference } from "./reference-model.js";
 
 const CONFERENCES = Number(process.env["RANDOM_CONFERENCES"] ?? volume({ full: 60, quick: 12 }));
@@ -16,23 +16,10 @@ const WAVES = 30;
 const AT_ONCE = 4;
 const SEED = readSeed({ variable: "RANDOM_SEED" });
 
-/** The test proves something only if all of these have occurred. */
+/** The test proves something only if all of these have occurred, and every action has succeeded. */
 const OUTCOMES = ["", "NO_ACTION ", "SEPARATE_VOTE "].flatMap((motion) =>
   ["ADOPTED", "NOT_ADOPTED", "NO_QUORUM"].map((outcome) => motion + outcome),
 );
-const ACTIONS = [
-  "object",
-  "call",
-  "lock",
-  "admit",
-  "change",
-  "confirm a vote",
-  "annul",
-  "annul a motion",
-  "intend",
-  "declare",
-  "all cast secretly",
-];
 /** Some actions are rare. While one is missing, up to this many further conferences run. */
 const FURTHER_CONFERENCES = 400;
 
@@ -72,7 +59,7 @@ it(`${CONFERENCES} random conferences follow the procedure, and their events, ro
   };
   const missing = (): string[] => [
     ...OUTCOMES.filter((one) => !outcomes.get(one)),
-    ...ACTIONS.filter((one) => !counts.get(one)),
+    ...ACTION_NAMES.filter((one) => !counts.get(one)),
   ];
   let started = 0;
   const worker = async (): Promise<void> => {
