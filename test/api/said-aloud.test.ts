@@ -233,10 +233,29 @@ describe("the floor", () => {
       (await change(chair, "restoreIntervention", skipped, "intervention { enteredBy }")).intervention.enteredBy,
     ).toBe("Ada");
 
-    const cut = { interventionId: await room.floor(chair, { kind: "POINT_OF_ORDER", onBehalfOfId: room.idOf("PE") }) };
+    await room.expectProved();
+  });
+
+  it("keeps the record of a closed item until it is reopened, and of a closed sitting for good", async () => {
+    const room = await openRoom();
+    const { chair, enter, agendaItemId, roundTableId } = room;
+    const raise = async (code: string) => ({
+      interventionId: await room.floor(chair, { kind: "POINT_OF_ORDER", onBehalfOfId: room.idOf(code) }),
+    });
+    const withdrawn = await raise("KE");
+    await change(room.kenya, "withdrawRequest", withdrawn);
+    const cut = await raise("PE");
     await change(chair, "closeAgendaItem", { agendaItemId });
+    expect(await enter("withdrawRequest", "KE", withdrawn)).toBe("AGENDA_ITEM_STATE");
+    expect(await enter("withdrawRequest", "PE", cut)).toBe("AGENDA_ITEM_STATE");
+    expect(await room.record()).toMatch(/Kenya raised a point of order[^]*Peru raised a point of order/);
+
+    await change(chair, "reopenAgendaItem", { agendaItemId });
     expect(await enter("withdrawRequest", "PE", cut)).toBe("OK");
-    expect(await room.record()).toContain("Peru raised a point of order");
+    await change(chair, "closeRoundTable", { roundTableId });
+    expect(await enter("withdrawRequest", "KE", withdrawn)).toBe("ROUND_TABLE_STATE");
+    expect(await enter("withdrawRequest", "PE", cut)).toBe("OK");
+    expect((await room.record()).match(/\w+(?= raised a point of order)/g)).toEqual(["Kenya"]);
     await room.expectProved();
   });
 

@@ -9,7 +9,13 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
-import { isOver, lockRow, requireOpen, type RoundTableAccess } from "../round-table/access.js";
+import {
+  lockRow,
+  requireItemNotOver,
+  requireNotOver,
+  requireOpen,
+  type RoundTableAccess,
+} from "../round-table/access.js";
 import { mayPreside, viewerRoleOf } from "../round-table/admission.policy.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { checkInDelegate, requireCheckedIn } from "../round-table/presence.service.js";
@@ -93,9 +99,12 @@ export class FloorRequestService {
           `The intervention is ${state}. It can only be withdrawn before it begins.`,
         );
       const key = { subjectId: id, delegationId };
-      // The delegation may have been quicker to withdraw a slip of the staff, which must still leave the record.
-      const mayTakeBack = !isOwn && !isOver(roundTable) && intervention.stateAtItemEnd === null;
-      if ("stays" in step && !(mayTakeBack && (await findEntry(tx, key)))) return intervention;
+      if ("stays" in step) {
+        // The delegation may have been quicker to withdraw a slip of the staff, which must still leave an open record.
+        if (isOwn || !(await findEntry(tx, key))) return intervention;
+        requireNotOver(roundTable);
+        requireItemNotOver(await tx.findOneByOrFail(AgendaItem, { id: intervention.agendaItemId }));
+      }
       if (!isOwn) await takeBackEntry(tx, await requireEntry(tx, key));
       const withdrawn = "stays" in step ? intervention : await setInterventionState(tx, id, step.to);
       const topicId = withdrawn.roundTableId;
