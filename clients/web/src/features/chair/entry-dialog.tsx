@@ -18,7 +18,8 @@ interface EntryDialogProps extends Closable {
   readonly mayBeObserver?: boolean;
   /** What to say about a delegation that is not present. */
   readonly ifAbsent?: "aloud.absent" | "aloud.absent.floor" | "aloud.absent.refused";
-  readonly enter: Sending;
+  /** Null while nothing is chosen, for example because the options are still loading. */
+  readonly enter: Sending | null;
   /** Removes what staff have entered earlier for the delegation. */
   readonly takeBack?: Sending;
   /** For an entry without `takeBack`: what Undo sends. */
@@ -41,8 +42,8 @@ export function EntryDialog(props: EntryDialogProps) {
   });
   const isAbsent = delegation && !seats.get(delegation.id)?.isPresent;
   const isOwn = delegation && delegation.id === roundTable.myAdmission.delegation?.id;
-  const send = async (sending: Sending, done: "aloud.entered" | "aloud.takenBack"): Promise<null> => {
-    if (!delegation || isBusy) return null;
+  const send = async (sending: Sending | null, done: "aloud.entered" | "aloud.takenBack"): Promise<null> => {
+    if (!sending || !delegation || isBusy) return null;
     if (ifAbsent === "aloud.absent.refused" && isAbsent) return null;
     setBusy(true);
     const outcome = await sending(delegation.id);

@@ -22,11 +22,16 @@ export function useAnswerAloud(): ChairAction {
 function AnswerDialog({ id, onClose }: Closable & { readonly id: string }) {
   const { poll } = useStrawPoll(id);
   const send = useSend();
-  const [chosen, choose] = useState(0);
+  const [chosen, choose] = useState<number | null>(null);
   const answering = (option: number) => (onBehalfOfId: string) =>
     send(AloudAnswerStrawPollDocument, { input: { strawPollId: id, option, onBehalfOfId } });
   return (
-    <EntryDialog title={t("aloud.answer")} enter={answering(chosen)} takeBack={answering(0)} onClose={onClose}>
+    <EntryDialog
+      title={t("aloud.answer")}
+      enter={chosen === null ? null : answering(chosen)}
+      takeBack={answering(0)}
+      onClose={onClose}
+    >
       <fieldset>
         <legend dir="auto">{poll?.question ?? t("page.loading")}</legend>
         {poll?.options.map((option, index) => (
