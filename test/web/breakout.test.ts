@@ -191,7 +191,8 @@ describeInBrowser("a whole breakout", () => {
     for (const [who, { loads }] of requests) {
       // Private drafts have no events, so the chair's page asks for them where it offers them.
       const live = [...loads].filter(([load]) => !load.startsWith("PrivateDrafts "));
-      const repeated = live.filter(([, count]) => count > 1);
+      // A loaded page replaces its placeholder, whose header may still be waiting for the same query.
+      const repeated = live.filter(([load, count]) => count > (load.startsWith("Frame") ? 2 : 1));
       expect([who, repeated]).toEqual([who, []]);
     }
     expect(environment.errors).toEqual([]);
