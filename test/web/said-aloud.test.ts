@@ -136,10 +136,23 @@ describeInBrowser("what is said aloud", () => {
       await change(staff, "closeBreakout", { breakoutId });
     });
 
-    await step("a poll is answered", async () => {
+    await step("a poll is answered, but not while its options are loading", async () => {
+      let load!: () => void;
+      const loading = new Promise<void>((resolve) => (load = resolve));
+      const answers: unknown[] = [];
+      await chair.route("**/graphql", async (route) => {
+        const { operationName, variables } = route.request().postDataJSON();
+        if (operationName === "AloudAnswerStrawPoll") answers.push(variables.input.option);
+        if (operationName === "StrawPoll") await loading;
+        await route.continue();
+      });
       const { strawPoll } = await change(staff, "openStrawPoll", { agendaItemId }, "strawPoll { id }");
-      await press("Enter an answer said aloud …");
+      await findAction(chair, "Enter an answer said aloud …");
+      await dialog.getByLabel("Delegation").fill("Peru");
+      await press("Enter it");
+      load();
       await enter("Peru", () => dialog.getByLabel("No", { exact: true }).check());
+      expect(answers).toEqual([2]);
       expect(await read(staff, "strawPoll", strawPoll.id, "answers { option enteredBy }")).toEqual({
         answers: [{ option: 2, enteredBy: "Ada" }],
       });
