@@ -43,8 +43,8 @@ function addressAt(now: number, joining: JoiningFieldsFragment): Address {
 /** One line at the foot of every scene, for people who come late. An observing delegation gets the way to its menu instead. */
 export function TakingPartLine({ roundTable }: Props) {
   const address = useAddress(roundTable);
-  const { state, myAdmission } = roundTable;
-  if (myAdmission.delegation && myAdmission.standing === "OBSERVER")
+  const { state } = roundTable;
+  if (roundTable.myAdmission.delegation)
     return (
       <Link className="hall-way-out" href="/">
         {t("page.toLobby")}
