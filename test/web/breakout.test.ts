@@ -44,6 +44,16 @@ class Requests {
   };
 }
 
+/**
+ * A loaded page replaces its placeholder. This cancels the queries of the placeholder's header if they are still under way,
+ * and the page's own header sends them again. Only that one repetition is discounted, so any later one counts.
+ */
+async function discountCancelledHeader(page: Page, { loads }: Requests): Promise<void> {
+  await page.locator(".desk-groups").waitFor();
+  await page.locator(".menu-person").filter({ hasNotText: "…" }).waitFor();
+  for (const [load, count] of loads) if (load.startsWith("Frame") && count === 2) loads.set(load, 1);
+}
+
 describeInBrowser("a whole breakout", () => {
   let environment: TestEnvironment;
   const requests = new Map<string, Requests>();
@@ -73,6 +83,7 @@ describeInBrowser("a whole breakout", () => {
     const deskPath = `/conference/${data.roundTable.conference.id}/priorities`;
     const desk = await open("secretariat", "demo-secretariat", deskPath, LAPTOP);
     await desk.getByRole("heading", { name: "Europe" }).waitFor();
+    await discountCancelledHeader(desk, requests.get("secretariat")!);
     for (const page of [rapporteur, zambia, sudan, hall]) await page.getByText("Challenges 1").first().waitFor();
 
     await step("the chair asks for ideas", async () => {
@@ -191,8 +202,7 @@ describeInBrowser("a whole breakout", () => {
     for (const [who, { loads }] of requests) {
       // Private drafts have no events, so the chair's page asks for them where it offers them.
       const live = [...loads].filter(([load]) => !load.startsWith("PrivateDrafts "));
-      // A loaded page replaces its placeholder, whose header may still be waiting for the same query.
-      const repeated = live.filter(([load, count]) => count > (load.startsWith("Frame") ? 2 : 1));
+      const repeated = live.filter(([, count]) => count > 1);
       expect([who, repeated]).toEqual([who, []]);
     }
     expect(environment.errors).toEqual([]);
