@@ -98,6 +98,7 @@ export const INPUTS = {
   changeCountry: { countryCode: "NR" },
   changeDelegateFunction: { function: "ALTERNATE" },
   changeDelegation: { regionId: "<regionId>", dryRun: true },
+  changeOriginalLanguage: { subjectId: "<ideaId>", locale: "ES" },
   changeProgramme: {
     expectedVersion: 1,
     dryRun: true,

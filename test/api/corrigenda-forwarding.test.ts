@@ -47,16 +47,16 @@ async function missingIn(id: string): Promise<boolean[]> {
   return originCorrigenda.map(({ isMissing }: any) => isMissing);
 }
 
-async function isTold(client: Client, id: string): Promise<boolean> {
+async function isTold(client: Client, id: string, kind = "CORRIGENDUM_NOT_CARRIED"): Promise<boolean> {
   const { data } = await client.send("{ viewer { notices(first: 100) { nodes { kind recommendation { id } } } } }");
   const { nodes } = data.viewer.notices;
-  return nodes.some((one: any) => one.kind === "CORRIGENDUM_NOT_CARRIED" && one.recommendation.id === id);
+  return nodes.some((one: any) => one.kind === kind && one.recommendation.id === id);
 }
 
 it("forwards the corrected words and titles", async () => {
   const id = await adoptWithSlip(conference, africa);
-  const { id: corrigendumId, symbol } = await correct(id, { ...MONTHS, title: "Les réponses" });
-  await correct(id, { title: "Answers" });
+  const { id: corrigendumId, symbol } = await correct(id, { title: "Answers" });
+  await correct(id, { ...MONTHS, title: "Les réponses" });
   const copyId = await toPlenary(id);
   expect(await wordsOf(canada, copyId, "FR", "paragraphs")).toEqual(MENDED);
   const fields =
@@ -71,14 +71,14 @@ it("forwards the corrected words and titles", async () => {
   await adopt(plenary, copyId);
 });
 
-it("gives an undecided copy a new version, which stays checked and keeps its amendments", async () => {
+it("gives an undecided copy a new version, which keeps its amendments and stays checked while the original has its words", async () => {
   const { id, copyId } = await forwarded();
   const amendmentId = await replaceWords(canada, copyId, "Decides", "Agrees");
   const events = await eventsDuring(plenary, () => correct(id));
   expect(events.map(({ __typename }) => __typename).join()).toBe(
     "RecommendationRevisedEvent,TranslationFiledEvent,CorrigendumOfOriginIssuedEvent",
   );
-  await correct(id, { words: ["every", "each"], title: "Answers" });
+  await correct(id, { words: ["every year.", "Every Year!"], title: "REPLIES" });
   expect(
     await recommendationOf(
       canada,
@@ -86,17 +86,41 @@ it("gives an undecided copy a new version, which stays checked and keeps its ame
       "title fr: title(locale: FR) currentVersion { number languages { isChecked } }",
     ),
   ).toEqual({
-    title: "Answers",
+    title: "REPLIES",
     fr: "Réponses",
     currentVersion: { number: 3, languages: Array(4).fill({ isChecked: true }) },
   });
   expect(await wordsOf(canada, copyId, "FR", "paragraphs")).toEqual(MENDED);
   expect(await amendmentOf(canada, amendmentId, "state text")).toEqual({
     state: "PROPOSED",
-    text: "Agrees to meet each year.",
+    text: "Agrees to meet Every Year!",
   });
   expect([await missingIn(copyId), await isTold(plenary.chair, copyId)]).toEqual([[false, false], false]);
+  expect(await isTold(plenary.chair, copyId, "CORRIGENDUM_CARRIED")).toBe(true);
 });
+
+it.each(["before", "after"])(
+  "closes the language gate if the original gets other words %s the forwarding",
+  async (when) => {
+    const id = await adoptWithSlip(conference, africa);
+    const yearly = { words: ["every year", "every month"] };
+    if (when === "before") await correct(id, yearly);
+    const copyId = await toPlenary(id);
+    if (when === "after") await correct(id, yearly);
+    expect(await wordsOf(canada, copyId, "FR")).toEqual([FRENCH[0], null]);
+    expect(await plenary.chair.mutate("openBallot", { recommendationId: copyId })).toMatchObject({
+      code: "LANGUAGE_GATE_CLOSED",
+    });
+    const fields = "currentVersion { languages { conformity outdated { text } outdatedElsewhere { text } } }";
+    const french = async () => (await recommendationOf(secretariat, copyId, fields)).currentVersion.languages[2];
+    expect((await french())[when === "after" ? "outdated" : "outdatedElsewhere"]).toEqual([{ text: FRENCH[1] }]);
+    await correct(id, { locale: "FR", words: ["année", "mois"] });
+    expect([(await wordsOf(canada, copyId, "FR"))[1], (await french()).conformity]).toEqual([
+      "Décide de se réunir chaque mois.",
+      "DRAFT",
+    ]);
+  },
+);
 
 it("follows a copy through a merge, and becomes a corrigendum of what the plenary has adopted", async () => {
   const { id, copyId } = await forwarded();

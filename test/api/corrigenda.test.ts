@@ -181,9 +181,9 @@ describe("after the adoption is annulled", () => {
     const fields = "title es: title(locale: ES) corrigenda { id } currentVersion { number languages { isChecked } }";
     expect(await recommendationOf(zambia, id, fields)).toEqual({
       title: "Answers",
-      es: "Respuestas",
+      es: "Answers",
       corrigenda: [],
-      currentVersion: { number: 2, languages: Array(4).fill({ isChecked: true }) },
+      currentVersion: { number: 2, languages: [false, true, false, false].map((isChecked) => ({ isChecked })) },
     });
     expect((await wordsOf(zambia, id, "FR", "paragraphs"))[0]).toContain("trois mois");
     expect((await wordsOf(zambia, id, "EN", "paragraphs"))[1]).toContain("each year");

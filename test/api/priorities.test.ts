@@ -225,9 +225,9 @@ it("the plenary gets a table of the regions' reports, and nothing else of their 
     ]);
     const file = await downloadRows(canada, "priorities", plenary.id, "fr");
     expect(file.slice(0, 3).map((row: object) => Object.values(row).join("|"))).toEqual([
-      "Cybercrime units|3|Afrique|What holds us back?|Cyber|2|1|3",
-      "Cybercrime units|3|Amériques|Bases de données aux frontières|Cybercrime|1|2|2",
-      "Borders|3|Afrique|What holds us back?|Borders|1|3|3",
+      "Cybercrime units|3|Afrique|What holds us back?|Cyber|2|1|3||",
+      "Cybercrime units|3|Amériques|Bases de données aux frontières|Cybercrime|1|2|2||",
+      "Borders|3|Afrique|What holds us back?|Borders|1|3|3||",
     ]);
     expect((await readNode(canada, plenary.id, "RoundTable", "files { kind }")).files).toContainEqual({
       kind: "PRIORITIES",

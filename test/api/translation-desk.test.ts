@@ -77,6 +77,7 @@ describe("a translator", () => {
       ["Africa access", null],
       ["Grant frontline officers access.", null],
       ["Nobody may know who we are.", null],
+      ["Africa: partnerships", null],
     ]);
     expect(
       await translator.mutate("postComment", { recommendationId: room.recommendationId, body: "Hello" }),
@@ -172,6 +173,7 @@ describe("the queue", () => {
     };
     await translateAt(room, "Africa access", "Accès");
     await translateAt(room, "Grant frontline officers access.", "Donner accès aux agents.");
+    await translateAt(room, "Africa: partnerships", "Afrique : partenariats");
     const breakoutId = await openBreakout(chair, room.agendaItemId);
     const ids = [];
     for (const body of ["First", "Second", "Third", "Fourth"]) ids.push(await postIdea(zambia, breakoutId, body));
@@ -403,6 +405,7 @@ describe("a text at the desk", () => {
     for (const task of await tasksOf(program, room.id, "FR", "FOR_MACHINE"))
       results.push([task.kind, (await saveTask(program, task, `FR ${task.original}`)).isDraft]);
     expect(Object.fromEntries(results)).toEqual({
+      AGENDA_ITEM: false,
       TITLE: true,
       PARAGRAPH: true,
       AMENDMENT: true,

@@ -1,9 +1,12 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { createTopic, openBreakout, postIdea, readNode } from "../support/breakout.js";
+import { createTopic, openBreakout, postIdea, rankAndReport, readNode } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { delegationIdOf } from "../support/drafting.js";
 import { eventsDuring } from "../support/events.js";
+import { docxParagraphs } from "../support/file-contents.js";
+import { download, downloadRows } from "../support/files.js";
 import { expectSuccess, openPoll, openPresentation } from "../support/presentation.js";
+import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
 import { tablesWith } from "../support/stored-words.js";
 import {
@@ -13,6 +16,7 @@ import {
   saveTask,
   taskFor,
   translateAt,
+  translationToken,
 } from "../support/translation-desk.js";
 
 const server = useServer();
@@ -69,15 +73,19 @@ describe("a translation", () => {
     });
   });
 
-  it("is outdated by an edit, without the earlier words, until the translator has followed the changed ones", async () => {
+  it("is outdated by an edit, and goes with removed words, until the translator has followed the changed ones", async () => {
     const id = await postIdea(room.zambia, breakoutId, "We wait six months.");
     await translateAt(room, "We wait six months.", "Nous attendons six mois.");
     await editIdea(id, "We wait six months.", { kind: "REQUEST" });
     expect(await translationsOf(id, "Idea")).toMatchObject([{ isOutdated: false }]);
-    await editIdea(id, "We wait three months.");
+    await editIdea(id, "We wait six months. Often more.");
     expect(await translationsOf(id, "Idea")).toMatchObject([
       { text: "Nous attendons six mois.", isOutdated: true, original: null },
     ]);
+    expect(await listedTranslations(room.kenya, room.id, room.agendaItemId)).toContain("~Nous attendons six mois.");
+    await editIdea(id, "We wait three months.");
+    expect(await translationsOf(id, "Idea")).toEqual([]);
+    expect((await listedTranslations(room.kenya, room.id, room.agendaItemId)).join()).not.toContain("six mois");
     const task = await taskFor(room.translator, room.id, "We wait three months.");
     expect(task).toMatchObject({ state: "OUTDATED", earlierText: "Nous attendons six mois.", text: null });
     expect(task.pieces.filter(({ op }: any) => op !== "EQUAL")).toEqual([
@@ -119,11 +127,9 @@ describe("a translation", () => {
       ),
     ).toEqual({
       question: "Which deadline?",
-      translations: [
-        { part: "", text: "Quel délai ?", isOutdated: true },
-        { part: "2", text: "Plus tard", isOutdated: false },
-      ],
+      translations: [{ part: "2", text: "Plus tard", isOutdated: false }],
     });
+    expect(await taskFor(room.translator, room.id, "Which deadline?")).toMatchObject({ earlierText: "Quel délai ?" });
   });
 
   it("of an option follows its words when a straw poll is corrected, and never stands for another option", async () => {
@@ -147,10 +153,7 @@ describe("a translation", () => {
     expect(await readNode(room.kenya, topicId, "IdeaTopic", "title(locale: FR)")).toEqual({ title: "Avoirs saisis" });
     expect(await taskFor(room.translator, room.id, "Seized assets", "ES")).toBeUndefined();
     await rename("Frozen assets", "EN");
-    expect(await translationsOf(topicId, "IdeaTopic")).toMatchObject([
-      { locale: "ES", isOutdated: true },
-      { locale: "FR", isOutdated: true },
-    ]);
+    expect(await translationsOf(topicId, "IdeaTopic")).toMatchObject([{ locale: "ES", isOutdated: true }]);
     // A report cannot mark a title as outdated, so only the one that staff have typed stays a title.
     expect(await readNode(room.kenya, topicId, "IdeaTopic", "FR: title(locale: FR) ES: title(locale: ES)")).toEqual({
       FR: "Frozen assets",
@@ -168,7 +171,7 @@ describe("a translation", () => {
       question: "Qu’est-ce qui nous freine ?",
     });
     await room.chair.mutate("changeBreakout", { breakoutId, question: "What helps us?", locale: "EN" });
-    expect(await translationsOf(breakoutId, "Breakout")).toMatchObject([{ isOutdated: true }]);
+    expect(await translationsOf(breakoutId, "Breakout")).toEqual([]);
   });
 
   it("is listed once on the pages of its agenda item, from either end", async () => {
@@ -199,6 +202,176 @@ describe("a translation", () => {
     await comment("Who pays for it?", { locale: null });
     expect(await taskFor(room.translator, room.id, "من يتحمل التكاليف؟")).toMatchObject({ originalLocale: "AR" });
     expect(await taskFor(room.translator, room.id, "Who pays for it?")).toMatchObject({ originalLocale: "EN" });
+  });
+});
+
+describe("the title of an agenda item", () => {
+  const titlesOf = (id: string): Promise<any> =>
+    readNode(room.kenya, id, "AgendaItem", "titleLocale EN: title(locale: EN) ES: title(locale: ES)");
+  const change = (agendaItemId: string, more: object) =>
+    expectSuccess(room.chair.mutate("changeAgendaItem", { agendaItemId, ...more }));
+  const add = async (title: string, more = {}): Promise<string> =>
+    (
+      await expectSuccess(
+        room.chair.mutate("addAgendaItem", { roundTableId: room.id, title, ...more }, "agendaItem { id }"),
+      )
+    ).agendaItem.id;
+
+  it("is translated at the desk, and outdated like that of a topic", async () => {
+    const id = await add("Vols de bétail", {
+      titleLocale: "FR",
+      titleTranslations: [{ locale: "ES", text: "Abigeato" }],
+    });
+    const version = async () => (await readNode(room.chair, room.id, "RoundTable", "agendaVersion")).agendaVersion;
+    const before = await version();
+    const events = await eventsDuring(room, () => translateAt(room, "Vols de bétail", "Cattle theft", "EN"));
+    expect(events.map(({ __typename }) => __typename)).toEqual(["AgendaChangedEvent", "TranslationsChangedEvent"]);
+    expect([await titlesOf(id), await version()]).toEqual([
+      { titleLocale: "FR", EN: "Cattle theft", ES: "Abigeato" },
+      before + 1,
+    ]);
+    const listed = (withItemTitle: boolean) =>
+      readNode(
+        room.kenya,
+        room.id,
+        "RoundTable",
+        `translations(parentId: "${id}", withItemTitle: ${withItemTitle}) { totalCount }`,
+      );
+    expect([await listed(false), await listed(true)]).toMatchObject(
+      [0, 2].map((totalCount) => ({ translations: { totalCount } })),
+    );
+
+    await change(id, { title: "Vols de bateaux" });
+    expect(await titlesOf(id)).toMatchObject({ EN: "Vols de bateaux", ES: "Abigeato" });
+    expect(await translationsOf(id, "AgendaItem")).toMatchObject([{ locale: "ES", isOutdated: true }]);
+    for (const [locale, earlierText] of [
+      ["EN", "Cattle theft"],
+      ["ES", "Abigeato"],
+    ])
+      expect(await taskFor(room.translator, room.id, "Vols de bateaux", locale)).toMatchObject({
+        state: "OUTDATED",
+        earlierText,
+      });
+    await change(id, { title: "Vols de navires", titleTranslations: [{ locale: "ES", text: "Robo de buques" }] });
+    expect(await translationsOf(id, "AgendaItem")).toMatchObject([{ text: "Robo de buques", isOutdated: false }]);
+    await expectSuccess(room.chair.mutate("removeAgendaItem", { agendaItemId: id }));
+    expect(await tablesWith(server, "Cattle theft")).toEqual([]);
+  });
+
+  it("is not taken for a language in which another title was typed", async () => {
+    const id = await add("Puertos seguros", {
+      titleTranslations: [
+        { locale: "EN", text: "Safe ports" },
+        { locale: "FR", text: "Ports sûrs" },
+      ],
+    });
+    expect(await titlesOf(id)).toMatchObject({ titleLocale: "ES" });
+  });
+});
+
+describe("the language of an original", () => {
+  const correct = (subjectId: string, locale: string, client = room.translator): Promise<any> =>
+    mutateTwice(client, "changeOriginalLanguage", { subjectId, locale });
+
+  it.each([
+    ["Idea", "locale", (words: string) => postIdea(room.zambia, breakoutId, words)],
+    ["Comment", "locale", comment],
+    ["IdeaTopic", "titles { locale }", (words: string) => createTopic(room.chair, breakoutId, words)],
+  ])("is corrected at the desk for the type %s, and its tasks follow", async (type, field, write) => {
+    const words = `Corruption ${type}`;
+    const id = await write(words);
+    await translateAt(room, words, "Corrupción", "ES");
+    expect(await correct(id, "FR", room.kenya)).toMatchObject({ reason: "TRANSLATORS_ONLY" });
+    await expectSuccess(correct(id, "FR"));
+    const read = await readNode(room.kenya, id, type, field);
+    expect(read.titles?.[0] ?? read).toEqual({ locale: "FR" });
+    expect(await taskFor(room.translator, room.id, words, "FR")).toBeUndefined();
+    expect(await taskFor(room.translator, room.id, words, "EN")).toMatchObject({ originalLocale: "FR" });
+    expect(await translationsOf(id, type)).toMatchObject([{ locale: "ES", originalLocale: "FR", isOutdated: false }]);
+  });
+
+  it("is the author's again after an edit, and stays for a text", async () => {
+    const id = await postIdea(room.zambia, breakoutId, "Fraude");
+    await expectSuccess(correct(id, "FR"));
+    expect(await readNode(room.kenya, id, "Idea", "editedAt")).toEqual({ editedAt: null });
+    await editIdea(id, "Fraude", { locale: "ES" });
+    expect(await readNode(room.kenya, id, "Idea", "locale")).toEqual({ locale: "ES" });
+    expect(await correct(room.recommendationId, "FR")).toMatchObject({ reason: "VALUE_INVALID" });
+  });
+});
+
+describe("a straw poll with typed translations", () => {
+  const asked = { question: "Which one?", options: ["six months", "one year"], locale: "EN" };
+  const ask = (...translations: object[]): Promise<any> =>
+    room.chair.mutate("openStrawPoll", { agendaItemId: room.agendaItemId, ...asked, translations }, "strawPoll { id }");
+
+  it("reaches readers at once, and leaves the rest to the desk", async () => {
+    const french = { locale: "FR", question: "Lequel ?", options: ["six mois", "un an"] };
+    const { strawPoll } = await expectSuccess(ask(french, { locale: "ES", question: "¿Cuál?" }));
+    const texts = (await translationsOf(strawPoll.id, "StrawPoll")).map(({ part, text }) => `${part}${text}`);
+    expect(texts).toEqual(["¿Cuál?", "Lequel ?", "1six mois", "2un an"]);
+    expect(await taskFor(room.translator, room.id, "one year", "ES")).toMatchObject({ part: "2" });
+    expect(await ask({ ...french, options: ["un", "deux", "trois"] })).toMatchObject({ reason: "VALUES_CONFLICT" });
+    expect(await ask({ ...french, locale: "EN" })).toMatchObject({ code: "INVALID_INPUT" });
+  });
+});
+
+describe("the files of the discussion", () => {
+  it("have each translation beside its original, and say which are a machine's", async () => {
+    const own = await openDesk(server);
+    const id = await openBreakout(own.chair, own.agendaItemId);
+    const engine = await translationToken(server, own, ["MACHINE_TRANSLATION"]);
+    const byMachine = async (original: string, text: string) =>
+      expectSuccess(saveTask(engine, await taskFor(engine, own.id, original), text));
+    for (const body of ["By hand", "By machine", "By nobody"]) await postIdea(own.zambia, id, body);
+    const topicIds = [await createTopic(own.chair, id, "Ports"), await createTopic(own.chair, id, "Weapons")];
+    await translateAt(own, "By hand", "À la main");
+    await translateAt(own, "Weapons", "Armes");
+    await byMachine("By machine", "Par la machine");
+    await byMachine("Ports", "Havres");
+    const rows = (await downloadRows(own.chair, "breakout-report", id, "fr")).map((row: any) =>
+      [row.record, row.text || row.topic, row.original, row.translation, row.is_machine_translation].join("|"),
+    );
+    expect(rows).toEqual([
+      "QUESTION|Bases de données aux frontières|Africa: databases at borders|Bases de données aux frontières|false",
+      "TOPIC|Ports|Ports|Havres|true",
+      "TOPIC|Armes|Weapons|Armes|false",
+      "IDEA|By hand|By hand|À la main|false",
+      "IDEA|By machine|By machine|Par la machine|true",
+      "IDEA|By nobody|By nobody||",
+    ]);
+    const file = await download(own.chair, `/files/breakout-report/${id}/fr.docx`);
+    const pages = (await docxParagraphs(new Uint8Array(await file.arrayBuffer()))).join(" ");
+    for (const line of [
+      /By hand\W*Traduction\s:\W*À la main/u,
+      /By machine\W*Traduction automatique\s:\W*Par la machine/u,
+      /Weapons\W*Traduction\s:\W*Armes/u,
+    ])
+      expect(pages).toMatch(line);
+
+    await expectSuccess(
+      own.zambia.mutate("postComment", { recommendationId: own.recommendationId, body: "Too vague" }),
+    );
+    await translateAt(own, "Too vague", "Trop vague");
+    expect(await downloadRows(own.chair, "comments", own.recommendationId, "fr")).toMatchObject([
+      { text: "Too vague", translation: "Trop vague" },
+    ]);
+
+    await rankAndReport(own.chair, [own.zambia], id, [topicIds]);
+    const plenaryId = own.conference.roundTableIds.get("plenary")!;
+    const fields = "priorityTable { rows { title(locale: FR) machineTitle(locale: FR) } }";
+    expect((await readNode(own.kenya, plenaryId, "RoundTable", fields)).priorityTable.rows).toEqual([
+      { title: "Ports", machineTitle: "Havres" },
+      { title: "Armes", machineTitle: null },
+    ]);
+    const check = {
+      recommendationId: own.recommendationId,
+      expectedVersion: 1,
+      locale: "FR",
+      text: "Oui.",
+      isConformed: true,
+    };
+    await expect(engine.mutate("fileTranslation", check)).rejects.toThrow("FORBIDDEN");
   });
 });
 
@@ -269,6 +442,29 @@ describe("withdrawal and erasure", () => {
     await expectSuccess(room.zambia.mutate(`withdraw${name}`, { [key]: id }));
     expect(await saveTask(room.translator, late, `${name} ornithorynque`)).toMatchObject({ code: "NOT_FOUND" });
     expect(await tablesWith(server, `${name} ornithorynque`)).toEqual([]);
+  });
+
+  it("delete the translations of a discarded or replaced straw poll, and of a deleted or merged topic", async () => {
+    const poll = async (question: string): Promise<string> =>
+      (await room.chair.mutate("openStrawPoll", { agendaItemId: room.agendaItemId, question }, "strawPoll { id }"))
+        .strawPoll.id;
+    const topic = (title: string): Promise<string> => createTopic(room.chair, breakoutId, title);
+    const intoTopicId = await topic("Remaining");
+    for (const [mutation, write, input] of [
+      ["discardStrawPoll", poll, (strawPollId: string) => ({ strawPollId })],
+      ["deleteIdeaTopic", topic, (topicId: string) => ({ topicId })],
+      ["mergeIdeaTopics", topic, (topicId: string) => ({ topicId, intoTopicId })],
+    ] as const) {
+      const id = await write(`Ask ${mutation}`);
+      await translateAt(room, `Ask ${mutation}`, `Demander à Quokka`);
+      await expectSuccess(room.chair.mutate(mutation, input(id)));
+      expect((await listedTranslations(room.kenya, room.id, room.agendaItemId)).join()).not.toContain("Quokka");
+      expect(await server.sql("SELECT FROM translation WHERE subject_id = $1", [id])).toEqual([]);
+    }
+    const strawPollId = await poll("Ask again");
+    await translateAt(room, "Ask again", "Redemander");
+    await expectSuccess(room.chair.mutate("correctStrawPoll", { strawPollId, question: "Ask once more" }));
+    expect(await server.sql("SELECT FROM translation WHERE subject_id = $1", [strawPollId])).toEqual([]);
   });
 
   it.each(KINDS)("leave no word of an erased %s in any table", async (name, write) => {

@@ -9,7 +9,7 @@ import { IDEA_ROWS, IDEA_WORDING_ROWS, REPORTED_TOPIC_ROWS } from "../breakout/b
 import { AGREEMENT_ROWS } from "../drafting/agreement.audit.js";
 import { PUBLISHED_CONCLUSIONS_ROWS } from "../conclusions/conclusions.audit.js";
 import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "../comments/comment.audit.js";
-import { CORRIGENDUM_OUTCOME_ROWS, CORRIGENDUM_ROWS } from "../corrigenda/corrigendum.audit.js";
+import { CORRIGENDUM_OUTCOME_ROWS, CORRIGENDUM_ROWS, LATE_TRANSLATION_ROWS } from "../corrigenda/corrigendum.audit.js";
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
 import { ENTERED_TEXT_ROWS, TEXT_ROWS, VERSION_ROWS } from "../recommendation/recommendation.audit.js";
 import { PERSONAL_DATA_ROWS } from "../conference/personal-data.audit.js";
@@ -61,6 +61,12 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
   { ...PROPOSAL_ROWS, key: ["id"], condition: `recommendation_id ${OF_TEXT}` },
   { ...CORRIGENDUM_ROWS, key: ["id"], condition: `recommendation_id ${OF_TEXT}` },
   { ...CORRIGENDUM_OUTCOME_ROWS, key: ["corrigendum_id"], condition: `recommendation_id ${OF_TEXT}` },
+  {
+    ...LATE_TRANSLATION_ROWS,
+    key: ["version_id", "locale"],
+    condition: `version_id IN (SELECT id FROM recommendation_version WHERE recommendation_id ${OF_TEXT})`,
+    isReplaced: true,
+  },
   { ...CREDENTIAL_DECISION_ROWS, key: ["id"], condition: "conference_id = $1" },
   { ...VOTING_RIGHT_ROWS, key: ["id"], condition: "conference_id = $1" },
   {

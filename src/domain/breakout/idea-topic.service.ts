@@ -10,7 +10,7 @@ import { QUOTAS, RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, requireRoom } from "../refusals.js";
 import { requireNotOver } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
-import { noteTypedTitle } from "../translation/stored-translations.js";
+import { forgetTranslations, noteTypedTitle } from "../translation/stored-translations.js";
 import type { Breakout } from "./breakout.entity.js";
 import * as events from "./breakout.events.js";
 import { shownIdeaById, topicById } from "./breakout.loaders.js";
@@ -108,6 +108,7 @@ export class IdeaTopicService {
         "UPDATE idea_topic SET is_removed = true, merged_into_id = $1 WHERE breakout_id = $3 AND $2 IN (id, merged_into_id)",
         [...ids, topic.breakoutId],
       );
+      await forgetTranslations(tx, topic.roundTableId, [topic.id]);
       const payload = { ...keysOf(access.breakout), topicId: topic.id, intoTopicId: into.id };
       tx.publish(events.IdeaTopicMergedEvent, topic.roundTableId, payload);
       return into;
@@ -124,6 +125,7 @@ export class IdeaTopicService {
       await removePriority(tx, access, topic.id);
       await tx.update(Idea, { topicId: topic.id }, { topicId: null });
       await tx.update(IdeaTopic, { id: topic.id }, { isRemoved: true });
+      await forgetTranslations(tx, topic.roundTableId, [topic.id]);
       tx.publish(events.IdeaTopicDeletedEvent, topic.roundTableId, { ...keysOf(access.breakout), topicId: topic.id });
       return access.breakout;
     });

@@ -67,6 +67,10 @@ export class Idea {
   @Column({ type: "uuid", nullable: true })
   originalId!: string | null;
 
+  /** Set if the desk has corrected the language of the newest wording, whose row never changes. */
+  @Column({ type: "text", nullable: true })
+  correctedLocale!: Locale | null;
+
   @Field(() => Date, { description: "When the idea was posted." })
   @Column({ type: "timestamptz", default: () => "now()" })
   postedAt!: Date;

@@ -37,7 +37,7 @@ export class IdeaResolver {
   @shareable
   @FieldResolver(() => Locale, { description: "The language of the text." })
   async locale(@Root() idea: Idea, @Ctx() context: Context): Promise<Locale> {
-    return (await context.load(load.wordingOf, idea.id))!.locale;
+    return idea.correctedLocale ?? (await context.load(load.wordingOf, idea.id))!.locale;
   }
 
   @shareable

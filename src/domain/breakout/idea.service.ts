@@ -69,7 +69,7 @@ export class IdeaService {
       if (!(await mayEdit(tx, admission, idea)))
         refuseViewer("PROPOSER_ONLY", "Only its delegation may change an idea.");
       const before = (await findIn(tx, wordingOf, idea.id))!;
-      const isReworded = !isSameWording(before, wording);
+      const isReworded = !isSameWording({ ...before, locale: idea.correctedLocale ?? before.locale }, wording);
       const newOwnerId = forId === idea.delegationId ? null : forId;
       if (!isReworded && !newOwnerId) return idea;
       if (newOwnerId) await requireNewOwner(tx, access, idea, newOwnerId);
@@ -80,10 +80,11 @@ export class IdeaService {
       const number = before.number + (isReworded ? 1 : 0);
       const edited = newOwnerId ? await replaceIdea(tx, breakout, idea, newOwnerId) : idea;
       await writeWording(tx, edited.id, number, wording, admission);
+      if (edited.correctedLocale) await tx.update(Idea, { id: edited.id }, { correctedLocale: null });
       if (!newOwnerId) tx.publish(IdeaEditedEvent, breakout.roundTableId, { ...keysOf(breakout), ideaId: idea.id });
       // Supporters cannot see the change of a hidden name. But if the words were ever edited, they need that notice for the new idea.
       if (number > 1 || !breakout.hidesNames) await notifySupporters(tx, admission, edited);
-      return edited;
+      return Object.assign(edited, { correctedLocale: null });
     });
   }
 

@@ -132,6 +132,10 @@ export class ReportedTopic {
   @Column({ type: "jsonb" })
   titleTranslations!: Translations;
 
+  /** What a machine had made of the title, in the languages that `titleTranslations` lacks. */
+  @Column({ type: "jsonb", default: () => "'{}'" })
+  machineTitles!: Translations;
+
   @Field(() => Int, { description: "The rank in the round table. Ties share a rank: 1, 2, 2, 4." })
   @Column({ type: "integer" })
   rank!: number;

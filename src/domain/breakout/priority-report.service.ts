@@ -20,7 +20,7 @@ import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.en
 import { PriorityTableChangedEvent } from "./priority-table.events.js";
 import type { Ranking } from "./ranking.entity.js";
 import type { ReportPrioritiesInput } from "./ranking.inputs.js";
-import { countLimitedReports, headingsOf, isOutdated } from "./report-contents.js";
+import { countLimitedReports, headingsOf, machineTitlesOf, isOutdated } from "./report-contents.js";
 import { followingTitles } from "./row-titles.js";
 
 /** Reports the result of a ranking to the plenary, as a copy. */
@@ -117,10 +117,15 @@ async function copyTopics(
 ): Promise<void> {
   const topics = (await findIn(tx, load.topicsWithRemoved, ranking.breakoutId))!;
   const placed = earlier ? (await findIn(tx, load.reportedTopicsOf, earlier.id))! : [];
+  const machineTitles = await machineTitlesOf(
+    loadsIn(tx),
+    ranking.result!.map(({ topicId }) => topicId),
+  );
   const copies = ranking.result!.map(({ topicId, rank, count }, index) => {
     const { title, titleTranslations } = topics.find(({ id }) => id === topicId)!;
     const rowId = placed.find((topic) => topic.topicId === topicId)?.rowId ?? null;
-    return { id: uuidv7(), reportId, position: index + 1, topicId, title, titleTranslations, rank, count, rowId };
+    const titles = { title, titleTranslations, machineTitles: machineTitles[index]! };
+    return { id: uuidv7(), reportId, position: index + 1, topicId, ...titles, rank, count, rowId };
   });
   await tx.insert(ReportedTopic, copies);
   await tx.audit(REPORTED_TOPIC_ROWS, { report_id: reportId });

@@ -1,6 +1,6 @@
 import { Arg, Ctx, FieldResolver, ID, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { type Locale, textIn } from "../../platform/graphql/locale.js";
+import { languageTag, Locale, textIn } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { consultationById, themeById } from "../consultation/consultation.loaders.js";
 import { visibleThemes } from "../consultation/consultation.policy.js";
@@ -122,6 +122,21 @@ export class PriorityRowResolver {
   })
   title(@Root() row: PriorityRow, @titleLocale locale: Locale | null): string {
     return textIn(locale, row.title, row.titleTranslations);
+  }
+
+  @shareable
+  @FieldResolver(() => String, {
+    nullable: true,
+    description:
+      "What a machine had made of the title when its topic was reported. Null if there is nothing, or if a person has written the title in this language. Show that it is a machine's.",
+  })
+  machineTitle(
+    @Root() { title, titleTranslations, cells }: PriorityRow,
+    @Arg("locale", () => Locale, { description: "The language." }) locale: Locale,
+  ): string | null {
+    const tag = languageTag(locale);
+    if (titleTranslations[tag] !== undefined) return null;
+    return cells.find((topic) => topic?.title === title && topic.machineTitles[tag])?.machineTitles[tag] ?? null;
   }
 
   @FieldResolver(() => Theme, {

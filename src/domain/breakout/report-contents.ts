@@ -1,7 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
+import { languageTag, type Translations } from "../../platform/graphql/locale.js";
 import type { Loads } from "../../platform/graphql/row-loaders.js";
 import { regionById } from "../conference/conference.loaders.js";
 import { agendaItemById, roundTableById } from "../round-table/round-table.loaders.js";
+import { passagesOf } from "../translation/translation.loaders.js";
+import { translationsOf } from "../translation/translation.types.js";
 import { breakoutById, reportedTopicsOf, topicsWithRemoved } from "./breakout.loaders.js";
 import type { Breakout } from "./breakout.entity.js";
 import { reportsOutsideSplits } from "./priority-table.loaders.js";
@@ -47,4 +50,13 @@ export async function headingsOf(loads: Loads, breakoutId: string): Promise<Head
     question: question.title!,
     questionTranslations: question.titleTranslations,
   };
+}
+
+/** Returns what readers of each topic get from a machine, by language. */
+export async function machineTitlesOf(loads: Loads, topicIds: readonly string[]): Promise<Translations[]> {
+  const passages = await Promise.all(topicIds.map((id) => loads.load(passagesOf, id)));
+  return passages.map((ofTopic) => {
+    const found = translationsOf(ofTopic, null).filter(({ isByMachine, isOutdated }) => isByMachine && !isOutdated);
+    return Object.fromEntries(found.map(({ locale, text }) => [languageTag(locale), text]));
+  });
 }

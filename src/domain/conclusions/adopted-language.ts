@@ -1,5 +1,7 @@
 import type { Context } from "../../platform/graphql/context.js";
 import type { Locale } from "../../platform/graphql/locale.js";
+import type { TranslationMark } from "../corrigenda/corrigendum.enums.js";
+import { loadChangedText } from "../corrigenda/shown-text.loaders.js";
 import { Conformity, type RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { textsOf, versionsOf } from "../recommendation/recommendation.loaders.js";
@@ -8,8 +10,12 @@ interface AdoptedLanguage {
   readonly version: RecommendationVersion;
   /** The wanted language, or the original one if none is wanted. */
   readonly locale: Locale;
-  /** Whether it is the original or a checked translation. Conclusions and records show no other. */
-  readonly isConformed: boolean;
+  /** Whether it is the original, or a translation that was checked at the vote. */
+  readonly isVoted: boolean;
+  /** Also true if it was checked later. Conclusions and records show no other language. */
+  readonly isPrinted: boolean;
+  /** Empty unless it is printed. */
+  readonly marks: readonly TranslationMark[];
 }
 
 export async function loadAdoptedLanguage(
@@ -20,5 +26,7 @@ export async function loadAdoptedLanguage(
   const version = (await context.load(versionsOf, text.id)).find(({ number }) => number === text.currentVersion)!;
   const locale = wanted ?? version.originalLocale;
   const language = (await context.load(textsOf, version.id)).find((one) => one.locale === locale);
-  return { version, locale, isConformed: !!language && language.conformity !== Conformity.DRAFT };
+  const isVoted = !!language && language.conformity !== Conformity.DRAFT;
+  const { isPrinted = isVoted, marks = [] } = (await loadChangedText(context, text))?.language(locale) ?? {};
+  return { version, locale, isVoted, isPrinted, marks: isPrinted ? marks : [] };
 }

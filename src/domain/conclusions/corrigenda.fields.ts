@@ -2,8 +2,9 @@ import { Arg, Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { loadCorrectedParagraphs, loadCorrectedTitle } from "../corrigenda/corrigendum.loaders.js";
+import { TranslationMark } from "../corrigenda/corrigendum.enums.js";
 import { Corrigendum } from "../corrigenda/corrigendum.types.js";
+import { loadCorrectedParagraphs, loadCorrectedTitle } from "../corrigenda/shown-text.loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById } from "../recommendation/recommendation.loaders.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
@@ -13,8 +14,13 @@ import { ConclusionsItem, ConclusionsParagraph } from "./conclusions.types.js";
 import { loadConformedCorrigenda } from "./corrigendum-readers.js";
 
 const LANGUAGE = { nullable: true, description: "The language; the original language if omitted." } as const;
-const TITLE = { description: "As `title`, with the corrigenda." };
-const PARAGRAPHS = { description: "As `paragraphs`, with the corrigenda." };
+const TITLE = {
+  description: "As `title`, with the corrigenda and the translations that were checked after the adoption.",
+};
+const PARAGRAPHS = {
+  description: "As `paragraphs`, with the corrigenda and the translations that were checked after the adoption.",
+};
+const MARKS = { description: "What readers of `correctedParagraphs` in this language must know." };
 const CORRIGENDA = {
   description: "The corrigenda to the original and the conformed translations, by number. No hash covers them.",
 };
@@ -39,6 +45,16 @@ export class CorrectedConclusionResolver {
     @Ctx() context: Context,
   ): Promise<ConclusionsParagraph[]> {
     return correctedParagraphs(context, id, locale);
+  }
+
+  @shareable
+  @FieldResolver(() => [TranslationMark], MARKS)
+  async marks(
+    @Root() { id }: Conclusion,
+    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<readonly TranslationMark[]> {
+    return (await loadAdoptedLanguage(context, await loadText(context, id), locale)).marks;
   }
 
   @shareable
@@ -71,6 +87,16 @@ export class CorrectedItemResolver {
   }
 
   @shareable
+  @FieldResolver(() => [TranslationMark], MARKS)
+  async marks(
+    @Root() { recommendationId }: ConclusionsItem,
+    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<readonly TranslationMark[]> {
+    return (await loadAdoptedLanguage(context, await loadText(context, recommendationId), locale)).marks;
+  }
+
+  @shareable
   @FieldResolver(() => [Corrigendum], CORRIGENDA)
   async corrigenda(@Root() { recommendationId }: ConclusionsItem, @Ctx() context: Context): Promise<Corrigendum[]> {
     return loadConformedCorrigenda(context, await loadText(context, recommendationId));
@@ -91,8 +117,8 @@ const loadText = async (context: Context, id: string): Promise<Recommendation> =
 
 async function correctedTitle(context: Context, id: string, wanted: Locale | null): Promise<string> {
   const text = await loadText(context, id);
-  const { locale, isConformed } = await loadAdoptedLanguage(context, text, wanted);
-  return loadCorrectedTitle(context, text, await loadConformedCorrigenda(context, text), isConformed ? locale : null);
+  const { locale, isPrinted } = await loadAdoptedLanguage(context, text, wanted);
+  return loadCorrectedTitle(context, text, isPrinted ? locale : null);
 }
 
 async function correctedParagraphs(
@@ -101,7 +127,6 @@ async function correctedParagraphs(
   wanted: Locale | null,
 ): Promise<ConclusionsParagraph[]> {
   const text = await loadText(context, id);
-  const { version, locale, isConformed } = await loadAdoptedLanguage(context, text, wanted);
-  const corrigenda = await loadConformedCorrigenda(context, text);
-  return paragraphsIn(await loadCorrectedParagraphs(context, version.id, corrigenda), locale, isConformed);
+  const { version, locale, isPrinted } = await loadAdoptedLanguage(context, text, wanted);
+  return paragraphsIn(await loadCorrectedParagraphs(context, text, version.id), locale, isPrinted);
 }

@@ -1,22 +1,17 @@
 import type { Context } from "../../platform/graphql/context.js";
 import { participationIn } from "../conference/conference.loaders.js";
-import { corrigendaOf, inForce } from "../corrigenda/corrigendum.loaders.js";
 import type { Corrigendum } from "../corrigenda/corrigendum.types.js";
+import { loadChangedText } from "../corrigenda/shown-text.loaders.js";
 import { lineageOf } from "../forwarding/lineage.loaders.js";
-import { Conformity } from "../recommendation/recommendation-version.entity.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
-import { textsOf } from "../recommendation/recommendation.loaders.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { conclusionsOf } from "./conclusions.loaders.js";
 
 /** Returns the corrigenda of a text that the conclusions show. Draft translations are not part of them. */
 export async function loadConformedCorrigenda(context: Context, text: Recommendation): Promise<Corrigendum[]> {
-  const corrigenda = inForce(await context.load(corrigendaOf, text.id));
-  const languages = corrigenda[0] ? await context.load(textsOf, corrigenda[0].versionId) : [];
-  return corrigenda.filter(({ locale }) =>
-    languages.some((one) => one.locale === locale && one.conformity !== Conformity.DRAFT),
-  );
+  const shown = await loadChangedText(context, text);
+  return shown?.stored.corrigenda.filter(({ locale }) => shown.language(locale).isPrinted) ?? [];
 }
 
 /** Whether the viewer can read a corrigendum beside the plenary's copy of its text, or in the conclusions. */

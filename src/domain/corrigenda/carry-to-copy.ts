@@ -1,11 +1,14 @@
 import type { Transaction } from "../../event-log/transactions.js";
+import type { Locale } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { Refusal } from "../../platform/kernel/refusal.js";
 import { NoticeKind } from "../notices/notice.entity.js";
 import { notifyPeople } from "../notices/notify-about-corrections.js";
 import { requireAmendable } from "../recommendation/amendments/amendment-checks.js";
 import { replaceWords } from "../recommendation/amendments/replace-words.js";
+import { Conformity } from "../recommendation/recommendation-version.entity.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
+import { isAdopted } from "../recommendation/recommendation.rules.js";
 import { requireNotWithGroup } from "../recommendation/require-not-with-group.js";
 import { requireNotOver } from "../round-table/access.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
@@ -14,15 +17,15 @@ import { type CopiedChange, findInCopy, isUncorrected, lockLastCopy } from "./co
 import { CorrigendumState } from "./corrigendum.enums.js";
 import { CorrigendumOfOriginIssuedEvent } from "./corrigendum.events.js";
 import { readCorrigenda } from "./corrigendum.loaders.js";
-import { isAdopted } from "./corrigendum.rules.js";
 import type { Corrigendum } from "./corrigendum.types.js";
-import { readShownText, type ShownText } from "./shown-text.js";
+import { readShownText } from "./shown-text.loaders.js";
+import type { ShownText } from "./shown-text.rules.js";
 import { insertProposal, settleProposal } from "./write-corrigendum.js";
 
 /**
  * Carries a corrigendum into the plenary's copy of its text: as a corrigendum if that is adopted, and otherwise in a new version.
- * Returns whether changes are left behind, of which the staff of the plenary are then told. Call it before the corrigendum is in
- * force, with the exclusive lock of the plenary.
+ * The staff of the plenary are told either way. Returns whether changes are left behind. Call it before the corrigendum is in force,
+ * with the exclusive lock of the plenary.
  */
 export async function carryToCopy(
   tx: Transaction,
@@ -36,7 +39,11 @@ export async function carryToCopy(
   const [origin, shown] = [await readShownText(tx, text), await readShownText(tx, copy)];
   const found = await findInCopy(tx, corrigendum, shown);
   const isOpen = await takesChanges(tx, copy, corrigendum);
-  const carried = isOpen ? found.filter((one) => isUnchanged(one, corrigendum, origin, shown)) : [];
+  const isMissing = ({ paragraphId }: CopiedChange): boolean => shown.wordsAt(paragraphId, locale) === undefined;
+  const fits = (change: CopiedChange): boolean =>
+    isUnchanged(change, shown.version.originalLocale, origin, shown) &&
+    (isUnchanged(change, locale, origin, shown) || (!isAdopted(copy) && isMissing(change)));
+  const carried = isOpen ? found.filter(fits) : [];
   if (carried.length > 0 && isAdopted(copy)) await repeat(tx, corrigendum, copy, shown, carried, by);
   else if (carried.length > 0) {
     const words = carried.map(({ change, paragraphId }) => ({
@@ -44,15 +51,18 @@ export async function carryToCopy(
       locale,
       text: change.after,
     }));
-    await replaceWords(tx, copy, words, { by });
+    // These take the place of words that an earlier corrigendum to the original has outdated, so they must be checked.
+    const isNew = carried.some((change) => isMissing(change) && !isUnchanged(change, locale, origin, shown));
+    const languages = isNew ? [{ locale, conformity: Conformity.DRAFT, filedById: by }] : [];
+    await replaceWords(tx, copy, words, { by, languages });
   }
   const { id: recommendationId, roundTableId } = copy;
   tx.publish(CorrigendumOfOriginIssuedEvent, roundTableId, { recommendationId, corrigendumId });
   const isLeftBehind = found.some((one) => !carried.includes(one) && isUncorrected(one, corrigendum, shown));
-  if (isLeftBehind) {
-    const notice = { kind: NoticeKind.CORRIGENDUM_NOT_CARRIED, roundTableId, recommendationId } as const;
-    await notifyPeople(tx, await presidingStaffOf(tx, roundTableId), null, notice);
-  }
+  const staffIds = await presidingStaffOf(tx, roundTableId);
+  const about = { roundTableId, recommendationId };
+  if (carried.length > 0) await notifyPeople(tx, staffIds, by, { ...about, kind: NoticeKind.CORRIGENDUM_CARRIED });
+  if (isLeftBehind) await notifyPeople(tx, staffIds, null, { ...about, kind: NoticeKind.CORRIGENDUM_NOT_CARRIED });
   return isLeftBehind;
 }
 
@@ -73,21 +83,19 @@ async function takesChanges(tx: Transaction, copy: Recommendation, { locale }: C
   }
 }
 
-/** The original counts too: if the plenary has amended it to "six months", then "six mois" has become right. */
+/** The original must be unchanged too: if the plenary has amended it to "six months", then "six mois" has become right. */
 function isUnchanged(
   { change, paragraphId }: CopiedChange,
-  { locale }: Corrigendum,
+  locale: Locale,
   origin: ShownText,
   copy: ShownText,
 ): boolean {
-  return [locale, copy.version.originalLocale].every(
-    (one) => copy.wordsAt(paragraphId, one) === origin.wordsAt(change.paragraphId, one),
-  );
+  return copy.wordsAt(paragraphId, locale) === origin.wordsAt(change.paragraphId, locale);
 }
 
 async function repeat(
   tx: Transaction,
-  { id: originId, locale, reason, proposedById, proposedAs }: Corrigendum,
+  { id: originId, locale, reason, proposedById, proposedAs, proposedAt }: Corrigendum,
   { id: recommendationId, roundTableId }: Recommendation,
   { version }: ShownText,
   carried: readonly CopiedChange[],
@@ -96,6 +104,6 @@ async function repeat(
   const id = uuidv7();
   const changes = carried.map(({ change, paragraphId }) => ({ ...change, paragraphId }));
   const proposal = { id, recommendationId, versionId: version.id, locale, reason, changes, originId };
-  await insertProposal(tx, { ...proposal, proposedById, proposedAs });
+  await insertProposal(tx, { ...proposal, proposedById, proposedAs, proposedAt });
   await settleProposal(tx, { id, recommendationId, roundTableId }, { state: CorrigendumState.ISSUED, settledById });
 }

@@ -5,17 +5,18 @@ import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { rejectArgument } from "../../platform/graphql/input.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
-import { Paragraph, VersionLanguage } from "../recommendation/paragraph.types.js";
+import { Paragraph } from "../recommendation/paragraph.types.js";
 import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { recommendationById, versionById } from "../recommendation/recommendation.loaders.js";
+import { recommendationById } from "../recommendation/recommendation.loaders.js";
+import { isAdopted } from "../recommendation/recommendation.rules.js";
 import { admissionOf, mayPreside, viewerRoleIn } from "../round-table/admission.policy.js";
 import { mayConfirm, officeOf, staffOf } from "../round-table/second-person.js";
 import { CorrigendumState } from "./corrigendum.enums.js";
-import { corrigendaOf, loadCorrectedParagraphs, loadCorrectedTitle, loadCorrigenda } from "./corrigendum.loaders.js";
-import { correctedWords, isAdopted } from "./corrigendum.rules.js";
+import { corrigendaOf, loadCorrigenda } from "./corrigendum.loaders.js";
 import { Corrigendum, OriginCorrigendum } from "./corrigendum.types.js";
 import { loadOriginCorrigenda } from "./origin-corrigenda.js";
+import { loadCorrectedParagraphs, loadCorrectedTitle, takesLateWords } from "./shown-text.loaders.js";
 
 const LANGUAGE = { nullable: true, description: "The language; the original language if omitted." } as const;
 
@@ -24,13 +25,15 @@ const groupAt = rowBy(DraftingGroup, "roundTableId");
 @Resolver(() => Recommendation)
 export class RecommendationCorrigendaResolver {
   @shareable
-  @FieldResolver(() => String, { description: "As `title`, with the corrigenda." })
-  async correctedTitle(
+  @FieldResolver(() => String, {
+    description: "As `title`, with the corrigenda and what was translated after the adoption.",
+  })
+  correctedTitle(
     @Root() text: Recommendation,
     @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
     @Ctx() context: Context,
   ): Promise<string> {
-    return loadCorrectedTitle(context, text, await loadCorrigenda(context, text), locale);
+    return loadCorrectedTitle(context, text, locale);
   }
 
   @shareable
@@ -61,6 +64,14 @@ export class RecommendationCorrigendaResolver {
   }
 
   @FieldResolver(() => Boolean, {
+    description:
+      "Whether the text is adopted, and the languages that were not checked at the vote can still be translated. This ends when the conclusions are published.",
+  })
+  async takesLateTranslations(@Root() text: Recommendation, @Ctx() context: Context): Promise<boolean> {
+    return isAdopted(text) && context.load(takesLateWords, text.id);
+  }
+
+  @FieldResolver(() => Boolean, {
     description: "Whether the text is adopted, and the viewer may propose and withdraw corrigenda to it.",
   })
   async mayProposeCorrigendum(@Root() text: Recommendation, @Ctx() context: Context): Promise<boolean> {
@@ -83,7 +94,9 @@ export class RecommendationCorrigendaResolver {
 @Resolver(() => RecommendationVersion)
 export class CorrectedVersionResolver {
   @shareable
-  @FieldResolver(() => [Paragraph], { description: "As `paragraphs`, with the corrigenda if this version is adopted." })
+  @FieldResolver(() => [Paragraph], {
+    description: "As `paragraphs`, with the corrigenda and the later translations if this version is adopted.",
+  })
   async correctedParagraphs(
     @Root() { id, recommendationId, originalLocale }: RecommendationVersion,
     @Arg("locale", () => Locale, LANGUAGE) wanted: Locale | null,
@@ -98,26 +111,11 @@ export class CorrectedVersionResolver {
     if (limit < 1) rejectArgument("paragraphLimit", "this must be at least 1.");
     const locale = wanted ?? originalLocale;
     const text = (await context.load(recommendationById, recommendationId))!;
-    const paragraphs = await loadCorrectedParagraphs(context, id, await loadCorrigenda(context, text));
+    const paragraphs = await loadCorrectedParagraphs(context, text, id);
     return paragraphs.slice(0, limit).map((one) => ({
       ...one,
       locale,
       text: one.texts.find((words) => words.locale === locale)?.text ?? null,
     }));
-  }
-}
-
-@Resolver(() => VersionLanguage)
-export class CorrectedLanguageResolver {
-  @shareable
-  @FieldResolver(() => String, { nullable: true, description: "As `title`, with the corrigenda." })
-  async correctedTitle(
-    @Root() { versionId, locale, title }: VersionLanguage,
-    @Ctx() context: Context,
-  ): Promise<string | null> {
-    const { recommendationId } = (await context.load(versionById, versionId))!;
-    const all = await loadCorrigenda(context, (await context.load(recommendationById, recommendationId))!);
-    const corrigenda = all.filter((one) => one.versionId === versionId);
-    return correctedWords(corrigenda, locale, null) ?? title;
   }
 }

@@ -18,3 +18,18 @@ registerEnumType(CorrigendumState, {
     LAPSED: { description: "The adoption of the text was annulled before anybody confirmed it." },
   },
 });
+
+export enum TranslationMark {
+  AFTER_ADOPTION = "AFTER_ADOPTION",
+  OUTDATED = "OUTDATED",
+}
+registerEnumType(TranslationMark, {
+  name: "TranslationMark",
+  description: "What a reader must know about a translation of a text. Show it beside the words.",
+  valuesConfig: {
+    AFTER_ADOPTION: {
+      description: "It was translated or checked after the adoption. Nobody has voted on it, and no hash covers it.",
+    },
+    OUTDATED: { description: "Words of the original were corrected, and the translation has not followed yet." },
+  },
+});

@@ -2,12 +2,10 @@ import type { EntityManager } from "typeorm";
 import type { Reader } from "../../platform/database/database.js";
 import { anyOf, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { type Context, groupByKey, orderByKey } from "../../platform/graphql/context.js";
-import { type Locale, textIn } from "../../platform/graphql/locale.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
-import { numbersOf, paragraphsOf, type PlacedParagraph, versionsOf } from "../recommendation/recommendation.loaders.js";
+import { numbersOf } from "../recommendation/recommendation.loaders.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
-import { correctedTitles, correctedWords } from "./corrigendum.rules.js";
 import { Corrigendum, type CorrigendumChange } from "./corrigendum.types.js";
 
 /** An annulment ends a corrigendum by writing a new version. The audit trail proves the version of a text, but not its state. */
@@ -15,12 +13,19 @@ const IS_IN_FORCE = "o.state = 'ISSUED' AND v.number = r.current_version";
 const TABLES = `corrigendum c LEFT JOIN corrigendum_outcome o ON o.corrigendum_id = c.id
   JOIN recommendation r ON r.id = c.recommendation_id JOIN recommendation_version v ON v.id = c.version_id`;
 
-/** SQL: the newest corrected words of each adopted version, by paragraph and language. A title has no paragraph. */
+/**
+ * SQL: the newest words beside each adopted version, by paragraph and language, as `ShownText` has them. A title has no
+ * paragraph. The statement must define `readable`, with the `id` and the current `version_id` of the texts.
+ */
 export const CORRECTED_WORDS = `
-  SELECT DISTINCT ON (c.version_id, w."paragraphId", c.locale)
-    c.recommendation_id, c.version_id, w."paragraphId" AS paragraph_id, c.locale, w.after AS text
-  FROM ${TABLES}, jsonb_to_recordset(c.changes) AS w("paragraphId" uuid, after text)
-  WHERE ${IS_IN_FORCE} ORDER BY c.version_id, w."paragraphId", c.locale, o.number DESC`;
+  SELECT DISTINCT ON (version_id, paragraph_id, locale) recommendation_id, version_id, paragraph_id, locale, text FROM (
+    SELECT c.recommendation_id, c.version_id, w."paragraphId" AS paragraph_id, c.locale, w.after AS text, o.number, false AS is_late
+    FROM ${TABLES}, jsonb_to_recordset(c.changes) AS w("paragraphId" uuid, after text)
+    WHERE ${IS_IN_FORCE} AND r.id IN (SELECT id FROM readable)
+    UNION ALL SELECT r.id, l.version_id, w."paragraphId", l.locale, w.text, w."afterCorrigendum", true
+    FROM readable r JOIN late_translation l USING (version_id),
+      jsonb_to_recordset(l.words) AS w("paragraphId" uuid, text text, "afterCorrigendum" int)
+  ) w ORDER BY version_id, paragraph_id, locale, number DESC, is_late DESC`;
 
 async function selectBy(reader: Reader, column: string, ids: readonly string[]): Promise<Corrigendum[]> {
   const sql = `
@@ -58,36 +63,4 @@ export async function loadCorrigenda(context: Context, text: Recommendation): Pr
 export async function loadNumberedChanges(context: Context, one: Corrigendum): Promise<CorrigendumChange[]> {
   const numbers = await context.load(numbersOf, one.versionId);
   return one.changes.map((change) => ({ ...change, paragraphNumber: numbers.get(change.paragraphId ?? "") ?? null }));
-}
-
-/** Returns the corrected title in a language, or the corrected original one if it is not translated. */
-export async function loadCorrectedTitle(
-  context: Context,
-  text: Recommendation,
-  corrigenda: readonly Corrigendum[],
-  locale: Locale | null,
-): Promise<string> {
-  const versions = corrigenda.length > 0 ? await context.load(versionsOf, text.id) : [];
-  const adopted = versions.find(({ number }) => number === text.currentVersion);
-  const { title, titleTranslations } = adopted ? correctedTitles(text, adopted.originalLocale, corrigenda) : text;
-  return textIn(locale, title, titleTranslations);
-}
-
-/** Returns the paragraphs of a version with the corrected words in all languages. */
-export async function loadCorrectedParagraphs(
-  context: Context,
-  versionId: string,
-  all: readonly Corrigendum[],
-): Promise<PlacedParagraph[]> {
-  const paragraphs = await context.load(paragraphsOf, versionId);
-  const corrigenda = all.filter((one) => one.versionId === versionId);
-  const changed = new Set(corrigenda.flatMap(({ changes }) => changes.map(({ paragraphId }) => paragraphId)));
-  return paragraphs.map((paragraph) => {
-    const { paragraphId } = paragraph;
-    if (!changed.has(paragraphId)) return paragraph;
-    const texts = paragraph.texts.map(({ locale, text: adopted }) => {
-      return { locale, text: correctedWords(corrigenda, locale, paragraphId) ?? adopted };
-    });
-    return { ...paragraph, texts };
-  });
 }

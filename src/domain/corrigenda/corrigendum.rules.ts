@@ -1,4 +1,4 @@
-import type { Locale, Translations } from "../../platform/graphql/locale.js";
+import type { Locale } from "../../platform/graphql/locale.js";
 import { diffWords } from "../recommendation/word-diff.rules.js";
 
 /** The whole words of a paragraph or of the title, before and after a corrigendum. */
@@ -14,16 +14,6 @@ export interface Correction {
   readonly changes: readonly Change[];
 }
 
-export interface Titles {
-  readonly title: string;
-  readonly titleTranslations: Translations;
-}
-
-/** Whether a round table has adopted the text, so that only a corrigendum can change what people read. */
-export function isAdopted({ state }: { readonly state: string }): boolean {
-  return state === "ADOPTED" || state === "FORWARDED";
-}
-
 /** Returns the words that the newest of these corrigenda gives a paragraph or the title; undefined if none changes it. */
 export function correctedWords(
   corrigenda: readonly Correction[],
@@ -33,17 +23,6 @@ export function correctedWords(
   return corrigenda
     .flatMap((one) => (one.locale === locale ? one.changes : []))
     .findLast((change) => change.paragraphId === paragraphId)?.after;
-}
-
-export function correctedTitles(titles: Titles, originalLocale: Locale, corrigenda: readonly Correction[]): Titles {
-  const translated = corrigenda.flatMap(({ locale }) => {
-    const title = correctedWords(corrigenda, locale, null);
-    return locale === originalLocale || title === undefined ? [] : [[locale.toLowerCase(), title] as const];
-  });
-  return {
-    title: correctedWords(corrigenda, originalLocale, null) ?? titles.title,
-    titleTranslations: { ...titles.titleTranslations, ...Object.fromEntries(translated) },
-  };
 }
 
 /**

@@ -1,34 +1,53 @@
 import type { Transaction } from "../../event-log/transactions.js";
+import { Locale } from "../../platform/graphql/locale.js";
 import { replaceWords, type Words } from "../recommendation/amendments/replace-words.js";
+import { Conformity } from "../recommendation/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { isAdopted } from "../recommendation/recommendation.rules.js";
 import { CorrigendumState } from "./corrigendum.enums.js";
-import { inForce, readCorrigenda } from "./corrigendum.loaders.js";
-import { isAdopted } from "./corrigendum.rules.js";
+import { readCorrigenda } from "./corrigendum.loaders.js";
 import { notifyConfirmers } from "./notify-confirmers.js";
+import { readShownText } from "./shown-text.loaders.js";
+import type { ShownText } from "./shown-text.rules.js";
 import { settleProposal } from "./write-corrigendum.js";
 
 /**
- * Runs an annulment. If it takes back the adoption of the text, proposed corrigenda lapse, and the issued ones become its next version.
- * So the round table votes again on the words that people have been reading. The caller must have locked the recommendation.
+ * Runs an annulment. If it takes back the adoption of the text, proposed corrigenda lapse, and the issued ones and the late
+ * translations become its next version. So the round table votes again on the words that people have been reading. The caller must
+ * have locked the recommendation.
  */
 export async function endCorrigendaWithAdoption(
   tx: Transaction,
-  recommendationId: string,
+  id: string,
   by: string,
   annul: () => Promise<void>,
 ): Promise<void> {
-  const corrigenda = await readCorrigenda(tx, recommendationId);
+  const wasAdopted = isAdopted(await tx.findOneByOrFail(Recommendation, { id }));
   await annul();
-  if (corrigenda.length === 0) return;
-  const text = await tx.findOneByOrFail(Recommendation, { id: recommendationId });
-  if (isAdopted(text)) return;
-  for (const one of corrigenda)
-    if (one.state === CorrigendumState.PROPOSED)
-      await settleProposal(tx, one, { state: CorrigendumState.LAPSED, settledById: by });
+  const text = await tx.findOneByOrFail(Recommendation, { id });
+  if (!wasAdopted || isAdopted(text)) return;
+  for (const corrigendum of await readCorrigenda(tx, id))
+    if (corrigendum.state === CorrigendumState.PROPOSED)
+      await settleProposal(tx, corrigendum, { state: CorrigendumState.LAPSED, settledById: by });
   await notifyConfirmers(tx, text);
-  const newest = new Map<string, Words>();
-  for (const { locale, changes } of inForce(corrigenda))
-    for (const { paragraphId, after } of changes)
-      newest.set(`${locale} ${paragraphId}`, { id: paragraphId ?? text.id, locale, text: after });
-  if (newest.size > 0) await replaceWords(tx, text, [...newest.values()], { by });
+  const shown = await readShownText(tx, text);
+  if (shown.stored.corrigenda.length + shown.stored.late.length === 0) return;
+  const languages = Object.values(Locale).map((locale) => {
+    const { conformity, filedById } = shown.language(locale);
+    return { locale, conformity: conformity ?? Conformity.DRAFT, filedById };
+  });
+  await replaceWords(tx, text, wordsBeside(shown, id), { by, languages });
+}
+
+/** Leaves out what is outdated. */
+function wordsBeside(shown: ShownText, recommendationId: string): Words[] {
+  const { corrigenda, late } = shown.stored;
+  return Object.values(Locale).flatMap((locale) => {
+    const corrected = corrigenda.flatMap((corrigendum) => (corrigendum.locale === locale ? corrigendum.changes : []));
+    const filed = late.find((translation) => translation.locale === locale)?.words ?? [];
+    return [...new Set([...corrected, ...filed].map(({ paragraphId }) => paragraphId))].flatMap((place) => {
+      const text = shown.currentWordsAt(place, locale);
+      return text === undefined ? [] : { id: place ?? recommendationId, locale, text };
+    });
+  });
 }

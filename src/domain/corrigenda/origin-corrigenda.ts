@@ -2,11 +2,11 @@ import type { EntityManager } from "typeorm";
 import type { Reader } from "../../platform/database/database.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
-import { Recommendation } from "../recommendation/recommendation.entity.js";
+import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { correctedOriginsOf, findInCopy, isUncorrected } from "./copies.js";
 import { corrigendaOf, inForce, readCorrigenda } from "./corrigendum.loaders.js";
 import type { OriginCorrigendum } from "./corrigendum.types.js";
-import { readShownText } from "./shown-text.js";
+import { readShownText } from "./shown-text.loaders.js";
 
 /** Returns the corrigenda of the origins of a text, except those that a corrigendum of its own repeats completely. */
 export async function loadOriginCorrigenda(context: Context, text: Recommendation): Promise<OriginCorrigendum[]> {
@@ -32,7 +32,7 @@ function missingIdsOf(reader: Reader, textIds: readonly string[]): Promise<strin
 
 /** Returns the corrigenda that could not be carried into a text, and whose mistake it may still have. */
 async function findMissingIds(tx: EntityManager, id: string): Promise<string[]> {
-  const copy = await readShownText(tx, await tx.findOneByOrFail(Recommendation, { id }));
+  const copy = await readShownText(tx, { id });
   const missingIds: string[] = [];
   for (const originId of (await findIn(tx, correctedOriginsOf, id))!)
     for (const one of inForce(await readCorrigenda(tx, originId))) {

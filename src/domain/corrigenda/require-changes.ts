@@ -12,7 +12,7 @@ import {
 import { refuseInput } from "../refusals.js";
 import { type CorrigendumChangeInput, MAX_CHANGES } from "./corrigendum.inputs.js";
 import type { Change } from "./corrigendum.rules.js";
-import type { ShownText } from "./shown-text.js";
+import type { ShownText } from "./shown-text.rules.js";
 
 const FIELD = "changes";
 
@@ -26,7 +26,7 @@ export function requireChanges(text: ShownText, locale: Locale, given: readonly 
     refuseInput(
       "TRANSLATION_MISSING",
       "locale",
-      "The text was adopted without a complete translation into this language.",
+      "The text has no complete translation into this language. Until the conclusions are published, fileTranslation adds one.",
     );
   const changes = given.map((one) => requireChange(text, locale, one));
   const places = changes.map(({ paragraphId }) => String(paragraphId));

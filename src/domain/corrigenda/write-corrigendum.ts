@@ -5,7 +5,10 @@ import { CorrigendumState } from "./corrigendum.enums.js";
 import { CorrigendumIssuedEvent, CorrigendumWithdrawnEvent } from "./corrigendum.events.js";
 import type { Corrigendum } from "./corrigendum.types.js";
 
-export async function insertProposal(tx: Transaction, row: Omit<CorrigendumProposal, "proposedAt">): Promise<void> {
+export async function insertProposal(
+  tx: Transaction,
+  row: Omit<CorrigendumProposal, "proposedAt"> & { readonly proposedAt?: Date },
+): Promise<void> {
   await tx.insert(CorrigendumProposal, row);
   await tx.audit(CORRIGENDUM_ROWS, { id: row.id });
 }

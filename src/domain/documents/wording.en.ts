@@ -93,6 +93,11 @@ export const en = {
   "corrigendum.EN": "English",
   "corrigendum.ES": "Spanish",
   "corrigendum.FR": "French",
+  "mark.AFTER_ADOPTION": "Translated after the adoption. This translation was not voted on.",
+  "mark.OUTDATED":
+    "The original was corrected, and this translation has not been checked since. The original prevails.",
+  "translation.person": "Translation: {text}",
+  "translation.machine": "Machine translation: {text}",
   "conclusions.originalTitle": "Original title of the conference:",
   "conclusions.hash": "Hash of the document:",
   "conclusions.altered":

@@ -93,6 +93,10 @@ export const es: typeof en = {
   "corrigendum.EN": "inglés",
   "corrigendum.ES": "español",
   "corrigendum.FR": "francés",
+  "mark.AFTER_ADOPTION": "Traducido después de la aprobación. Esta traducción no se sometió a votación.",
+  "mark.OUTDATED": "El original se corrigió y esta traducción no se ha revisado desde entonces. Prevalece el original.",
+  "translation.person": "Traducción: {text}",
+  "translation.machine": "Traducción automática: {text}",
   "conclusions.originalTitle": "Título original de la conferencia:",
   "conclusions.hash": "Huella del documento:",
   "conclusions.altered":

@@ -94,6 +94,10 @@ export const fr: typeof en = {
   "corrigendum.EN": "anglais",
   "corrigendum.ES": "espagnol",
   "corrigendum.FR": "français",
+  "mark.AFTER_ADOPTION": "Traduit après l’adoption. Cette traduction n’a pas été mise aux voix.",
+  "mark.OUTDATED": "L’original a été rectifié et cette traduction n’a pas été vérifiée depuis. L’original fait foi.",
+  "translation.person": "Traduction : {text}",
+  "translation.machine": "Traduction automatique : {text}",
   "conclusions.originalTitle": "Titre original de la conférence :",
   "conclusions.hash": "Empreinte du document :",
   "conclusions.altered":

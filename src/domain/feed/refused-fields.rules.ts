@@ -46,7 +46,7 @@ export const REFUSED_FIELDS: readonly { readonly advice: string; readonly fields
       ...fieldsOf("Paragraph", "origins similar"),
       ...fieldsOf("PriorityRow", "theme"),
       ...fieldsOf("Ranking", "canBeReported"),
-      ...fieldsOf("Recommendation", "conclusions forwardingTargets origins derived lineage"),
+      ...fieldsOf("Recommendation", "conclusions forwardingTargets origins derived lineage takesLateTranslations"),
       ...fieldsOf("Region", "roundTable meetingRoom"),
       ...fieldsOf("Sitting", "bilateralTablesInUse"),
       ...fieldsOf("Theme", "delegations agendaItems"),

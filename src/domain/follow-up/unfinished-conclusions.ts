@@ -1,6 +1,6 @@
 import { type EntityManager, In } from "typeorm";
 import { conclusionsOf } from "../conclusions/conclusions.loaders.js";
-import { readShownText } from "../corrigenda/shown-text.js";
+import { readShownText } from "../corrigenda/shown-text.loaders.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { Action, ActionStatus } from "./action.entity.js";
 

@@ -1,17 +1,15 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
-import type { Locale, Translations } from "../../platform/graphql/locale.js";
+import { Locale, type Translations } from "../../platform/graphql/locale.js";
 import { uuidv4 } from "../../platform/kernel/ids.js";
-import { inForce, readCorrigenda } from "../corrigenda/corrigendum.loaders.js";
-import { correctedTitles, correctedWords } from "../corrigenda/corrigendum.rules.js";
+import { readShownText } from "../corrigenda/shown-text.loaders.js";
 import { QUOTAS } from "../quotas.rules.js";
-import { carryTitles, type OutdatedTitles } from "../recommendation/outdated-titles.rules.js";
-import type { ParagraphKind, ParagraphLevel } from "../recommendation/paragraph.enums.js";
+import { carryTitles, outdateTitles, type OutdatedTitles } from "../recommendation/outdated-titles.rules.js";
 import { joinText } from "../recommendation/paragraphs.rules.js";
 import { reserveSymbol } from "../recommendation/insert-text.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { auditVersion, TEXT_CONTENT } from "../recommendation/recommendation.audit.js";
-import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { Conformity } from "../recommendation/recommendation-version.entity.js";
 import { copySponsorEntries } from "../recommendation/sponsorship.service.js";
 import { writeVersion } from "../recommendation/text-versions.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
@@ -36,36 +34,34 @@ export interface TextFromSources {
   readonly sources: readonly Source[];
 }
 
-/** Returns the current version with all its languages and corrigenda. The caller must have locked the recommendation's row. */
+/**
+ * Returns the current version as people read it, without the translations that are outdated. The caller must have locked the
+ * recommendation's row.
+ */
 export async function readSource(
   tx: EntityManager,
   recommendation: Recommendation,
-): Promise<Source & { readonly titleTranslations: Translations }> {
-  const { id: recommendationId, symbol, currentVersion: number } = recommendation;
-  const version = await tx.findOneByOrFail(RecommendationVersion, { recommendationId, number });
-  const languages: { locale: string; isReliable: boolean; filedById: string | null }[] = await tx.query(
-    `SELECT locale, conformity <> 'DRAFT' AS "isReliable", filed_by_id AS "filedById"
-     FROM recommendation_text WHERE version_id = $1`,
-    [version.id],
-  );
-  const rows: { id: string; kind: ParagraphKind; level: ParagraphLevel; texts: Record<string, string> }[] =
-    await tx.query(
-      `SELECT p.paragraph_id AS id, p.kind, p.level, json_object_agg(t.locale, t.text) AS texts
-     FROM recommendation_paragraph p JOIN paragraph_text t USING (version_id, paragraph_id)
-     WHERE p.version_id = $1 GROUP BY p.paragraph_id, p.kind, p.level, p.position ORDER BY p.position`,
-      [version.id],
-    );
-  const corrigenda = inForce(await readCorrigenda(tx, recommendationId));
-  const paragraphs = rows.map(({ texts, ...row }) => ({
-    ...row,
-    texts: new Map(
-      Object.entries(texts).map(([one, text]) => [one, correctedWords(corrigenda, one as Locale, row.id) ?? text]),
-    ),
-  }));
+): Promise<Source & Pick<TextFromSources, "titleTranslations" | "outdatedTitles">> {
+  const shown = await readShownText(tx, recommendation);
+  const { version } = shown;
+  const locales = Object.values(Locale);
+  const paragraphs = shown.stored.paragraphs.map(({ paragraphId: id, kind, level }) => {
+    const texts = locales.flatMap((locale) => {
+      const text = shown.currentWordsAt(id, locale);
+      return text === undefined ? [] : [[locale, text] as const];
+    });
+    return { id, kind, level, texts: new Map(texts) };
+  });
+  const languages = locales.flatMap((locale) => {
+    const { conformity, filedById } = shown.language(locale);
+    return conformity === null ? [] : { locale, isReliable: conformity !== Conformity.DRAFT, filedById };
+  });
   return {
-    recommendationId,
-    symbol,
-    ...correctedTitles(recommendation, version.originalLocale, corrigenda),
+    recommendationId: recommendation.id,
+    symbol: recommendation.symbol,
+    title: shown.title,
+    titleTranslations: shown.currentTitleTranslations,
+    outdatedTitles: shown.title === version.title ? recommendation.outdatedTitles : outdateTitles(recommendation),
     versionId: version.id,
     locale: version.originalLocale,
     languages,

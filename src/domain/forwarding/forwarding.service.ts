@@ -94,7 +94,7 @@ export async function forwardText(
     agendaItemId: item.id,
     title: source.title,
     titleTranslations: source.titleTranslations,
-    outdatedTitles: recommendation.outdatedTitles,
+    outdatedTitles: source.outdatedTitles,
     locale: source.locale as Locale,
     text: assemble(
       allParagraphs([source]).map((paragraph) => [paragraph]),

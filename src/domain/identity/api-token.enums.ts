@@ -8,6 +8,7 @@ export enum ApiTokenScope {
   DELEGATES = "DELEGATES",
   ANNOUNCEMENTS = "ANNOUNCEMENTS",
   STRUCTURE = "STRUCTURE",
+  MACHINE_TRANSLATION = "MACHINE_TRANSLATION",
 }
 
 /**
@@ -27,6 +28,7 @@ export const MUTATIONS_BY_SCOPE: Readonly<Record<ApiTokenScope, readonly string[
     "deleteIdeaTopic",
   ],
   TRANSLATIONS: ["fileTranslation", "fileAmendmentTranslation", "saveTranslation"],
+  MACHINE_TRANSLATION: ["saveTranslation"],
   PROGRAMME: [
     "changeProgramme",
     "changeAgenda",
@@ -60,6 +62,9 @@ registerEnumType(ApiTokenScope, {
     COMMENTS: { description: `${allows(ApiTokenScope.COMMENTS)}.` },
     IDEAS: { description: `${allows(ApiTokenScope.IDEAS)}.` },
     TRANSLATIONS: { description: `${allows(ApiTokenScope.TRANSLATIONS)} and reading Word and PDF files.` },
+    MACHINE_TRANSLATION: {
+      description: `${allows(ApiTokenScope.MACHINE_TRANSLATION)}, whose words count as a machine's. Use it for an engine: unlike TRANSLATIONS, it cannot change or check the translation of a text.`,
+    },
     PROGRAMME: { description: `${allows(ApiTokenScope.PROGRAMME)} and the upload of slides.` },
     DELEGATES: { description: `${allows(ApiTokenScope.DELEGATES)}.` },
     ANNOUNCEMENTS: { description: `${allows(ApiTokenScope.ANNOUNCEMENTS)}.` },

@@ -17,6 +17,12 @@ export class StartRoundTableInput extends RetryableInput {
   })
   agenda?: string[] | null;
 
+  @Field(() => Locale, {
+    nullable: true,
+    description: "The language of the agenda's titles. By default it is assumed.",
+  })
+  titleLocale?: Locale | null;
+
   @Field(() => [Locale], { nullable: true, description: "The languages of its texts. By default English." })
   workingLanguages?: Locale[] | null;
 

@@ -15,6 +15,7 @@ import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
 import type { SignedIn, SignInService } from "../identity/sign-in.service.js";
 import { requireSecret } from "../identity/starter-secrets.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { fileOfNewConference } from "../structure/create-conference.service.js";
 import { requireCountry, requireLength, requireLine } from "../structure/require-values.js";
@@ -66,6 +67,8 @@ export class StartRoundTableService {
     const file = await fileOf(tx, input);
     const expiresAt = accessCodeExpiry(file, Date.now());
     const { access } = await this.loader.loadInto(tx, file, { conferenceId, expiresAt });
+    const { id: roundTableId } = await tx.findOneByOrFail(RoundTable, { conferenceId });
+    await tx.update(AgendaItem, { roundTableId }, { titleLocale: input.titleLocale ?? null });
     const allowsNewCountries = file.delegations.length === 0;
     await storeJoining(tx, conferenceId, allowsNewCountries);
     tx.publish(JoiningOpenedEvent, conferenceId, { conferenceId, allowsNewCountries });

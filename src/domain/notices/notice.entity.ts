@@ -31,6 +31,7 @@ export enum NoticeKind {
   CORRIGENDUM_PROPOSED = "CORRIGENDUM_PROPOSED",
   CORRIGENDUM_NOT_CARRIED = "CORRIGENDUM_NOT_CARRIED",
   PROPOSAL_ENDED = "PROPOSAL_ENDED",
+  CORRIGENDUM_CARRIED = "CORRIGENDUM_CARRIED",
 }
 registerEnumType(NoticeKind, {
   name: "NoticeKind",
@@ -66,6 +67,9 @@ registerEnumType(NoticeKind, {
     PROPOSAL_ENDED: { description: "`Notice.proposal` of the viewer's delegation was declined or has lapsed." },
     ANNULMENT_PROPOSED: {
       description: "The annulment of `Notice.ballot` waits for a second person, and the viewer may confirm it.",
+    },
+    CORRIGENDUM_CARRIED: {
+      description: "A corrigendum to a region's text has changed `Notice.recommendation`, its copy in the plenary.",
     },
     CORRIGENDUM_NOT_CARRIED: {
       description: "One of the `originCorrigenda` of `Notice.recommendation` could not be carried into it.",

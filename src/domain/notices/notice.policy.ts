@@ -38,7 +38,7 @@ export const VISIBLE_NOTICES = `${PEOPLE}
   WHERE ${isConcernedBy("item.round_table_id")}
     AND (item.delegation_id IS NULL OR item.delegation_id = rights.delegation_id)
     AND CASE
-      WHEN item.kind IN ('ANNULMENT_PROPOSED', 'CORRIGENDUM_PROPOSED', 'CORRIGENDUM_NOT_CARRIED') THEN (
+      WHEN item.kind IN ('ANNULMENT_PROPOSED', 'CORRIGENDUM_PROPOSED', 'CORRIGENDUM_CARRIED', 'CORRIGENDUM_NOT_CARRIED') THEN (
         SELECT (item.kind <> 'ANNULMENT_PROPOSED' OR t.state NOT IN ('CLOSED', 'CANCELLED'))
           AND (SELECT kind FROM trail_entry WHERE scope_id = t.conference_id ORDER BY number DESC LIMIT 1) IS DISTINCT FROM 'TRAIL_CLOSED'
         FROM round_table t WHERE t.id = item.round_table_id)

@@ -12,6 +12,7 @@ export type Correction = Pick<Notice, "roundTableId"> &
     | { readonly kind: NoticeKind.PROPOSAL_ENDED; readonly proposalId: string }
     | { readonly kind: NoticeKind.ANNULMENT_PROPOSED; readonly ballotId: string }
     | { readonly kind: NoticeKind.CORRIGENDUM_PROPOSED; readonly recommendationId: string }
+    | { readonly kind: NoticeKind.CORRIGENDUM_CARRIED; readonly recommendationId: string }
     | { readonly kind: NoticeKind.CORRIGENDUM_NOT_CARRIED; readonly recommendationId: string }
   );
 

@@ -109,6 +109,7 @@ export const SECTIONS: readonly Section[] = [
     ["readingLanguages", "reading_language.participation_id", `${ROUND_TABLE}, locale`],
     ["amendmentsSubmitted", "amendment.submitted_by_id", "id, recommendation_id, number, proposed_at"],
     ["proposals", "proposal.submitted_by_id", "id, recommendation_id, locale, text, state, proposed_at"],
+    ["translationsFiledAfterAdoption", "late_translation.filed_by_id", "version_id, locale, filed_at"],
     ["amendmentsTranslated", "amendment_text.filed_by_id", "amendment_id, locale"],
     ["amendmentsWithdrawn", "amendment_withdrawal.withdrawn_by_id", "amendment_id, replacement_id"],
     ["amendmentsAccepted", "amendment_acceptance.accepted_by_id", "amendment_id, accepted_at"],

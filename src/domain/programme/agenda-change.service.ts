@@ -16,6 +16,8 @@ import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.j
 import { Poll, PollState } from "../presentations/poll.entity.js";
 import { Presentation, PresentationSpeaker, Slides } from "../presentations/presentation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
+import { forgetTranslations } from "../translation/stored-translations.js";
+import { noteAgendaTitle } from "./note-agenda-title.js";
 import { AgendaChangedEvent } from "./programme.events.js";
 import type {
   AddAgendaItemInput,
@@ -65,7 +67,14 @@ export class AgendaChangeService {
       requireNotOver(agenda.roundTable);
       const { plannedMinutes = earlier.minutes, sittingId = earlier.sittingId, titleTranslations } = input;
       const title = input.title ?? earlier.title;
-      const request = { title, titleTranslations, kind: input.kind ?? earlier.kind, plannedMinutes, sittingId };
+      const request = {
+        title,
+        titleTranslations,
+        titleLocale: input.titleLocale,
+        kind: input.kind ?? earlier.kind,
+        plannedMinutes,
+        sittingId,
+      };
       const item = toItem(earlier.roundTableId, request, earlier);
       if (titleTranslations == null) item.titleTranslations = earlier.titleTranslations;
       const others = agenda.items.filter((one) => one.id !== id);
@@ -96,14 +105,19 @@ export class AgendaChangeService {
  */
 export async function copyItemTo(tx: Transaction, roundTable: RoundTable, original: AgendaItem): Promise<AgendaItem> {
   const agenda = { roundTable, items: await itemsOf(tx, roundTable.id) };
-  const { id: plenaryItemId, title, titleTranslations, kind } = original;
+  const { id: plenaryItemId, title, titleLocale, kind } = original;
   const earlier = agenda.items.find((item) => item.plenaryItemId === plenaryItemId);
+  const titleTranslations = {
+    ...(earlier?.title === title && earlier.titleTranslations),
+    ...original.titleTranslations,
+  };
   if (earlier?.title === title && isDeepStrictEqual(earlier.titleTranslations, titleTranslations)) return earlier;
   if (!earlier) requireRoomForItem(agenda);
   const copy = {
     ...(earlier ?? toItem(roundTable.id, { title, kind }, null)),
     title,
     titleTranslations,
+    titleLocale,
     plenaryItemId,
   };
   const others = agenda.items.filter((item) => item !== earlier);
@@ -153,6 +167,12 @@ async function saveAgenda(tx: Transaction, agenda: LockedAgenda, items: readonly
   );
   const rows = items.map((item, index) => ({ ...item, position: index + 1 }));
   if (rows.length > 0) await tx.upsert(AgendaItem, rows, ["id"]);
+  for (const earlier of agenda.items)
+    await noteAgendaTitle(
+      tx,
+      earlier,
+      items.find((item) => item.id === earlier.id),
+    );
   await tx.update(RoundTable, { id }, { agendaVersion: agendaVersion + 1 });
   tx.publish(AgendaChangedEvent, id, {});
   return { ...agenda.roundTable, agendaVersion: agendaVersion + 1 };
@@ -184,6 +204,7 @@ function toItems(
 
 type ItemValues = Pick<AgendaItemInput, "title" | "kind" | "plannedMinutes" | "sittingId"> & {
   readonly titleTranslations?: AgendaItemInput["titleTranslations"] | undefined;
+  readonly titleLocale?: AgendaItemInput["titleLocale"] | undefined;
 };
 
 function toItem(roundTableId: string, request: ItemValues, earlier: AgendaItem | null): AgendaItem {
@@ -195,6 +216,7 @@ function toItem(roundTableId: string, request: ItemValues, earlier: AgendaItem |
     roundTableId,
     title: requireText("title", request.title, 300),
     titleTranslations: requireTranslations("titleTranslations", request.titleTranslations, 300),
+    titleLocale: request.titleLocale ?? earlier?.titleLocale ?? null,
     kind: request.kind,
     state: earlier?.state ?? AgendaItemState.PENDING,
     minutes,
@@ -218,6 +240,7 @@ export async function removeItems(tx: EntityManager, items: readonly AgendaItem[
       if (item.state !== AgendaItemState.PENDING) refuseRemoval(item);
       await deletePresentation(tx, item);
       await tx.delete(AgendaItem, { id: item.id });
+      await forgetTranslations(tx, item.roundTableId, [item.id]);
     } catch (error) {
       if (sqlState(error) === FOREIGN_KEY_VIOLATION) refuseRemoval(item);
       throw error;

@@ -88,6 +88,12 @@ export class ChangeProgrammeInput {
   dryRun!: boolean;
 }
 
+const TITLE_LOCALE = {
+  nullable: true,
+  description:
+    "The language of `title`, from which the desk translates it. If omitted, it stays as it is, or is assumed.",
+};
+
 @InputType({ description: "An agenda item with all its values. A value that is omitted is removed." })
 export class AgendaItemInput {
   @Field(() => ID, { nullable: true, description: "The item that is changed. Omit it to add an item." })
@@ -98,6 +104,9 @@ export class AgendaItemInput {
 
   @Field(() => [TranslationInput], { nullable: true, description: "The title in other languages." })
   titleTranslations?: TranslationInput[] | null;
+
+  @Field(() => Locale, TITLE_LOCALE)
+  titleLocale?: Locale | null;
 
   @Field(() => AgendaItemKind, { description: "The purpose of the item." })
   kind!: AgendaItemKind;
@@ -141,6 +150,9 @@ export class AddAgendaItemInput extends RetryableInput {
   @Field(() => [TranslationInput], { nullable: true, description: "The title in other languages." })
   titleTranslations?: TranslationInput[] | null;
 
+  @Field(() => Locale, TITLE_LOCALE)
+  titleLocale?: Locale | null;
+
   @Field(() => AgendaItemKind, { defaultValue: AgendaItemKind.DECISION, description: "The purpose of the item." })
   kind!: AgendaItemKind;
 
@@ -164,6 +176,9 @@ export class ChangeAgendaItemInput {
 
   @Field(() => [TranslationInput], { nullable: true, description: "Replaces all translations of the title." })
   titleTranslations?: TranslationInput[] | null;
+
+  @Field(() => Locale, TITLE_LOCALE)
+  titleLocale?: Locale | null;
 
   @Field(() => AgendaItemKind, { nullable: true, description: "The purpose of the item." })
   kind?: AgendaItemKind | null;

@@ -48,8 +48,6 @@ import { ReferenceResolver } from "./reference.resolver.js";
 import { ReferenceService } from "./reference.service.js";
 import { Sponsorship } from "./sponsorship.entity.js";
 import { SponsorshipService } from "./sponsorship.service.js";
-import { TranslationMutations } from "./translation.mutations.js";
-import { TranslationService } from "./translation.service.js";
 import { AuthorshipResolver } from "./writing/authorship.resolver.js";
 import { PrivateDraft, PrivateDraftVersion } from "./writing/private-draft.entity.js";
 import { PrivateDraftResolver } from "./writing/private-draft.fields.js";
@@ -111,7 +109,6 @@ export const recommendationModule: DomainModule = {
       new AuthorshipResolver(new RecommendationService(transactions)),
       new PrivateDraftMutations(new PrivateDraftService(transactions, textQuota)),
       new PrivateDraftResolver(),
-      new TranslationMutations(new TranslationService(transactions)),
       new RecommendationResolver(),
       new RecommendationVersionResolver(),
       new VersionParagraphsResolver(),

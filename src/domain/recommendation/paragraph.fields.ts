@@ -11,9 +11,8 @@ import { delegationById } from "../conference/delegations/delegation.loaders.js"
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { ENTERED_BY, loadEnteredBy } from "../spoken-entries/spoken-entry.loaders.js";
-import { keptTranslationsOf } from "./kept-translations.loaders.js";
 import { labelOf } from "./numbering.rules.js";
-import { allOutdatedTextsOf, outdatedTextsOf } from "./outdated-translations.loaders.js";
+import { allOutdatedTextsOf } from "./outdated-translations.loaders.js";
 import { compareVersionsCached } from "./version-diff.js";
 import { OutdatedTranslation, Paragraph, ParagraphChange, TextPiece, VersionLanguage } from "./paragraph.types.js";
 import { ParagraphChangeKind, ParagraphLevel, PieceOperation } from "./paragraph.enums.js";
@@ -28,7 +27,7 @@ import {
   versionById,
   versionsOf,
 } from "./recommendation.loaders.js";
-import { Conformity, RecommendationVersion } from "./recommendation-version.entity.js";
+import { RecommendationVersion } from "./recommendation-version.entity.js";
 import { Sponsorship } from "./sponsorship.entity.js";
 import { type DiffPiece, diffWords } from "./word-diff.rules.js";
 
@@ -157,54 +156,6 @@ export class VersionParagraphsResolver {
 
 @Resolver(() => VersionLanguage)
 export class VersionLanguageResolver {
-  @shareable
-  @FieldResolver(() => Boolean, {
-    description:
-      "Whether nothing is left to translate: the paragraphs are ORIGINAL or CONFORMED, and the title exists in this language. A missing title does not prevent a ballot.",
-  })
-  isChecked(@Root() { conformity, title }: VersionLanguage): boolean {
-    return title !== null && (conformity === Conformity.ORIGINAL || conformity === Conformity.CONFORMED);
-  }
-
-  @shareable
-  @FieldResolver(() => [OutdatedTranslation], {
-    description:
-      "The earlier translations of those `missingParagraphs` whose original has changed since. A client can show them, marked as outdated.",
-  })
-  async outdated(
-    @Root() { versionId, locale }: VersionLanguage,
-    @Ctx() context: Context,
-  ): Promise<OutdatedTranslation[]> {
-    return (await context.load(outdatedTextsOf, versionId)).filter(
-      (one) => one.locale === locale && one.index !== null,
-    );
-  }
-
-  @shareable
-  @FieldResolver(() => [OutdatedTranslation], {
-    description:
-      "The translations that stayed in this version, as drafts, when an editorial correction changed words of their paragraph. They are outdated until somebody rewords them or conforms the language.",
-  })
-  async keptAfterCorrection(
-    @Root() { versionId, locale }: VersionLanguage,
-    @Ctx() context: Context,
-  ): Promise<OutdatedTranslation[]> {
-    return (await context.load(keptTranslationsOf, versionId)).filter((one) => one.locale === locale);
-  }
-
-  @shareable
-  @FieldResolver(() => OutdatedTranslation, {
-    nullable: true,
-    description: "The translation of an earlier title; null if there is none, or if `title` is translated.",
-  })
-  async outdatedTitle(
-    @Root() { versionId, locale }: VersionLanguage,
-    @Ctx() context: Context,
-  ): Promise<OutdatedTranslation | null> {
-    const outdated = await context.load(outdatedTextsOf, versionId);
-    return outdated.find((one) => one.locale === locale && one.index === null) ?? null;
-  }
-
   @FieldResolver(() => [OutdatedTranslation], {
     description:
       "Like `outdated` and `outdatedTitle`, for the wordings of the round table that has forwarded the text, or of a drafting group that has given it back. Only those from round tables to which the viewer is admitted.",
@@ -234,22 +185,24 @@ export class OutdatedTranslationResolver {
   ): Promise<TextPiece[]> {
     if (outdated.index === null) {
       context.rows.charge(1, info);
-      return toPieces(diffWords(outdated.original, (await context.load(versionById, outdated.versionId))!.title));
+      const title = outdated.presentOriginal ?? (await context.load(versionById, outdated.versionId))!.title;
+      return toPieces(diffWords(outdated.original, title));
     }
     const paragraphs = await context.load(paragraphsOf, outdated.versionId);
     const { texts } = paragraphs[outdated.index]!;
     const known = comparisons.get(texts) ?? new Map<string, TextPiece[]>();
-    if (!known.has(outdated.original)) {
-      const { text } = texts.find(({ locale }) => locale === outdated.originalLocale)!;
+    const text = outdated.presentOriginal ?? texts.find(({ locale }) => locale === outdated.originalLocale)!.text;
+    const key = `${outdated.original}\n\n${text}`;
+    if (!known.has(key)) {
       const rows = Math.ceil((text.length + outdated.original.length) / CHARACTERS_IN_ROW);
       context.rows.charge(Math.min(rows, COMPARISON_ROWS), info);
-      comparisons.set(texts, known.set(outdated.original, toPieces(diffWords(outdated.original, text))));
+      comparisons.set(texts, known.set(key, toPieces(diffWords(outdated.original, text))));
     }
-    return known.get(outdated.original)!;
+    return known.get(key)!;
   }
 }
 
-/** By the loaded paragraph and its earlier wording. Its translations usually share one comparison. */
+/** By the loaded paragraph and the two wordings. Its translations usually share one comparison. */
 const comparisons = new WeakMap<object, Map<string, TextPiece[]>>();
 
 @Resolver(() => Sponsorship)

@@ -78,6 +78,8 @@ export class OutdatedTranslation {
   locale!: Locale;
   /** The paragraph in that version, in the original language. */
   original!: string;
+  /** What it reads now, if that is known. Otherwise `versionId` has it. */
+  presentOriginal?: string;
   originalLocale!: Locale;
   /** The version that lacks a newer translation, and the index of the paragraph in it; null for the title. */
   versionId!: string;

@@ -27,6 +27,12 @@ export const recommendationsAt = rowsBy(Recommendation, "roundTableId", {
 
 export const versionById = rowBy(RecommendationVersion, "id");
 
+/** By the id of the recommendation. */
+export const currentVersionOf = rowBy(RecommendationVersion, "recommendationId", {
+  join: "JOIN recommendation r ON r.id = recommendation_version.recommendation_id",
+  where: "recommendation_version.number = r.current_version",
+});
+
 /** Returns all versions of each recommendation, oldest first. */
 export const versionsOf = rowsBy(RecommendationVersion, "recommendationId", { orderBy: "number" });
 

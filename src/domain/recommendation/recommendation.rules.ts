@@ -48,3 +48,8 @@ export function isEditable(state: string): boolean {
 export function isVotable(state: string): boolean {
   return state === "PROPOSED" || state === "UNDER_CONSIDERATION";
 }
+
+/** Whether a round table has adopted the text, so that its version can no longer change. */
+export function isAdopted({ state }: { readonly state: string }): boolean {
+  return state === "ADOPTED" || state === "FORWARDED";
+}

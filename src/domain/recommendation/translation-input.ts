@@ -13,7 +13,7 @@ export interface FiledParagraph extends Structured {
   readonly text: string | null;
 }
 
-type TypedText = { readonly text: string } | { readonly byId: ReadonlyMap<string, string> };
+export type TypedText = { readonly text: string } | { readonly byId: ReadonlyMap<string, string> };
 /** A translation without typed numbers: all paragraphs in order, or some paragraphs by id. */
 export type SubmittedText = { readonly texts: readonly string[] } | { readonly byId: ReadonlyMap<string, string> };
 

@@ -1,6 +1,6 @@
 import { Field, ID, Int, ObjectType, registerEnumType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
-import type { Translations } from "../../platform/graphql/locale.js";
+import type { Locale, Translations } from "../../platform/graphql/locale.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
@@ -84,6 +84,10 @@ export class AgendaItem {
 
   @Column({ type: "jsonb", default: () => "'{}'" })
   titleTranslations!: Translations;
+
+  /** Null if nobody has named it. */
+  @Column({ type: "text", nullable: true })
+  titleLocale!: Locale | null;
 
   @Field(() => AgendaItemKind, { description: "The purpose of the item." })
   @Column({ type: "text" })

@@ -45,7 +45,8 @@ const titles = (isShown: (tag: string) => string | null = () => null): string =>
 
 /** Conclusions do not show draft translations. `v` is the current version. */
 const isConformed = (locale: string): string =>
-  `EXISTS (SELECT FROM recommendation_text x WHERE x.version_id = v.id AND x.locale = ${locale} AND x.conformity <> 'DRAFT')`;
+  `(EXISTS (SELECT FROM recommendation_text x WHERE x.version_id = v.id AND x.locale = ${locale} AND x.conformity <> 'DRAFT')
+    OR EXISTS (SELECT FROM late_translation x WHERE x.version_id = v.id AND x.locale = ${locale} AND x.is_checked))`;
 
 /** Whether term `t` is a part of this symbol, or of the name of this proposer. */
 const isNamed = (symbol: string, proposerId: string): string =>
@@ -89,7 +90,7 @@ const FIND = `
     SELECT r.id, v.id AS version_id, v.original_locale, r.symbol, r.proposed_by_id, r.round_table_id = ANY($3::uuid[]) AS is_text
     FROM recommendation r JOIN recommendation_version v ON v.recommendation_id = r.id AND v.number = r.current_version
     WHERE (r.round_table_id = ANY($3::uuid[]) OR r.id = ANY($5::uuid[])) AND r.removed_at IS NULL),
-  corrected AS MATERIALIZED (SELECT * FROM (${CORRECTED_WORDS}) w WHERE recommendation_id IN (SELECT id FROM readable)),
+  corrected AS MATERIALIZED (${CORRECTED_WORDS}),
   in_words AS (
     SELECT * FROM in_paragraph p
     WHERE NOT EXISTS (SELECT FROM corrected c WHERE (c.version_id, c.paragraph_id, c.locale) = (p.version_id, p.paragraph_id, p.locale))
@@ -137,7 +138,8 @@ const FIND = `
        SELECT idea_id AS id, NULL AS locale FROM in_idea m
        WHERE NOT EXISTS (SELECT FROM idea_wording later WHERE later.idea_id = m.idea_id AND later.number > m.number)
        UNION ALL SELECT subject_id, t.locale FROM in_translation t,
-         LATERAL (SELECT body, locale FROM idea_wording WHERE idea_id = t.subject_id ORDER BY number DESC LIMIT 1) w
+         LATERAL (SELECT body, coalesce((SELECT corrected_locale FROM idea WHERE id = idea_id), locale) AS locale
+                  FROM idea_wording WHERE idea_id = t.subject_id ORDER BY number DESC LIMIT 1) w
        WHERE ${isCurrent("w.body", "w.locale")}
      ) m JOIN idea i USING (id)
      WHERE i.round_table_id = ANY($3::uuid[]) AND i.withdrawn_at IS NULL ORDER BY id, ${WANTED_FIRST})

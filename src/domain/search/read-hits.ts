@@ -3,14 +3,13 @@ import type { GraphQLResolveInfo } from "graphql";
 import type { Reader } from "../../platform/database/database.js";
 import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { languageTag, Locale } from "../../platform/graphql/locale.js";
-import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { topicById, wordingOf } from "../breakout/breakout.loaders.js";
 import { amendmentById, amendmentTextsOf } from "../recommendation/amendments/amendment.loaders.js";
 import { commentById, latestEditOf } from "../comments/comment.loaders.js";
-import { loadCorrigenda } from "../corrigenda/corrigendum.loaders.js";
-import { correctedTitles, correctedWords } from "../corrigenda/corrigendum.rules.js";
-import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
-import { recommendationById, textsOf } from "../recommendation/recommendation.loaders.js";
+import { loadAdoptedLanguage } from "../conclusions/adopted-language.js";
+import { loadChangedText } from "../corrigenda/shown-text.loaders.js";
+import type { Recommendation } from "../recommendation/recommendation.entity.js";
+import { currentVersionOf, recommendationById } from "../recommendation/recommendation.loaders.js";
 import { passagesOf } from "../translation/translation.loaders.js";
 import { bestTranslation } from "../translation/translation.rules.js";
 import { candidatesIn, excerptOf, matchesIn } from "./excerpt.rules.js";
@@ -53,11 +52,6 @@ export async function readHits(
   return hits;
 }
 
-export const currentVersionOf = rowBy(RecommendationVersion, "recommendationId", {
-  join: "JOIN recommendation r ON r.id = recommendation_version.recommendation_id",
-  where: "recommendation_version.number = r.current_version",
-});
-
 /** Returns the wordings from which the excerpt can be taken: one, or for a title one for each language. */
 async function wordingsOf(context: Context, { kind, id, locale, paragraphId }: Match): Promise<Wording[]> {
   if (locale && [SearchKind.IDEA, SearchKind.COMMENT, SearchKind.TOPIC].includes(kind)) {
@@ -88,28 +82,27 @@ async function wordingsOf(context: Context, { kind, id, locale, paragraphId }: M
     const translation = locale && (await context.load(amendmentTextsOf, id)).find((one) => one.locale === locale);
     return [translation || { text: amendedText ?? text ?? "", locale: null }];
   }
-  const version = (await context.load(currentVersionOf, id))!;
-  if (!paragraphId) return titlesOf(context, version, kind === SearchKind.CONCLUSION);
-  const corrigenda = await loadCorrigenda(context, (await context.load(recommendationById, id))!);
-  const corrected = correctedWords(corrigenda, locale!, paragraphId);
-  if (corrected) return [{ text: corrected, locale }];
-  return [{ text: await context.load(paragraphTexts, joinKey(version.id, paragraphId, locale!)), locale }];
+  const text = (await context.load(recommendationById, id))!;
+  const [version, shown] = await Promise.all([context.load(currentVersionOf, id), loadChangedText(context, text)]);
+  if (!paragraphId) return titlesOf(context, text, shown ?? text, kind === SearchKind.CONCLUSION);
+  const words = shown?.wordsAt(paragraphId, locale!);
+  return [{ text: words ?? (await context.load(paragraphTexts, joinKey(version!.id, paragraphId, locale!))), locale }];
 }
 
 /** Conclusions do not show the titles of draft translations. */
-async function titlesOf(context: Context, version: RecommendationVersion, isConclusion: boolean): Promise<Wording[]> {
-  const text = (await context.load(recommendationById, version.recommendationId))!;
-  const { title, titleTranslations } = correctedTitles(
-    text,
-    version.originalLocale,
-    await loadCorrigenda(context, text),
+async function titlesOf(
+  context: Context,
+  text: Recommendation,
+  { title, titleTranslations }: Pick<Recommendation, "title" | "titleTranslations">,
+  isConclusion: boolean,
+): Promise<Wording[]> {
+  const languages = await Promise.all(
+    Object.values(Locale).map((locale) => loadAdoptedLanguage(context, text, locale)),
   );
-  const conformed = (await context.load(textsOf, version.id)).filter(
-    ({ conformity }) => conformity !== Conformity.DRAFT,
+  const translations = languages.flatMap(({ locale, isPrinted }) =>
+    isPrinted || !isConclusion ? { text: titleTranslations[languageTag(locale)] ?? "", locale } : [],
   );
-  const locales = isConclusion ? conformed.map(({ locale }) => locale) : Object.values(Locale);
-  const translations = locales.map((locale) => ({ text: titleTranslations[languageTag(locale)] ?? "", locale }));
-  return [{ text: title, locale: version.originalLocale }, ...translations];
+  return [{ text: title, locale: languages[0]!.version.originalLocale }, ...translations];
 }
 
 /** A key has the version, the paragraph and the language. The text is empty if a revision has removed it since the search. */

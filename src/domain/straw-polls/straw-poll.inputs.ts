@@ -14,6 +14,21 @@ export class StrawPollParagraphInput {
   paragraphId!: string;
 }
 
+@InputType({ description: "The chair's own words of a straw poll in another language." })
+export class StrawPollTranslationInput {
+  @Field(() => Locale, { description: "The language." })
+  locale!: Locale;
+
+  @Field(() => String, { description: "The question, up to 300 characters." })
+  question!: string;
+
+  @Field(() => [String], {
+    nullable: true,
+    description: "All options in their order. If omitted, they go to the desk.",
+  })
+  options?: string[] | null;
+}
+
 @InputType({ description: "Input for asking the room." })
 export class OpenStrawPollInput extends RetryableInput {
   @Field(() => ID, {
@@ -43,6 +58,12 @@ export class OpenStrawPollInput extends RetryableInput {
 
   @Field(() => Locale, { nullable: true, description: "The language of `question` and `options`; EN if omitted." })
   locale?: Locale | null;
+
+  @Field(() => [StrawPollTranslationInput], {
+    nullable: true,
+    description: "Translations that the chair has already. Readers get them as those of the desk.",
+  })
+  translations?: StrawPollTranslationInput[] | null;
 }
 
 @InputType({ description: "Input for answering a straw poll." })

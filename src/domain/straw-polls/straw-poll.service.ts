@@ -2,8 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
-import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
-import { Locale } from "../../platform/graphql/locale.js";
+import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
@@ -19,7 +18,7 @@ import { RoomQueue } from "../round-table/room-queue.js";
 import { replaceEntries } from "../spoken-entries/write-entries.js";
 import { prepareAnswers } from "./prepare-answers.js";
 import { isRespelling } from "./spelling.rules.js";
-import { copyTranslationsTo } from "../translation/stored-translations.js";
+import { copyTranslationsTo, forgetTranslations } from "../translation/stored-translations.js";
 import { enterAnswer } from "./enter-answer.js";
 import { StrawPoll } from "./straw-poll.entity.js";
 import {
@@ -36,10 +35,7 @@ import type {
   StrawPollParagraphInput,
 } from "./straw-poll.inputs.js";
 import { type Words, wordsOf } from "./straw-poll.rules.js";
-
-const MAX_QUESTION_LENGTH = 300;
-const MAX_OPTIONS = 6;
-const MAX_OPTION_LENGTH = 100;
+import { requireTranslations, requireWords, storeTypedTranslations } from "./typed-words.js";
 
 /** Opening and closing take the exclusive lock of the round table and answers the shared one, so no answer comes after the close. */
 export class StrawPollService {
@@ -56,6 +52,7 @@ export class StrawPollService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
       const words = requireWords(input);
+      const translations = requireTranslations(words, input.translations ?? []);
       const id = uuidv7();
       const values = { agendaItemId, ...words, paragraphId: input.paragraph?.paragraphId ?? null };
       const earlierId = await claimIdempotencyKey(tx, viewer, "openStrawPoll", key, values, id);
@@ -67,7 +64,9 @@ export class StrawPollService {
       const subject = input.paragraph
         ? await findParagraph(tx, item, input.paragraph)
         : { versionId: null, paragraphId: null };
-      return ask(tx, { id, roundTableId, agendaItemId, ...subject, ...words, replacesId: null });
+      const poll = await ask(tx, { id, roundTableId, agendaItemId, ...subject, ...words, replacesId: null });
+      await storeTypedTranslations(tx, poll, translations, admission.participationId);
+      return poll;
     });
   }
 
@@ -106,6 +105,7 @@ export class StrawPollService {
       const subject = { roundTableId, agendaItemId, versionId, paragraphId };
       const corrected = await ask(tx, { id: uuidv7(), ...subject, ...words, locale, replacesId: id });
       await copyTranslationsTo(tx, poll, corrected.id, words.ownOptions ?? []);
+      await forgetTranslations(tx, roundTableId, [id]);
       return corrected;
     });
   }
@@ -117,6 +117,7 @@ export class StrawPollService {
       const { row: poll, admission } = await lockRow(tx, viewer, StrawPoll, id, "write");
       requireChair(admission, "Discarding a straw poll");
       if (!poll.isDiscarded) await discardStrawPoll(tx, poll);
+      await forgetTranslations(tx, poll.roundTableId, [id]);
       return tx.findOneByOrFail(StrawPoll, { id });
     });
   }
@@ -199,20 +200,6 @@ export async function withdrawOpenAnswers(
   );
   for (const { delegationId } of deleted)
     tx.publish(StrawPollAnswerWithdrawnEvent, roundTableId, { strawPollId, delegationId, agendaItemId });
-}
-
-function requireWords({
-  question,
-  options,
-  locale,
-}: Pick<OpenStrawPollInput, "question" | "options" | "locale">): Words & { locale: Locale } {
-  if (options && (options.length < 2 || options.length > MAX_OPTIONS))
-    refuseInput("VALUE_OUT_OF_RANGE", "options", `A straw poll has 2 to ${MAX_OPTIONS} options.`);
-  if (options && question == null) refuseInput("VALUE_MISSING", "question", "Your own options need your own question.");
-  const ownOptions = options?.map((option) => requireText("options", option, MAX_OPTION_LENGTH)) ?? null;
-  requireDistinct("options", ownOptions ?? [], "Two options have the same words.");
-  const ownQuestion = question == null ? null : requireText("question", question, MAX_QUESTION_LENGTH);
-  return { ownQuestion, ownOptions, locale: locale ?? Locale.EN };
 }
 
 async function findParagraph(

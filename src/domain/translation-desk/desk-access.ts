@@ -9,6 +9,7 @@ import { refuseViewer } from "../refusals.js";
 import { acquireRoundTableLock, findAdmission, requireNotOver } from "../round-table/access.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { Conference, ConferenceState } from "../conference/conference.entity.js";
+import type { DeskPassage } from "./tasks.rules.js";
 
 /** The right to work at the desk of a round table. */
 export interface DeskAccess {
@@ -42,25 +43,33 @@ export function deskAccessOf(context: Context, roundTableId: string): Promise<De
   return context.load(deskByAccount, joinKey(viewerOf(context).accountId, roundTableId));
 }
 
-/**
- * Like `lockRoundTable()`, for the desk of a round table that is not over. The end of an assignment takes the write lock, so it
- * cannot happen during the mutation.
- */
+export interface LockedDesk extends DeskAccess {
+  readonly conference: Conference;
+  readonly roundTable: Parameters<typeof requireNotOver>[0];
+}
+
+/** Like `lockRoundTable()`, for its desk. The end of an assignment takes the write lock, so it cannot happen during the mutation. */
 export async function lockDesk(
   tx: EntityManager,
   viewer: Viewer,
   roundTableId: string,
-): Promise<DeskAccess & { readonly conference: Conference }> {
+  mode: "share" | "write" = "share",
+): Promise<LockedDesk> {
   const require = async (): Promise<DeskAccess> => {
     const access = await findIn(tx, deskByAccount, joinKey(viewer.accountId, roundTableId));
     if (access) return access;
     return (await findAdmission(tx, viewer, roundTableId)) ? refuseViewer("TRANSLATORS_ONLY") : refuse(new NotFound());
   };
   await require();
-  await acquireRoundTableLock(tx, roundTableId, "share");
+  await acquireRoundTableLock(tx, roundTableId, mode);
   const access = await require();
   const { id, state, conferenceId } = await tx.findOneByOrFail(RoundTable, { id: roundTableId });
   const conference = await tx.findOneByOrFail(Conference, { id: conferenceId });
-  requireNotOver({ id, state, isConferenceClosed: conference.state === ConferenceState.CLOSED });
-  return { ...access, conference };
+  const roundTable = { id, state, isConferenceClosed: conference.state === ConferenceState.CLOSED };
+  return { ...access, conference, roundTable };
+}
+
+/** After the close, only adopted texts are still translated. */
+export function requireOpenFor({ roundTable }: LockedDesk, passage: Pick<DeskPassage, "inText"> | null): void {
+  if (!passage?.inText?.isAdopted) requireNotOver(roundTable);
 }

@@ -72,3 +72,14 @@ export class AssignTranslatorInput {
 
 @InputType({ description: "Input for asking for a translation." })
 export class RequestTranslationInput extends TranslationTaskInput {}
+
+@InputType({ description: "Input for correcting the language in which some words were written." })
+export class ChangeOriginalLanguageInput {
+  @Field(() => ID, {
+    description: "An idea, a comment, a topic, a breakout, a question from the floor or an agenda item.",
+  })
+  subjectId!: string;
+
+  @Field(() => Locale, { description: "The language of its words." })
+  locale!: Locale;
+}

@@ -5,6 +5,7 @@ import { Participation } from "../conference/participation.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import {
   AssignTranslatorInput,
+  ChangeOriginalLanguageInput,
   RequestTranslationInput,
   SaveTranslationInput,
   SetReadingLanguageInput,
@@ -29,6 +30,12 @@ const TakeTranslationTask = mutationResult(
   "Colleagues see it.",
   { roundTableId: [ID, "The round table."] },
   [InvalidState],
+);
+const ChangeOriginalLanguage = mutationResult(
+  "changeOriginalLanguage",
+  "The words have this language now.",
+  { subjectId: [ID, "The object."] },
+  [InvalidInput, InvalidState],
 );
 const RequestTranslation = mutationResult(
   "requestTranslation",
@@ -68,6 +75,18 @@ export class DeskMutations {
   ) {
     await this.desk.take(viewer, input);
     return TakeTranslationTask.success({ roundTableId: input.roundTableId });
+  }
+
+  @mutation(
+    ChangeOriginalLanguage,
+    "Corrects the language in which some words were written, as a translator or a member of the round table's staff. Their tasks and machine translations follow. The object causes the event of an edit, but does not count as edited.",
+  )
+  async changeOriginalLanguage(
+    @input(ChangeOriginalLanguageInput) input: ChangeOriginalLanguageInput,
+    @currentViewer viewer: Viewer,
+  ) {
+    await this.desk.changeLanguage(viewer, input);
+    return ChangeOriginalLanguage.success({ subjectId: input.subjectId });
   }
 
   @mutation(

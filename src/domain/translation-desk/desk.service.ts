@@ -12,12 +12,15 @@ import { lockRoundTable, requireNotOver } from "../round-table/access.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
 import { lockTranslations, storeTranslations } from "../translation/stored-translations.js";
+import { PassageKind } from "../translation/translation.enums.js";
 import { publishTranslations } from "../translation/translation.events.js";
 import { mayReadPassage } from "../translation/translation.rules.js";
-import { lockDesk } from "./desk-access.js";
+import { changeOriginalLanguage } from "./change-original-language.js";
+import { lockDesk, requireOpenFor } from "./desk-access.js";
 import { TranslationClaim, TranslationRequest } from "./desk.entity.js";
 import type {
   AssignTranslatorInput,
+  ChangeOriginalLanguageInput,
   SaveTranslationInput,
   SetReadingLanguageInput,
   TakeTranslationTaskInput,
@@ -52,7 +55,9 @@ export class DeskService {
     const { locale } = input;
     const isByMachine = viewer.apiToken !== undefined;
     return this.transactions.run(viewer, async (tx) => {
-      const { participationId: by, conference, roundTableId, proposal } = await lockTask(tx, viewer, input);
+      const { proposal, ...desk } = await lockTask(tx, viewer, input);
+      const { participationId: by, conference, roundTableId } = desk;
+      if (proposal) requireOpenFor(desk, null);
       if (proposal && proposal.state !== ProposalState.WAITING) {
         const text = requireText("text", input.text, MAX_TEXT_LENGTH);
         await requireRetry(tx, proposal, { text, by });
@@ -60,6 +65,7 @@ export class DeskService {
       }
       const passage = await requirePassage(tx, input);
       const { subjectId, part, original, originalLocale } = passage;
+      requireOpenFor(desk, passage);
       requireTarget(conference, passage, locale);
       requireSameWording(passage, input);
       const sent = requireText("text", input.text, lengthLimitOf(passage));
@@ -104,11 +110,22 @@ export class DeskService {
 
   take(viewer: Viewer, { roundTableId: id, task }: TakeTranslationTaskInput): Promise<void> {
     return this.transactions.run(viewer, async (tx) => {
-      const { roundTableId, participationId } = await lockDesk(tx, viewer, requireId(id));
+      const desk = await lockDesk(tx, viewer, requireId(id));
+      const { roundTableId, participationId } = desk;
       if (!task) return void (await tx.delete(TranslationClaim, { roundTableId, participationId }));
       const passage = await requirePassage(tx, task);
       if (passage.roundTableId !== roundTableId) refuse(new NotFound());
+      requireOpenFor(desk, passage);
       await tx.query(TAKE, [roundTableId, participationId, passage.subjectId, passage.part, task.locale]);
+    });
+  }
+
+  changeLanguage(viewer: Viewer, { subjectId, locale }: ChangeOriginalLanguageInput): Promise<void> {
+    const task = { subjectId, part: "", locale };
+    return this.transactions.run(viewer, async (tx) => {
+      const desk = await lockTask(tx, viewer, task);
+      requireOpenFor(desk, null);
+      await changeOriginalLanguage(tx, await requirePassage(tx, task), locale);
     });
   }
 
@@ -155,7 +172,9 @@ async function lockTask(tx: Transaction, viewer: Viewer, input: TranslationTaskI
   const id = requireId(input.subjectId);
   const proposal = await tx.findOneBy(Proposal, { id });
   const seen = proposal ?? (await requirePassage(tx, input));
-  const desk = await lockDesk(tx, viewer, seen.roundTableId);
+  // The agenda has one version for all its items.
+  const mode = !(seen instanceof Proposal) && seen.kind === PassageKind.AGENDA_ITEM ? "write" : "share";
+  const desk = await lockDesk(tx, viewer, seen.roundTableId, mode);
   if (seen instanceof Proposal)
     await tx.findOne(Recommendation, { where: { id: seen.recommendationId }, lock: { mode: "pessimistic_write" } });
   else await lockOwner(tx, seen);

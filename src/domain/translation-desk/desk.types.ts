@@ -69,7 +69,10 @@ export class TranslationDesk {
   @Field(() => ID, { description: "Its conference." })
   readonly conferenceId: string;
 
-  @Field(() => Boolean, { description: "Whether the round table is CLOSED or CANCELLED. The desk then has no tasks." })
+  @Field(() => Boolean, {
+    description:
+      "Whether the round table is CLOSED or CANCELLED. The desk then has only its adopted texts, until the conclusions are published.",
+  })
   readonly isOver: boolean;
 
   @Field(() => Boolean, { description: "Whether the viewer is one of its translators, and not only on its staff." })

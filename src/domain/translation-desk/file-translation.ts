@@ -1,18 +1,20 @@
 import type { Transaction } from "../../event-log/transactions.js";
 import { requireText } from "../../platform/graphql/input.js";
 import { languageTag, type Locale } from "../../platform/graphql/locale.js";
-import { Breakout } from "../breakout/breakout.entity.js";
-import { BreakoutChangedEvent, IdeaTopicRenamedEvent } from "../breakout/breakout.events.js";
 import { IdeaTopic } from "../breakout/idea-topic.entity.js";
-import { keysOf, lockBreakoutRow } from "../breakout/lock-breakout.js";
+import { lockBreakoutRow } from "../breakout/lock-breakout.js";
+import { fileLateTranslation } from "../corrigenda/file-late-translation.js";
+import { readShownText } from "../corrigenda/shown-text.loaders.js";
+import type { Place } from "../corrigenda/shown-text.rules.js";
 import { fileAmendmentText } from "../recommendation/amendments/amendment-translation.service.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { MAX_TITLE_LENGTH } from "../recommendation/text-input.js";
-import { fileParagraph, fileTitle } from "../recommendation/amendments/file-in-parts.js";
+import { fileParagraph, fileTitle, requireParagraph } from "../recommendation/amendments/file-in-parts.js";
 import { PassageKind } from "../translation/translation.enums.js";
 import type { DeskPassage } from "./tasks.rules.js";
 import { wordProposal } from "./word-proposal.js";
+import { writeTitle } from "./write-title.js";
 
 /** Takes the lock that edits of a passage take, if it has a translation of its own which `fileTranslation` changes. */
 export async function lockOwner(
@@ -34,11 +36,11 @@ interface Filed {
 }
 
 /**
- * Texts, amendments, topics and questions of breakouts hold their own translations, which go into ballots, reports and
+ * Texts, amendments and titles hold their own translations, which go into ballots, reports and
  * files. Writes a person's translation there, and returns it as it was stored. A proposal becomes an amendment.
  */
 export async function fileTranslation(tx: Transaction, passage: DeskPassage, filed: Filed): Promise<string> {
-  const { kind, subjectId, part, roundTableId, typed } = passage;
+  const { kind, subjectId, part, typed } = passage;
   const { locale, text, by } = filed;
   if (passage.proposal) {
     await wordProposal(tx, passage, filed);
@@ -46,6 +48,7 @@ export async function fileTranslation(tx: Transaction, passage: DeskPassage, fil
   }
   if (passage.inText) {
     const recommendation = await tx.findOneByOrFail(Recommendation, { id: passage.recommendationId! });
+    if (passage.inText.isAdopted) return fileBesideAdopted(tx, recommendation, part || null, filed);
     if (kind === PassageKind.PARAGRAPH)
       return fileParagraph(tx, recommendation, { paragraphId: part, locale, text, by });
     if (kind === PassageKind.TITLE)
@@ -53,23 +56,23 @@ export async function fileTranslation(tx: Transaction, passage: DeskPassage, fil
     const amendment = await tx.findOneByOrFail(Amendment, { id: subjectId });
     return fileAmendmentText(tx, recommendation, amendment, { locale, text, by });
   }
-  if (typed[languageTag(locale)] === text) return text;
-  const titleTranslations = { ...typed, [languageTag(locale)]: text };
-  if (kind === PassageKind.TOPIC) {
-    const { breakoutId } = await tx.findOneByOrFail(IdeaTopic, { id: subjectId });
-    await tx.update(IdeaTopic, { id: subjectId }, { titleTranslations });
-    const keys = { breakoutId, agendaItemId: passage.agendaItemId };
-    tx.publish(IdeaTopicRenamedEvent, roundTableId, { ...keys, topicId: subjectId, title: text, locale });
-  }
-  if (kind === PassageKind.BREAKOUT_QUESTION) {
-    const breakout = await tx.findOneByOrFail(Breakout, { id: subjectId });
-    await tx.update(Breakout, { id: subjectId }, { titleTranslations });
-    tx.publish(BreakoutChangedEvent, roundTableId, {
-      ...keysOf(breakout),
-      question: text,
-      locale,
-      hidesNames: breakout.hidesNames,
-    });
-  }
+  if (typed[languageTag(locale)] !== text)
+    await writeTitle(tx, passage, { titleTranslations: { ...typed, [languageTag(locale)]: text } }, { locale, text });
+  return text;
+}
+
+async function fileBesideAdopted(
+  tx: Transaction,
+  recommendation: Recommendation,
+  place: Place,
+  { locale, text: sent, by }: Filed,
+): Promise<string> {
+  const shown = await readShownText(tx, recommendation);
+  const text =
+    place === null
+      ? requireText("text", sent, MAX_TITLE_LENGTH)
+      : requireParagraph(sent, place, shown.paragraphsIn(locale));
+  const words = new Map([[place, text]]);
+  await fileLateTranslation(tx, recommendation, shown, { locale, words, isChecked: false, replacesChecked: false, by });
   return text;
 }

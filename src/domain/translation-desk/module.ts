@@ -9,6 +9,8 @@ import { ConsentService } from "./machine/consent.service.js";
 import { MachineTranslator } from "./machine/machine-translator.service.js";
 import { TranslationConsent, TranslationJob, TranslationScan } from "./machine/machine.entity.js";
 import { MachineTranslationResolver } from "./machine/machine.resolver.js";
+import { TextTranslationMutations } from "./text-translation.mutations.js";
+import { TextTranslationService } from "./text-translation.service.js";
 
 /**
  * A translator is not admitted to the round table, and reads at the desk only what all its member delegations read. No words go
@@ -35,6 +37,7 @@ export const translationDeskModule: DomainModule = {
     return {
       resolvers: [
         new DeskMutations(new DeskService(transactions)),
+        new TextTranslationMutations(new TextTranslationService(transactions)),
         new TranslationDeskResolver(),
         new RoundTableTranslatorsResolver(),
         new TranslatorResolver(),

@@ -57,8 +57,9 @@ async function readQueue(tx: EntityManager, roundTableId: string): Promise<Queue
   const claims = new Map<string, Claim[]>();
   for (const claim of row?.claims ?? [])
     claims.set(keyOf(claim, claim.locale), [...(claims.get(keyOf(claim, claim.locale)) ?? []), claim]);
+  const passages = row ? await readPassages(tx, roundTableId) : [];
   return {
-    tasks: !row || row.isOver ? [] : tasksOf(await readPassages(tx, roundTableId), row.locales),
+    tasks: tasksOf(row?.isOver ? passages.filter(({ inText }) => inText?.isAdopted) : passages, row?.locales ?? []),
     readLocales: row?.readLocales ?? [],
     itemRanks: new Map(Object.entries(row?.items ?? {})),
     requestCounts: new Map(row?.requests?.map((request) => [keyOf(request, request.locale), request.count])),

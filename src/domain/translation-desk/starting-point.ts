@@ -24,6 +24,8 @@ export async function startingPointOf(context: Context, { passage, locale }: Tas
   const { proposal } = passage;
   if (proposal) return proposal.paragraphId ? { original: proposal.startText, text: proposal.currentOriginal } : null;
   if (passage.inText) {
+    const corrected = passage.inText.earlier?.[locale];
+    if (corrected) return corrected;
     const outdated = await context.load(outdatedTextsOf, passage.inText.versionId);
     const id = passage.part || passage.subjectId;
     const found = outdated.find((one) => one.locale === locale && one.paragraphId === id);

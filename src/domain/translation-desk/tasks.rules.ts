@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import type { Locale, Translations } from "../../platform/graphql/locale.js";
+import type { Wording } from "../corrigenda/shown-text.rules.js";
 import { PassageKind } from "../translation/translation.enums.js";
 import { machinesTranslation, type Passage, personsTranslation } from "../translation/translation.rules.js";
 import { TranslationTaskFilter, TranslationTaskState, TranslationUrgency } from "./desk.enums.js";
@@ -11,6 +12,9 @@ export interface DeskPassage extends Passage {
     readonly versionId: string;
     readonly position: number;
     readonly conformed: readonly Locale[];
+    readonly isAdopted?: boolean;
+    /** The translations that a correction of the original has outdated. */
+    readonly earlier?: Readonly<Partial<Record<Locale, Wording>>>;
     /** For an amendment: a digest of the translations that it changes, by language. */
     readonly bases?: Readonly<Partial<Record<Locale, string>>> | null;
   };

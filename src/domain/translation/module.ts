@@ -1,15 +1,20 @@
 import type { DomainModule } from "../domain-module.js";
 import { StoredTranslation } from "./translation.entity.js";
 import * as events from "./translation.events.js";
-import { RoundTableTranslationsResolver, TRANSLATED_OBJECT_RESOLVERS } from "./translation.fields.js";
+import {
+  AgendaItemLanguageResolver,
+  RoundTableTranslationsResolver,
+  TRANSLATED_OBJECT_RESOLVERS,
+} from "./translation.fields.js";
 
-/** A translation is visible exactly when its original is. An edit outdates it, and a withdrawal deletes it. */
+/** A translation is visible exactly when its original is. An edit outdates it and hides that of removed words. A withdrawal deletes it. */
 export const translationModule: DomainModule = {
   entities: [StoredTranslation],
   events: [events],
   create: () => ({
     resolvers: [
       new RoundTableTranslationsResolver(),
+      new AgendaItemLanguageResolver(),
       ...TRANSLATED_OBJECT_RESOLVERS.map((Resolver) => new Resolver() as object),
     ],
   }),

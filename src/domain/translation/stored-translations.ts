@@ -87,13 +87,13 @@ const takeFromTitles = (table: string): string => `
     SELECT lower(locale) FROM translation WHERE subject_id = $1 AND NOT is_by_machine AND saved_by_id IS NOT NULL) WHERE id = $1`;
 
 /**
- * Call it before the title of a topic or a breakout is written in a language. A new original outdates the titles that were
+ * Call it before the title of a topic, a breakout or an agenda item is written in a language. A new original outdates the titles that were
  * typed in the other languages, and a typed one is current. What the desk has saved then stops being a title, because reports
  * and records cannot mark it as outdated.
  */
 export async function noteTypedTitle(
   tx: EntityManager,
-  table: "idea_topic" | "breakout",
+  table: "idea_topic" | "breakout" | "agenda_item",
   row: Titled,
   locale: Locale,
 ): Promise<void> {

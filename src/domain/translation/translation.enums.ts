@@ -12,6 +12,7 @@ export enum PassageKind {
   PARAGRAPH = "PARAGRAPH",
   AMENDMENT = "AMENDMENT",
   PROPOSAL = "PROPOSAL",
+  AGENDA_ITEM = "AGENDA_ITEM",
 }
 registerEnumType(PassageKind, {
   name: "PassageKind",
@@ -24,6 +25,7 @@ registerEnumType(PassageKind, {
     AUDIENCE_QUESTION: { description: "The text of an `AudienceQuestion`." },
     POLL: { description: "The question of a `Poll`, or the option whose number is `part`." },
     STRAW_POLL: { description: "The chair's own question in a `StrawPoll`, or the option whose number is `part`." },
+    AGENDA_ITEM: { description: "The title of an `AgendaItem`." },
     TITLE: { description: "The title of a `Recommendation`." },
     PARAGRAPH: { description: "The paragraph of a `Recommendation` whose `paragraphId` is `part`." },
     AMENDMENT: { description: "The text of an `Amendment`." },

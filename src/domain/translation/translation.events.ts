@@ -25,7 +25,7 @@ export const ONLY_LOCALE = { nullable: true, description: "Only the translations
 @roundTableEvent(
   "TRANSLATIONS_CHANGED",
   actorForNobody,
-  "Ideas, topics, questions, comments or polls were translated. The answers of a machine share one event, about twice a second at most. An edit causes none: compare its words with `Translation.original`.",
+  "Ideas, topics, agenda items, questions, comments or polls were translated. The answers of a machine share one event, about twice a second at most. An edit causes none: compare its words with `Translation.original`.",
 )
 export class TranslationsChangedEvent extends RoundTableEvent<Changed> {
   @Field(() => [Translation], {

@@ -11,6 +11,7 @@ import { Comment } from "../comments/comment.entity.js";
 import { AudienceQuestion } from "../presentations/audience-question.entity.js";
 import { Poll } from "../presentations/poll.entity.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { StrawPoll } from "../straw-polls/straw-poll.entity.js";
 import { ONLY_LOCALE } from "./translation.events.js";
@@ -30,11 +31,27 @@ export class RoundTableTranslationsResolver {
     @Root() { id: roundTableId }: RoundTable,
     @Arg("parentId", () => ID, { description: "The agenda item or the recommendation." }) parentId: string,
     @Arg("locale", () => Locale, ONLY_LOCALE) locale: Locale | null,
+    @Arg("withItemTitle", () => Boolean, {
+      defaultValue: false,
+      description: "Whether to add those of the item's title.",
+    })
+    withItemTitle: boolean,
     @Args(() => PageArgs) args: PageArgs,
     @Ctx() context: Context,
   ): Promise<Page<Translation>> {
     const role = await viewerRoleIn(context, roundTableId);
-    return loadTranslations(context.reader, { roundTableId, parentId, locale, role }, args);
+    return loadTranslations(context.reader, { roundTableId, parentId, locale, role, withItemTitle }, args);
+  }
+}
+
+@Resolver(() => AgendaItem)
+export class AgendaItemLanguageResolver {
+  @shareable
+  @FieldResolver(() => Locale, {
+    description: "The language of the original title. It is assumed if nobody has named it.",
+  })
+  async titleLocale(@Root() { id, titleLocale }: AgendaItem, @Ctx() context: Context): Promise<Locale> {
+    return titleLocale ?? (await context.load(passagesOf, id))[0]?.originalLocale ?? Locale.EN;
   }
 }
 
@@ -42,6 +59,7 @@ export class RoundTableTranslationsResolver {
 export const TRANSLATED_OBJECT_RESOLVERS: readonly ClassType[] = [
   resolverOf(Idea, "its body"),
   resolverOf(IdeaTopic, "its title"),
+  resolverOf(AgendaItem, "its title"),
   resolverOf(Breakout, "its question"),
   resolverOf(Comment, "its body"),
   resolverOf(AudienceQuestion, "its text"),

@@ -1,4 +1,4 @@
-import type { Locale, Translations } from "../../platform/graphql/locale.js";
+import { languageTag, type Locale, type Translations } from "../../platform/graphql/locale.js";
 import type { PassageKind } from "./translation.enums.js";
 
 /** Words that the room reads, and that are translated as a whole. */
@@ -17,7 +17,7 @@ export interface Passage {
   readonly stored: readonly StoredWords[];
   /** Who reads it. Null if no list shows it any more. */
   readonly audience: "PUBLIC" | "BODY" | "STAFF" | null;
-  /** False if a translation would no longer help, as for a deleted topic. */
+  /** False if a translation would no longer help, as for a question that was set aside. */
   readonly isWanted: boolean;
   readonly isOnScreen: boolean;
   /** Null unless every delegate may know it. */
@@ -40,18 +40,23 @@ export interface ComparedWords extends StoredWords {
   readonly isOutdated: boolean;
 }
 
-/** Returns what a reader gets: a current translation before an outdated one, and a person's before a machine's. */
+/**
+ * Returns what a reader gets: a current translation before an outdated one, and a person's before a machine's. An outdated one goes
+ * with the words that it translates, so it stays only after an edit that has added to them, or as a title that staff have typed.
+ */
 export function bestTranslation(passage: Passage, locale: Locale): ComparedWords | null {
   if (locale === passage.originalLocale) return null;
   const found = [personsTranslation(passage, locale), machinesTranslation(passage, locale)];
-  return found.find((one) => one && !one.isOutdated) ?? found.find((one) => one) ?? null;
+  const typed = passage.typed[languageTag(locale)];
+  const stays = (words: ComparedWords): boolean => passage.original.includes(words.original) || words.text === typed;
+  return found.find((words) => words && !words.isOutdated) ?? found.find((words) => words && stays(words)) ?? null;
 }
 
 /** A typed title counts as current, unless a stored row says that it belongs to an earlier title. */
 export function personsTranslation(passage: Passage, locale: Locale): ComparedWords | null {
   const { original, originalLocale } = passage;
   const stored = passage.stored.find((one) => one.locale === locale && !one.isByMachine);
-  const typed = passage.typed[locale.toLowerCase() as keyof Translations];
+  const typed = passage.typed[languageTag(locale)];
   if (typed !== undefined && typed !== stored?.text)
     return { locale, isByMachine: false, text: typed, original, originalLocale, savedAt: null, isOutdated: false };
   return stored ? { ...stored, isOutdated: stored.original !== original } : null;

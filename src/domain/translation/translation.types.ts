@@ -8,7 +8,7 @@ import { bestTranslation, type Passage } from "./translation.rules.js";
 
 @ObjectType({
   description:
-    "An idea, a topic, a question, a comment or a part of a poll in another language. Show that it is a translation, and offer the original.",
+    "An idea, a topic, the title of an agenda item, a question, a comment or a part of a poll in another language. Show that it is a translation, and offer the original.",
 })
 @guard(inherited)
 @smallRows
@@ -45,7 +45,10 @@ export class Translation {
   @Field(() => Boolean, { description: "Whether a machine has written it. Nobody has checked it then." })
   isByMachine!: boolean;
 
-  @Field(() => Boolean, { description: "Whether the original has changed since." })
+  @Field(() => Boolean, {
+    description:
+      "Whether the original has changed since. If it has lost words by that, the translation is no longer returned, unless staff have typed it as a title.",
+  })
   isOutdated!: boolean;
 }
 

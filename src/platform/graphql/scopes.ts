@@ -8,13 +8,18 @@ import { RequestError } from "./errors.js";
  */
 export function enforceScopes(schema: GraphQLSchema, byScope: Readonly<Record<string, readonly string[]>>): void {
   const mutations = schema.getMutationType()!.getFields();
-  const scopes = new Map(Object.entries(byScope).flatMap(([scope, names]) => names.map((name) => [name, scope])));
-  for (const [name, scope] of scopes)
-    if (!mutations[name]) throw new Error(`The scope ${scope} lists ${name}, which is not a mutation.`);
+  const scopes = new Map<string, string[]>();
+  for (const [scope, names] of Object.entries(byScope))
+    for (const name of names) {
+      if (!mutations[name]) throw new Error(`The scope ${scope} lists ${name}, which is not a mutation.`);
+      scopes.set(name, [...(scopes.get(name) ?? []), scope]);
+    }
   for (const field of Object.values(mutations)) {
     const resolve = field.resolve!;
     field.resolve = (source, args, context: Context, info) => {
-      requireScope(context.principal, scopes.get(field.name));
+      const allowing = scopes.get(field.name) ?? [];
+      const held = allowing.find((scope) => context.principal?.apiToken?.scopes.includes(scope));
+      requireScope(context.principal, held ?? allowing[0]);
       return resolve(source, args, context, info);
     };
   }

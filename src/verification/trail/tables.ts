@@ -171,6 +171,16 @@ export const TABLES: readonly AuditedTable[] = [
     condition: `(recommendation_id IN ${TEXTS} OR corrigendum_id IN (SELECT id FROM corrigendum WHERE recommendation_id IN ${TEXTS}))`,
   },
   {
+    name: "late_translation",
+    key: ["version_id", "locale"],
+    columns: [
+      ...split("version_id locale is_checked filed_by_id filed_at"),
+      "encode(sha256(convert_to(words::text, 'UTF8')), 'hex') AS words_hash",
+    ],
+    condition: `version_id IN (SELECT id FROM recommendation_version WHERE recommendation_id IN ${TEXTS})`,
+    onlyLatest: true,
+  },
+  {
     name: "credential_decision",
     key: ["id"],
     columns: split("id delegation_id number before decision reason decided_by_id at"),

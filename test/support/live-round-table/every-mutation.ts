@@ -71,7 +71,7 @@ const SITTING: Step[] = [
 
 const BREAKOUT: Step[] = [
   ...each(`openBreakout changeBreakout setBreakoutTimer extendBreakoutTimer stopBreakoutTimer postIdea showInBreakout
-    saveTranslation editIdea`),
+    saveTranslation changeOriginalLanguage editIdea`),
   step("supportIdea", {}, { by: "ke" }),
   step("createIdeaTopic", { title: "First" }, { then: { otherTopicId: "topicId" } }),
   ...each(`createIdeaTopic deleteIdeaTopic createIdeaTopic moveIdea mergeIdeaTopics createIdeaTopic renameIdeaTopic`),

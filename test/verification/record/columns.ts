@@ -67,6 +67,7 @@ export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
   corrigendum_outcome: {
     proved: "corrigendum_id recommendation_id state number is_left_behind settled_by_id settled_at",
   },
+  late_translation: { proved: "version_id locale words is_checked filed_by_id filed_at" },
   conclusions: {
     proved: "conference_id version published_at published_by_id hash paragraphs_hash",
     unread: "arranged_by_id arranged_at",

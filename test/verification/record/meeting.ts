@@ -28,7 +28,7 @@ const PARAGRAPHS = [
   { kind: "OPERATIVE", level: "SUBPARAGRAPH", text: "to share their rosters." },
 ];
 
-/** Holds a small conference with every kind of ballot, publishes two conclusions, and corrects the French of the first. */
+/** Holds a small conference with every kind of ballot, and publishes two conclusions. The first has a late Spanish translation, and its French is corrected. */
 export async function holdMeeting(server: TestServer): Promise<Meeting> {
   const rules = rulesWith({ code: "RECORD", languageGate: false });
   const conference = await buildConference(server, { africanDelegations: 3, rules });
@@ -64,6 +64,9 @@ export async function holdMeeting(server: TestServer): Promise<Meeting> {
   const secretId = await openBallot(plenary, { mode: "SECRET" });
   await castSecretVotes(plenary, secretId, ["FOR", "FOR", "AGAINST"]);
   await voteAndDeclare(plenary, secretId, []);
+
+  const spanish = { locale: "ES", title: "Puertos", text: "Consciente,\n\nPide:\n\nque compartan.", isConformed: true };
+  await send(secretariat, "fileTranslation", { recommendationId: textId, expectedVersion: 2, ...spanish });
 
   await send(secretariat, "arrangeConclusions", {
     conferenceId: conference.id,

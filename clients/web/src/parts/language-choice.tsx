@@ -41,7 +41,13 @@ export function LanguageChoice({ language }: { readonly language: WrittenLanguag
   );
 }
 
-export function LanguageSelect({ language, label }: { readonly language: WrittenLanguage; readonly label: string }) {
+export function LanguageSelect({
+  language,
+  label,
+}: {
+  readonly language: Omit<WrittenLanguage, "remove">;
+  readonly label: string;
+}) {
   return (
     <select
       className="language-choice"

@@ -2,21 +2,28 @@ import { parse } from "graphql";
 import type { IdeaKind } from "../../breakout/idea.entity.js";
 import { DELEGATION, type Query, ROUND_TABLE, type RoundTableData, type WithDelegation } from "./query.js";
 import { type ListPage, PAGE_INFO, readAll } from "./read-all.js";
+import { type Translated, TRANSLATIONS } from "./translated-words.js";
 
-export interface BreakoutData {
+export interface BreakoutData extends Translated {
   readonly question: string | null;
+  readonly original: string | null;
   readonly isOpen: boolean;
   readonly hidesNames: boolean;
-  readonly agendaItem: { readonly position: number; readonly title: string; readonly roundTable: RoundTableData };
+  readonly agendaItem: Titled & { readonly position: number; readonly roundTable: RoundTableData };
   readonly topics: readonly TopicData[];
   readonly ranking: RankingData | null;
   readonly report: { readonly reportedAt: string } | null;
   readonly ideas: readonly IdeaData[];
 }
 
-export interface TopicData {
-  readonly id: string;
+/** `title` is in the language of the file if a person has written it in that. */
+export interface Titled extends Translated {
   readonly title: string;
+  readonly original: string;
+}
+
+export interface TopicData extends Titled {
+  readonly id: string;
 }
 
 export interface RankingData {
@@ -28,7 +35,7 @@ export interface RankingData {
   readonly result: readonly { readonly rank: number; readonly count: number; readonly topic: TopicData }[] | null;
 }
 
-export interface IdeaData {
+export interface IdeaData extends Translated {
   readonly kind: IdeaKind;
   readonly body: string;
   readonly topic: TopicData | null;
@@ -45,14 +52,15 @@ export async function readBreakout(query: Query): Promise<BreakoutData> {
   return { ...breakout, ideas: breakout.hidesNames ? ideas.map((idea) => ({ ...idea, delegation: null })) : ideas };
 }
 
-const TOPIC = "id title(locale: $locale)";
+const TITLES = `title(locale: $locale) original: title ${TRANSLATIONS}`;
+const TOPIC = `id ${TITLES}`;
 
 export const RANKING = `ranking { isReported priorityCount answerCount expectedCount result { rank count topic { ${TOPIC} } } }`;
 
 const BREAKOUT = parse(`query ($id: ID!, $locale: Locale!) {
   breakout(id: $id) {
-    question(locale: $locale) isOpen hidesNames topics { ${TOPIC} } report { reportedAt }
-    agendaItem { position title(locale: $locale) roundTable { ${ROUND_TABLE} } }
+    question(locale: $locale) original: question ${TRANSLATIONS} isOpen hidesNames topics { ${TOPIC} } report { reportedAt }
+    agendaItem { position ${TITLES} roundTable { ${ROUND_TABLE} } }
     ${RANKING}
   }
 }`);
@@ -60,7 +68,7 @@ const BREAKOUT = parse(`query ($id: ID!, $locale: Locale!) {
 const IDEAS = parse(`query ($id: ID!, $locale: Locale!, $after: String) {
   breakout(id: $id) {
     ideas(first: 100, after: $after) {
-      ${PAGE_INFO} nodes { kind body supportCount supporterIds topic { ${TOPIC} } ${DELEGATION} }
+      ${PAGE_INFO} nodes { kind body ${TRANSLATIONS} supportCount supporterIds topic { ${TOPIC} } ${DELEGATION} }
     }
   }
 }`);

@@ -2,9 +2,23 @@ import type { Locale } from "../../../platform/graphql/locale.js";
 import { groupBy } from "../../../platform/kernel/group-by.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
 import { Wording } from "../wording.js";
-import { type BreakoutData, type IdeaData, type RankingData, readBreakout, type TopicData } from "./breakout-data.js";
+import {
+  type BreakoutData,
+  type IdeaData,
+  type RankingData,
+  readBreakout,
+  type Titled,
+  type TopicData,
+} from "./breakout-data.js";
 import { delegationCells, nameOf, pagesOf, type Query, roundTableReferenceOf } from "./query.js";
 import { Supporters } from "./supporters.js";
+import {
+  type Translated,
+  TRANSLATION_COLUMNS,
+  translationCells,
+  translationLine,
+  withTranslation,
+} from "./translated-words.js";
 
 /** A topic with its ideas, or the ideas that are in none. */
 interface Group {
@@ -28,8 +42,7 @@ export async function readBreakoutReport(query: Query, locale: Locale): Promise<
   ];
   const reference = `${roundTableReferenceOf(agendaItem.roundTable)}/IDEAS.${agendaItem.position}`;
   const heading = { title: wording.text("breakout.title"), symbol: reference };
-  const columns =
-    "record topic rank priority_count answer_count idea_count kind text country_code delegation support_count supporters";
+  const columns = `record topic rank priority_count answer_count idea_count kind text country_code delegation support_count supporters original ${TRANSLATION_COLUMNS}`;
   return {
     reference,
     pages: pagesOf(wording, heading, agendaItem.roundTable, blocks),
@@ -52,15 +65,23 @@ function groupsOf({ topics, ranking, ideas }: BreakoutData, { language }: Wordin
   }));
 }
 
-const questionOf = ({ question, agendaItem }: BreakoutData): string => question ?? agendaItem.title;
+const questionOf = ({ question, original, translations, agendaItem }: BreakoutData): Titled =>
+  question === null ? agendaItem : { title: question, original: original!, translations };
+
+const cellsOf = (words: Translated & { readonly original: string }): DataRow => ({
+  original: words.original,
+  ...translationCells(words),
+});
 
 function introduction(breakout: BreakoutData, wording: Wording): Block[] {
   const { agendaItem, isOpen, hidesNames, ideas, topics } = breakout;
-  const counts = { question: questionOf(breakout), ideas: ideas.length, topics: topics.length };
+  const question = questionOf(breakout);
+  const counts = { question: question.original, ideas: ideas.length, topics: topics.length };
   return [
     { kind: "strong", text: wording.text("record.item", { number: agendaItem.position, title: agendaItem.title }) },
     ...optionalBlock("small", isOpen && wording.text("breakout.provisional")),
     { kind: "paragraph", text: wording.text("record.breakout", counts) },
+    ...optionalBlock("small", translationLine(question, wording)),
     ...optionalBlock("paragraph", hidesNames && wording.text("breakout.hiddenNames")),
     ...optionalBlock("small", ideas.length > 0 && wording.text("breakout.legend")),
   ];
@@ -79,7 +100,11 @@ export function rankingBlocks(
       kind: "table",
       widths: [12, 66, 22],
       header: [wording.text("breakout.rank"), wording.text("priorities.topic"), wording.text("breakout.namedBy")],
-      rows: result.map(({ rank, topic, count }) => [String(rank), topic.title, String(count)]),
+      rows: result.map(({ rank, topic, count }) => [
+        String(rank),
+        withTranslation(topic.original, topic, wording),
+        String(count),
+      ]),
     },
     ...optionalBlock(
       "paragraph",
@@ -94,12 +119,15 @@ function groupBlocks(
   supporters: Supporters,
   wording: Wording,
 ): Block[] {
-  const text = topic ? wording.text("breakout.topic", { title: topic.title }) : wording.text("breakout.ungrouped");
-  const heading: Block = { kind: "heading", text };
-  if (ideas.length === 0) return [heading, { kind: "paragraph", text: wording.text("breakout.noIdeas") }];
+  const text = topic ? wording.text("breakout.topic", { title: topic.original }) : wording.text("breakout.ungrouped");
+  const heading: Block[] = [
+    { kind: "heading", text },
+    ...optionalBlock("strong", topic && translationLine(topic, wording)),
+  ];
+  if (ideas.length === 0) return [...heading, { kind: "paragraph", text: wording.text("breakout.noIdeas") }];
   const [idea, kind, support] = (["idea", "kind", "support"] as const).map((key) => wording.text(`breakout.${key}`));
-  const rows = ideas.map(({ body, kind, delegation, supportCount, supporterIds }) => [
-    body,
+  const rows = ideas.map(({ body, translations, kind, delegation, supportCount, supporterIds }) => [
+    withTranslation(body, { translations }, wording),
     wording.text(`idea.${kind}`),
     ...(delegation ? [nameOf({ delegation })] : []),
     `${supportCount}\n${supporters.printed(supporterIds ?? [])}`.trimEnd(),
@@ -107,23 +135,29 @@ function groupBlocks(
   const columns = breakout.hidesNames
     ? { widths: [70, 18, 12], header: [idea!, kind!, support!] }
     : { widths: [47, 14, 17, 22], header: [idea!, kind!, wording.text("delegation"), support!] };
-  return [heading, { kind: "table", ...columns, rows }];
+  return [...heading, { kind: "table", ...columns, rows }];
 }
 
 function rowsOf(breakout: BreakoutData, groups: readonly Group[], supporters: Supporters): DataRow[] {
   const { ranking, ideas } = breakout;
   return [
-    { record: "QUESTION", text: questionOf(breakout), idea_count: ideas.length },
+    {
+      record: "QUESTION",
+      text: questionOf(breakout).title,
+      idea_count: ideas.length,
+      ...cellsOf(questionOf(breakout)),
+    },
     ...(ranking?.result ?? []).map(({ topic, rank, count }) => ({
       record: "RANK",
       topic: topic.title,
       rank,
       priority_count: count,
       answer_count: ranking!.answerCount,
+      ...cellsOf(topic),
     })),
     ...groups.flatMap(({ topic, ideas }): DataRow[] => [
-      ...(topic ? [{ record: "TOPIC", topic: topic.title, idea_count: ideas.length }] : []),
-      ...ideas.map(({ kind, body, delegation, supportCount, supporterIds }) => ({
+      ...(topic ? [{ record: "TOPIC", topic: topic.title, idea_count: ideas.length, ...cellsOf(topic) }] : []),
+      ...ideas.map(({ kind, body, translations, delegation, supportCount, supporterIds }) => ({
         record: "IDEA",
         topic: topic?.title,
         kind,
@@ -131,6 +165,7 @@ function rowsOf(breakout: BreakoutData, groups: readonly Group[], supporters: Su
         ...(delegation && delegationCells({ delegation })),
         support_count: supportCount,
         supporters: supporters.cell(supporterIds ?? []),
+        ...cellsOf({ original: body, translations }),
       })),
     ]),
   ];

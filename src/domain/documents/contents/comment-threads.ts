@@ -6,6 +6,7 @@ import type { CommentAnchorState } from "../../comments/comment.types.js";
 import type { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { DELEGATION, type Query, ROUND_TABLE, type RoundTableData, type WithDelegation } from "./query.js";
 import { type ListPage, PAGE_INFO, readAll } from "./read-all.js";
+import { type Translated, TRANSLATIONS } from "./translated-words.js";
 
 export interface CommentedText {
   readonly symbol: string;
@@ -27,7 +28,7 @@ export interface ParagraphData {
   readonly text: string | null;
 }
 
-export interface CommentData {
+export interface CommentData extends Translated {
   readonly id: string;
   readonly parentId: string | null;
   readonly paragraphId: string | null;
@@ -84,7 +85,7 @@ const COMMENTS = parse(`query ($id: ID!, $locale: Locale!, $after: String) {
     comments(first: 100, after: $after) {
       ${PAGE_INFO}
       nodes {
-        id parentId paragraphId anchorState quote body audience postedAt editedAt resolvedAt supporterIds
+        id parentId paragraphId anchorState quote body ${TRANSLATIONS} audience postedAt editedAt resolvedAt supporterIds
         author { displayName ${DELEGATION} }
       }
     }

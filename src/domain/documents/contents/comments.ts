@@ -9,6 +9,7 @@ import { Wording } from "../wording.js";
 import { type CommentData, type ParagraphData, readThreads, type Thread } from "./comment-threads.js";
 import { delegationCells, nameOf, pagesOf, type Query } from "./query.js";
 import { Supporters } from "./supporters.js";
+import { TRANSLATION_COLUMNS, translationCells, translationLine } from "./translated-words.js";
 
 /** The threads on one paragraph, on the whole text, or on the paragraphs that it no longer has. */
 interface Section {
@@ -55,8 +56,7 @@ export async function readComments(query: Query, locale: Locale): Promise<Docume
   };
 }
 
-const COLUMNS =
-  "record thread place paragraph paragraph_id quote is_quote_gone country_code delegation author text posted_at edited_at resolved_at support_count supporters audience";
+const COLUMNS = `record thread place paragraph paragraph_id quote is_quote_gone country_code delegation author text posted_at edited_at resolved_at support_count supporters audience ${TRANSLATION_COLUMNS}`;
 
 function sectionsOf(threads: readonly Thread[], paragraphs: readonly ParagraphData[]): Section[] {
   const present = new Set(paragraphs.map(({ paragraphId }) => paragraphId));
@@ -96,10 +96,10 @@ class ThreadWriter {
     return [
       { kind: "small", label: `${number}.`, text: details.join(" · ") },
       ...(quote ? [{ kind: "small", indent: 1, text: wording.text(quoted, { quote }) } as const] : []),
-      ...(body === null ? [] : [{ kind: "paragraph", indent: 1, text: body } as const]),
+      ...(body === null ? [] : this.words(first, 1)),
       ...replies.flatMap((reply): Block[] => [
         { kind: "small", indent: 2, text: [wording.text("comments.reply"), ...this.details(reply)].join(" · ") },
-        { kind: "paragraph", indent: 2, text: reply.body! },
+        ...this.words(reply, 2),
       ]),
     ];
   }
@@ -128,8 +128,14 @@ class ThreadWriter {
         support_count: supporterIds.length,
         supporters: this.supporters.cell(supporterIds),
         audience: comment.audience,
+        ...translationCells(comment),
       };
     });
+  }
+
+  private words(comment: CommentData, indent: number): Block[] {
+    const texts = [comment.body!, translationLine(comment, this.wording)];
+    return texts.flatMap((text): Block[] => (text ? [{ kind: "paragraph", indent, text }] : []));
   }
 
   private details({ author: { delegation, displayName }, postedAt, editedAt, supporterIds }: CommentData): string[] {

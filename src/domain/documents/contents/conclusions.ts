@@ -2,10 +2,11 @@ import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
+import type { TranslationMark } from "../../corrigenda/corrigendum.enums.js";
 import type { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
 import { type MessageKey, Wording } from "../wording.js";
-import { CORRIGENDA, type CorrigendumData, marksOf, notesOn } from "./corrigenda.js";
+import { CORRIGENDA, type CorrigendumData, marksOf, notesOn, remarkBlocks, remarksOn } from "./corrigenda.js";
 import { paragraphBlock } from "./paragraph-block.rules.js";
 import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf } from "./query.js";
 
@@ -87,6 +88,7 @@ function blocksOf(item: Item, wording: Wording): Block[] {
     { kind: "heading", label: `${number}.`, text: wording.list([title]) },
     { kind: "small", text: wording.list([origins.length > 0 ? `${symbol} (${origins.join(", ")})` : symbol]) },
     ...optionalBlock("small", translated.some(({ text }) => text === null) && wording.text("conclusions.original")),
+    ...remarkBlocks(item.marks, wording),
     ...paragraphsOf(item).map((paragraph) => paragraphBlock(paragraph)),
     ...corrigenda.flatMap((one) => notesOn(one, wording)).map((text): Block => ({ kind: "note", text })),
   ];
@@ -98,6 +100,7 @@ function rowsOf(item: Item, wording: Wording): DataRow[] {
     ...paragraphsOf(item).map(({ number: paragraph, isTranslated, ...cells }) => {
       return { ...cells, number, symbol, title, paragraph, is_translated: isTranslated };
     }),
+    ...remarksOn(item.marks, wording).map((text) => ({ number, symbol, title, kind: "REMARK", text })),
     ...corrigenda.flatMap((one) =>
       notesOn(one, wording).map((text) => ({ number, symbol: one.symbol, title, kind: "CORRIGENDUM", text })),
     ),
@@ -124,7 +127,7 @@ const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!, $isProvisional: Bo
 fragment Document on Conclusions {
   title publishedAt hash paragraphsHash isIntact preamble(locale: $locale) preambles { locale text }
   items {
-    number symbol title: correctedTitle(locale: $locale) origins ${CORRIGENDA}
+    number symbol title: correctedTitle(locale: $locale) origins marks(locale: $locale) ${CORRIGENDA}
     original: correctedParagraphs { kind level number label text }
     translated: correctedParagraphs(locale: $locale) { label text }
   }
@@ -151,6 +154,7 @@ interface Item {
   symbol: string;
   title: string;
   origins: string[];
+  marks: TranslationMark[];
   corrigenda: CorrigendumData[];
   original: Paragraph[];
   translated: { label: string | null; text: string | null }[];

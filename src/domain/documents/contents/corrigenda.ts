@@ -1,5 +1,7 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
+import type { TranslationMark } from "../../corrigenda/corrigendum.enums.js";
 import { correctedWords } from "../../corrigenda/corrigendum.rules.js";
+import type { Block } from "../document.js";
 import type { Wording } from "../wording.js";
 import { changedPhrases } from "./changed-phrases.rules.js";
 
@@ -46,3 +48,10 @@ export function withCorrigenda<Piece>(
   const text = correctedWords(corrigenda, row.locale, row.kind === "TITLE" ? null : row.key);
   return text === undefined ? row.pieces : [{ text, options: [] }];
 }
+
+/** Returns the remarks that stand before the translation of an adopted text. */
+export const remarksOn = (marks: readonly TranslationMark[], wording: Wording): string[] =>
+  marks.map((mark) => wording.text(`mark.${mark}`));
+
+export const remarkBlocks = (marks: readonly TranslationMark[], wording: Wording, indent = 0): Block[] =>
+  remarksOn(marks, wording).map((text) => ({ kind: "small", text, indent }));

@@ -5,6 +5,7 @@ import { refuse } from "../../../platform/kernel/refusal.js";
 import { type Block, type Document, optionalBlock } from "../document.js";
 import { Wording } from "../wording.js";
 import { pagesOf, type Query, referenceOf, ROUND_TABLE, type RoundTableData, roundTableReferenceOf } from "./query.js";
+import { type Translated, TRANSLATION_COLUMNS, translationCells, withTranslation } from "./translated-words.js";
 
 /** More regions continue in a further table, because the page is too narrow. */
 const REGIONS_IN_TABLE = 5;
@@ -25,12 +26,25 @@ export async function readPriorities(query: Query, locale: Locale): Promise<Docu
     reference: referenceOf(plenary.conference),
     pages: pagesOf(wording, { title: wording.text("priorities.title"), symbol }, plenary, blocks),
     data: {
-      columns: ["subject", "total", "region", "question", "topic", "rank", "count", "answer_count"],
+      columns: [
+        "subject",
+        "total",
+        "region",
+        "question",
+        "topic",
+        "rank",
+        "count",
+        "answer_count",
+        ...TRANSLATION_COLUMNS.split(" "),
+      ],
       rows: tables.flatMap((table) =>
-        filledRows(table).flatMap(({ title: subject, total, cells }) =>
+        filledRows(table).flatMap(({ title: subject, machineTitle, total, cells }) =>
           table.reports.flatMap(({ name: region, question, answerCount }, index) => {
             const cell = cells[index];
-            return cell ? [{ subject, total, region, question, ...cell, answer_count: answerCount }] : [];
+            const translation = translationCells(byMachine(machineTitle));
+            return cell
+              ? [{ subject, total, region, question, ...cell, answer_count: answerCount, ...translation }]
+              : [];
           }),
         ),
       ),
@@ -54,14 +68,16 @@ export function priorityTableBlocks(table: PriorityTable, wording: Wording): Blo
 const filledRows = ({ rows }: PriorityTable): PriorityTable["rows"] =>
   rows.filter(({ cells }) => cells.some((cell) => cell !== null));
 
+const byMachine = (text: string | null): Translated => ({ translations: text ? [{ text, isByMachine: true }] : [] });
+
 function tableOf(wording: Wording, { reports, rows }: PriorityTable, first: number): Block {
   const shown = reports.slice(first, first + REGIONS_IN_TABLE);
   return {
     kind: "table",
     widths: [23, ...shown.map(() => 65 / shown.length), 12],
     header: [wording.text("priorities.topic"), ...shown.map(({ name }) => name), wording.text("priorities.total")],
-    rows: rows.map(({ title, cells, total }) => [
-      title,
+    rows: rows.map(({ title, machineTitle, cells, total }) => [
+      withTranslation(title, byMachine(machineTitle), wording),
       ...cells.slice(first, first + REGIONS_IN_TABLE).map((cell) => (cell ? `${cell.rank} (${cell.count})` : "–")),
       String(total),
     ]),
@@ -71,7 +87,7 @@ function tableOf(wording: Wording, { reports, rows }: PriorityTable, first: numb
 export const PRIORITY_TABLES = `priorityTables {
   agendaItem { position title(locale: $locale) }
   reports { name(locale: $locale) question(locale: $locale) answerCount }
-  rows { title(locale: $locale) total cells { topic: title(locale: $locale) rank count } }
+  rows { title(locale: $locale) machineTitle(locale: $locale) total cells { topic: title(locale: $locale) rank count } }
 }`;
 
 const PRIORITIES = parse(`query ($id: ID!, $locale: Locale!) {
@@ -86,5 +102,10 @@ interface RoundTable extends RoundTableData {
 export interface PriorityTable {
   agendaItem: { position: number; title: string } | null;
   reports: { name: string; question: string; answerCount: number }[];
-  rows: { title: string; total: number; cells: ({ topic: string; rank: number; count: number } | null)[] }[];
+  rows: {
+    title: string;
+    machineTitle: string | null;
+    total: number;
+    cells: ({ topic: string; rank: number; count: number } | null)[];
+  }[];
 }

@@ -1,11 +1,12 @@
 import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { BallotMode } from "../../ballot/ballot.enums.js";
+import type { TranslationMark } from "../../corrigenda/corrigendum.enums.js";
 import { type Block, type Document, optionalBlock } from "../document.js";
 import { type Result, Wording } from "../wording.js";
 import { type BreakoutData, RANKING } from "./breakout-data.js";
 import { rankingBlocks } from "./breakout-report.js";
-import { CORRIGENDA, type CorrigendumData, notesOn } from "./corrigenda.js";
+import { CORRIGENDA, type CorrigendumData, notesOn, remarkBlocks } from "./corrigenda.js";
 import { type LabelledParagraph, paragraphBlock } from "./paragraph-block.rules.js";
 import { PRIORITY_TABLES, type PriorityTable, priorityTableBlocks } from "./priorities.js";
 import { pagesOf, type Query, ROUND_TABLE, type RoundTableData, roundTableReferenceOf } from "./query.js";
@@ -81,6 +82,7 @@ function adoptedBlocks(
     ...optionalBlock("small", decision && wording.result(mode, decision)),
     ...optionalBlock("small", count > 0 && wording.text("report.reservations", { count })),
     ...optionalBlock("small", correctedText.locale !== wording.locale && wording.text("conclusions.original")),
+    ...remarkBlocks(correctedText.marks, wording),
     ...correctedText.paragraphs.map((paragraph) => paragraphBlock(paragraph)),
     ...corrigenda
       .flatMap((corrigendum) => notesOn(corrigendum, wording))
@@ -100,7 +102,7 @@ const TEXTS = parse(`query ($id: ID!, $locale: Locale!) {
     recommendations {
       symbol state title(locale: $locale) ${CORRIGENDA}
       decision { outcome majority objectionCount reservationCount tally { for against abstain } proof { isIntact } }
-      correctedText(locale: $locale) { locale title paragraphs { level label text } }
+      correctedText(locale: $locale) { locale title marks paragraphs { level label text } }
     }
   }
 }`);
@@ -132,5 +134,5 @@ interface Text {
   title: string;
   corrigenda: CorrigendumData[];
   decision: (Result & { majority: string; reservationCount: number; proof: { isIntact: boolean } | null }) | null;
-  correctedText: { locale: Locale; title: string; paragraphs: LabelledParagraph[] } | null;
+  correctedText: { locale: Locale; title: string; marks: TranslationMark[]; paragraphs: LabelledParagraph[] } | null;
 }

@@ -1,7 +1,9 @@
 import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
+import type { TranslationMark } from "../../corrigenda/corrigendum.enums.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
 import { Wording } from "../wording.js";
+import { remarkBlocks, remarksOn } from "./corrigenda.js";
 import { type LabelledParagraph, paragraphBlock } from "./paragraph-block.rules.js";
 import { pagesOf, type Query, ROUND_TABLE, type RoundTableData, roundTableReferenceOf } from "./query.js";
 
@@ -22,6 +24,9 @@ export async function readSummaryRecord(query: Query, locale: Locale): Promise<D
       if (!adoptedText) continue;
       blocks.push(...blocksOf(adoptedText, wording));
       rows.push({ record: "ADOPTED_TEXT", ...cells, text: plainTextOf(adoptedText) });
+      rows.push(
+        ...remarksOn(adoptedText.marks, wording).map((remark) => ({ record: "REMARK", ...cells, text: remark })),
+      );
     }
     for (const text of corrigenda) {
       blocks.push({ kind: "paragraph", text });
@@ -42,10 +47,11 @@ export async function readSummaryRecord(query: Query, locale: Locale): Promise<D
 /** Two steps set the numbers of its paragraphs apart from those of the record. */
 const QUOTED = 2;
 
-function blocksOf({ locale, title, paragraphs }: AdoptedText, wording: Wording): Block[] {
+function blocksOf({ locale, title, marks, paragraphs }: AdoptedText, wording: Wording): Block[] {
   const caption = wording.text(locale === wording.locale ? "record.adoptedText" : "record.adoptedOriginal");
   return [
     { kind: "small", text: caption, indent: QUOTED },
+    ...remarkBlocks(marks, wording, QUOTED),
     { kind: "subheading", text: title, indent: QUOTED },
     ...paragraphs.map((paragraph) => paragraphBlock(paragraph, QUOTED)),
   ];
@@ -62,7 +68,7 @@ const SUMMARY_RECORD = parse(`query ($id: ID!, $locale: Locale!) {
         title corrigenda note { text }
         sentences {
           text source { type: __typename id }
-          adoptedText: correctedText { locale title paragraphs { level label text } }
+          adoptedText: correctedText { locale title marks paragraphs { level label text } }
         }
       }
     }
@@ -83,5 +89,6 @@ interface RoundTable extends RoundTableData {
 interface AdoptedText {
   locale: Locale;
   title: string;
+  marks: TranslationMark[];
   paragraphs: LabelledParagraph[];
 }

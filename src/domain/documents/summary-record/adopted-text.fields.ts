@@ -3,8 +3,8 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { rejectArgument } from "../../../platform/graphql/input.js";
 import { Locale } from "../../../platform/graphql/locale.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
-import { isAdopted } from "../../corrigenda/corrigendum.rules.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
+import { isAdopted } from "../../recommendation/recommendation.rules.js";
 import { loadCorrectedText } from "./adopted-text.js";
 import { AdoptedText } from "./summary-record.types.js";
 
@@ -23,7 +23,7 @@ export class RecommendationAdoptedTextResolver {
   @FieldResolver(() => AdoptedText, {
     nullable: true,
     description:
-      'The adopted wording with its corrigenda, whose numbers follow the title, such as "(Corr.1)". Null unless the text is adopted.',
+      'The adopted wording with its later translations and its corrigenda, whose numbers follow the title, such as "(Corr.1)". Null unless the text is adopted.',
   })
   async correctedText(
     @Root() text: Recommendation,

@@ -1,44 +1,37 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { type Locale, textIn } from "../../../platform/graphql/locale.js";
 import { loadAdoptedLanguage } from "../../conclusions/adopted-language.js";
-import { loadCorrectedParagraphs, loadCorrectedTitle, loadCorrigenda } from "../../corrigenda/corrigendum.loaders.js";
+import { loadCorrigenda } from "../../corrigenda/corrigendum.loaders.js";
+import { loadCorrectedParagraphs, loadCorrectedTitle } from "../../corrigenda/shown-text.loaders.js";
 import { labelOf } from "../../recommendation/numbering.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { paragraphsOf, type PlacedParagraph } from "../../recommendation/recommendation.loaders.js";
 import { marksOf } from "../contents/corrigenda.js";
 import type { AdoptedText } from "./summary-record.types.js";
 
-/** Returns the wording of an adopted text. */
+/** Returns the wording that was voted on. A translation that was not checked then gives way to the original. */
 export async function loadAdoptedText(context: Context, adopted: Recommendation, wanted: Locale): Promise<AdoptedText> {
-  const { versionId, locale } = await loadLanguage(context, adopted, wanted);
+  const { version, isVoted } = await loadAdoptedLanguage(context, adopted, wanted);
+  const locale = isVoted ? wanted : version.originalLocale;
   const title = textIn(locale, adopted.title, adopted.titleTranslations);
-  return adoptedText(locale, title, await context.load(paragraphsOf, versionId));
+  return adoptedText(locale, title, await context.load(paragraphsOf, version.id));
 }
 
-/** Returns the same with its corrigenda, which the title names. */
+/** Returns the same with later translations, and with its corrigenda, which the title names. */
 export async function loadCorrectedText(context: Context, text: Recommendation, wanted: Locale): Promise<AdoptedText> {
-  const { versionId, locale } = await loadLanguage(context, text, wanted);
-  const corrigenda = await loadCorrigenda(context, text);
-  const marks = marksOf(corrigenda);
-  const title = await loadCorrectedTitle(context, text, corrigenda, locale);
-  const paragraphs = await loadCorrectedParagraphs(context, versionId, corrigenda);
-  return adoptedText(locale, marks.length > 0 ? `${title} (${marks.join(", ")})` : title, paragraphs);
-}
-
-/** A translation that is not checked gives way to the original. */
-async function loadLanguage(
-  context: Context,
-  text: Recommendation,
-  wanted: Locale,
-): Promise<{ versionId: string; locale: Locale }> {
-  const { version, isConformed } = await loadAdoptedLanguage(context, text, wanted);
-  return { versionId: version.id, locale: isConformed ? wanted : version.originalLocale };
+  const { version, isPrinted, marks } = await loadAdoptedLanguage(context, text, wanted);
+  const locale = isPrinted ? wanted : version.originalLocale;
+  const numbers = marksOf(await loadCorrigenda(context, text));
+  const title = await loadCorrectedTitle(context, text, locale);
+  const paragraphs = await loadCorrectedParagraphs(context, text, version.id);
+  return { ...adoptedText(locale, numbers.length > 0 ? `${title} (${numbers.join(", ")})` : title, paragraphs), marks };
 }
 
 function adoptedText(locale: Locale, title: string, paragraphs: readonly PlacedParagraph[]): AdoptedText {
   return {
     locale,
     title,
+    marks: [],
     paragraphs: paragraphs.map(({ level, count, texts }) => ({
       level,
       label: labelOf(count, locale),

@@ -4,6 +4,7 @@ import { Node } from "../../../platform/graphql/node.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { smallRows } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
+import { TranslationMark } from "../../corrigenda/corrigendum.enums.js";
 import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
@@ -76,4 +77,7 @@ export class AdoptedText {
 
   @Field(() => [AdoptedParagraph], { description: "The paragraphs, in order." })
   paragraphs!: AdoptedParagraph[];
+
+  @Field(() => [TranslationMark], { description: "What readers of this language must know." })
+  marks!: readonly TranslationMark[];
 }

@@ -16,6 +16,7 @@ import { PARAGRAPHS_CONTENT, TEXT_ROWS } from "../recommendation.audit.js";
 import type { Recommendation } from "../recommendation.entity.js";
 import { TranslationFiledEvent } from "../recommendation.events.js";
 import { MAX_STORED_TEXT_LENGTH, refuseTooLong, requireParagraphText } from "../text-input.js";
+import type { FiledParagraph } from "../translation-input.js";
 import { adaptAmendmentsToTranslation } from "./settle-amendments.js";
 
 interface TranslatedParagraph {
@@ -36,9 +37,7 @@ export async function fileParagraph(
   const versionId = await currentVersionId(tx, recommendation);
   requireDraft(await readConformity(tx, versionId, locale));
   const filed = await readFiledParagraphs(tx, versionId, locale);
-  const sent = requireParagraphText("text", translated.text);
-  const typed = filed.map((one) => (one.id === id ? sent : ""));
-  const text = withoutTypedNumbers(typed, filed)[filed.findIndex((one) => one.id === id)]!;
+  const text = requireParagraph(translated.text, id, filed);
   const paragraphs = filed.flatMap((one) =>
     one.id === id ? { id, text } : one.text === null ? [] : { id: one.id, text: one.text },
   );
@@ -54,6 +53,13 @@ export async function fileParagraph(
   }
   announce(tx, recommendation, locale);
   return text;
+}
+
+/** Returns the translation of one of the `filed` paragraphs without its typed number. */
+export function requireParagraph(given: string, id: string, filed: readonly FiledParagraph[]): string {
+  const sent = requireParagraphText("text", given);
+  const typed = filed.map((one) => (one.id === id ? sent : ""));
+  return withoutTypedNumbers(typed, filed)[filed.findIndex((one) => one.id === id)]!;
 }
 
 export async function fileTitle(

@@ -2,32 +2,41 @@ import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
 import { languageTag, type Locale } from "../../../platform/graphql/locale.js";
 import { groupBy } from "../../../platform/kernel/group-by.js";
+import { outdateTitles } from "../outdated-titles.rules.js";
 import { auditVersion, TEXT_CONTENT } from "../recommendation.audit.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { RecommendationRevisedEvent, TranslationFiledEvent } from "../recommendation.events.js";
 import { Conformity, RecommendationText } from "../recommendation-version.entity.js";
 import { bindingsOf, carryReferences } from "../references.rules.js";
 import { requireNotWithGroup } from "../require-not-with-group.js";
+import { hasSameWords } from "../same-words.rules.js";
 import { readCurrentText, writeVersion } from "../text-versions.js";
 import { adaptAmendmentsToRevision, adaptAmendmentsToTranslation } from "./settle-amendments.js";
 
-/** Other words for a paragraph in a language that it has. With the id of the recommendation, they are its title. */
+/** Other words for a paragraph. With the id of the recommendation, they are its title. */
 export interface Words {
   readonly id: string;
   readonly locale: Locale;
   readonly text: string;
 }
 
+interface Replacement {
+  /** The participation. */
+  readonly by: string;
+  /** Languages that do not keep their conformity. */
+  readonly languages?: readonly Pick<RecommendationText, "locale" | "conformity" | "filedById">[];
+}
+
 /**
- * Writes the next version of an undecided text, with other words in any of its languages. Unlike after a revision, all other words
- * stay in every language, and every language keeps its conformity, except `unchecked`, which becomes a draft. The open amendments
- * follow. The caller must have locked the recommendation, and checked that no ballot is on it.
+ * Writes the next version of an undecided text, with other words in any of its languages. As after a revision, the translations of
+ * what now has other words in the original are outdated, unless `words` has new ones. Other punctuation or capitals outdate nothing.
+ * The open amendments follow. The caller must have locked the recommendation, and checked that no ballot is on it.
  */
 export async function replaceWords(
   tx: Transaction,
   recommendation: Recommendation,
   words: readonly Words[],
-  { by, unchecked = null }: { readonly by: string; readonly unchecked?: Locale | null },
+  { by, languages: conformities = [] }: Replacement,
 ): Promise<void> {
   await requireNotWithGroup(tx, recommendation);
   const { id, roundTableId } = recommendation;
@@ -46,12 +55,17 @@ export async function replaceWords(
   const meantTargets = carryReferences(bindings, paragraphs, locale, {});
   const next = { recommendationId: id, number, title, locale, paragraphs, by, meantTargets };
   const versionId = await writeVersion(tx, next);
-  await copyLanguages(tx, [before.version.id, versionId], translated, { by, unchecked });
+  const outdatedIds = before.paragraphs.flatMap(({ id, text }) =>
+    originals.has(id) && !hasSameWords(text, originals.get(id)!) ? id : [],
+  );
+  await copyLanguages(tx, [before.version.id, versionId], outdatedIds, translated, conformities);
   await auditVersion(tx, versionId);
   const titles = translated.filter((one) => one.id === id).map((one) => [languageTag(one.locale), one.text] as const);
-  const titleTranslations = { ...recommendation.titleTranslations, ...Object.fromEntries(titles) };
+  const isSameTitle = hasSameWords(title, recommendation.title);
+  const titleTranslations = { ...(isSameTitle && recommendation.titleTranslations), ...Object.fromEntries(titles) };
+  const outdatedTitles = isSameTitle ? recommendation.outdatedTitles : outdateTitles(recommendation);
   await tx.auditChange(TEXT_CONTENT, id);
-  await tx.update(Recommendation, { id }, { title, titleTranslations, currentVersion: number });
+  await tx.update(Recommendation, { id }, { title, titleTranslations, outdatedTitles, currentVersion: number });
 
   const payload = { recommendationId: id, version: number };
   tx.publish(RecommendationRevisedEvent, roundTableId, payload);
@@ -67,26 +81,33 @@ const textsById = (words: readonly Words[]): Map<string, string> => new Map(word
 
 async function copyLanguages(
   tx: EntityManager,
-  versionIds: readonly [from: string, to: string],
+  [fromId, toId]: readonly [string, string],
+  outdatedIds: readonly string[],
   words: readonly Words[],
-  { by, unchecked }: { readonly by: string; readonly unchecked: Locale | null },
+  conformities: NonNullable<Replacement["languages"]>,
 ): Promise<void> {
   await tx.query(
     `INSERT INTO paragraph_text (version_id, paragraph_id, locale, text)
-     SELECT $2, t.paragraph_id, t.locale, coalesce(w.text, t.text)
-     FROM recommendation_version v JOIN paragraph_text t ON t.version_id = v.id AND t.locale <> v.original_locale
-     LEFT JOIN json_to_recordset($3::json) AS w(id uuid, locale text, text text) ON w.id = t.paragraph_id AND w.locale = t.locale
-     WHERE v.id = $1`,
-    [...versionIds, JSON.stringify(words)],
+     SELECT $1, w.id, w.locale, w.text FROM json_to_recordset($2::json) AS w(id uuid, locale text, text text)
+     JOIN recommendation_paragraph p ON p.version_id = $1 AND p.paragraph_id = w.id`,
+    [toId, JSON.stringify(words)],
+  );
+  await tx.query(
+    `INSERT INTO paragraph_text (version_id, paragraph_id, locale, text)
+     SELECT $2, paragraph_id, locale, text FROM paragraph_text WHERE version_id = $1 AND paragraph_id <> ALL($3)
+     ON CONFLICT DO NOTHING`,
+    [fromId, toId, outdatedIds],
   );
   await tx.query(
     `INSERT INTO recommendation_text (version_id, locale, text, conformity, filed_by_id)
-     SELECT $2, x.locale, (
-         SELECT string_agg(t.text, E'\\n\\n' ORDER BY p.position)
-         FROM recommendation_paragraph p JOIN paragraph_text t USING (version_id, paragraph_id)
-         WHERE p.version_id = $2 AND t.locale = x.locale),
-       CASE WHEN x.locale = $3 THEN 'DRAFT' ELSE x.conformity END, CASE WHEN x.locale = $3 THEN $4 ELSE x.filed_by_id END
-     FROM recommendation_text x WHERE x.version_id = $1 AND x.conformity <> 'ORIGINAL'`,
-    [...versionIds, unchecked, by],
+     SELECT $2, t.locale, string_agg(t.text, E'\\n\\n' ORDER BY p.position),
+       coalesce(c.conformity, x.conformity, 'DRAFT'), coalesce(c."filedById", x.filed_by_id)
+     FROM recommendation_paragraph p JOIN paragraph_text t USING (version_id, paragraph_id)
+     LEFT JOIN recommendation_text x ON x.version_id = $1 AND x.locale = t.locale
+     LEFT JOIN json_to_recordset($3::json) AS c(locale text, conformity text, "filedById" uuid) ON c.locale = t.locale
+     WHERE p.version_id = $2 AND x.conformity IS DISTINCT FROM 'ORIGINAL'
+     GROUP BY t.locale, c.conformity, c."filedById", x.conformity, x.filed_by_id
+     HAVING count(*) = (SELECT count(*) FROM recommendation_paragraph WHERE version_id = $2)`,
+    [fromId, toId, JSON.stringify(conformities)],
   );
 }

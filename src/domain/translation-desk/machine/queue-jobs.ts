@@ -32,12 +32,12 @@ interface Changes {
   readonly subjectIds: string[] | null;
 }
 
-// The removal of a text hides its comments, which its event does not name.
+// The removal of a text hides its comments, which its event does not name. Nor does a change of the agenda name its items.
 const CHANGES = `
   SELECT c.id AS "conferenceId", c.working_languages AS locales, l.last_seq AS seq,
     ${IS_OVER} OR NOT EXISTS (SELECT FROM translation_consent WHERE conference_id = c.id) AS "isOff",
     CASE WHEN s.locales = c.working_languages AND s.seq BETWEEN l.low_seq - 1 AND l.last_seq
-      AND NOT EXISTS (SELECT FROM live_event WHERE topic_id = t.id AND seq > s.seq AND kind = 'RECOMMENDATION_REMOVED')
+      AND NOT EXISTS (SELECT FROM live_event WHERE topic_id = t.id AND seq > s.seq AND kind IN ('RECOMMENDATION_REMOVED', 'AGENDA_CHANGED'))
     THEN ARRAY(
       SELECT DISTINCT e.body ->> key FROM live_event e,
         unnest('{ideaId,topicId,breakoutId,commentId,questionId,pollId,strawPollId,recommendationId,amendmentId}'::text[]) key

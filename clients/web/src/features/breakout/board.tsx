@@ -41,7 +41,7 @@ export function Board() {
 
 function Lead() {
   const { breakout, item, mayGroup } = useBoard();
-  const question = useQuestion(breakout, item.title);
+  const question = useQuestion(breakout, item);
   const authors = new Set([...breakout.ideas.values()].map((idea) => idea.delegation?.id));
   return (
     <header className="lead">

@@ -2,11 +2,11 @@ import "./breakout.css";
 import "./ranking.css";
 import { type ReactNode, useEffect, useState } from "react";
 import type { IdeaKind } from "../../api/generated/types.js";
-import { locale, t } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import type { Words } from "../translation/reading.js";
 import { InLine, Label, TranslatedParagraph, useTranslated } from "../translation/translated.js";
 import type { Breakout, Idea, Topic } from "./breakout-state.js";
-import { writtenQuestion, writtenTopic } from "./written.js";
+import { type TitledItem, writtenQuestion, writtenTopic } from "./written.js";
 
 /** How long an idea is marked as new, in milliseconds. */
 const NEW_FOR = 20_000;
@@ -46,11 +46,12 @@ export function TopicLabel({ topic }: { readonly topic: Topic }) {
 }
 
 /** Returns the question to the room, or else the title of the agenda item, and the label that stands below it. */
-export function useQuestion(breakout: Breakout, title: string): { readonly words: Words; readonly label: ReactNode } {
-  const written = writtenQuestion(breakout);
-  const translated = useTranslated(written ?? { id: breakout.id, locale: locale(), texts: [title] });
-  const words = written ? translated.parts[0]! : { text: title, locale: null };
-  return { words, label: <Label of={translated} isHeading /> };
+export function useQuestion(
+  breakout: Breakout,
+  item: TitledItem,
+): { readonly words: Words; readonly label: ReactNode } {
+  const translated = useTranslated(writtenQuestion(breakout, item));
+  return { words: translated.parts[0]!, label: <Label of={translated} isHeading /> };
 }
 
 interface IdeaTextProps {

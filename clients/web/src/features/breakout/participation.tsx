@@ -37,7 +37,7 @@ export function Participation({ participant, isWide = false, report, actionFor }
   const [order, setOrder] = useOrder(isWide);
   const steady = useSteadyGroups(section, breakout, order, isWide);
   const ranking = showsIdeas ? null : latest;
-  const question = useQuestion(breakout, item.title);
+  const question = useQuestion(breakout, item);
   const asked = ranking?.isOpen && t("breakout.rank.question", { count: ranking.priorityCount, name });
   const other = latest?.isOpen ? "breakout.toPriorities" : "breakout.toResult";
   const switchView = latest && (
@@ -116,7 +116,7 @@ function Result({
   return (
     <>
       <p className="quiet">
-        <InLine words={useQuestion(breakout, item.title).words} />
+        <InLine words={useQuestion(breakout, item).words} />
       </p>
       <UnsentTicks breakout={breakout} rankingId={ranking.id} />
       <RankingResult ranking={ranking} actionFor={actionFor} />

@@ -6,6 +6,7 @@ import type { SendAnswer } from "./answer-tracker.js";
 import type { Breakout, Change } from "./breakout-state.js";
 import { BreakoutStore } from "./breakout-store.js";
 import { useOwnSupport } from "./use-own-support.js";
+import type { TitledItem } from "./written.js";
 
 export interface LiveBreakout {
   readonly breakout: Breakout | undefined;
@@ -19,10 +20,8 @@ export interface LiveBreakout {
 }
 
 /** An agenda item as the main query of each page selects it. */
-export interface BreakoutItem {
-  readonly id: string;
+export interface BreakoutItem extends TitledItem {
   readonly position: number;
-  readonly title: string;
   readonly breakout: { readonly id: string } | null;
 }
 

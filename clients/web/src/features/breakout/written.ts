@@ -1,3 +1,5 @@
+import type { Locale } from "../../api/generated/types.js";
+import { locale as pageLocale } from "../../messages/messages.js";
 import type { Written } from "../translation/reading.js";
 import type { Breakout, Idea, Topic } from "./breakout-state.js";
 
@@ -10,10 +12,21 @@ export const writtenTopic = ({ id, titles }: Topic): Written => ({
   typed: Object.fromEntries(titles.map(({ locale, title }) => [locale, title])),
 });
 
-/** Null if the chair has asked no question. The API repeats the first wording for languages that have none. */
-export function writtenQuestion({ id, question, questionLocale: locale }: Breakout): Written | null {
+export interface TitledItem {
+  readonly id: string;
+  /** In the language of the page, if a person has written it in that. */
+  readonly title: string;
+  readonly originalTitle: string;
+  readonly titleLocale: Locale;
+}
+
+/** The chair's question, or else the title of the item. The API repeats the first wording for languages that have none. */
+export function writtenQuestion({ id, question, questionLocale: locale }: Breakout, item: TitledItem): Written {
   const first = locale && question[locale];
-  if (!first) return null;
+  if (!first) {
+    const typed = item.title === item.originalTitle ? {} : { [pageLocale()]: item.title };
+    return { id: item.id, locale: item.titleLocale, texts: [item.originalTitle], typed };
+  }
   return {
     id,
     locale,

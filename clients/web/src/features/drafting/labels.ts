@@ -73,15 +73,24 @@ function describe({ kind, before, after }: Edit, isOneOfSeveral: boolean): reado
 }
 
 /** The limits of a straw poll. */
+export interface Bracket {
+  /** Names the amendments behind each wording. The same bracket has the same key in another language. */
+  readonly key: string;
+  readonly wordings: readonly string[];
+}
+
 const MAX_OPTIONS = 6;
 const FITS_OPTION = 90;
 
 /** Returns the wordings of each bracket in a paragraph, the present one first, as far as a straw poll can offer them. */
-export function optionsOf({ pieces }: Bracketed): string[][] {
-  const label = (words: string): string => shortened(words.trim(), FITS_OPTION) || t("drafting.noWords");
+export function optionsOf({ pieces }: Pick<Bracketed, "pieces">, say: (key: Key) => string = t): Bracket[] {
+  const label = (words: string): string => shortened(words.trim(), FITS_OPTION) || say("drafting.noWords");
   return pieces
-    .map(({ text, options }) => [text, ...options.map((option) => option.text)].map(label))
-    .filter((all) => all.length > 1 && all.length <= MAX_OPTIONS && new Set(all).size === all.length);
+    .map(({ text, options }) => ({
+      key: options.map(({ amendments }) => amendments.map(({ id }) => id)).join(" "),
+      wordings: [text, ...options.map((option) => option.text)].map(label),
+    }))
+    .filter(({ wordings: all }) => all.length > 1 && all.length <= MAX_OPTIONS && new Set(all).size === all.length);
 }
 
 /** Returns the names of the delegations that proposed these amendments, each once. */

@@ -3,6 +3,7 @@ import type { AdoptedWordingFragment } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
+import { Marks } from "../translation/marks.js";
 import type { Agreed, Ranking, Titled } from "./agreed.js";
 
 /** The first priorities of an item, or of all regions. */
@@ -36,6 +37,7 @@ export function AdoptedWording({ wording }: { readonly wording: AdoptedWordingFr
   return (
     <div className="ending-wording">
       {wording.locale !== locale() && <p className="ending-note">{t("record.adoptedOriginal")}</p>}
+      <Marks marks={wording.marks} className="ending-note" />
       {wording.paragraphs.map(({ level, label, text }, index) => (
         <ParagraphLine key={index} level={level} label={label} lang={wording.locale.toLowerCase()} headingLevel={4}>
           {text}

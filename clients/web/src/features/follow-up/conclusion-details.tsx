@@ -5,6 +5,7 @@ import { Loading } from "../../parts/loading.js";
 import { Paragraphs } from "../../parts/text/paragraphs.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Corrigenda } from "../corrigenda/corrigenda.js";
+import { Marks } from "../translation/marks.js";
 import { ActionText } from "./action-text.js";
 import type { Conclusion } from "./types.js";
 
@@ -32,6 +33,7 @@ export function ConclusionDetails({ conferenceId, conclusion, after = null }: Co
     <div className="follow-up-details">
       {after === null && (
         <>
+          <Marks marks={found.marks} className="paragraph-note" />
           <Paragraphs paragraphs={found.paragraphs} original={found.original} headingLevel={4} />
           <Corrigenda corrigenda={found.corrigenda} />
           <h4>{t("followUp.others")}</h4>

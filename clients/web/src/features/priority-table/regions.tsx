@@ -66,13 +66,19 @@ function TableRow({
   readonly row: Row;
   readonly reports: readonly Report[];
 }) {
+  const title = row.machineTitle ?? row.title;
   const isShared = row.cells.length > 1 && row.cells.every((cell) => cell && isTop(cell));
   return (
     <tr role="row" data-shared={isShared || undefined}>
       <th scope="row" role="rowheader">
-        <b style={varsOf({ letters: row.title.length })}>
-          <bdi>{row.title}</bdi>
+        <b style={varsOf({ letters: title.length })}>
+          <bdi>{title}</bdi>
         </b>
+        {row.machineTitle && (
+          <small>
+            {t("translation.mark.machine")} <bdi>{row.title}</bdi>
+          </small>
+        )}
         {isShared && <small>{t("priorities.everywhere")}</small>}
       </th>
       {reports.map((report) => (

@@ -8,8 +8,10 @@ import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { LanguageChoice, useWrittenLanguage, type WrittenLanguage } from "../../parts/language-choice.js";
 import { useRoundTable } from "../chair/round-table-context.js";
+import type { Bracket } from "../drafting/labels.js";
 import { Wording } from "./parts.js";
 import { Unreadable } from "../translation/unreadable.js";
+import { useBracketTranslations } from "./use-bracket-translations.js";
 
 interface AskDialogProps {
   readonly agendaItemId: string;
@@ -20,7 +22,7 @@ interface AskDialogProps {
         readonly input: StrawPollParagraphInput;
         readonly number: string | null;
         readonly text: string;
-        readonly brackets: readonly (readonly string[])[];
+        readonly brackets: readonly Bracket[];
       };
   readonly onClose: () => void;
 }
@@ -36,6 +38,7 @@ export function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) 
   const language = useWrittenLanguage(question.name, `${question.text}\n${options.text}`);
   const [isOwn, setOwn] = useState(question.text !== "" || options.text !== "");
   const [bracket, setBracket] = useState(paragraph?.brackets[0]);
+  const { translations, isComplete } = useBracketTranslations(paragraph, isOwn ? undefined : bracket);
   const [replaces] = useState(roundTable.openStrawPoll !== null);
   const button = useRef<HTMLButtonElement>(null);
   // Enter asks at once. This effect runs after that of the dialog, which puts the focus on the first field.
@@ -46,7 +49,12 @@ export function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) 
       agendaItemId,
       idempotencyKey: open.key(),
       paragraph: paragraph?.input ?? null,
-      ...(bracket && { question: t("strawPoll.bracket"), options: [...bracket], locale: locale() }),
+      ...(bracket && {
+        question: t("strawPoll.bracket"),
+        options: [...bracket.wordings],
+        locale: locale(),
+        translations,
+      }),
       ...(isOwn && { question: question.text, options: optionsIn(options), locale: language.locale }),
     };
     if ((await open.run({ input }))?.kind !== "done") return;
@@ -80,7 +88,7 @@ export function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) 
         <Unreadable
           subjectIds={paragraph ? [paragraph.input.recommendationId] : []}
           paragraphId={paragraph?.input.paragraphId}
-          typedIn={isOwn ? language.locale : bracket && locale()}
+          typedIn={isOwn ? language.locale : bracket && !isComplete ? locale() : undefined}
         />
         {replaces && <p className="notice is-warning">{t("strawPoll.replaces")}</p>}
         <Problem message={open.problem} />
@@ -90,18 +98,18 @@ export function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) 
 }
 
 interface ReadyQuestionsProps extends Pick<AskDialogProps, "paragraph"> {
-  /** The wordings of a bracket; undefined for the standard question. */
-  readonly chosen: readonly string[] | undefined;
-  readonly onChoose: (bracket: readonly string[] | undefined) => void;
+  /** Undefined for the standard question. */
+  readonly chosen: Bracket | undefined;
+  readonly onChoose: (bracket: Bracket | undefined) => void;
 }
 
 function ReadyQuestions({ paragraph, chosen, onChoose }: ReadyQuestionsProps) {
   const standard = t(paragraph ? "strawPoll.standard.paragraph" : "strawPoll.standard.item");
-  const wordsOf = (bracket: readonly string[] | undefined) => (
+  const wordsOf = (bracket: Bracket | undefined) => (
     <span>
       <strong>{bracket ? t("strawPoll.bracket") : standard}</strong>
       <br />
-      {bracket ? <bdi>{bracket.join(" · ")}</bdi> : t("strawPoll.standard.options")}
+      {bracket ? <bdi>{bracket.wordings.join(" · ")}</bdi> : t("strawPoll.standard.options")}
     </span>
   );
   if (!paragraph?.brackets.length) return <p>{wordsOf(undefined)}</p>;

@@ -33,8 +33,13 @@ const STATES = ["outdated", "machine", "waiting", "translated"] as const;
 /** Returns what a reader of one language gets. An edit outdates a translation at once, without an event for that. */
 export function readingOf(written: Written, translations: readonly Translation[], into: Locale): Reading {
   const { locale, texts, typed } = written;
+  // The translation of removed words goes with them. Only a title that staff have typed stays.
+  const stays = ({ original, text }: Translation, index: number): boolean =>
+    original === null || texts[index]!.includes(original) || text === typed?.[into];
   const found = texts.map((_, index) =>
-    locale === into ? undefined : translations.find((one) => one.locale === into && Number(one.part) === index),
+    locale === into
+      ? undefined
+      : translations.find((one) => one.locale === into && Number(one.part) === index && stays(one, index)),
   );
   const from = locale ?? found.find((one) => one)?.originalLocale ?? null;
   const title = typed?.[into];

@@ -52,7 +52,7 @@ interface LabelProps {
   readonly of: Translated;
   /** Whether the reader can ask the desk to translate it first. */
   readonly mayAsk?: boolean;
-  /** A heading has no label while a person's translation of it is current. */
+  /** A heading keeps no room for its label. */
   readonly isHeading?: boolean;
   readonly tabIndex?: number | undefined;
 }
@@ -62,7 +62,7 @@ export function Label({ of, mayAsk = false, isHeading = false, tabIndex }: Label
   const { id, state, from, showsOriginal, isLoading } = of;
   // The empty line keeps the buttons below it in their place.
   if (isLoading && !isHeading && from) return <p className="translation-label" />;
-  if (!state || !from || (isHeading && state === "translated" && !showsOriginal)) return null;
+  if (!state || !from) return null;
   const toggle = (): void => choose(`original ${id}`, !showsOriginal);
   return (
     <TranslationLabel state={state} from={from} showsOriginal={showsOriginal} onToggle={toggle} tabIndex={tabIndex}>

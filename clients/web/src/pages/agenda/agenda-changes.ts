@@ -1,6 +1,6 @@
-import type { AgendaItemInput, AgendaItemKind, AgendaPlanQuery } from "../../api/generated/types.js";
+import type { AgendaItemInput, AgendaItemKind, AgendaPlanQuery, Locale } from "../../api/generated/types.js";
 import { findSaved, isSame, rebase } from "../../parts/rebase.js";
-import { readTitles, type Titles, writeTitles } from "../../features/planning/titles.js";
+import { originalOf, readTitles, type Titles, writeTitles } from "../../features/planning/titles.js";
 
 export type RoundTable = NonNullable<AgendaPlanQuery["roundTable"]>;
 
@@ -9,6 +9,8 @@ export interface ItemValues {
   /** For a new item a text that begins with "new". */
   readonly id: string;
   readonly titles: Titles;
+  /** The language of the original title, which stays the original when others are added. */
+  readonly titleLocale?: Locale;
   readonly kind: AgendaItemKind;
   readonly minutes: number | null;
   readonly sittingId: string | null;
@@ -32,6 +34,7 @@ export const itemsOf = ({ agendaItems }: Pick<RoundTable, "agendaItems">): ItemV
   agendaItems.map((item) => ({
     id: item.id,
     titles: readTitles(item),
+    titleLocale: item.titleLocale,
     kind: item.kind,
     minutes: item.plannedMinutes,
     sittingId: item.sitting?.id ?? null,
@@ -98,11 +101,12 @@ function changesByOthers({ seen, items }: AgendaDraft, present: readonly ItemVal
 
 /** Returns an item as the API expects it. */
 export const toItemInput = (item: ItemValues): AgendaItemInput => {
-  const { title, titleTranslations } = writeTitles(item.titles);
+  const { title, titleTranslations } = writeTitles(item.titles, item.titleLocale);
   return {
     ...(isNew(item) ? {} : { id: item.id }),
     title: title ?? "",
     titleTranslations,
+    titleLocale: originalOf(item.titles, item.titleLocale),
     kind: item.kind,
     plannedMinutes: item.minutes,
     sittingId: item.sittingId,

@@ -2,6 +2,7 @@ import "./conclusions.css";
 import { Link } from "wouter";
 import { ConclusionsSheetDocument } from "../../api/generated/conclusions.js";
 import type { ConclusionsSheetQuery } from "../../api/generated/types.js";
+import { Marks } from "../../features/translation/marks.js";
 import { PlaceAndDays } from "../../parts/place-and-days.js";
 import { locale, t } from "../../messages/messages.js";
 import { TimesProvider, useTimes } from "../../parts/app-context.js";
@@ -134,6 +135,7 @@ function Item({ item, conferenceId, reload }: ItemProps) {
         <bdi dir="ltr">{[symbol, ...origins].join(" ← ")}</bdi>
       </p>
       {!isTranslated && <p className="paragraph-note">{t("conclusionsDocument.original")}</p>}
+      <Marks marks={item.marks} className="paragraph-note" />
       <Paragraphs paragraphs={paragraphs} original={original} />
       <Corrigenda corrigenda={corrigenda} />
       {recommendation?.mayProposeCorrigendum && (

@@ -3,6 +3,7 @@ import { Link } from "wouter";
 import { useBallot } from "../../features/delegation/ballot-query.js";
 import { useView } from "../../features/delegation/place.js";
 import { useText, type Text } from "../../features/delegation/text-query.js";
+import { Marks } from "../../features/translation/marks.js";
 import { enumLabel } from "../../parts/action.js";
 import { Discussion } from "../../features/comments/discussion.js";
 import { Commented, ParagraphComments, Words } from "../../features/comments/paragraph-comments.js";
@@ -177,6 +178,7 @@ function Paragraphs({
           </button>
         )}
       </p>
+      {own && !wantsOriginal && <Marks marks={own.marks} className="small quiet" />}
       {!own?.conformity && (
         <p className="notice is-warning">{t(isAbsent ? "delegate.text.absent" : "delegate.text.incomplete")}</p>
       )}

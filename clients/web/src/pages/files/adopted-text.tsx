@@ -1,3 +1,4 @@
+import { Marks } from "../../features/translation/marks.js";
 import { isRightToLeft, type Language, locale, t } from "../../messages/messages.js";
 import type { Section } from "./note.js";
 
@@ -9,6 +10,7 @@ export function AdoptedText({ text }: { readonly text: Text }) {
   return (
     <div className="adopted-text">
       <p className="small quiet">{t(text.locale === locale() ? "record.adoptedText" : "record.adoptedOriginal")}</p>
+      <Marks marks={text.marks} className="small quiet" />
       <blockquote lang={language} dir={isRightToLeft(language) ? "rtl" : "ltr"}>
         <h3>{text.title}</h3>
         {text.paragraphs.map(({ level, label, text: words }, index) => (

@@ -52,14 +52,10 @@ function Gathering(props: PartProps) {
   const { item, roundTable, breakout, languages } = props;
   const { ideas, topics } = breakout;
   const groups = ideasByTopic(breakout);
-  const question = writtenQuestion(breakout);
   const newest = [...ideas.values()].slice(-NEWEST_IDEAS).reverse();
   return (
     <>
-      <Head
-        title={question ? wordingsOf(question, props) : [{ text: item.title, language: undefined }]}
-        breakout={breakout}
-      >
+      <Head title={wordingsOf(writtenQuestion(breakout, item), props)} breakout={breakout}>
         <b>{number(ideas.size)}</b>
         <br />
         {t("priorities.hall.ideas", { count: ideas.size })}

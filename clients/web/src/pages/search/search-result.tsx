@@ -1,6 +1,7 @@
 import { useEffect, useRef } from "react";
 import { Link } from "wouter";
 import type { SearchResultsQuery } from "../../api/generated/types.js";
+import { Marks } from "../../features/translation/marks.js";
 import { t } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
 import { Corrigenda } from "../../features/corrigenda/corrigenda.js";
@@ -67,6 +68,7 @@ export function SearchResult({ hit, takesFocus }: { readonly hit: Hit; readonly 
           <Paragraphs paragraphs={conclusion.paragraphs} original={conclusion.original} />
         </details>
       )}
+      {conclusion && <Marks marks={conclusion.marks} className="small quiet" />}
       {conclusion && <Corrigenda corrigenda={conclusion.corrigenda} />}
       {whole && whole !== excerpt && (
         <details>

@@ -5,9 +5,10 @@ import { ReadCountryListDocument } from "../../api/generated/set-up.js";
 import type { DecisionMethod, Locale, ReadCountryListQuery } from "../../api/generated/types.js";
 import { queryServer } from "../../live/repeated-queries.js";
 import { deviceTimeZone, list } from "../../messages/formats.js";
-import { LOCALES, t } from "../../messages/messages.js";
+import { locale, LOCALES, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useApp } from "../../parts/app-context.js";
+import { detectLanguage } from "../../parts/detect-language.js";
 import { causeOf, codeOf } from "../../parts/failure.js";
 import { useDraft } from "../../parts/use-draft.js";
 
@@ -50,6 +51,7 @@ export function useStart(lastChairName: string) {
       input: {
         title: title.text,
         agenda: itemsOf(agenda.text),
+        titleLocale: detectLanguage(agenda.text.trim() || title.text, locale()),
         workingLanguages: [...workingLanguages],
         countryCodes,
         decisionMethod,

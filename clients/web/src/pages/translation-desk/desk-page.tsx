@@ -84,7 +84,7 @@ function Workplace({
   return (
     <div className="translating-body">
       <main>
-        {task && !desk.isOver ? (
+        {task ? (
           <Editor key={keyOf(task)} task={task} desk={desk} work={work} note={note} />
         ) : (
           <div className="translating-task">
@@ -96,7 +96,7 @@ function Workplace({
                 {t(desk.isOver ? "queue.overWords" : "queue.emptyWords")}
               </Empty>
             )}
-            {!desk.isOver && note}
+            {note}
           </div>
         )}
       </main>

@@ -9,6 +9,7 @@ import { compare } from "../../parts/text/compare.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { writtenIn } from "../../parts/written-in.js";
+import { Original } from "./original.js";
 import { TakenBy } from "./queue.js";
 import { type Doubt, doubtsAbout } from "./doubts.js";
 import { type Desk, draftOf, findTask, LISTED_TASKS, nameOfTask, type Task } from "./tasks.js";
@@ -57,7 +58,7 @@ export function Editor({ task: opened, desk, work, note }: EditorProps) {
         <Heading task={task} desk={desk} />
         {isChanged && <Changed opened={opened} live={live} onRead={() => work.open(live)} />}
         <div className="translating-versions">
-          <Original task={task} />
+          <Original task={task} onMoved={work.skip} />
           <div>
             <label htmlFor={id}>{t("queue.into", { names: t(`language.${task.locale}`) })}</label>
             <textarea
@@ -204,18 +205,6 @@ function Heading({ task, desk }: Pick<EditorProps, "task" | "desk">) {
         {takenBy && <TakenBy name={takenBy} />} {urgency === "ON_SCREEN" && <b>{t("queue.group.ON_SCREEN")}</b>}
         {urgency === "ON_SCREEN" && readers > 0 ? " · " : " "}
         {readers > 0 && t("queue.readers", { count: readers, language: t(`language.${task.locale}`) })}
-      </p>
-    </div>
-  );
-}
-
-function Original({ task: { original, originalLocale, pieces } }: { readonly task: Task }) {
-  const hasChanges = pieces.some(({ op }) => op !== "EQUAL");
-  return (
-    <div>
-      <h2>{t("queue.original", { language: t(`language.${originalLocale}`) })}</h2>
-      <p className="translating-original" {...writtenIn(originalLocale)}>
-        {hasChanges ? <Pieces pieces={pieces} /> : original}
       </p>
     </div>
   );

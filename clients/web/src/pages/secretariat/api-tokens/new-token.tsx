@@ -6,7 +6,16 @@ import { CopyButton } from "../../../parts/copy-button.js";
 import { LimitedInput } from "../../../parts/limited-field.js";
 import { Problem } from "../../../parts/problem.js";
 
-const SCOPES = ["COMMENTS", "IDEAS", "TRANSLATIONS", "PROGRAMME", "DELEGATES", "STRUCTURE", "ANNOUNCEMENTS"] as const;
+const SCOPES = [
+  "COMMENTS",
+  "IDEAS",
+  "TRANSLATIONS",
+  "MACHINE_TRANSLATION",
+  "PROGRAMME",
+  "DELEGATES",
+  "STRUCTURE",
+  "ANNOUNCEMENTS",
+] as const;
 const DAY = 86_400_000;
 
 interface NewTokenProps {

@@ -1,4 +1,5 @@
 import "./badges.css";
+import type { Locale } from "../../../api/generated/types.js";
 import { type Language, t } from "../../../messages/messages.js";
 import { type Translator, useTranslators } from "../../../messages/use-translators.js";
 import { usePublicOrigin } from "../../../features/joining/use-public-origin.js";
@@ -20,7 +21,8 @@ export const linesBelow = (name: string, lines: readonly string[]): string[] =>
   [...new Set(lines)].filter((line) => line !== name);
 
 interface BadgeSheetProps {
-  readonly conference: { readonly title: string; readonly workingLanguages: readonly string[] };
+  /** With its name in each language. */
+  readonly conference: Readonly<Record<Locale, string>> & { readonly workingLanguages: readonly Locale[] };
   readonly badges: readonly Badge[];
   readonly onDone: () => void;
 }
@@ -31,6 +33,7 @@ interface BadgeSheetProps {
  */
 export function BadgeSheet({ conference, badges, onDone }: BadgeSheetProps) {
   const languages = conference.workingLanguages.map((one) => one.toLowerCase() as Language);
+  const titles = [...new Set(conference.workingLanguages.map((locale) => conference[locale]))];
   const translators = useTranslators(languages);
   return (
     <>
@@ -52,7 +55,7 @@ export function BadgeSheet({ conference, badges, onDone }: BadgeSheetProps) {
       <ul className="badges" aria-label={t("desk.badges")}>
         {badges.map((badge) => (
           <li key={badge.id} className="badge">
-            <Front badge={badge} title={conference.title} translators={translators} />
+            <Front badge={badge} titles={titles} translators={translators} />
             <Slip badge={badge} translators={translators} />
           </li>
         ))}
@@ -67,18 +70,22 @@ interface HalfProps {
 }
 
 /** The half that people wear. Anybody can photograph it, so it has nothing that signs in. */
-function Front({ badge, title, translators }: HalfProps & { readonly title: string }) {
+function Front({ badge, titles, translators }: HalfProps & { readonly titles: readonly string[] }) {
   const byLanguage = translators.map(badge.linesIn);
   const lines = byLanguage[0]!
     .map((_line, place) => byLanguage.map((one) => one[place]!))
     .map((wordings) => linesBelow(badge.name, wordings))
     .filter((wordings) => wordings.length > 0);
-  const length = [title, badge.name, ...lines.flat()].join("").length;
+  const length = [...titles, badge.name, ...lines.flat()].join("").length;
   return (
     <div className={length > LONG_FRONT ? "badge-front is-long" : "badge-front"}>
-      <p className="badge-conference" dir="auto">
-        {title}
-      </p>
+      <div className="badge-conference">
+        {titles.map((title) => (
+          <p key={title} dir="auto">
+            {title}
+          </p>
+        ))}
+      </div>
       <p className="badge-name" dir="auto">
         {badge.name}
       </p>

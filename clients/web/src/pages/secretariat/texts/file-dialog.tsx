@@ -4,6 +4,7 @@ import { t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
 import { Dialog, useDialogs } from "../../../parts/dialog.js";
 import { Problem } from "../../../parts/problem.js";
+import { isVotable } from "./text-state.js";
 import { type Row, type Text, TITLE, withoutBlankLines } from "./translation.js";
 
 interface FileDialogProps {
@@ -59,8 +60,8 @@ export function FileDialog({ text, to, rows, isFinal, onFiled, onClose }: FileDi
         </>
       }
     >
-      <p>{t("translate.finalWords")}</p>
-      {!isFinal && <p>{t("translate.draftWords")}</p>}
+      <p>{t(isVotable(text) ? "translate.finalWords" : "translate.lateWords")}</p>
+      {!isFinal && isVotable(text) && <p>{t("translate.draftWords")}</p>}
       <Problem message={file.problem} />
     </Dialog>
   );

@@ -30,6 +30,11 @@ export function PublishDialog({ conferenceId, version, count, missing, onAnswer,
     requestPolicy: "network-only",
   });
   const undecided = data?.conference?.undecidedRecommendations;
+  const unchecked = data?.conference?.conclusionsDocument?.items.flatMap(({ symbol, recommendation }) => {
+    const open = recommendation?.currentVersion.languages.filter(({ isChecked }) => !isChecked) ?? [];
+    const languages = list(open.map((language) => enumLabel("language", language.locale)));
+    return open.length > 0 ? { symbol, languages } : [];
+  });
   const run = async (): Promise<void> => {
     const outcome = await publish.run({ input: { conferenceId, expectedVersion: version } });
     if (outcome) onAnswer();
@@ -57,6 +62,18 @@ export function PublishDialog({ conferenceId, version, count, missing, onAnswer,
     >
       <p>{t("conclusions.effect", { count })}</p>
       <p>{t("conclusions.forever")}</p>
+      {unchecked && unchecked.length > 0 && (
+        <div className="notice is-warning">
+          <p>{t("conclusions.unchecked")}</p>
+          <ul>
+            {unchecked.map(({ symbol, languages }) => (
+              <li key={symbol}>
+                <bdi dir="ltr">{symbol}</bdi>: {languages}
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
       {!undecided && <Loading error={error} retry={() => execute({ requestPolicy: "network-only" })} />}
       {undecided && undecided.length > 0 && (
         <div className="notice is-warning">

@@ -7,6 +7,7 @@ import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
 import { LimitedTextarea } from "../../../parts/limited-field.js";
 import { useDraft } from "../../../parts/use-draft.js";
 import { FileDialog } from "./file-dialog.js";
+import { isVotable } from "./text-state.js";
 import { labelOf } from "./translation-row.js";
 import { directionOf, type Row, rowsOf, type Text, TITLE, withoutBlankLines } from "./translation.js";
 import { useFormattedPaste } from "../../../features/pasting/use-formatted-paste.js";
@@ -74,7 +75,7 @@ export function ReplaceDialog({ text, to, row, onClose }: ReplaceDialogProps) {
         />
       </label>
       {paste.note}
-      <p className="quiet">{t("translate.replaceWords")}</p>
+      <p className="quiet">{t(isVotable(text) ? "translate.replaceWords" : "translate.lateReplaceWords")}</p>
     </FormDialog>
   );
 }

@@ -15,7 +15,7 @@ import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 import type { Conference } from "../parts/types.js";
 import { Empty } from "../../../parts/empty.js";
 import { changesTexts, FollowedRoundTable, type RoundTable } from "./followed-round-table.js";
-import { isVotable, type ListedText, untranslatedAmendments } from "./text-state.js";
+import { isTranslatable, isVotable, type ListedText, untranslatedAmendments } from "./text-state.js";
 
 /** All texts by round table. Round tables that vote only on translated texts come first. */
 export function TextList({ conference }: { readonly conference: Conference }) {
@@ -109,6 +109,7 @@ interface TextItemProps {
 function TextItem({ text, page, isBlocked, isFirst }: TextItemProps) {
   const openDialog = useDialogs();
   const missing = missingLanguages(text);
+  const open = missing.filter((language) => isTranslatable(text, language));
   const other = text.currentVersion.languages.find(({ conformity }) => conformity !== "ORIGINAL")?.locale;
   return (
     <li data-blocked={isBlocked || undefined}>
@@ -128,21 +129,20 @@ function TextItem({ text, page, isBlocked, isFirst }: TextItemProps) {
             <span className="unseen"> {text.title}</span>
           </button>
         )}
-        {isVotable(text) && missing.length > 1 && <span aria-hidden="true">{t("texts.languages")}</span>}
-        {isVotable(text) &&
-          missing.map((one, index) => (
-            <Link
-              key={one}
-              className={isFirst && index === 0 ? "button is-main" : "button"}
-              href={`${page}/${one.toLowerCase()}`}
-              aria-label={`${t("texts.translate", { language: enumLabel("language", one) })}: ${text.title}`}
-            >
-              {missing.length > 1
-                ? enumLabel("language", one)
-                : t("texts.translate", { language: enumLabel("language", one) })}
-            </Link>
-          ))}
-        {(!isVotable(text) || missing.length === 0) && other && (
+        {open.length > 1 && <span aria-hidden="true">{t("texts.languages")}</span>}
+        {open.map((one, index) => (
+          <Link
+            key={one}
+            className={isFirst && index === 0 ? "button is-main" : "button"}
+            href={`${page}/${one.toLowerCase()}`}
+            aria-label={`${t("texts.translate", { language: enumLabel("language", one) })}: ${text.title}`}
+          >
+            {open.length > 1
+              ? enumLabel("language", one)
+              : t("texts.translate", { language: enumLabel("language", one) })}
+          </Link>
+        ))}
+        {open.length === 0 && other && (
           <Link className="button is-plain" href={`${page}/${other.toLowerCase()}`}>
             {t("texts.compare")}
             <span className="unseen"> {text.title}</span>
@@ -160,6 +160,7 @@ function stateOf(text: ListedText, isBlocked: boolean): string[] {
   const untitled = text.currentVersion.languages
     .filter(({ locale: one, title }) => title === null && !unconformed.includes(one))
     .map((one) => one.locale);
+  const outdated = text.currentVersion.languages.flatMap((one) => (one.marks.includes("OUTDATED") ? one.locale : []));
   const amendments = untranslatedAmendments(text);
   const counted = [...new Set(amendments.map(({ count }) => count))].map((count) => {
     const languages = names(amendments.filter((one) => one.count === count).map((one) => one.locale));
@@ -168,6 +169,7 @@ function stateOf(text: ListedText, isBlocked: boolean): string[] {
   return [
     enumLabel("textState", text.state),
     isBlocked && t("texts.blocked", { languages: names(unconformed) }),
+    outdated.length > 0 && t("texts.outdated", { languages: names(outdated) }),
     untitled.length > 0 && t("texts.untitled", { languages: names(untitled) }),
     ...counted,
     missingLanguages(text).length === 0 && t("texts.complete"),

@@ -14,6 +14,7 @@ import { useDraft } from "../../../parts/use-draft.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 import type { Conference } from "../parts/types.js";
+import { AfterAdoption } from "./after-adoption.js";
 import { AmendmentTranslations } from "./amendment-translations.js";
 import { changesTexts, FollowedRoundTable, type RoundTable } from "./followed-round-table.js";
 import { ReplaceDialog } from "./replace-dialog.js";
@@ -25,6 +26,7 @@ import {
   directionOf,
   lostTexts,
   readTyped,
+  rightsOf,
   type Row,
   rowsOf,
   type Text,
@@ -79,18 +81,15 @@ function Translation({ conference, roundTable, text, to }: TranslationProps) {
   const { originalLocale, languages } = text.currentVersion;
   const [from, setFrom] = useState<Locale>(originalLocale);
   const { name, typed, write, fill, fillCount, remove } = useTypedTranslation(text.id, to);
-  const canFile = isVotable(text);
-  const { conformity, title } = languages.find((one) => one.locale === to) ?? {};
-  const isFinal = conformity === "CONFORMED" || conformity === "ORIGINAL";
-  // A checked translation without a title can still get one.
-  const needsTitle = isFinal && title === null;
+  const { conformity, marks = [] } = languages.find((one) => one.locale === to) ?? {};
+  const { canFile, isFinal, needsTitle, isFixed } = rightsOf(text, to);
   const isEditable = (key: string): boolean => canFile && (!isFinal || (needsTitle && key === TITLE));
   const rows = rowsOf(text, from, to, typed, isEditable);
   const changed = rows.filter(({ key, changes }) => changes && isEditable(key));
   const lost = lostTexts(rows, typed);
   const replace = (row: Row): void =>
     openDialog((close) => <ReplaceDialog text={text} to={to} row={row} onClose={close} />);
-  const onReplace = canFile && conformity === "CONFORMED" ? replace : null;
+  const onReplace = canFile && isFinal && !isFixed && conformity === "CONFORMED" ? replace : null;
   const sheet = (
     <div className="sheet">
       <Languages text={text} from={from} to={to} rows={rows} onChoose={setFrom} />
@@ -126,6 +125,7 @@ function Translation({ conference, roundTable, text, to }: TranslationProps) {
         </p>
       )}
       {onReplace && <p className="quiet">{t("translate.howToCorrect")}</p>}
+      <AfterAdoption text={text} to={to} />
       <StaffCorrigenda textId={text.id} conferenceId={conference.id} language={to} />
       {canFile && !isFinal ? (
         <TranslationFromFile name={name} rows={rows} from={from} to={to} onFill={fill}>
@@ -134,11 +134,13 @@ function Translation({ conference, roundTable, text, to }: TranslationProps) {
       ) : (
         sheet
       )}
-      {canFile && conformity && conformity !== "ORIGINAL" && (
+      {isVotable(text) && conformity && conformity !== "ORIGINAL" && (
         <AmendmentTranslations textId={text.id} to={to} rows={rows} />
       )}
       {lost.length > 0 && <LostTexts texts={lost} to={to} />}
-      {isFinal && !needsTitle && <Finished conference={conference} text={text} to={to} />}
+      {isFinal && !needsTitle && !marks.includes("OUTDATED") && (
+        <Finished conference={conference} text={text} to={to} />
+      )}
     </>
   );
 }
@@ -223,7 +225,7 @@ function Finished({ conference, text, to }: Pick<TranslationProps, "conference" 
   return (
     <div className="translation-end">
       {to !== originalLocale && <p role="status">{t("translate.final")}</p>}
-      {next && isVotable(text) ? (
+      {next && (isVotable(text) || text.takesLateTranslations) ? (
         <Link className="button is-main" href={`${page}/${text.id}/${next.locale.toLowerCase()}`}>
           {t("texts.translate", { language: enumLabel("language", next.locale) })}
         </Link>

@@ -1,5 +1,6 @@
 import type { Locale, ParagraphLevel, TextsTranslationQuery } from "../../../api/generated/types.js";
 import { compare } from "../../../parts/text/compare.js";
+import { isVotable } from "./text-state.js";
 
 export type Text = NonNullable<TextsTranslationQuery["recommendation"]>;
 type Pieces = Readonly<ReturnType<typeof compare>>;
@@ -61,6 +62,27 @@ interface Titled {
 export const titleIn = ({ currentVersion: { title, languages } }: Titled, locale: Locale): string =>
   languages.find((one) => one.locale === locale)?.title ?? title;
 
+interface Rights {
+  readonly canFile: boolean;
+  /** Whether the paragraphs cannot be typed in place. */
+  readonly isFinal: boolean;
+  /** A checked translation without a title can still get one. */
+  readonly needsTitle: boolean;
+  /** Whether only a correction after adoption changes the words. */
+  readonly isFixed: boolean;
+}
+
+/** Returns what the secretariat can do with one language of a text. */
+export function rightsOf(text: Text, to: Locale): Rights {
+  const { conformity, conformityAtVote, title, marks } =
+    text.currentVersion.languages.find(({ locale }) => locale === to) ?? {};
+  const isChecked = (value: typeof conformity): boolean => value === "CONFORMED" || value === "ORIGINAL";
+  const canFile = isVotable(text) || text.takesLateTranslations;
+  const isVoted = !isVotable(text) && isChecked(conformityAtVote);
+  const isFinal = isVoted || (isChecked(conformity) && !marks?.includes("OUTDATED"));
+  return { canFile, isFinal, needsTitle: isFinal && title === null, isFixed: isVoted || !canFile };
+}
+
 /**
  * Returns the title and all paragraphs with their translations: what was typed, or else what was filed. Rows that the user
  * cannot change have only what was filed.
@@ -72,7 +94,8 @@ export function rowsOf(
   typed: TypedTranslation,
   isEditable: (key: string) => boolean,
 ): Row[] {
-  const { title, originalLocale, paragraphs, languages } = text.currentVersion;
+  const { originalLocale, paragraphs, languages } = text.currentVersion;
+  const title = titleIn(text, originalLocale);
   const target = languages.find(({ locale }) => locale === to);
   const filedTitle = target?.title ?? "";
   const outdated = new Map(

@@ -1,32 +1,31 @@
 import type { EntityManager } from "typeorm";
-import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId, requireText } from "../../platform/graphql/input.js";
+import type { Transaction } from "../../event-log/transactions.js";
+import { requireId } from "../../platform/graphql/input.js";
 import { languageTag, type Locale } from "../../platform/graphql/locale.js";
 import { StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { normalizeText } from "../../platform/kernel/text.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
-import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
+import { refuseInput, refuseState } from "../refusals.js";
+import type { RoundTableAccess } from "../round-table/access.js";
 import { requireAmendable } from "./amendments/amendment-checks.js";
 import { replaceWords } from "./amendments/replace-words.js";
 import { adaptAmendmentsToTranslation } from "./amendments/settle-amendments.js";
 import { readConformity, readFiledParagraphs, requireDraft, saveTitle, saveTranslation } from "./filed-translations.js";
 import { joinText } from "./paragraphs.rules.js";
 import { TEXT_ROWS, PARAGRAPHS_CONTENT } from "./recommendation.audit.js";
-import { Recommendation } from "./recommendation.entity.js";
+import type { Recommendation } from "./recommendation.entity.js";
 import { TranslationFiledEvent } from "./recommendation.events.js";
-import { isVotable } from "./recommendation.rules.js";
+import { isAdopted, isVotable } from "./recommendation.rules.js";
 import { Conformity, RecommendationVersion } from "./recommendation-version.entity.js";
-import { MAX_STORED_TEXT_LENGTH, MAX_TITLE_LENGTH, refuseTooLong } from "./text-input.js";
+import { MAX_STORED_TEXT_LENGTH, refuseTooLong } from "./text-input.js";
 import {
   completeParagraphs,
   type FiledParagraph,
   isSameText,
   readSubmittedText,
-  requireTypedText,
   type SubmittedText,
+  type TypedText,
 } from "./translation-input.js";
 import type { FileTranslationInput } from "./translation.inputs.js";
 
@@ -45,43 +44,38 @@ interface Filing {
   readonly by: string;
 }
 
-/** Lets the secretariat file translations. Voting can start only when all required translations are conformed. */
-export class TranslationService {
-  constructor(private readonly transactions: Transactions) {}
+/** The input of `fileTranslation`, with its words checked. */
+export interface TranslationRequest extends FileTranslationInput {
+  readonly typed: TypedText;
+  readonly title: string | null;
+  /** The participation. */
+  readonly by: string;
+}
 
-  /**
-   * Files a translation of the current version. It replaces a draft translation, and a conformed one only if the input says so.
-   * Sending the same conformed translation again changes nothing, except that it can add a title that is missing.
-   */
-  async file(viewer: Viewer, input: FileTranslationInput): Promise<Recommendation> {
-    const id = requireId(input.recommendationId);
-    const { locale, isConformed, replacesConformed } = input;
-    return this.transactions.run(viewer, async (tx) => {
-      const { row: recommendation, ...access } = await lockRow(tx, viewer, Recommendation, id);
-      requireNotOver(access.roundTable);
-      if (!access.admission.isSecretariat)
-        refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can file translations.");
-      const typed = requireTypedText(input);
-      const title = input.title == null ? null : requireText("title", input.title, MAX_TITLE_LENGTH);
-      if (replacesConformed && isConformed)
-        refuseInput("VALUES_CONFLICT", "isConformed", "The new translation must be checked again. File it as a draft.");
-      const where = { recommendationId: id, number: recommendation.currentVersion };
-      const version = await tx.findOneByOrFail(RecommendationVersion, where);
-      const by = access.admission.participationId;
-      const mayBeRetry =
-        replacesConformed && version.number === input.expectedVersion + 1 && version.createdById === by;
-      if (!mayBeRetry) await requireTranslatable(tx, access, recommendation, input);
-      const filed = await readFiledParagraphs(tx, version.id, locale);
-      const conformity = await readConformity(tx, version.id, locale);
-      const submitted = readSubmittedText(typed, filed);
-      const filing = { recommendation, version, locale, conformity, filed, submitted, title, by };
-      if (mayBeRetry) return isFiled(filing) ? recommendation : refuse(new StaleVersion(version.number));
-      requireSeen(recommendation, filed, submitted, input);
-      if (replacesConformed && conformity === Conformity.CONFORMED) await replaceConformed(tx, filing);
-      else await fileInVersion(tx, filing, isConformed);
-      return tx.findOneByOrFail(Recommendation, { id });
-    });
-  }
+/**
+ * Files a translation in the current version of an undecided text, which the caller must have locked. It replaces a draft
+ * translation, and a conformed one only if the request says so. Sending the same conformed translation again changes nothing, except
+ * that it can add a title that is missing.
+ */
+export async function translateVersion(
+  tx: Transaction,
+  roundTable: RoundTableAccess["roundTable"],
+  recommendation: Recommendation,
+  request: TranslationRequest,
+): Promise<void> {
+  const { locale, isConformed, replacesConformed, title, by } = request;
+  const where = { recommendationId: recommendation.id, number: recommendation.currentVersion };
+  const version = await tx.findOneByOrFail(RecommendationVersion, where);
+  const mayBeRetry = replacesConformed && version.number === request.expectedVersion + 1 && version.createdById === by;
+  if (!mayBeRetry) await requireTranslatable(tx, roundTable, recommendation, request);
+  const filed = await readFiledParagraphs(tx, version.id, locale);
+  const conformity = await readConformity(tx, version.id, locale);
+  const submitted = readSubmittedText(request.typed, filed);
+  const filing = { recommendation, version, locale, conformity, filed, submitted, title, by };
+  if (mayBeRetry) return isFiled(filing) ? undefined : refuse(new StaleVersion(version.number));
+  requireSeen(recommendation, filed, submitted, request);
+  if (replacesConformed && conformity === Conformity.CONFORMED) await replaceConformed(tx, filing);
+  else await fileInVersion(tx, filing, isConformed);
 }
 
 function isFiled({ recommendation, locale, conformity, filed, submitted, title }: Filing): boolean {
@@ -130,7 +124,7 @@ async function replaceConformed(tx: Transaction, filing: Filing): Promise<void> 
     tx,
     recommendation,
     words.map((one) => ({ ...one, locale })),
-    { by, unchecked: locale },
+    { by, languages: [{ locale, conformity: Conformity.DRAFT, filedById: by }] },
   );
 }
 
@@ -141,19 +135,19 @@ function requireParagraphs({ filed, submitted }: Filing): { id: string; text: st
   return paragraphs;
 }
 
-async function requireTranslatable(
+export async function requireTranslatable(
   tx: EntityManager,
-  { roundTable }: RoundTableAccess,
+  roundTable: RoundTableAccess["roundTable"],
   recommendation: Recommendation,
   { expectedVersion, locale }: FileTranslationInput,
 ): Promise<void> {
   const { state, currentVersion } = recommendation;
   if (currentVersion !== expectedVersion) refuse(new StaleVersion(currentVersion));
-  if (!isVotable(state))
+  if (!isVotable(state) && !isAdopted(recommendation))
     refuseState(
       "RECOMMENDATION_STATE",
       recommendation,
-      `The recommendation is ${state}. Translations can be filed only while it is PROPOSED or UNDER_CONSIDERATION. An adopted text can get a corrigendum.`,
+      `The recommendation is ${state}. Only a text that is adopted or waits for its decision can be translated.`,
     );
   const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
   if (!conference.workingLanguages.includes(locale))
@@ -164,8 +158,8 @@ async function requireTranslatable(
  * Throws `StaleVersion` if another translation was filed than the one that the user has seen. A retry may find its own
  * translation.
  */
-function requireSeen(
-  { titleTranslations, currentVersion }: Recommendation,
+export function requireSeen(
+  { titleTranslations, currentVersion }: Pick<Recommendation, "titleTranslations" | "currentVersion">,
   filed: readonly FiledParagraph[],
   submitted: SubmittedText,
   { locale, title, expectedTitle, paragraphs }: FileTranslationInput,

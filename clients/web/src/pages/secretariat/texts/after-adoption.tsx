@@ -1,0 +1,66 @@
+import { TextsFileTranslationDocument } from "../../../api/generated/texts.js";
+import type { Locale } from "../../../api/generated/types.js";
+import { t } from "../../../messages/messages.js";
+import { useAction } from "../../../parts/action.js";
+import { Dialog, useDialogs } from "../../../parts/dialog.js";
+import type { Closable } from "../../../parts/form-dialog.js";
+import { Problem } from "../../../parts/problem.js";
+import { rightsOf, type Text } from "./translation.js";
+
+interface AfterAdoptionProps {
+  readonly text: Text;
+  readonly to: Locale;
+}
+
+/** Says what can still be done with one language of an adopted text. */
+export function AfterAdoption({ text, to }: AfterAdoptionProps) {
+  const openDialog = useDialogs();
+  const { isFixed } = rightsOf(text, to);
+  const isOutdated = text.currentVersion.languages.some(
+    ({ locale, marks }) => locale === to && marks.includes("OUTDATED"),
+  );
+  if (!isFixed) return text.takesLateTranslations && <p className="notice">{t("translate.late")}</p>;
+  if (!isOutdated) return null;
+  return (
+    <div className="notice is-warning" role="status">
+      <p>{t("translate.outdated")}</p>
+      <p>
+        <button
+          type="button"
+          className="button"
+          onClick={() => openDialog((close) => <ConfirmDialog text={text} to={to} onClose={close} />)}
+        >
+          {t("translate.stillRight")}
+        </button>
+      </p>
+    </div>
+  );
+}
+
+function ConfirmDialog({ text, to, onClose }: AfterAdoptionProps & Closable) {
+  const check = useAction(TextsFileTranslationDocument);
+  const run = async (): Promise<void> => {
+    const { id: recommendationId, currentVersion } = text;
+    const input = { recommendationId, expectedVersion: currentVersion.number, locale: to, paragraphs: [] };
+    if ((await check.run({ input: { ...input, isConformed: true } }))?.kind === "done") onClose();
+  };
+  return (
+    <Dialog
+      title={t("translate.question")}
+      onClose={onClose}
+      actions={
+        <>
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.back")}
+          </button>
+          <button type="button" className="button is-main" disabled={check.isBusy} onClick={() => void run()}>
+            {t("translate.asFinal")}
+          </button>
+        </>
+      }
+    >
+      <p>{t("translate.stillRightWords")}</p>
+      <Problem message={check.problem} />
+    </Dialog>
+  );
+}
