@@ -19,7 +19,7 @@ import { CorrigendumOfOriginIssuedEvent } from "./corrigendum.events.js";
 import { readCorrigenda } from "./corrigendum.loaders.js";
 import type { Corrigendum } from "./corrigendum.types.js";
 import { readShownText } from "./shown-text.loaders.js";
-import type { ShownText } from "./shown-text.rules.js";
+import type { ShownText } from "./shown-text.js";
 import { insertProposal, settleProposal } from "./write-corrigendum.js";
 
 /**

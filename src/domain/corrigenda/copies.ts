@@ -4,7 +4,7 @@ import { groupByKey } from "../../platform/graphql/context.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { type Change, mayHaveMistake } from "./corrigendum.rules.js";
 import type { Corrigendum } from "./corrigendum.types.js";
-import type { ShownText } from "./shown-text.rules.js";
+import type { ShownText } from "./shown-text.js";
 
 /** Returns the text that forwarding and merging have made of this one in the end; null if it was not forwarded. */
 export async function lockLastCopy(tx: EntityManager, originId: string): Promise<Recommendation | null> {

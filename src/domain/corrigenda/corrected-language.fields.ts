@@ -8,7 +8,7 @@ import { recommendationById, versionById } from "../recommendation/recommendatio
 import { outdatedTextsOf } from "../recommendation/outdated-translations.loaders.js";
 import { TranslationMark } from "./corrigendum.enums.js";
 import { loadChangedText } from "./shown-text.loaders.js";
-import type { Place, ShownText } from "./shown-text.rules.js";
+import type { Place, ShownText } from "./shown-text.js";
 
 /** The fields of a language that also depend on what stands beside an adopted version. */
 @Resolver(() => VersionLanguage)

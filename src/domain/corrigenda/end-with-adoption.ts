@@ -8,7 +8,7 @@ import { CorrigendumState } from "./corrigendum.enums.js";
 import { readCorrigenda } from "./corrigendum.loaders.js";
 import { notifyConfirmers } from "./notify-confirmers.js";
 import { readShownText } from "./shown-text.loaders.js";
-import type { ShownText } from "./shown-text.rules.js";
+import type { ShownText } from "./shown-text.js";
 import { settleProposal } from "./write-corrigendum.js";
 
 /**

@@ -15,7 +15,7 @@ import { CorrigendumState } from "./corrigendum.enums.js";
 import { readCorrigenda } from "./corrigendum.loaders.js";
 import type { LateWords } from "./late-translation.entity.js";
 import { takesLateWords } from "./shown-text.loaders.js";
-import type { Place, ShownText } from "./shown-text.rules.js";
+import type { Place, ShownText } from "./shown-text.js";
 
 export interface LateFiling {
   readonly locale: Locale;

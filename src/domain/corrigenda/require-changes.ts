@@ -12,7 +12,7 @@ import {
 import { refuseInput } from "../refusals.js";
 import { type CorrigendumChangeInput, MAX_CHANGES } from "./corrigendum.inputs.js";
 import type { Change } from "./corrigendum.rules.js";
-import type { ShownText } from "./shown-text.rules.js";
+import type { ShownText } from "./shown-text.js";
 
 const FIELD = "changes";
 

@@ -16,7 +16,7 @@ import {
 import { isAdopted } from "../recommendation/recommendation.rules.js";
 import { corrigendaOf, inForce } from "./corrigendum.loaders.js";
 import { LateTranslation } from "./late-translation.entity.js";
-import { ShownText } from "./shown-text.rules.js";
+import { ShownText } from "./shown-text.js";
 
 export async function shownTextOf(reader: Reader, recommendationIds: readonly string[]): Promise<ShownText[]> {
   const texts = await recommendationById(reader, recommendationIds);

@@ -5,7 +5,7 @@ import { IdeaTopic } from "../breakout/idea-topic.entity.js";
 import { lockBreakoutRow } from "../breakout/lock-breakout.js";
 import { fileLateTranslation } from "../corrigenda/file-late-translation.js";
 import { readShownText } from "../corrigenda/shown-text.loaders.js";
-import type { Place } from "../corrigenda/shown-text.rules.js";
+import type { Place } from "../corrigenda/shown-text.js";
 import { fileAmendmentText } from "../recommendation/amendments/amendment-translation.service.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";

@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import type { Locale, Translations } from "../../platform/graphql/locale.js";
-import type { Wording } from "../corrigenda/shown-text.rules.js";
+import type { Wording } from "../corrigenda/shown-text.js";
 import { PassageKind } from "../translation/translation.enums.js";
 import { machinesTranslation, type Passage, personsTranslation } from "../translation/translation.rules.js";
 import { TranslationTaskFilter, TranslationTaskState, TranslationUrgency } from "./desk.enums.js";

@@ -2,17 +2,12 @@ import type { Transaction, Transactions } from "../../event-log/transactions.js"
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { fileLateTranslation } from "../corrigenda/file-late-translation.js";
 import { readShownText } from "../corrigenda/shown-text.loaders.js";
-import type { Place } from "../corrigenda/shown-text.rules.js";
+import type { Place } from "../corrigenda/shown-text.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { isAdopted } from "../recommendation/recommendation.rules.js";
 import { MAX_TITLE_LENGTH } from "../recommendation/text-input.js";
-import {
-  requireSeen,
-  requireTranslatable,
-  translateVersion,
-  type TranslationRequest,
-} from "../recommendation/translate-version.js";
+import { requireSeen, requireTranslatable, translateVersion, type TranslationRequest } from "./translate-version.js";
 import { completeParagraphs, readSubmittedText, requireTypedText } from "../recommendation/translation-input.js";
 import type { FileTranslationInput } from "../recommendation/translation.inputs.js";
 import { refuseInput, refuseViewer } from "../refusals.js";

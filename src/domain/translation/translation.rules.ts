@@ -1,4 +1,4 @@
-import { languageTag, type Locale, type Translations } from "../../platform/graphql/locale.js";
+import type { Locale, Translations } from "../../platform/graphql/locale.js";
 import type { PassageKind } from "./translation.enums.js";
 
 /** Words that the room reads, and that are translated as a whole. */
@@ -47,7 +47,7 @@ export interface ComparedWords extends StoredWords {
 export function bestTranslation(passage: Passage, locale: Locale): ComparedWords | null {
   if (locale === passage.originalLocale) return null;
   const found = [personsTranslation(passage, locale), machinesTranslation(passage, locale)];
-  const typed = passage.typed[languageTag(locale)];
+  const typed = typedIn(passage, locale);
   const stays = (words: ComparedWords): boolean => passage.original.includes(words.original) || words.text === typed;
   return found.find((words) => words && !words.isOutdated) ?? found.find((words) => words && stays(words)) ?? null;
 }
@@ -56,7 +56,7 @@ export function bestTranslation(passage: Passage, locale: Locale): ComparedWords
 export function personsTranslation(passage: Passage, locale: Locale): ComparedWords | null {
   const { original, originalLocale } = passage;
   const stored = passage.stored.find((one) => one.locale === locale && !one.isByMachine);
-  const typed = passage.typed[languageTag(locale)];
+  const typed = typedIn(passage, locale);
   if (typed !== undefined && typed !== stored?.text)
     return { locale, isByMachine: false, text: typed, original, originalLocale, savedAt: null, isOutdated: false };
   return stored ? { ...stored, isOutdated: stored.original !== original } : null;
@@ -81,3 +81,6 @@ export function mayReadPassage(
   if (role === null || audience === null) return false;
   return audience === "PUBLIC" || role === "STAFF" || (audience === "BODY" && role === "DELEGATE");
 }
+
+const typedIn = ({ typed }: Passage, locale: Locale): string | undefined =>
+  typed[locale.toLowerCase() as keyof Translations];

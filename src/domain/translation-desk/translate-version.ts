@@ -8,17 +8,23 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import type { RoundTableAccess } from "../round-table/access.js";
-import { requireAmendable } from "./amendments/amendment-checks.js";
-import { replaceWords } from "./amendments/replace-words.js";
-import { adaptAmendmentsToTranslation } from "./amendments/settle-amendments.js";
-import { readConformity, readFiledParagraphs, requireDraft, saveTitle, saveTranslation } from "./filed-translations.js";
-import { joinText } from "./paragraphs.rules.js";
-import { TEXT_ROWS, PARAGRAPHS_CONTENT } from "./recommendation.audit.js";
-import type { Recommendation } from "./recommendation.entity.js";
-import { TranslationFiledEvent } from "./recommendation.events.js";
-import { isAdopted, isVotable } from "./recommendation.rules.js";
-import { Conformity, RecommendationVersion } from "./recommendation-version.entity.js";
-import { MAX_STORED_TEXT_LENGTH, refuseTooLong } from "./text-input.js";
+import { requireAmendable } from "../recommendation/amendments/amendment-checks.js";
+import { replaceWords } from "../recommendation/amendments/replace-words.js";
+import { adaptAmendmentsToTranslation } from "../recommendation/amendments/settle-amendments.js";
+import {
+  readConformity,
+  readFiledParagraphs,
+  requireDraft,
+  saveTitle,
+  saveTranslation,
+} from "../recommendation/filed-translations.js";
+import { joinText } from "../recommendation/paragraphs.rules.js";
+import { TEXT_ROWS, PARAGRAPHS_CONTENT } from "../recommendation/recommendation.audit.js";
+import type { Recommendation } from "../recommendation/recommendation.entity.js";
+import { TranslationFiledEvent } from "../recommendation/recommendation.events.js";
+import { isAdopted, isVotable } from "../recommendation/recommendation.rules.js";
+import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { MAX_STORED_TEXT_LENGTH, refuseTooLong } from "../recommendation/text-input.js";
 import {
   completeParagraphs,
   type FiledParagraph,
@@ -26,8 +32,8 @@ import {
   readSubmittedText,
   type SubmittedText,
   type TypedText,
-} from "./translation-input.js";
-import type { FileTranslationInput } from "./translation.inputs.js";
+} from "../recommendation/translation-input.js";
+import type { FileTranslationInput } from "../recommendation/translation.inputs.js";
 
 /** Replacing a conformed translation adds a version that has the hash of the one before it. All versions are kept. */
 const MAX_EQUAL_VERSIONS = 100;
