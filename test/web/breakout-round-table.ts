@@ -24,7 +24,9 @@ export class BreakoutRoundTable {
     const read = () => readNode(demo.chair, demo.id, "RoundTable", "agendaVersion agendaItems { id title kind }");
     const { agendaVersion: expectedVersion, agendaItems } = await read();
     const added = Array.from({ length: 20 }, (_, index) => ({ title: `Challenges ${index + 1}`, kind: "DECISION" }));
-    const items = [...agendaItems, ...added];
+    // With a title in each language, the agenda leaves the translation desk empty.
+    const titlesOf = (text: string) => ["AR", "ES", "FR"].map((locale) => ({ locale, text }));
+    const items = [...agendaItems, ...added].map((item) => ({ ...item, titleTranslations: titlesOf(item.title) }));
     await expectSuccess(demo.chair.mutate("changeAgenda", { roundTableId: demo.id, expectedVersion, items }));
     const ids = (await read()).agendaItems.slice(agendaItems.length).map(({ id }: any) => id);
     await demo.start(countries);

@@ -88,6 +88,17 @@ describeInBrowser("corrigenda", () => {
       await record.getByRole("heading", { name: /\(Corr\.1\)$/ }).waitFor();
     });
 
+    await step("one to the original outdates the French, until the secretariat confirms its words", async () => {
+      await issueCorrigendum(secretariat, room.table.demo.chair, room.textId, { words: ["every", "each"] });
+      await expectText(phone.locator("article"), "cette traduction n’a pas été vérifiée depuis");
+      await button(desk, "The translation is still right …").waitFor();
+      await expectUsable(desk, "an outdated translation of an adopted text");
+      await expectUsable(phone, "an outdated translation on the phone");
+      await button(desk, "The translation is still right …").click();
+      await button(desk, "Yes, it is checked").click();
+      await expectCount(phone.getByText("cette traduction n’a pas été vérifiée depuis"), 0);
+    });
+
     await step("another one is declined", async () => {
       await proposeCorrigendum(secretariat, room.textId);
       await mark(desk, "Proposed correction").waitFor();

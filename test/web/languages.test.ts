@@ -7,7 +7,7 @@ import { openPoll, openPresentation } from "../support/presentation.js";
 import { addTranslator } from "../support/translation-desk.js";
 import { pseudoTranslation, TranslationEngine } from "../support/translation-engine.js";
 import { expectUsable } from "./breakout-round-table.js";
-import { takeStep } from "./chair-page.js";
+import { chooseAction, takeStep } from "./chair-page.js";
 import { button, DraftingRoundTable, LAPTOP, PHONE, PRESENT, agreeAloud } from "./drafting-round-table.js";
 import {
   describeInBrowser,
@@ -115,27 +115,36 @@ describeInBrowser("a room that shares no language", () => {
     await button(idea(chair, OFFLINE.ar), "see the translation").press("Enter");
     await expectUsable(ar, "translated ideas");
 
-    // An edit outdates the translation, and a withdrawal removes it
+    // An addition outdates the translation, other words take it away, and a withdrawal ends its task
     await button(fr, "Modifier").click();
-    await fr.locator(".idea-feed textarea").fill("Il nous faut deux laboratoires");
+    await fr.locator(".idea-feed textarea").fill(`${LABORATORY.fr}, et vite`);
     await button(fr, "Enregistrer la modification").click();
     await expectText(idea(en, LABORATORY.en), "Translation out of date");
     await expectText(hall.locator(".hall-ideas"), `${LABORATORY.en} (out of date)`);
+    await button(fr, "Modifier").click();
+    await fr.locator(".idea-feed textarea").fill("Il nous faut deux laboratoires");
+    await button(fr, "Enregistrer la modification").click();
+    await expectText(idea(en, "deux laboratoires"), "In French · translation waiting");
     await desk.getByRole("button", { name: /deux laboratoires Into English/ }).click();
     await expectValue(() => desk.getByLabel("Into English").inputValue(), LABORATORY.en);
     await button(fr, "Retirer").click();
     await button(fr, "Retirer l’idée").click();
-    await expectCount(idea(en, LABORATORY.en), 0);
+    await expectCount(idea(en, "deux laboratoires"), 0);
     await expectText(desk.locator("main").getByRole("alert"), "This is no longer in your queue");
 
     // Topics, priorities and a straw poll
     const [{ id: ideaId }] = await table.readIdeas("id");
     table.breakoutId = (await table.read("id")).id;
     await table.createTopic(TOPIC.en, [ideaId]);
-    await table.createTopic("Training");
+    await table.createTopic("Formation");
+    await desk.getByRole("button", { name: /Formation Into French/ }).click();
+    await expectUsable(desk, "the desk with a topic");
+    await desk.getByLabel("Wrong language?").selectOption("FR");
+    await expectText(chair.locator("main"), "In French · translation waiting");
+    await translateAtDesk(desk, "Formation", "en", "Training");
+    await expectText(chair.locator("main"), /Training.*Translated from French/s);
     await expectText(chair.locator(".unreadable"), /cannot read this yet: Arabic \(1 delegation\) and French/);
     await translateAll(desk, TOPIC, "en");
-    await translateAtDesk(desk, "Training", "fr", "Formation");
     await expectText(chair.locator(".unreadable"), /yet: Arabic \(1 delegation\)\./);
     await takeStep(chair, "Ask for priorities");
     await expectOnPhones(".pick", TOPIC);
@@ -179,6 +188,12 @@ describeInBrowser("a room that shares no language", () => {
     await button(desk, /^Save as the amendment/).click();
     await translateAtDesk(desk, AMENDED.en, "fr", AMENDED.fr);
     await expectOnPhones(".brackets", { en: "three", fr: "trois", ar: "ثلاثة" });
+    await chooseAction(chair, "Paragraph 1", "Quick poll on it …");
+    await expectCount(dialog.locator(".unreadable"), 0);
+    await button(chair, "Ask now").click();
+    await expectOnPhones(".straw-options", { en: "three", fr: "trois", ar: "ثلاثة" });
+    await takeStep(chair, /^Close the quick poll/);
+    await dialog.locator(".is-main").click();
     await agreeAloud(chair, "“three”");
     await expectOnPhones(".brackets", AMENDED);
 
@@ -195,6 +210,18 @@ describeInBrowser("a room that shares no language", () => {
     await table.demo.declareDecision(ballotId);
     await expectOnPhones("main", { en: "Adopted", fr: "Adopté", ar: "اعتُمد" });
     expect(loads).toBe(0);
+
+    // Nobody had checked the French, so it is checked after the adoption
+    const path = `/conference/${conferenceId}/texts/${room.textId}/fr`;
+    const { page: office } = await environment.visit("demo-secretariat", path, LAPTOP);
+    await expectText(office.locator("main"), "You can finish it until the conclusions are published");
+    await expectUsable(office, "a translation after the adoption");
+    await button(office, /^File the translation/).click();
+    await button(office, "Yes, it is checked").click();
+    await expectText(office.locator("main"), "This translation is checked.");
+    await fr.goto(`${environment.origin}/fr/table/${table.demo.id}/text/${room.textId}`);
+    await expectText(fr.locator("main"), /traduction vérifiée.*Traduit après l’adoption/s);
+    await expectUsable(fr, "a late translation on the phone");
     await Promise.all([desk, hall].map((page) => page.context().close()));
   }, 240_000);
 

@@ -24,7 +24,7 @@ export function AfterAdoption({ text, to }: AfterAdoptionProps) {
   return (
     <div className="notice is-warning" role="status">
       <p>{t("translate.outdated")}</p>
-      <p>
+      <p className="row-of-buttons">
         <button
           type="button"
           className="button"
