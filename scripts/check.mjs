@@ -7,7 +7,7 @@ import { delimiter } from "node:path";
 const CACHE = "node_modules/.cache";
 /** TypeScript 6, which the linters need, also has a program named tsc. */
 const TSC = "node_modules/typescript-7/bin/tsc";
-const SOURCE = "src clients bench scripts ormconfig.ts migrations";
+const SOURCE = "src common clients bench scripts ormconfig.ts migrations";
 
 /**
  * ESLint's cache skips a file whose text is unchanged, even if a type that it imports has changed. A finding that follows

@@ -31,7 +31,7 @@ function hashOf(...contents) {
   return hash.digest("hex");
 }
 
-const COMPILED = ["src", "migrations", "scripts", "bench", "clients/rehearsal", "clients/sdk"];
+const COMPILED = ["src", "common", "migrations", "scripts", "bench", "clients/rehearsal", "clients/sdk"];
 /** The benchmarks use the translation engine and the generated files of the tests. */
 const COMPILED_FILES = ["ormconfig.ts", "test/support/translation-engine.ts", "test/support/built-files.ts"];
 const TYPES = {
@@ -48,7 +48,7 @@ const PAGES = [
     folder: "clients/reference",
     sources: ["clients/reference", "clients/playground", "schema", "src/domain"],
   },
-  { title: "the web app", folder: "clients/web", sources: ["clients/web", "clients/sdk", ...TYPES.sources] },
+  { title: "the web app", folder: "clients/web", sources: ["clients/web", "clients/sdk", "common", ...TYPES.sources] },
   {
     title: "the package of the SDK",
     folder: "clients/sdk/archives",

@@ -98,7 +98,7 @@ if (hasSystemPrograms) console.warn("SKIPPED: a laptop without pg_dump, because 
   // Rotunda with only those programs that the PostgreSQL from npm has too.
   beforeAll(() => {
     chmodSync(root, 0o755); // root runs PostgreSQL as another user
-    for (const path of ["package.json", "dist/src", "dist/migrations"])
+    for (const path of ["package.json", "dist/src", "dist/common", "dist/migrations"])
       cpSync(join(packageRoot(), path), join(root, path), { recursive: true });
     mkdirSync(join(root, "dist/postgresql/bin"), { recursive: true });
     for (const path of ["node_modules", "data", "dist/postgresql/bin/postgres", "dist/postgresql/bin/initdb"])

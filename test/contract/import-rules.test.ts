@@ -25,19 +25,23 @@ const WEB = {
   "sub-folders-do-not-import-their-parents": ["pages/secretariat/mail/a > pages/secretariat/a"],
   "parts-do-not-import-their-sub-folders": ["parts/a > parts/text/a"],
 };
+const COMMON = { "common-imports-nothing": ["common/a > src/domain/ballot/c"] };
 
 it("the import check refuses cycles and imports against the layers", () => {
   writeFileSync(join(folder, "tsconfig.json"), "{}");
   for (const line of Object.values(SERVER).flat()) addImport("src/domain", line);
   for (const line of Object.values(WEB).flat()) addImport("clients/web/src", line);
+  for (const line of Object.values(COMMON).flat()) addImport(".", line);
   const { stdout, stderr } = spawnSync(
     join(packageRoot(), "node_modules/.bin/depcruise"),
-    ["src", "clients", "--output-type", "json", "--config", join(packageRoot(), ".dependency-cruiser.cjs")],
+    ["src", "common", "clients", "--output-type", "json", "--config", join(packageRoot(), ".dependency-cruiser.cjs")],
     { cwd: folder, encoding: "utf8" },
   );
   expect(stderr).toBe("");
   const { summary } = JSON.parse(stdout) as { summary: { violations: { rule: { name: string } }[] } };
-  expect(new Set(summary.violations.map(({ rule }) => rule.name))).toEqual(new Set(Object.keys({ ...SERVER, ...WEB })));
+  expect(new Set(summary.violations.map(({ rule }) => rule.name))).toEqual(
+    new Set(Object.keys({ ...SERVER, ...WEB, ...COMMON })),
+  );
 });
 
 function addImport(base: string, line: string): void {

@@ -1,5 +1,5 @@
 // Covers: domain/translation/ domain/translation-desk/ features/translation/ pages/secretariat/translation/
-// Covers: pages/translation-desk/
+// Covers: pages/translation-desk/ common/figures/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { readNode } from "../support/breakout.js";

@@ -1,6 +1,6 @@
+import { type DifferingFigures, differingFigures } from "../../../../../common/figures/figures.js";
+import { differingUnits } from "../../../../../common/figures/units-of-time.js";
 import type { Locale } from "../../api/generated/types.js";
-import { type DifferingFigures, differingFigures } from "../../features/translation/figures.js";
-import { differingUnits } from "../../features/translation/units-of-time.js";
 import { detectLanguage } from "../../parts/detect-language.js";
 import type { Task } from "./tasks.js";
 

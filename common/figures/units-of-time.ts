@@ -1,6 +1,5 @@
-import type { Locale } from "../../api/generated/types.js";
 import type { DifferingFigures, Wording } from "./figures.js";
-import { plainForm } from "./number-words.js";
+import { type Locale, plainForm } from "./number-words.js";
 
 const arabic = (forms: string): string => `[وف]?(?:[بل]?ال|[بل]|لل)?(?:${forms})`;
 

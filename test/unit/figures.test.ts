@@ -1,6 +1,6 @@
 import { expect, it } from "@jest/globals";
-import type { Locale } from "../../clients/web/src/api/generated/types.js";
-import { differingFigures } from "../../clients/web/src/features/translation/figures.js";
+import { differingFigures } from "../../common/figures/figures.js";
+import type { Locale } from "../../common/figures/number-words.js";
 
 /** Each text begins with its language. */
 function differences(original: string, translation: string): string[][] {

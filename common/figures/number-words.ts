@@ -1,4 +1,5 @@
-import type { Locale } from "../../api/generated/types.js";
+/** The same values as the enum `Locale` of the schema. */
+export type Locale = "AR" | "EN" | "FR" | "ES";
 
 /**
  * Each of them answers for the same value in the other text. Without an answer, a certain one gives a warning, a doubtful

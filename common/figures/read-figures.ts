@@ -1,5 +1,4 @@
-import type { Locale } from "../../api/generated/types.js";
-import { type Certainty, numberWord, type NumberWord, plainForm } from "./number-words.js";
+import { type Certainty, type Locale, numberWord, type NumberWord, plainForm } from "./number-words.js";
 
 export interface Figure {
   readonly written: string;

@@ -1,4 +1,4 @@
-import type { Locale } from "../../api/generated/types.js";
+import type { Locale } from "./number-words.js";
 import { type Figure, readFigures } from "./read-figures.js";
 
 export interface Wording {
