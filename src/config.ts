@@ -9,6 +9,7 @@ import {
   engineSettings,
   readEngineUrl,
 } from "./domain/translation-desk/engine/engine-settings.rules.js";
+import { RequestFieldsVariable } from "./domain/translation-desk/engine/request-fields.rules.js";
 import { FORMER_VARIABLES } from "./former-names/table.js";
 import {
   checkMeetingVariables,
@@ -41,9 +42,9 @@ const SECURE_URL = "must be an https URL without a password, ? or #; http is all
 const MAILBOX = "must be one address, such as Secretariat <conference@example.org>, with only ASCII before the @";
 const HOST_NAME = "must be a host name or an IPv4 address without http:// and port, such as --address 192.168.1.20";
 const SMTP_URL =
-  "must be a URL such as smtp://user:password@host:587 or smtps://host, with special characters of the password percent-encoded; smtp:// may end with ?tls=off";
+  "must be a URL such as smtp://user:password@host:587 or smtps://host, with special characters of the password percent-encoded; smtp:// may end with ?tls=on or ?tls=off";
 const ENGINE_URL =
-  "must be a URL such as http://127.0.0.1:11434 or https://host/v1, without ? or #, and with special characters of a password percent-encoded";
+  "must be a URL such as http://127.0.0.1:11434 or https://host/v1, without #, and with special characters of a password or a query percent-encoded";
 
 /** All environment variables of the server with their defaults. `.env.example` explains them. */
 export const Environment = z.object({
@@ -118,6 +119,7 @@ export const Environment = z.object({
     .regex(/^[!-~]+$/, "must be the key alone, in ASCII and without spaces")
     .optional(),
   TRANSLATION_KEY_FILE: z.string().optional(),
+  TRANSLATION_REQUEST: RequestFieldsVariable.optional(),
   TRANSLATION_CONCURRENCY: wholeNumber("a number of requests from 1 to 64", 1, 64).default(2),
   MAX_SOCKETS: wholeNumber("a number of sockets from 1 to 100000", 1, 100_000).default(2_000),
   COMMENT_RATE: wholeNumber("a number of comments from 1 to 1000000", 1, 1_000_000).default(300),

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import { createTopic, openBreakout, postIdea, readNode } from "../support/breakout.js";
 import { replaceWords } from "../support/drafting.js";
@@ -17,6 +18,8 @@ import {
 } from "../support/translation-desk.js";
 import { pseudoTranslation, TranslationEngine } from "../support/translation-engine.js";
 
+const INTERVALS = { translateByMachine: 20, retryMachineTranslations: 20 };
+
 let engine: TranslationEngine;
 let server: OpenServer;
 let room: DeskRoundTable;
@@ -24,7 +27,7 @@ let breakoutId: string;
 
 beforeAll(async () => {
   engine = await TranslationEngine.start();
-  server = await openServer({ ...engine.environment, TRANSLATION_CONCURRENCY: "4" }, { translateByMachine: 20 });
+  server = await openServer({ ...engine.environment, TRANSLATION_CONCURRENCY: "4" }, INTERVALS);
 }, 60_000);
 afterAll(async () => {
   await server?.close();
@@ -210,7 +213,7 @@ it("catches up when a dead engine is back, and tells the secretariat meanwhile w
   expect(server.logged.join()).not.toContain("during the outage");
 });
 
-it("shows no babble and does not ask for it again, and gives up words on which the engine fails", async () => {
+it("shows no babble and does not ask for it again at once, and leaves words on which the engine fails", async () => {
   await turnOn();
   engine.state = "babbling";
   await postIdea(room.zambia, breakoutId, "Answered with babble.");
@@ -228,4 +231,53 @@ it("shows no babble and does not ask for it again, and gives up words on which t
     ["AR", "ES", "FR", "FR", "FR"],
   ]);
   expect(await taskFor(room.translator, room.id, "Answered with babble.")).toMatchObject({ state: "MISSING" });
+});
+
+it("shows no answer with other figures, and asks again after pauses that double", async () => {
+  await turnOn();
+  const words = "Train 30 officers.";
+  engine.teach(words, { FR: "Former 300 agents." });
+  await postIdea(room.zambia, breakoutId, words);
+  await settled();
+  expect(await onItem()).toEqual([]);
+  await server.advanceClock(301);
+  await eventually(() => sent(words).length === 4);
+  await settled();
+
+  engine.teach(words, { FR: "Former 30 agents." });
+  await server.advanceClock(301);
+  await sleep(200); // to see that nothing happens
+  expect(sent(words)).toEqual(["AR", "ES", "FR", "FR"]);
+  await server.advanceClock(301);
+  await eventually(async () => (await onItem()).length > 0);
+  expect(await onItem()).toEqual(["*Former 30 agents."]);
+});
+
+it("sends nothing for as long as Retry-After says, although other requests succeed", async () => {
+  await turnOn();
+  const times: number[] = [];
+  engine.replyWith = ({ text, to }) => {
+    if (text !== "Too many requests." || to !== "FR") return undefined;
+    return times.push(performance.now()) === 1 ? { status: 429, body: "", headers: { "retry-after": "2" } } : undefined;
+  };
+  await postIdea(room.zambia, breakoutId, "Too many requests.");
+  await settled();
+  expect(times).toHaveLength(2);
+  expect(times[1]! - times[0]!).toBeGreaterThanOrEqual(2_000);
+});
+
+it("tries failed words again as soon as a node starts", async () => {
+  await turnOn();
+  engine.state = "babbling";
+  await postIdea(room.zambia, breakoutId, "Posted before the repair.");
+  await settled();
+  engine.state = "working";
+  const node = await openServer({ ...engine.environment, DATABASE_URL: server.databaseUrl, KEY_DIR: server.keyDir });
+  try {
+    await eventually(async () => (await onItem()).length > 0);
+    await settled();
+    expect(await onItem()).toEqual([`*${french("Posted before the repair.")}`]);
+  } finally {
+    await node.close();
+  }
 });

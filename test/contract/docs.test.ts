@@ -2,7 +2,7 @@ import { describe, expect, it } from "@jest/globals";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { readGroups } from "../../clients/reference/modules.mjs";
-import { readConfig } from "../../src/config.js";
+import { readConfig, VARIABLE_NAMES } from "../../src/config.js";
 import type { Infrastructure } from "../../src/server/infrastructure.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { startupBanner } from "../../src/server/startup-banner.js";
@@ -95,14 +95,11 @@ it("a translated page has the headings, links and pictures of the English one", 
     expect([doc, outlineOf(doc)]).toEqual([doc, outlineOf(doc.replace(TRANSLATION, ".md"))]);
 });
 
-const config = [...read("src/config.ts").matchAll(/^ {2}([A-Z][A-Z_]+): (?:z|flag|wholeNumber|postgresUrl)\b/gm)].map(
-  ([, name]) => name!,
-);
 const programs = FILES.filter((path) => /^(scripts|test)\/.*\.(ts|mjs)$/.test(path)).map(read);
 const ofScripts = [...programs.join("\n").matchAll(/(?:process\.env(?:\.|\["?)|variable(?::| =) ")(\w+)/g)].map(
   ([, name]) => name!,
 );
-const known = new Set([...config, ...ofScripts, ...SHELL_VARIABLES]);
+const known = new Set([...VARIABLE_NAMES, ...ofScripts, ...SHELL_VARIABLES]);
 const source = FILES.filter((path) => /^(src|scripts|schema|clients\/sdk)\/.*\.(ts|graphql)$/.test(path))
   .map(read)
   .join("\n");

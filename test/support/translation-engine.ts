@@ -3,6 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
+import { readFigures } from "../../common/figures/read-figures.js";
 
 type Language = "AR" | "EN" | "FR" | "ES";
 export type Program = "llama.cpp" | "vLLM" | "Ollama";
@@ -22,6 +23,8 @@ export interface Reply {
 
 interface ChatRequest {
   readonly model?: string;
+  readonly reasoning_effort?: string;
+  readonly chat_template_kwargs?: { enable_thinking?: boolean };
   readonly messages: readonly { role: string; content: string }[];
 }
 
@@ -34,11 +37,15 @@ export class TranslationEngine {
   readonly requests: EngineRequest[] = [];
   /** The JSON of these requests. */
   readonly bodies: unknown[] = [];
+  /** Their paths with the query. */
+  readonly paths: string[] = [];
   /** The most requests that were open at the same time. */
   mostAtOnce = 0;
   /** "dead" cuts each connection, "busy" answers 503, and "babbling" repeats itself until its tokens run out. */
   state: "working" | "dead" | "busy" | "babbling" = "working";
   delayMs = 0;
+  /** Unless the request turns that off, the model thinks: "briefly", or "endlessly" until its tokens run out. */
+  thinks: "never" | "briefly" | "endlessly" = "never";
   /** The key that it demands. Ollama ignores keys. */
   key: string | null = null;
   /** A text with more characters exceeds the context. Ollama reports no error for it. */
@@ -95,7 +102,7 @@ export class TranslationEngine {
   }
 
   private async serve(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
-    if (incoming.method !== "POST" || incoming.url !== "/v1/chat/completions")
+    if (incoming.method !== "POST" || incoming.url?.split("?")[0] !== "/v1/chat/completions")
       return send(response, ERRORS[this.program].path);
     this.mostAtOnce = Math.max(this.mostAtOnce, ++this.open);
     response.once("close", () => this.open--);
@@ -104,10 +111,11 @@ export class TranslationEngine {
     const request = { text: body.messages.at(-1)!.content, from: LANGUAGES[from!]!, to: LANGUAGES[to!]! };
     this.requests.push(request);
     this.bodies.push(body);
+    this.paths.push(incoming.url);
     if (this.held) await new Promise<void>((resume) => this.held!.push(resume));
     if (this.delayMs > 0) await sleep(this.delayMs, undefined, { ref: false });
     if (this.state === "dead") return void response.destroy();
-    send(response, this.replyWith(request) ?? this.errorFor(incoming, body, request) ?? this.answer(request));
+    send(response, this.replyWith(request) ?? this.errorFor(incoming, body, request) ?? this.answer(request, body));
   }
 
   private errorFor({ headers }: IncomingMessage, { model }: ChatRequest, { text }: EngineRequest): Reply | undefined {
@@ -121,9 +129,16 @@ export class TranslationEngine {
     return problems.find((reply): reply is Reply => Boolean(reply));
   }
 
-  private answer(request: EngineRequest): Reply {
+  private answer(request: EngineRequest, body: ChatRequest): Reply {
     if (this.state === "babbling") return completion("and so on ".repeat(200), "length");
-    return completion(this.dictionary.get(`${request.to} ${request.text}`) ?? pseudoTranslation(request));
+    const text = this.dictionary.get(`${request.to} ${request.text}`) ?? pseudoTranslation(request);
+    const isTurnedOff =
+      this.program === "Ollama"
+        ? body.reasoning_effort === "none"
+        : body.chat_template_kwargs?.enable_thinking === false;
+    if (this.thinks === "never" || isTurnedOff) return completion(text);
+    const thoughts = { [this.program === "llama.cpp" ? "reasoning_content" : "reasoning"]: "Let me see." };
+    return this.thinks === "briefly" ? completion(text, "stop", thoughts) : completion("", "length", thoughts);
   }
 }
 
@@ -134,14 +149,25 @@ const ALPHABETS: Record<Language, string> = {
   ES: "defghijklmnopqrstuvwxyzabc",
 };
 
-/** Replaces each letter by another one in the script of the language. Figures, signs and mentions stay. */
-export function pseudoTranslation({ text, to }: Pick<EngineRequest, "text" | "to">): string {
+/**
+ * Replaces each letter by another one in the script of the language, and number words by digits. Other figures, signs and
+ * mentions stay.
+ */
+export function pseudoTranslation({
+  text,
+  from = "EN",
+  to,
+}: Omit<EngineRequest, "from"> & { from?: Language }): string {
   const replace = (letter: string): string => ALPHABETS[to][(letter.toLowerCase().codePointAt(0)! + 7) % 26]!;
-  return text.trim().replaceAll(/@\S+|(\p{L})\p{M}*/gu, (whole, letter?: string) => (letter ? replace(letter) : whole));
+  let result = text.trim();
+  for (const { written, readings, certainty } of readFigures(result, from))
+    if (certainty === "certain" && /[\p{L},.]/u.test(written))
+      result = result.replace(new RegExp(`(?<!\\p{L})${written}(?!\\p{L})`, "u"), readings[0]!);
+  return result.replaceAll(/@\S+|(\p{L})\p{M}*/gu, (whole, letter?: string) => (letter ? replace(letter) : whole));
 }
 
-export function completion(content: string | null, finishReason = "stop"): Reply {
-  const choices = [{ index: 0, message: { role: "assistant", content }, finish_reason: finishReason }];
+export function completion(content: string | null, finishReason = "stop", fields: object = {}): Reply {
+  const choices = [{ index: 0, message: { role: "assistant", content, ...fields }, finish_reason: finishReason }];
   const usage = { prompt_tokens: 90, completion_tokens: 20, total_tokens: 110 };
   return {
     status: 200,

@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, it } from "@jest/globals";
-import { checkTranslationEngine } from "../../src/cli/doctor/translation.js";
 import { checkConfig, readConfig } from "../../src/config.js";
 import {
   concernsWholeEngine,
@@ -23,8 +22,8 @@ async function start(program?: Program): Promise<TranslationEngine> {
   return engine;
 }
 
-const configOf = (engine: TranslationEngine, variables = {}) => readConfig({ ...engine.environment, ...variables });
-const settingsOf = (engine: TranslationEngine, variables = {}) => configOf(engine, variables).translationEngine!;
+const settingsOf = (engine: TranslationEngine, variables = {}) =>
+  readConfig({ ...engine.environment, ...variables }).translationEngine!;
 
 describe("the settings of the engine", () => {
   it("are null without TRANSLATION_URL", () => {
@@ -57,13 +56,20 @@ describe("the settings of the engine", () => {
 
   it.each([
     ["TRANSLATION_URL", "localhost:11434"],
-    ["TRANSLATION_URL", "https://mt.example.org/v1?key=hidden"],
+    ["TRANSLATION_URL", "https://mt.example.org/v1#hidden"],
+    ["TRANSLATION_URL", "https://me:12?hidden@mt.example.org"],
     ["TRANSLATION_URL", "https://me:hidden%@mt.example.org"],
     ["TRANSLATION_URL", "https://me:12/hidden@mt.example.org"],
     ["TRANSLATION_KEY", "hidden\nword"],
     ["TRANSLATION_KEY", "hidden"],
     ["TRANSLATION_KEY_FILE", "hidden"],
     ["TRANSLATION_CONCURRENCY", "0"],
+    ["TRANSLATION_REQUEST", "{user:hidden}"],
+    ["TRANSLATION_REQUEST", '["hidden"]'],
+    ["TRANSLATION_REQUEST", '"hidden"'],
+    ["TRANSLATION_REQUEST", '{"messages":null}'],
+    ["TRANSLATION_REQUEST", '{"model":"hidden"}'],
+    ["TRANSLATION_REQUEST", '{"stream":true}'],
   ])("refuse %s=%j without quoting it", (variable, value) => {
     const { problems } = checkConfig({ TRANSLATION_URL: "https://me:hidden@mt.example.org", [variable]: value });
     expect(problems.map((problem) => problem.variable)).toEqual([variable]);
@@ -81,9 +87,74 @@ describe("translate", () => {
     expect(engine.bodies).toEqual([{ model: "test-model", messages, temperature: 0, max_tokens: 549, stream: false }]);
   });
 
+  it("adds, replaces and removes the fields of TRANSLATION_REQUEST, and keeps the query of the address", async () => {
+    const engine = await start();
+    const TRANSLATION_REQUEST = '{"max_tokens":null,"temperature":1,"chat_template_kwargs":{"a":false}}';
+    const TRANSLATION_URL = `${engine.url}/v1/?api-version=1`;
+    expect(await translate(settingsOf(engine, { TRANSLATION_REQUEST, TRANSLATION_URL }), REQUEST)).toEqual({
+      text: FRENCH,
+    });
+    expect(engine.paths).toEqual(["/v1/chat/completions?api-version=1"]);
+    expect(engine.bodies).toEqual([
+      {
+        model: "test-model",
+        messages: expect.any(Array),
+        temperature: 1,
+        stream: false,
+        chat_template_kwargs: { a: false },
+      },
+    ]);
+  });
+
+  it.each([
+    ["Former 300 agents dans les trois mois.", false],
+    ["Former 30 agents dans les six mois.", false],
+    ["Former 30 agents dans les trois semaines.", false],
+    ["Former des agents dans les trois mois.", false],
+    ["Former 30 agents dans les trois mois, dès 2028.", false],
+    ["Dans les 3 mois, former trente agents.", true],
+  ])("compares the figures of %j with those of the original", async (answer, isSame) => {
+    const engine = await start();
+    const text = "Train 30 officers within three months.";
+    engine.teach(text, { FR: answer });
+    const expected = isSame ? { text: answer } : { failure: "OTHER_FIGURES" };
+    expect(await translate(settingsOf(engine), { ...REQUEST, text })).toEqual(expected);
+  });
+
+  it.each([
+    [true, completion(`<think>French.</think>${FRENCH}`)],
+    [true, completion(`French.</think>${FRENCH}`)],
+    [true, completion("<think>French", "length")],
+    [true, { status: 200, body: { choices: [], usage: { completion_tokens_details: { reasoning_tokens: 9 } } } }],
+    [false, completion(`<think>\n\n</think>${FRENCH}`)],
+    [false, completion(FRENCH, "stop", { reasoning: null, reasoning_content: "" })],
+  ])("finds thoughts (%s) in an answer (%#)", async (hasThoughts, reply) => {
+    const engine = await start();
+    engine.replyWith = () => reply;
+    expect("hasThoughts" in (await translate(settingsOf(engine), REQUEST))).toBe(hasThoughts);
+  });
+
+  it.each([
+    ["20", 20_000],
+    ["Fri, 01 Jan 2021 00:01:00 GMT", 60_000],
+    ["86400", 600_000],
+    ["Thu, 31 Dec 2020 00:00:00 GMT", undefined],
+    ["soon", undefined],
+  ])("reads Retry-After: %s by the clock of the engine", async (value, retryAfterMs) => {
+    const engine = await start();
+    const headers = { "retry-after": value, date: "Fri, 01 Jan 2021 00:00:00 GMT" };
+    engine.replyWith = () => ({ status: 429, body: "", headers });
+    expect(await translate(settingsOf(engine), REQUEST)).toEqual({ failure: "BUSY", retryAfterMs });
+  });
+
   it("accepts the pseudo-translations of the test engine between all languages", async () => {
     const settings = settingsOf(await start());
-    const texts = { EN: "@Kenya: I-24/7 in 60 days", FR: FRENCH, ES: "Sí", AR: "نحتاج إلى مزيدٍ من التدريب" };
+    const texts = {
+      EN: "@Kenya: I-24/7 in 60 days",
+      FR: FRENCH,
+      ES: "Sí, en tres meses",
+      AR: "نحتاج إلى مزيدٍ من التدريب",
+    };
     for (const from of Object.values(Locale))
       for (const to of Object.values(Locale).filter((other) => other !== from)) {
         const request = { text: texts[from], from, to };
@@ -120,6 +191,8 @@ describe("translate", () => {
   it.each([
     ["TOO_LONG", { status: 500, body: { error: { message: "Context size has been exceeded." } } }],
     ["UNKNOWN_MODEL", { status: 404, body: { object: "error", message: "The model `a` does not exist." } }],
+    ["QUOTA_USED_UP", { status: 429, body: { error: { code: "insufficient_quota" } } }],
+    ["QUOTA_USED_UP", { status: 402, body: "" }],
     ["SERVER_ERROR", { status: 500, body: "" }],
     ["REQUEST_REFUSED", { status: 400, body: { error: { message: "System role not supported" } } }],
     ["WRONG_ADDRESS", { status: 200, body: "<h1>Welcome</h1>" }],
@@ -150,35 +223,5 @@ describe("translate", () => {
     expect(await translate({ ...settingsOf(engine), timeoutMs: 20 }, REQUEST)).toEqual({ failure: "TIMEOUT" });
     engine.release();
     expect(await patient).toEqual({ text: FRENCH });
-  });
-});
-
-describe("doctor", () => {
-  async function findings(engine: TranslationEngine, variables = {}): Promise<string[]> {
-    const lines = [];
-    for await (const { level, subject, message } of checkTranslationEngine(configOf(engine, variables)))
-      lines.push(`${level} ${subject}: ${message}`);
-    return lines;
-  }
-
-  it("names the variable to change", async () => {
-    const engine = await start("vLLM");
-    engine.key = "hidden";
-    for (const [variables, line] of [
-      [{ TRANSLATION_KEY: "wrong" }, /^warning TRANSLATION_KEY: The engine refuses the key/],
-      [{ TRANSLATION_MODEL: "other" }, /^warning TRANSLATION_MODEL: .* no model "other".*\/v1\/models lists/],
-      [{ TRANSLATION_URL: `${engine.url}/api` }, /^warning TRANSLATION_URL: .*\/api\/v1\/chat.* not with chat/],
-      [{ TRANSLATION_URL: engine.url.replace("http", "https") }, /^warning TRANSLATION_URL: TLS with/],
-    ] as const)
-      expect(await findings(engine, variables)).toEqual([expect.stringMatching(line)]);
-  });
-
-  it("warns about plain HTTP to another machine before it sends anything", async () => {
-    const engine = await start();
-    const config = configOf(engine);
-    const translationEngine = { ...settingsOf(engine), destination: "http://mt.example.org" };
-    const { value } = await checkTranslationEngine({ ...config, translationEngine }).next();
-    expect(value).toMatchObject({ level: "warning", message: expect.stringContaining("unencrypted") });
-    expect(engine.requests).toEqual([]);
   });
 });

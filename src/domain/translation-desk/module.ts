@@ -33,6 +33,7 @@ export const translationDeskModule: DomainModule = {
     if (translationEngine) {
       const machine = new MachineTranslator(transactions, translationEngine, log);
       jobs.push({ name: "translateByMachine", interval: 500, run: () => machine.run(), stop: () => machine.stop() });
+      jobs.push({ name: "retryMachineTranslations", interval: 30_000, run: () => machine.retryFailed() });
     }
     return {
       resolvers: [

@@ -1,10 +1,9 @@
-import { z } from "zod";
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { EngineFailure, failureOfResponse } from "./engine-failure.rules.js";
+import { EngineFailure, type EngineResult, failureOfResponse, readRetryAfter } from "./engine-failure.rules.js";
 import type { EngineSettings } from "./engine-settings.rules.js";
-import { type TranslationRequest, usableTranslation } from "./usable-answer.rules.js";
-
-export type EngineResult = { readonly text: string } | { readonly failure: EngineFailure };
+import { readCompletion } from "./read-completion.js";
+import { type RequestFields, withFields } from "./request-fields.rules.js";
+import type { TranslationRequest } from "./usable-answer.rules.js";
 
 /** Longer texts are not sent: Ollama cuts a prompt that exceeds its context, and does not say so. */
 export const MAX_TEXT_LENGTH = 6_000;
@@ -23,19 +22,19 @@ export async function translate(
   if (request.text.length > MAX_TEXT_LENGTH) return { failure: EngineFailure.TOO_LONG };
   const timeout = AbortSignal.timeout(settings.timeoutMs);
   try {
-    const response = await fetch(settings.endpoint, {
+    const response = await fetch(settings.endpoint + settings.query, {
       method: "POST",
       headers: {
         "content-type": "application/json",
         ...(settings.authorization && { authorization: settings.authorization }),
       },
-      body: JSON.stringify(chatRequest(settings, request)),
+      body: JSON.stringify(withFields(chatRequest(settings, request), settings.requestFields)),
       // A redirect would take the words to a place that the secretariat has not agreed to.
       redirect: "manual",
       signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
     });
     const body = await readBody(response);
-    if (response.status !== 200) return { failure: failureOfResponse(response.status, body ?? "") };
+    if (response.status !== 200) return refusalOf(response, body ?? "");
     return body === null ? { failure: EngineFailure.UNUSABLE_ANSWER } : readCompletion(request, body);
   } catch (error) {
     if (signal?.aborted) return { failure: EngineFailure.CANCELLED };
@@ -48,7 +47,7 @@ export async function translate(
 const LANGUAGES: Record<Locale, string> = { AR: "Arabic", EN: "English", FR: "French", ES: "Spanish" };
 
 /** Has only fields that all three programs know. The text is a message of its own, apart from the instructions. */
-function chatRequest({ model }: EngineSettings, { text, from, to }: TranslationRequest): object {
+function chatRequest({ model }: EngineSettings, { text, from, to }: TranslationRequest): RequestFields {
   const instructions = [
     `Translate the user's message from ${LANGUAGES[from]} into ${LANGUAGES[to]}.`,
     "It was written at an inter-governmental conference.",
@@ -69,6 +68,13 @@ function chatRequest({ model }: EngineSettings, { text, from, to }: TranslationR
   };
 }
 
+function refusalOf({ status, headers }: Response, body: string): EngineResult {
+  // The clock of the engine may differ from that of this machine.
+  const now = Date.parse(headers.get("date") ?? "") || Date.now();
+  const retryAfterMs = readRetryAfter(headers.get("retry-after"), now);
+  return { failure: failureOfResponse(status, body), ...(retryAfterMs > 0 && { retryAfterMs }) };
+}
+
 /** Returns null, and closes the connection, if the body is too large. */
 async function readBody({ body }: Response): Promise<string | null> {
   const chunks: Uint8Array[] = [];
@@ -79,27 +85,4 @@ async function readBody({ body }: Response): Promise<string | null> {
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString("utf8");
-}
-
-const Completion = z.object({
-  choices: z.array(
-    z.object({ message: z.object({ content: z.string().nullish() }), finish_reason: z.string().nullish() }),
-  ),
-});
-
-function readCompletion(request: TranslationRequest, body: string): EngineResult {
-  const completion = Completion.safeParse(parseJson(body)).data;
-  if (!completion) return { failure: EngineFailure.WRONG_ADDRESS };
-  const [choice] = completion.choices;
-  const answer = { content: choice?.message.content ?? "", finishReason: choice?.finish_reason ?? null };
-  const text = usableTranslation(request, answer);
-  return text === null ? { failure: EngineFailure.UNUSABLE_ANSWER } : { text };
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

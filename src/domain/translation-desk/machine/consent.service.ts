@@ -79,6 +79,7 @@ export class ConsentService {
 const OF_SETTINGS = [
   EngineFailure.TLS_FAILED,
   EngineFailure.KEY_REFUSED,
+  EngineFailure.QUOTA_USED_UP,
   EngineFailure.UNKNOWN_MODEL,
   EngineFailure.WRONG_ADDRESS,
 ];

@@ -1,9 +1,10 @@
 import type { Transactions } from "../../../event-log/transactions.js";
 import { groupBy } from "../../../platform/kernel/group-by.js";
-import { concernsWholeEngine, EngineFailure } from "../engine/engine-failure.rules.js";
+import { concernsWholeEngine, EngineFailure, type EngineResult } from "../engine/engine-failure.rules.js";
 import type { EngineSettings } from "../engine/engine-settings.rules.js";
-import { type EngineResult, translate } from "../engine/translate.js";
+import { translate } from "../engine/translate.js";
 import { findChangedRoundTables, queueJobs } from "./queue-jobs.js";
+import { retryFailedJobs } from "./retry-jobs.js";
 import { type ClaimedJob, claimJobs, finishJobs, hasDueJobs, type Outcome } from "./work-jobs.js";
 
 /** While the engine fails, the pause between two requests doubles from the first value to the second, in milliseconds. */
@@ -19,6 +20,9 @@ export class MachineTranslator {
   private pauseMs = 0;
   /** By `performance.now()`. */
   private pausedUntil = 0;
+  /** What the engine has asked for with Retry-After. A late answer to another request does not end this pause. */
+  private refusedUntil = 0;
+  private isStart = true;
   private readonly stopping = new AbortController();
 
   constructor(
@@ -29,10 +33,16 @@ export class MachineTranslator {
 
   /** Calls must not overlap. */
   async run(): Promise<void> {
+    if (this.isStart) await this.retryFailed();
     await this.storeOutcomes();
     const changed = await this.transactions.read((tx) => findChangedRoundTables(tx, this.settings.destination));
     for (const id of changed) await this.transactions.run(null, (tx) => queueJobs(tx, id));
     if (this.freeSlots() > 0 && (await this.transactions.read(hasDueJobs))) this.startRequests();
+  }
+
+  async retryFailed(): Promise<void> {
+    await this.transactions.run(null, (tx) => retryFailedJobs(tx, this.settings.destination, this.isStart));
+    this.isStart = false;
   }
 
   /** Ends the requests, so that another node can repeat them at once. */
@@ -55,7 +65,7 @@ export class MachineTranslator {
 
   /** After a failure, one request finds out whether the engine is back. */
   private freeSlots(): number {
-    if (this.stopping.signal.aborted || performance.now() < this.pausedUntil) return 0;
+    if (this.stopping.signal.aborted || performance.now() < Math.max(this.pausedUntil, this.refusedUntil)) return 0;
     return (this.pauseMs > 0 ? 1 : this.settings.concurrency) - this.requests.size;
   }
 
@@ -92,5 +102,7 @@ export class MachineTranslator {
     if (failure && this.pauseMs === 0) this.log(`the translation engine cannot be used (${failure}); retrying`);
     this.pauseMs = failure ? Math.min(Math.max(2 * this.pauseMs, PAUSES.shortest), PAUSES.longest) : 0;
     this.pausedUntil = performance.now() + this.pauseMs;
+    if ("failure" in result && result.retryAfterMs)
+      this.refusedUntil = Math.max(this.refusedUntil, performance.now() + result.retryAfterMs);
   }
 }

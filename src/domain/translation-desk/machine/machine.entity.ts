@@ -67,14 +67,15 @@ export class TranslationJob {
   @Column({ type: "integer" })
   priority!: number;
 
+  /** When it was queued, or when it last failed. */
   @Column({ type: "timestamptz", default: () => "clock_timestamp()" })
   queuedAt!: Date;
 
-  /** In the future while a server waits for the answer. Null if the engine cannot translate it, so it is not sent again. */
+  /** In the future while a server waits for the answer. Null after it has failed, until `retryFailedJobs()`. */
   @Column({ type: "timestamptz", nullable: true })
   dueAt!: Date | null;
 
-  /** How often the engine has failed in a way that these words may have caused. */
+  /** Counts the failures that these words may have caused. A refusal raises it at least to `MAX_FAILURES`. */
   @Column({ type: "integer", default: 0 })
   failureCount!: number;
 }

@@ -11,8 +11,13 @@ registerEnumType(MachineTranslationProblem, {
   description: "Why the engine gave no translation. The operator's command `doctor` names the cause.",
   valuesConfig: {
     UNAVAILABLE: { description: "It cannot be reached, is busy, or is too slow. The server tries again." },
-    MISCONFIGURED: { description: "Its address, certificate, key or model is wrong. The server tries again." },
-    UNUSABLE_ANSWER: { description: "It refused the words, or its answer was no translation. They stay at the desk." },
+    MISCONFIGURED: {
+      description: "Its address, certificate, key or model is wrong, or its quota is used up. The server tries again.",
+    },
+    UNUSABLE_ANSWER: {
+      description:
+        "It refused the words, or its answer was no translation or had other figures. They stay at the desk, and the server tries again later.",
+    },
   },
 });
 

@@ -5,9 +5,8 @@ import { queryPrepared } from "../../../platform/database/prepared-statements.js
 import { lockTranslations, storeTranslations } from "../../translation/stored-translations.js";
 import { publishTranslations } from "../../translation/translation.events.js";
 import { passagesOf } from "../../translation/translation.loaders.js";
-import { concernsWholeEngine, EngineFailure } from "../engine/engine-failure.rules.js";
+import { concernsWholeEngine, EngineFailure, type EngineResult } from "../engine/engine-failure.rules.js";
 import type { EngineSettings } from "../engine/engine-settings.rules.js";
-import type { EngineResult } from "../engine/translate.js";
 import type { TranslationJob } from "./machine.entity.js";
 import { IS_OVER } from "./queue-jobs.js";
 
@@ -26,8 +25,8 @@ export interface Outcome {
 
 /** After the time limit of its request, another server takes over the job of one that has crashed. */
 const LEASE_MARGIN_MS = 10_000;
-const MAX_FAILURES = 3;
-/** The words may be the cause of these, so they go to the end of the queue, and after `MAX_FAILURES` they are left. */
+export const MAX_FAILURES = 3;
+/** The words may be the cause of these, so they go to the end of the queue, and after `MAX_FAILURES` they pause. */
 const SUSPECT = [EngineFailure.TIMEOUT, EngineFailure.SERVER_ERROR];
 const LAST_PRIORITY = 5;
 
@@ -74,10 +73,12 @@ const ANSWERED = `
   WHERE (j.subject_id, j.part, j.locale, j.wording_hash) = (a."subjectId", a.part, a.locale, a."wordingHash")
   RETURNING j.subject_id AS "subjectId", j.part, j.locale, j.wording_hash AS "wordingHash"`;
 
+const WORDING = "(subject_id, part, locale, wording_hash) = ($1, $2, $3, $4)";
+const RELEASED = `UPDATE translation_job SET due_at = now() WHERE ${WORDING}`;
 const FAILED = `
-  UPDATE translation_job SET failure_count = failure_count + $5::int, priority = CASE WHEN $5 > 0 THEN ${LAST_PRIORITY} ELSE priority END,
-    due_at = CASE WHEN failure_count + $5 < ${MAX_FAILURES} THEN now() END
-  WHERE (subject_id, part, locale, wording_hash) = ($1, $2, $3, $4)`;
+  UPDATE translation_job SET failure_count = greatest(failure_count + 1, $5), priority = ${LAST_PRIORITY}, queued_at = now(),
+    due_at = CASE WHEN greatest(failure_count + 1, $5) < ${MAX_FAILURES} THEN now() END
+  WHERE ${WORDING}`;
 
 const NOTE_FAILURE = `
   UPDATE translation_consent SET failure = $2 WHERE conference_id IN (
@@ -87,9 +88,7 @@ const NOTE_FAILURE = `
 /** An answer is dropped if its words were edited, withdrawn, erased or translated by a person meanwhile. */
 export async function finishJobs(tx: Transaction, roundTableId: string, outcomes: readonly Outcome[]): Promise<void> {
   await lockTranslations(tx, roundTableId);
-  for (const { job, result } of outcomes)
-    if ("failure" in result)
-      await tx.query(FAILED, [job.subjectId, job.part, job.locale, job.wordingHash, weightOf(result.failure)]);
+  for (const { job, result } of outcomes) if ("failure" in result) await failJob(tx, job, result.failure);
   const { result: latest } = outcomes.at(-1)!;
   const failure = "failure" in latest ? latest.failure : null;
   if (failure !== EngineFailure.CANCELLED)
@@ -98,8 +97,11 @@ export async function finishJobs(tx: Transaction, roundTableId: string, outcomes
   if (answers.length > 0) await storeAnswers(tx, answers);
 }
 
-function weightOf(failure: EngineFailure): number {
-  return concernsWholeEngine(failure) ? Number(SUSPECT.includes(failure)) : MAX_FAILURES;
+async function failJob(tx: Transaction, job: ClaimedJob, failure: EngineFailure): Promise<void> {
+  const { subjectId, part, locale, wordingHash } = job;
+  const leastCount = concernsWholeEngine(failure) ? Number(SUSPECT.includes(failure)) : MAX_FAILURES;
+  if (leastCount === 0) await tx.query(RELEASED, [subjectId, part, locale, wordingHash]);
+  else await tx.query(FAILED, [subjectId, part, locale, wordingHash, leastCount]);
 }
 
 async function storeAnswers(
