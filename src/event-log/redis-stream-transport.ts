@@ -32,7 +32,7 @@ type StreamEntry = [id: string, fields: string[]];
 /**
  * Raise the number when the type `LiveEvent` changes. Nodes of different versions then exchange events only by polling.
  */
-const PREFIX = "rotunda:live:4";
+export const PREFIX = "rotunda:live:4";
 const KEPT_ENTRIES = 1_000;
 const KEPT_SECONDS = 3_600;
 /** Most entries per topic in one read. */

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { chmodSync, cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -71,6 +71,21 @@ describe("rotunda doctor", () => {
     await database.drop();
   });
 
+  it("approves no folder in which it cannot create the keys or the database", async () => {
+    writeFileSync(join(folder, "file"), "");
+    const { problems } = await doctor({
+      DATABASE_URL: "",
+      DATA_DIR: join(folder, "file/data"),
+      KEY_DIR: join(folder, "file/keys"),
+      BALLOT_KEY_DIR: folder,
+    });
+    expect(problems).toEqual([
+      expect.stringMatching(/KEY_DIR: There are no keys, and the start cannot create them. .*file is a file/),
+      expect.stringMatching(/DATA_DIR: The embedded database cannot be created/),
+    ]);
+    expect(readdirSync(folder).filter((name) => name.includes("doctor"))).toEqual([]);
+  });
+
   it("names each of the mistakes in one configuration, in one run", async () => {
     const keyDir = copyOfKeys("exposed");
     chmodSync(join(keyDir, "pepper"), 0o644);
@@ -127,6 +142,11 @@ describe("rotunda doctor", () => {
         return { KEY_DIR };
       },
       /do not belong to this database. The file pepper/,
+    ],
+    [
+      "no keys for a used database",
+      () => ({ KEY_DIR: join(folder, "empty") }),
+      /has been used with keys, but .* has none/,
     ],
     [
       "a damaged sealing key",

@@ -1,4 +1,4 @@
-// Covers: domain/mail/
+// Covers: domain/mail/ cli/doctor/mail.ts
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -244,6 +244,8 @@ it.each([
     isGranting = true;
     await server.advanceClock(61);
     await desk.waitFor(8, "DELIVERED");
+    const again = await runCommand(server, "doctor", [], { ...environment(), ...oauth, PORT: "0" });
+    expect(again.out).toMatch(/ok +SMTP_URL: The mail server accepts the sign-in/);
     expect(forms.at(-1)).toEqual({ ...grant, client_id: "rotunda", client_secret: "hidden+&" });
     expect(node.logged.join()).toMatch(/SIGN_IN_FAILED: [^)]*invalid_client/);
     expect(JSON.stringify([node.logged, out])).not.toContain("hidden");

@@ -1,4 +1,4 @@
-// Covers: event-log/
+// Covers: event-log/ cli/doctor/redis.ts
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { type AddressInfo, createServer, type Server } from "node:net";
@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createServer as createTlsServer } from "node:tls";
 import { afterEach, describe, expect, it } from "@jest/globals";
-import { checkRedis } from "../../src/cli/doctor/network.js";
+import { checkRedis } from "../../src/cli/doctor/redis.js";
 import { readConfig } from "../../src/config.js";
 import { RedisStreamTransport } from "../../src/event-log/redis-stream-transport.js";
 import { createTestDatabase } from "../support/database.mjs";
@@ -54,6 +54,29 @@ it("a server prints the arguments of a failed Redis command neither in its log n
     await database.drop();
     rmSync(directory, { recursive: true });
   }
+});
+
+it.each([
+  ["ok", "+OK"],
+  ["error", "-READONLY You can't write against a read only replica."],
+])("doctor says %s if Redis answers a write with %s", async (level, reply) => {
+  const info = "redis_version:7.0.15\r\nredis_mode:standalone";
+  const answer = (name: string): string =>
+    name === "info" ? `$${info.length}\r\n${info}` : name === "xadd" ? reply : "+OK";
+  const port = await listen(
+    createServer((socket) =>
+      socket
+        .on("error", () => undefined)
+        .on("data", (data) => {
+          for (const [, name] of String(data).matchAll(/^\*\d+\r\n\$\d+\r\n(\w+)/gm))
+            socket.write(`${answer(name!.toLowerCase())}\r\n`);
+        }),
+    ),
+  );
+  const findings = [];
+  for await (const finding of checkRedis(readConfig({ REDIS_URL: `redis://127.0.0.1:${port}` })))
+    findings.push(finding);
+  expect(findings).toMatchObject([{ level, message: expect.stringContaining("a stream") }]);
 });
 
 describe.each<[string, (url: string) => Promise<{ close(): Promise<void> } | void>]>([

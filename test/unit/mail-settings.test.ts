@@ -25,6 +25,8 @@ it.each([
   ["smtp://relay:25", 25, "starttls"],
   ["smtp://relay:25?tls=off", 25, "off"],
   ["smtp://[::1]:25", 25, "off"],
+  ["smtp://localhost?tls=on", 587, "starttls"],
+  ["smtp://relay?tls=on", 587, "starttls"],
 ])("connects to %s at port %d with TLS %s", (SMTP_URL, port, tls) => {
   expect(readConfig({ ...VALID, SMTP_URL }).mail?.server).toMatchObject({ port, tls });
 });
@@ -45,6 +47,7 @@ it.each([
   ["SMTP_URL", "smtp://rotunda:hidden%@mail.example.org"],
   ["SMTP_URL", "smtp://rotunda:hidden@mail.example.org?debug=true"],
   ["SMTP_URL", "smtp://rotunda@mail.example.org"],
+  ["SMTP_URL", "smtp://localhost?tls=on&debug=true"],
   ["SMTP_RATE", "0"],
   ["SMTP_RATE", "30/min"],
   ["SMTP_REPLY_TO", "Secretariat"],

@@ -9,7 +9,8 @@ it.each([
   ["22.22.3", "2027-05-01", "warning", "Use Node 24."],
   ["24.16.0", "2026-12-30", "ok", "on Node 24.16.0."],
   ["24.16.0", "2028-05-01", "warning", "Use a current LTS version."],
-  ["30.0.0", "2030-05-01", "ok", "on Node 30.0.0."],
+  ["26.10.0", "2026-12-30", "ok", "on Node 26.10.0."],
+  ["30.0.0", "2030-05-01", "warning", "newer than those that Rotunda was tested with."],
 ])("doctor rates Node %s on %s as %s", (version, day, level, words) => {
   expect(checkNodeVersion(version, new Date(day))).toMatchObject({ level, message: expect.stringContaining(words) });
 });

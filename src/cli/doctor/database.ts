@@ -4,7 +4,6 @@ import { join } from "node:path";
 import type { Client } from "pg";
 import { type Config, isLoopback } from "../../config.js";
 import { EmbeddedUnavailable } from "../../embedded-postgres/errors.js";
-import { WrongKeys } from "../../platform/auth/key-binding.js";
 import { secrecyProblems } from "../../platform/database/settings-check.js";
 import { DEMO_IN_MEETING } from "../../server/meeting/hints.js";
 import { requireDatabaseServer } from "../../server/require-database-server.js";
@@ -13,8 +12,9 @@ import { CommandRefused, describeDatabase, hasEmbeddedDatabase, withConnection, 
 import { migrationState } from "../migration-state.js";
 import { findPrograms, serverVersion, startProgram } from "../postgresql-programs.js";
 import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.js";
-import { checkBallotKeys, queriesOf, requireKeysOfDatabase } from "./keys.js";
+import { checkBallotKeys, checkKeysOfDatabase, queriesOf } from "./keys.js";
 import { checkSessions } from "./sessions.js";
+import { tryFolder } from "./try-folder.js";
 
 const SUBJECT = "DATABASE_URL";
 /** Far more than machines with NTP differ. docs/operating/faults.md lists the effects of a wrong clock. */
@@ -23,14 +23,7 @@ const CLOCK_TOLERANCE_SECONDS = 5;
 export async function* checkDatabase(config: Config): AsyncFindings {
   requireDatabaseServer(config);
   const url = config.databaseUrl;
-  if (url === null) {
-    yield ok(
-      SUBJECT,
-      `It is not set, so the ${config.meeting ? "meeting" : "demo"} uses an embedded database in ${config.dataDir}.`,
-    );
-    if (hasEmbeddedDatabase(config)) yield* await checkEmbeddedDatabase(config);
-    return;
-  }
+  if (url === null) return yield* await checkEmbeddedDatabase(config);
   const findings: Finding[] = [];
   let isPrimary: boolean;
   try {
@@ -49,11 +42,20 @@ export async function* checkDatabase(config: Config): AsyncFindings {
 }
 
 async function checkEmbeddedDatabase(config: Config): Promise<Finding[]> {
+  const embedded = `It is not set, so the ${config.meeting ? "meeting" : "demo"} uses an embedded database in ${config.dataDir}`;
+  if (!hasEmbeddedDatabase(config)) {
+    const problem = tryFolder(config.dataDir);
+    if (problem) return [error("DATA_DIR", `The embedded database cannot be created. ${problem}`)];
+    return [ok(SUBJECT, `${embedded}. This user can write there. Only the first start tests PostgreSQL itself.`)];
+  }
+  const check = async (client: Client): Promise<Finding[]> => {
+    const findings = [ok(SUBJECT, `${embedded}, which responds.`)];
+    if ((await migrationState(client)).isNew) return findings;
+    if (config.meeting && (await hasDemo(client))) return [error("DATA_DIR", `${config.dataDir} ${DEMO_IN_MEETING}`)];
+    for await (const finding of checkKeysOfDatabase(config, client)) findings.push(finding);
+    return [...findings, ...(await checkSecretariats(client))];
+  };
   try {
-    const check = async (client: Client): Promise<Finding[]> =>
-      config.meeting && !(await migrationState(client)).isNew && (await hasDemo(client))
-        ? [error("DATA_DIR", `${config.dataDir} ${DEMO_IN_MEETING}`)]
-        : checkSecretariats(client);
     return await withDatabaseUrl(config, (url) => withConnection(url, check));
   } catch (cause) {
     // This is no error, because the start installs PostgreSQL if it is missing.
@@ -113,7 +115,7 @@ async function* checkBackup({ databaseUrl }: Config, client: Client): AsyncFindi
     const streams = { url: databaseUrl!, input: "ignore", output: "ignore" } as const;
     const failure = await startProgram(psql, ["--no-psqlrc", "--command=SELECT"], streams).failure;
     yield failure === null
-      ? ok("backup", "The programs of PostgreSQL can connect to the database.")
+      ? ok("backup", "The programs of PostgreSQL can connect to the database. Only a restore drill tests a backup.")
       : error("backup", `The programs of PostgreSQL cannot connect with DATABASE_URL. ${failure.replace(/\s+/g, " ")}`);
   } catch (cause) {
     if (!(cause instanceof CommandRefused)) throw cause;
@@ -131,11 +133,7 @@ async function* checkTables(config: Config, client: Client): AsyncFindings {
   else yield ok("tables", "They are up to date.");
   if ((await hasDemo(client)) && (config.production || config.meeting || !isLoopback(config.host)))
     yield error(SUBJECT, "The database contains the demo, whose access codes are public. Use another database.");
-  try {
-    await requireKeysOfDatabase(config, client);
-  } catch (cause) {
-    if (cause instanceof WrongKeys) yield error("KEY_DIR", cause.message); // `checkKeys` reports the other causes
-  }
+  yield* checkKeysOfDatabase(config, client);
   if (pending.length === 0) yield* checkBallotKeys(config, client);
 }
 

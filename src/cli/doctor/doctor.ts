@@ -1,4 +1,4 @@
-/** `rotunda doctor`: runs every check, also after one has failed, and changes nothing. */
+/** `rotunda doctor`: runs every check, also after one has failed, and leaves nothing changed. */
 import { checkConfig } from "../../config.js";
 import { namingDatabaseVariable } from "../../server/meeting/hints.js";
 import { messageOf, say } from "../command.js";
@@ -6,8 +6,10 @@ import { checkDatabase } from "./database.js";
 import { type AsyncFindings, error, type Finding, type Findings } from "./finding.js";
 import { checkFonts } from "./fonts.js";
 import { checkKeys } from "./keys.js";
+import { checkMailServer } from "./mail.js";
 import { checkMeeting } from "./meeting.js";
-import { checkIdentityProvider, checkMailServer, checkPort, checkRedis } from "./network.js";
+import { checkIdentityProvider, checkPort } from "./network.js";
+import { checkRedis } from "./redis.js";
 import { checkInstallation, checkSettings } from "./settings.js";
 import { checkTranslationEngine } from "./translation.js";
 

@@ -1,4 +1,7 @@
-/** The result of one check. An error prevents the start or puts votes at risk; a warning is worth a look. */
+/**
+ * The result of one check. An error prevents the start or puts votes at risk; a warning is worth a look. "ok" claims only
+ * what the check has tried.
+ */
 export interface Finding {
   readonly level: "ok" | "warning" | "error";
   /** The variable to change, or what else was checked. */

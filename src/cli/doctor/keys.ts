@@ -1,25 +1,33 @@
-import { accessSync, constants, existsSync, statfsSync, statSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import type { Client, ClientBase } from "pg";
 import type { Config } from "../../config.js";
 import { foreignKeyNotice, isOwnKey } from "../../domain/ballot/secret/ballot-keys.js";
-import { fingerprintsOf, requireSameKeys, storedFingerprints } from "../../platform/auth/key-binding.js";
+import { fingerprintsOf, requireSameKeys, storedFingerprints, WrongKeys } from "../../platform/auth/key-binding.js";
 import { KEY_FILES, loadKeys, notPrivate, requirePrivateFolder } from "../../platform/auth/keys.js";
 import { commandLine } from "../../platform/package-root.js";
 import { canBePrivate, isPrivateFile } from "../../platform/sealing/private-files.js";
 import { directoryIdOf, listKeys, readMaster } from "../../platform/sealing/key-store.js";
 import { type AsyncFindings, error, type Findings, ok, warning } from "./finding.js";
+import { tryFolder } from "./try-folder.js";
 
 const NO_SECRET_BALLOTS = "Secret ballots are not possible.";
 
 export function* checkKeys({ keyDir, ballotKeyDir, production }: Config): Findings {
-  const folderProblem = problemOfFolder(ballotKeyDir);
+  const folderProblem = canBePrivate(ballotKeyDir)
+    ? tryFolder(ballotKeyDir)
+    : `${ballotKeyDir} is outside of your profile.`;
   yield folderProblem
     ? error("BALLOT_KEY_DIR", `${folderProblem} ${NO_SECRET_BALLOTS} Choose a folder that the server can write to.`)
-    : ok("BALLOT_KEY_DIR", `The server can write the keys of secret ballots to ${ballotKeyDir}.`);
+    : ok("BALLOT_KEY_DIR", `This user can write the keys of secret ballots to ${ballotKeyDir}.`);
   requirePrivateFolder(keyDir);
   const files = KEY_FILES.map((name) => join(keyDir, name)).filter((path) => existsSync(path));
-  if (files.length === 0 && !production) return yield ok("KEY_DIR", `The first start creates keys in ${keyDir}.`);
+  if (files.length === 0 && !production) {
+    const problem = tryFolder(keyDir);
+    return yield problem
+      ? error("KEY_DIR", `There are no keys, and the start cannot create them. ${problem}`)
+      : ok("KEY_DIR", `There are no keys yet. For a new database, the start can create them in ${keyDir}.`);
+  }
   const exposed = files.filter((path) => !isPrivateFile(path));
   for (const path of exposed) yield error("KEY_DIR", notPrivate(path));
   if (exposed.length > 0) return;
@@ -29,20 +37,6 @@ export function* checkKeys({ keyDir, ballotKeyDir, production }: Config): Findin
     "KEY_DIR",
     `${join(keyDir, "sealing-key")} is missing or damaged. ${NO_SECRET_BALLOTS} Restore it from the backup. If there never was one, run \`${commandLine("admin", "make-keys")}\`.`,
   );
-}
-
-/** The server creates a missing folder, so then the nearest existing one counts. */
-function problemOfFolder(folder: string): string | null {
-  if (!canBePrivate(folder)) return `${folder} is outside of your profile.`;
-  let existing = folder;
-  while (!existsSync(existing)) existing = dirname(existing);
-  if (!statSync(existing).isDirectory()) return `${existing} is a file.`;
-  try {
-    accessSync(existing, constants.W_OK);
-  } catch {
-    return `This user cannot write to ${existing}.`;
-  }
-  return statfsSync(existing).bavail === 0 ? `The disk of ${existing} is full.` : null;
 }
 
 /** Compares the keys in BALLOT_KEY_DIR with the secret ballots in the database. */
@@ -63,6 +57,22 @@ export async function* checkBallotKeys({ ballotKeyDir }: Config, client: Client)
   for (const key of before)
     if (!ballots.some(({ id }) => id === key.id) && !isOwnKey(key, rows[0]?.identity ?? null))
       yield warning("BALLOT_KEY_DIR", foreignKeyNotice(key));
+}
+
+/** Compares KEY_DIR with the keys that the database was used with. */
+export async function* checkKeysOfDatabase(config: Config, client: Client): AsyncFindings {
+  try {
+    await requireKeysOfDatabase(config, client);
+  } catch (cause) {
+    if (cause instanceof WrongKeys) return yield error("KEY_DIR", cause.message);
+    // `checkKeys` reports all other causes, but outside of production it takes an empty folder for a new one.
+    if (config.production || KEY_FILES.some((name) => existsSync(join(config.keyDir, name)))) return;
+    if (Object.values(await storedFingerprints(queriesOf(client))).some(Boolean))
+      yield error(
+        "KEY_DIR",
+        `The database has been used with keys, but ${config.keyDir} has none. Restore them from the backup, or set KEY_DIR.`,
+      );
+  }
 }
 
 /** Throws `KeysMissing` if KEY_DIR has no usable keys, and `WrongKeys` if they are not those of the database. */

@@ -7,6 +7,8 @@ import { messageOf } from "../command.js";
 import { howToInstall, installedPrograms } from "../postgresql-programs.js";
 import { type AsyncFindings, type Finding, ok, warning } from "./finding.js";
 
+const TRY_A_PHONE = "Only a phone can test it.";
+
 /** Checks what only a meeting from one laptop needs. Throws if its certificate cannot be used. */
 export async function* checkMeeting(config: Config): AsyncFindings {
   if (!config.meeting) return;
@@ -14,11 +16,15 @@ export async function* checkMeeting(config: Config): AsyncFindings {
   const network = new MeetingNetwork(config);
   const { origin, isDoubtful, advice } = network.reach();
   const reach = [origin ? `Phones get the address ${origin}.` : "There is no address for phones.", ...advice];
-  yield (isDoubtful ? warning : ok)("address", reach.join(" "));
+  yield (isDoubtful ? warning : ok)("address", [...reach, ...(isDoubtful ? [] : [TRY_A_PHONE])].join(" "));
   if (config.isUnencrypted) yield warning("TLS", unencryptedWarning(config).join(" "));
   else if (network.certificate)
-    yield ok("TLS", `The certificate is valid until ${network.certificate.expiresAt.toISOString()}.`);
-  else if (config.trustProxy) yield ok("TLS", "The server leaves it to the proxy of PUBLIC_URL.");
+    yield ok(
+      "TLS",
+      `The certificate is valid until ${network.certificate.expiresAt.toISOString()}. Only a phone shows whether phones trust it.`,
+    );
+  else if (config.trustProxy)
+    yield ok("TRUST_PROXY", "It is on. TLS is left to the proxy of PUBLIC_URL, which was not tried.");
   else yield warning("TRUST_PROXY", "It is off. Set it to on; otherwise everybody shares the limits of the proxy.");
 }
 
@@ -29,7 +35,7 @@ async function checkBackupPrograms(): Promise<Finding> {
     const [folder] = installedPrograms(version);
     if (!folder)
       return warning("backup", `Without pg_dump, you must stop the meeting for a backup. ${howToInstall(version)}`);
-    return ok("backup", `The programs for backups are in ${folder}.`);
+    return ok("backup", `The programs for backups are in ${folder}, and pg_dump runs.`);
   } catch (cause) {
     return warning("backup", messageOf(cause).split("\n")[0]!);
   }

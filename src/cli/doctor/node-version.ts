@@ -20,6 +20,8 @@ export function checkNodeVersion(version: string, now: Date): Finding {
   if (version.localeCompare("20.19", "en", { numeric: true }) < 0)
     return error("installation", `${versions} It needs Node 20.19 or newer. ${remedy}`);
   const end = END_OF_LIFE[parseInt(version, 10)];
-  if (end === undefined || today <= end) return ok("installation", versions);
+  if (end === undefined)
+    return warning("installation", `${versions} This Node is newer than those that Rotunda was tested with.`);
+  if (today <= end) return ok("installation", versions);
   return warning("installation", `${versions} Security fixes for this Node ended on ${end}. ${remedy}`);
 }

@@ -35,17 +35,17 @@ export interface Mailbox {
 
 /**
  * Reads SMTP_URL; null if it is not valid. Mails contain links that sign in, so only the own machine and `?tls=off` do without
- * TLS. No other option is accepted: those of nodemailer could write mails to the log.
+ * TLS, and `?tls=on` asks for it on the own machine too. No other option is accepted: those of nodemailer could write mails to the log.
  */
 export function readSmtpUrl(text: string, isLoopback: (host: string) => boolean): SmtpAddress | null {
   if (!URL.canParse(text)) return null;
   const { protocol, hostname, port, username, password, pathname, search, hash } = new URL(text);
   const isImplicit = protocol === "smtps:";
   if ((!isImplicit && protocol !== "smtp:") || hostname === "" || pathname.length > 1 || hash !== "") return null;
-  if (search !== "" && (isImplicit || search !== "?tls=off")) return null;
+  if (search !== "" && (isImplicit || !/^\?tls=(on|off)$/.test(search))) return null;
   if (username === "" && password !== "") return null;
   const host = hostname.replaceAll(/[[\]]/g, "");
-  const withoutImplicit = search !== "" || isLoopback(host) ? "off" : "starttls";
+  const withoutImplicit = search === "?tls=off" || (search === "" && isLoopback(host)) ? "off" : "starttls";
   try {
     return {
       host,

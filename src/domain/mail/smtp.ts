@@ -1,4 +1,5 @@
 import type { SMTPTransportOptions, Transporter } from "nodemailer";
+import type { SMTPConnectionOptions } from "nodemailer/lib/smtp-connection";
 import { languageTag } from "../../platform/graphql/locale.js";
 import type { Message } from "./compose-mail.rules.js";
 import { fetchAccessToken } from "./fetch-access-token.js";
@@ -56,6 +57,7 @@ export class SmtpPool {
     const { createTransport } = await import("nodemailer");
     const transport = createTransport({
       ...connectionOptions(this.settings, CONNECT_MS),
+      auth: authOptions(this.settings),
       pool: true,
       maxConnections: MAXIMUM_CONNECTIONS,
       maxMessages: MAILS_PER_CONNECTION,
@@ -73,13 +75,7 @@ export class SmtpPool {
   }
 }
 
-/** Connects and signs in without sending anything. Throws if that fails. */
-export async function verifySmtp(settings: MailSettings, timeout: number): Promise<void> {
-  const { createTransport } = await import("nodemailer");
-  await createTransport({ ...connectionOptions(settings, timeout), socketTimeout: timeout }).verify();
-}
-
-function connectionOptions(settings: MailSettings, timeout: number): SMTPTransportOptions {
+export function connectionOptions(settings: MailSettings, timeout: number): SMTPConnectionOptions {
   const { host, port, tls } = settings.server;
   return {
     host,
@@ -88,7 +84,6 @@ function connectionOptions(settings: MailSettings, timeout: number): SMTPTranspo
     secure: tls === "implicit",
     requireTLS: tls === "starttls",
     ignoreTLS: tls === "off",
-    auth: authOptions(settings),
     dnsTimeout: timeout,
     connectionTimeout: timeout,
     greetingTimeout: timeout,
