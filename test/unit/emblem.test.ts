@@ -65,7 +65,10 @@ it("other formats are refused by their content", async () => {
       .toBuffer();
     const program = `import("./dist/src/domain/documents/masthead/convert-emblem.js")
     .then(({ convertEmblem }) => convertEmblem(fs.readFileSync(0))).then(({ problem }) => console.log(problem))`;
-    const args = ["-c", 'ulimit -d 280000 && exec "$0" -e "$1"', process.execPath, program];
+    // From Node 24 on, an idle process already reserves 500 MiB that count towards the limit.
+    const status = execFileSync(process.execPath, ["-p", 'fs.readFileSync("/proc/self/status", "utf8")'], { env: {} });
+    const kibibytes = Number(/VmData:\s*(\d+)/.exec(status.toString())![1]) + 230_000;
+    const args = ["-c", `ulimit -d ${kibibytes} && exec "$0" -e "$1"`, process.execPath, program];
     const options = { input, cwd: packageRoot(), env: { VIPS_CONCURRENCY: "1" } };
     expect(execFileSync("/bin/sh", args, options).toString()).toBe("EMBLEM_OUT_OF_MEMORY\n");
   },
