@@ -73,7 +73,6 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   --profile FOLDER  conference, split: writes a CPU profile of each part and node, except those of --against
   --no-write        changes neither bench/results nor the documentation.
                     --servers, --parts, --delays, --nodes and --profile imply it
-  --docs            measures nothing, and writes the figures of bench/results into the documentation
   --help            prints this text
 
 Set BENCH_POSTGRES_URL to a PostgreSQL server on which the benchmarks may create and drop databases. The default is
@@ -90,7 +89,6 @@ const options = {
   nodes: { type: "string" },
   profile: { type: "string" },
   "no-write": { type: "boolean", default: false },
-  docs: { type: "boolean", default: false },
   help: { type: "boolean", default: false },
 } as const;
 
@@ -109,10 +107,6 @@ function readNumber(option: string, value: string | undefined, least = 1): numbe
 
 async function main(): Promise<number> {
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
-  if (values.docs) {
-    writePages();
-    return 0;
-  }
   const requested = positionals.length === 0 && values.short ? ["all"] : positionals;
   if (values.help || requested.length === 0) {
     console.log(USAGE);

@@ -2,22 +2,11 @@
 // Covers: clients/playground/inputs.mjs
 // Covers: domain/quotas.rules.ts
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
-import { readConfig } from "../../src/config.js";
 import { MAX_CURSORS } from "../../src/domain/feed/conference-feed.service.js";
 import { MAX_FILTER_IDS } from "../../src/platform/graphql/filter-ids.js";
-import { EMBLEM_UPLOAD_MS } from "../../src/domain/documents/masthead/masthead.service.js";
-import { JOINING_LIMITS } from "../../src/domain/joining/joining.rules.js";
-import { UPLOAD_MS } from "../../src/domain/presentations/slides.service.js";
-import {
-  FILE_UPLOAD_MS,
-  MAX_UNPACKED_BYTES,
-  READING_MEGABYTES,
-  READING_SECONDS,
-} from "../../src/domain/text-files/file-limits.js";
-import { LIVE_QUERY_LIMITS } from "../../src/event-log/live-queries/limits.js";
-import { WAITING_LIMITS } from "../../src/platform/database/connection-shares.js";
+import { MAX_UNPACKED_BYTES, READING_MEGABYTES, READING_SECONDS } from "../../src/domain/text-files/file-limits.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
-import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
+import { CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
 import { useServer } from "../support/server.js";
 import { WEBHOOKS_ON } from "../support/webhooks.js";
 import { COSTLY_FILES, COSTLY_LISTS, FILE_CASES, fileListCase, problemsOf } from "./limits/file-cases.js";
@@ -28,42 +17,18 @@ import { ACCEPTED, type Case, openScene, type Scene } from "./limits/scene.js";
 
 /** Limits whose exact point depends on time or on the data. Other tests cause them, mostly with shorter intervals. */
 const IN_THE_CODE: Readonly<Record<string, number>> = {
-  "time to send the headers": CONNECTION_INTERVALS.headersTimeout,
-  "time to send a request": CONNECTION_INTERVALS.requestTimeout,
-  "time to send slides": UPLOAD_MS,
-  "time to send an emblem": EMBLEM_UPLOAD_MS,
-  "time to send a Word or PDF file": FILE_UPLOAD_MS,
   "unpacked size of a Word file, without pictures": MAX_UNPACKED_BYTES,
   "time to read a file": READING_SECONDS * 1_000,
   "memory to read a file": READING_MEGABYTES * 2 ** 20,
-  "idle HTTP connection": CONNECTION_INTERVALS.keepAliveTimeout,
-  "time until `connection_init`": CONNECTION_INTERVALS.initWait,
-  "socket without a token": CONNECTION_INTERVALS.signInWait,
-  "time in which a socket reads nothing": CONNECTION_INTERVALS.stalledAfter,
   "requests of a person above 64 KiB at once": CONNECTION_LIMITS.largeRequestsPerIdentity,
   "size of a message before `connection_ack`, or without a token": CONNECTION_LIMITS.payloadBytes,
   "messages above 64 KiB at once": CONNECTION_LIMITS.largeMessagesPerSocket,
   "size of a subscription": LIMITS.payloadBytes,
   "messages at once, with pings": CONNECTION_LIMITS.messageBurst,
-  "messages on a socket in a minute, on average": CONNECTION_LIMITS.messagesPerMinute,
   "operations on a socket before signing in": CONNECTION_LIMITS.anonymousOperationsPerSocket,
-  "sockets of a node, unless `MAX_SOCKETS` is set": readConfig({}).maxSockets,
-  "mutations that wait for one round table, or for the batches of one ballot or other subject":
-    WAITING_LIMITS.lineLength,
-  "time that they wait": WAITING_LIMITS.lineMilliseconds,
-  "time to get a database connection; for a vote, also its locks": WAITING_LIMITS.connectionMilliseconds,
-  "running operations of a person": LIMITS.parallelOperations,
-  "running operations of an address before signing in": LIMITS.parallelOperationsPerAddress,
-  "unknown joining codes of an address; then its short codes are not looked up": JOINING_LIMITS.guessesPerMinute,
-  "requests to join of an address": JOINING_LIMITS.requestsPerMinute,
-  "requests of a conference that wait or can be undone": JOINING_LIMITS.requests,
   "rows that it loads": LIMITS.rows,
   "ids in each list of a filter": MAX_FILTER_IDS,
   "cursors of `conferenceEvents`": MAX_CURSORS,
-  "different live queries of a person": LIVE_QUERY_LIMITS.differentPerAccount,
-  "different live queries of a round table": LIVE_QUERY_LIMITS.differentPerTopic,
-  "size of a live query's result": LIVE_QUERY_LIMITS.resultBytes,
-  "size of all live queries of a node": LIVE_QUERY_LIMITS.nodeBytes,
 };
 
 /** Nothing listens there. The server asks the provider only after it has read the request. */

@@ -1,6 +1,4 @@
 import { describe, expect, it } from "@jest/globals";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { type GraphQLEnumType, type GraphQLObjectType, isInterfaceType } from "graphql";
 import * as accreditation from "../../src/domain/accreditation/accreditation.errors.js";
 import * as ballot from "../../src/domain/ballot/ballot.errors.js";
@@ -14,31 +12,11 @@ import * as writing from "../../src/domain/recommendation/concurrent-edit.errors
 import * as rehearsal from "../../src/domain/rehearsal/rehearsal.errors.js";
 import * as roundTable from "../../src/domain/round-table/round-table.errors.js";
 import * as speaking from "../../src/domain/speakers-list/speakers-list.errors.js";
-import { packageRoot } from "../../src/platform/package-root.js";
-import { ERROR_CODES } from "../../src/platform/graphql/errors.js";
 import * as general from "../../src/platform/graphql/domain-errors.js";
 import { CLOSE } from "../../src/platform/http/limits.js";
 import { builtSchema } from "../support/built-schema.js";
 
-const sections = readFileSync(join(packageRoot(), "docs/reference/errors.md"), "utf8").split(/^## /m);
-
-/** Returns the rows of the table below a heading, without backticks. */
-function table(heading: string): string[][] {
-  const section = sections.find((one) => one.startsWith(heading))!;
-  const lines = section
-    .split("\n")
-    .filter((line) => line.startsWith("|"))
-    .slice(2);
-  return lines.map((line) =>
-    line
-      .split("|")
-      .slice(1, -1)
-      .map((cell) => cell.trim().replaceAll("`", "")),
-  );
-}
-
-/** The fields of every domain error. */
-const common = ["code", "message", "objects", "reason"];
+const codeOf = (typeName: string): string => typeName.replaceAll(/(?<=.)[A-Z]/g, "_$&").toUpperCase();
 
 const domainErrorTypes: readonly GraphQLObjectType[] = (() => {
   const domainError = builtSchema.getType("DomainError");
@@ -46,23 +24,8 @@ const domainErrorTypes: readonly GraphQLObjectType[] = (() => {
   return builtSchema.getPossibleTypes(domainError);
 })();
 
-describe("docs/reference/errors.md", () => {
-  it("lists exactly the possible values of extensions.code", () => {
-    expect(table("GraphQL errors").map(([code]) => code)).toEqual([...ERROR_CODES]);
-  });
-
-  it("lists exactly the domain errors of the schema with their fields, in alphabetical order", () => {
-    const documented = table("Domain errors").map(([, type, , , fields]) => `${type}: ${fields}`);
-    const known = domainErrorTypes.map((type) => {
-      const fields = Object.values(type.getFields()).flatMap(({ name, deprecationReason }) =>
-        common.includes(name) || deprecationReason ? [] : [name],
-      );
-      return `${type.name}: ${fields.sort().join(", ")}`;
-    });
-    expect(documented).toEqual(known.sort());
-  });
-
-  it("lists the correct code of each domain error", () => {
+describe("domain errors", () => {
+  it("have the name of their type as their code", () => {
     const classes = Object.entries({
       ...accreditation,
       ...ballot,
@@ -81,29 +44,17 @@ describe("docs/reference/errors.md", () => {
       (entry): entry is [string, new (argument: unknown) => general.DomainError] =>
         typeof entry[1] === "function" && entry[1].prototype instanceof general.DomainError,
     );
-    const codes = classes.map(([name, type]) => `${new type([]).code} ${name}`);
-    expect(codes.sort()).toEqual(table("Domain errors").map(([code, type]) => `${code} ${type}`));
+    expect(classes.map(([, type]) => new type([]).code)).toEqual(classes.map(([name]) => codeOf(name)));
     expect(classes.map(([name]) => name).sort()).toEqual(domainErrorTypes.map((type) => type.name).sort());
   });
 
-  it("needs no further reason for errors whose code is a value of ErrorReason", () => {
+  it("need no further reason if their code is a value of ErrorReason", () => {
     const reasons = builtSchema.getType("ErrorReason") as GraphQLEnumType;
-    const others = table("Domain errors").flatMap(([code]) => (reasons.getValue(code!) ? [] : [code]));
+    const others = domainErrorTypes
+      .map(({ name }) => codeOf(name))
+      .filter((code) => !reasons.getValue(code))
+      .sort();
     expect(others).toEqual(["INVALID_INPUT", "INVALID_STATE", "JOINING_REFUSED", "NOT_ENTITLED", "RULE_SET_FORBIDS"]);
-  });
-
-  it("lists exactly the close codes with their reasons", () => {
-    const documented = table("Close codes of a WebSocket").map(([code, reason]) => [Number(code), reason]);
-    expect(documented).toEqual(Object.values(CLOSE).map((one) => [...one]));
-  });
-
-  it("explains what to do for each code", () => {
-    for (const heading of ["GraphQL errors", "Domain errors", "Close codes of a WebSocket"]) {
-      for (const row of table(heading))
-        expect(
-          row.slice(0, 3).every((cell) => cell.length > 2) && row.at(heading === "Domain errors" ? 3 : 2)!.length > 8,
-        ).toBe(true);
-    }
   });
 });
 

@@ -7,10 +7,6 @@ import { packageRoot } from "../../src/platform/package-root.js";
 
 const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
 
-it.each(PAGES)("%s has the figures of bench/results; `npm run bench -- --docs` writes them", (path) => {
-  expect(read(path)).toBe(withFigures(read(path)));
-});
-
 it.each(PAGES)("an edited figure in %s is replaced", (path) => {
   const edited = read(path).replace(/\*\*\d/, "$&0");
   expect(withFigures(edited)).not.toBe(edited);

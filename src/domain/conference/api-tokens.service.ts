@@ -15,7 +15,7 @@ import { lockConference } from "./lock-conference.js";
 import { Participation } from "./participation.entity.js";
 
 /** Each token has the limits of one person, so their number limits the load that programs can cause. */
-const MAXIMUM_VALID_TOKENS = 20;
+export const MAXIMUM_VALID_TOKENS = 20;
 
 /** The secretariat creates and revokes the API tokens of its conference. */
 export class ConferenceApiTokenService {

@@ -18,7 +18,7 @@ import { areReadable, type FollowUpViewer, followUpViewers, isRepresentative } f
 /** How many actions a country can have for one conclusion. */
 export const MAXIMUM_ACTIONS = 20;
 /** How many progress reports an action can have. */
-const MAXIMUM_REPORTS = 100;
+export const MAXIMUM_REPORTS = 100;
 
 interface ActionContent {
   readonly text: string;

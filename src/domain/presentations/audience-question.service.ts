@@ -24,9 +24,9 @@ import { AudienceQuestionAskedEvent, AudienceQuestionChangedEvent } from "./pres
 const { OPEN, MERGED, SET_ASIDE, WITHDRAWN } = AudienceQuestionState;
 
 /** How many questions of a person can wait for an answer in a presentation. */
-const MAX_OPEN = 3;
+export const MAX_OPEN = 3;
 /** How many questions a person can ask in a presentation, including those that were answered or withdrawn. */
-const MAX_ASKED = 20;
+export const MAX_ASKED = 20;
 
 /** What everybody at the round table can do with questions from the floor. */
 export class AudienceQuestionService {

@@ -18,7 +18,7 @@ import { mayRun, requireMayRun } from "./presentation.policy.js";
 import { tellPresenters } from "./presenter-topic.js";
 
 const { PREPARED, OPEN, CLOSED, SHOWN } = PollState;
-const MAX_POLLS = 50;
+export const MAX_POLLS = 50;
 
 /** Prepares, opens and closes polls and shows their results. Repeating a step changes nothing. */
 export class PollService {

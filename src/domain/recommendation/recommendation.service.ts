@@ -39,7 +39,7 @@ import { isSameWording } from "./writing/merge-edits.rules.js";
 import { requireChoices, requireMerged } from "./writing/require-merged.js";
 
 /** After this many versions, only adopted amendments can create new ones. All versions are kept. */
-const MAX_VERSIONS = 100;
+export const MAX_VERSIONS = 100;
 
 /** Lets the proposer of a recommendation revise or withdraw it, and the chair remove it. */
 export class RecommendationService {

@@ -36,7 +36,7 @@ import {
 import type { FileTranslationInput } from "../recommendation/translation.inputs.js";
 
 /** Replacing a conformed translation adds a version that has the hash of the one before it. All versions are kept. */
-const MAX_EQUAL_VERSIONS = 100;
+export const MAX_EQUAL_VERSIONS = 100;
 
 /** A translation that was sent, beside the one that the current version has. */
 interface Filing {

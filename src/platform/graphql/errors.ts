@@ -3,7 +3,7 @@ import { GraphQLError, type GraphQLFormattedError } from "graphql";
 import { isTemporary } from "../database/errors.js";
 import { uuidv4 } from "../kernel/ids.js";
 
-/** All values of `extensions.code`. A test compares the table in docs/reference/errors.md with this list. */
+/** All values of `extensions.code`. docs/reference/errors.md explains them. */
 export const ERROR_CODES = [
   "UNAUTHENTICATED",
   "FORBIDDEN",

@@ -23,11 +23,11 @@ const UNITS: Readonly<Record<string, number>> = {
 const PAGE = readFileSync(join(packageRoot(), "docs/reference/limits.md"), "utf8");
 
 /** The environment of a process with the heap that the page names. */
-export const HEAP_CAP = { NODE_OPTIONS: `--max-old-space-size=${/heap of (\d+) MB/.exec(PAGE)![1]}` };
+export const HEAP_CAP = { NODE_OPTIONS: `--max-old-space-size=${/heap of (\d+) MiB/.exec(PAGE)![1]}` };
 
-/** All rows except the quotas, which have their own test. A row that names several inputs becomes one limit for each. */
-export const DOCUMENTED: readonly Limit[] = PAGE.split(/^## /m)
-  .filter((text) => !text.startsWith("Quotas\n"))
+/** All rows that are written by hand. A row that names several inputs becomes one limit for each. */
+export const DOCUMENTED: readonly Limit[] = PAGE.replaceAll(/<!-- generated: .*?<!-- \/generated -->/gs, "")
+  .split(/^## /m)
   .flatMap((text) => {
     const [section, ...lines] = text.split("\n");
     const rows = lines.filter((line) => line.startsWith("|") && !/^\| (what \||---)/.test(line));

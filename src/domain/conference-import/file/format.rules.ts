@@ -147,7 +147,8 @@ const roundTable = z.strictObject({
   titles: z.exactOptional(perLanguage(line(LENGTHS.title))),
   room: z.exactOptional(line(100)),
   startsAt: z.exactOptional(moment),
-  seats: z.union([z.enum(["REGION", "ALL"]), list(ref, 400)]),
+  // Without `nonoptional`, the JSON Schema would not require a union that contains a list.
+  seats: z.union([z.enum(["REGION", "ALL"]), list(ref, 400)]).nonoptional(),
   agenda: list(agendaItem, MOST.agendaItems),
 });
 
