@@ -33,6 +33,29 @@ describe.each(GUIDES)("%s", (guide) => {
   });
 });
 
+const WITH_BOLD_LABELS = [
+  "breakout",
+  "delegate-lists",
+  "e-mail",
+  "files",
+  "one-laptop",
+  "quick-round-table",
+  "regions",
+  "set-up",
+];
+
+it.each([...GUIDES, ...WITH_BOLD_LABELS.map((name) => `docs/using/${name}.md`), "docs/demo.md"])(
+  "%s has no label of the web app in quotation marks",
+  (guide) => {
+    const quoted = [
+      ...read(guide)
+        .replace(/\s+/g, " ")
+        .matchAll(/"([^"]+)"/g),
+    ].map(([, words]) => words!);
+    expect(quoted.filter((words) => MESSAGES.has(words.replace(/ …$/, "")))).toEqual([]);
+  },
+);
+
 it.each(WITH_PICTURES)("%s has pictures", (guide) => {
   expect(read(guide)).toMatch(/!\[[^\]]+\]\(\.\.\/pictures\/[\w-]+\.png\)/);
 });
