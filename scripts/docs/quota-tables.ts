@@ -11,7 +11,7 @@ import { MAX_ASKED, MAX_OPEN } from "../../src/domain/presentations/audience-que
 import { MAX_POLLS } from "../../src/domain/presentations/poll.service.js";
 import { AMENDMENT_QUOTAS, QUOTAS, RATES } from "../../src/domain/quotas.rules.js";
 import { MAX_VERSIONS } from "../../src/domain/recommendation/recommendation.service.js";
-import { MAX_EQUAL_VERSIONS } from "../../src/domain/recommendation/translation.service.js";
+import { MAX_EQUAL_VERSIONS } from "../../src/domain/translation-desk/translate-version.js";
 import { MAXIMUM_WEBHOOKS } from "../../src/domain/webhooks/webhook.service.js";
 import { code, markdownTable } from "./markdown.js";
 

@@ -23,7 +23,8 @@ describe("what a reader gets", () => {
     ["a machine's", [english({ isByMachine: true })], ["machine", "EN Hello"]],
     ["the original while only another language has one", [english({ locale: "ES" })], ["waiting", "FR Bonjour"]],
     ["an outdated one, as the server has said", [english({ original: null })], ["outdated", "EN Hello"]],
-    ["an outdated one after an edit", [english({ original: "Bonsoir" })], ["outdated", "EN Hello"]],
+    ["an outdated one after an addition", [english({ original: "Bon" })], ["outdated", "EN Hello"]],
+    ["the original after an edit that removed words", [english({ original: "Bonsoir" })], ["waiting", "FR Bonjour"]],
     ["a person's after the language was corrected", [english({ originalLocale: "ES" })], ["translated", "EN Hello"]],
     ["a machine's after that", [english({ originalLocale: "ES", isByMachine: true })], ["outdated", "EN Hello"]],
   ])("%s", (_, translations, expected) => expect(read(idea, translations)).toEqual(expected));

@@ -1,5 +1,4 @@
 import "./badges.css";
-import type { Locale } from "../../../api/generated/types.js";
 import { type Language, t } from "../../../messages/messages.js";
 import { type Translator, useTranslators } from "../../../messages/use-translators.js";
 import { usePublicOrigin } from "../../../features/joining/use-public-origin.js";
@@ -22,7 +21,7 @@ export const linesBelow = (name: string, lines: readonly string[]): string[] =>
 
 interface BadgeSheetProps {
   /** With its name in each language. */
-  readonly conference: Readonly<Record<Locale, string>> & { readonly workingLanguages: readonly Locale[] };
+  readonly conference: Readonly<Record<Language, string>> & { readonly workingLanguages: readonly string[] };
   readonly badges: readonly Badge[];
   readonly onDone: () => void;
 }
@@ -33,7 +32,7 @@ interface BadgeSheetProps {
  */
 export function BadgeSheet({ conference, badges, onDone }: BadgeSheetProps) {
   const languages = conference.workingLanguages.map((one) => one.toLowerCase() as Language);
-  const titles = [...new Set(conference.workingLanguages.map((locale) => conference[locale]))];
+  const titles = [...new Set(languages.map((language) => conference[language]))];
   const translators = useTranslators(languages);
   return (
     <>
