@@ -138,6 +138,10 @@ describe("the search", () => {
     for (const name of ["Zambia", "la Zambie", "Republic of Zambia", "لزامبيا"])
       expect(await found(kenya, `crocodile ${name}`, withProposers)).toEqual(["TEXT Guards [crocodiles]."]);
     expect(await found(kenya, "Kenya's crocodiles", withProposers)).toEqual(["AMENDMENT Feeds [crocodiles]."]);
+    for (const name of ["Kenya", "Kenia", "كينيا"]) {
+      const { nodes } = (await search(kenya, name, { ...withProposers, kind: "AMENDMENT" })).hits;
+      expect([name, JSON.stringify(nodes)]).toEqual([name, expect.stringContaining("Feeds crocodiles.")]);
+    }
     expect(await found(kenya, "Zambia crocodiles")).toEqual([]);
     expect(await found(await conference.as("head-ca"), "Zambia", withProposers)).toEqual([]);
     await postIdea(zambia, breakoutId, "Crocodiles");

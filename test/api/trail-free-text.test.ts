@@ -207,7 +207,8 @@ describe("free text and the audit trail", () => {
     const wording = { kind: "REQUEST", body: TEXT, locale: "EN" };
     const breakoutId = await send(chair, "openBreakout", { agendaItemId, question: TEXT }, "breakout");
     const words = { question: TEXT, options: [TEXT, TEXT] };
-    const strawPollId = await send(chair, "openStrawPoll", { agendaItemId, ...words }, "strawPoll");
+    const translations = [{ locale: "FR", ...words }];
+    const strawPollId = await send(chair, "openStrawPoll", { agendaItemId, ...words, translations }, "strawPoll");
     await send(chair, "correctStrawPoll", { strawPollId, ...words });
     await send(chair, "changeBreakout", { breakoutId, question: TEXT });
     const ideaId = await send(zambia!, "postIdea", { breakoutId, ...wording }, "idea");
