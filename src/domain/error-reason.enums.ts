@@ -300,7 +300,7 @@ export const REASONS = {
   TEXT_FILE_OTHER_FORMAT: "This is neither a Word file (.docx) nor a PDF. Save it as .docx, or paste its text.",
   TEXT_FILE_PROTECTED: "The file is protected by a password. Save a copy without one.",
   TEXT_FILE_TOO_COMPLEX:
-    "The file is too large inside: reading it needs too much time or memory. Copy its text into a new file.",
+    "Reading the file took too much time or memory. The server may have been busy, so try again. If that fails too, copy its text into a new file.",
   TEXT_FILE_TOO_LARGE: "The file is larger than 20 MB. Save a copy without its pictures.",
   TEXT_FILE_TOO_MANY_PAGES: "The file has more than 200 pages. Save only the pages that you need.",
   TEXT_FILE_TOO_MUCH_TEXT:

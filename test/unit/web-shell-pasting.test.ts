@@ -48,6 +48,7 @@ describe("struck words on the clipboard", () => {
     ["<s>not</s>", ""],
     ["Decides<s> not </s>to act", "Decides to act"],
     ["10<sup>-6</sup> in 70/1<span style='vertical-align:super'>2</span>, 5<sup>th</sup>", "10⁻⁶ in 70/1², 5th"],
+    ["the plan<sup>e</sup> of M<sup>me</sup> Roux", "the plan[e] of Mme Roux"],
   ])("leave the other words as they stand: %s", (html, text) => expect(textOf(html)).toBe(text));
 
   it("fit into a sentence, without the number of their item", () => {

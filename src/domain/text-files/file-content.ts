@@ -22,7 +22,7 @@ export interface FileParagraph {
 
 /** Words of a file that are in no paragraph of its text. */
 export interface SetApart {
-  readonly kind: "TITLE_BLOCK" | "CLOSING" | "FOOTNOTE" | "PAGE_HEAD" | "COMMENT" | "TEXT_BOX" | "STRUCK";
+  readonly kind: "TITLE_BLOCK" | "CLOSING" | "FOOTNOTE" | "PAGE_HEAD" | "COMMENT" | "TEXT_BOX" | "STRUCK" | "COLUMNS";
   readonly text: string;
 }
 
@@ -35,6 +35,8 @@ export interface FileNote {
     | "PICTURES"
     | "PAGES_WITHOUT_TEXT"
     | "TABLE"
+    | "COLUMNS"
+    | "CHECK_FOOTNOTES"
     | "CHECK_WORDS"
     | "CHECK_HYPHENS"
     | "TOO_LONG";

@@ -9,6 +9,9 @@ const MESSAGES: Readonly<Record<FileNote["kind"], (typed: string) => string>> = 
   CHECK_WORDS: () => "Some letters or their order may be wrong. Compare the text with the file.",
   CHECK_HYPHENS: (words) => `These words had a hyphen at the end of a line. Check their spelling: “${words}”.`,
   TABLE: () => "Tables were read line by line. Check which words belong to which cell.",
+  COLUMNS: (pages) => `Text that stands side by side, as in a table, was set apart on these pages: ${pages}.`,
+  CHECK_FOOTNOTES: (lines) =>
+    `These lines at the end of a page may be footnotes or page feet. Check whether the text should have them: “${lines}”.`,
   TOO_LONG: () => "A text can have 1,000 paragraphs and 300,000 characters. Shorten this one before you send it.",
 };
 const MAX_QUOTED = 300;

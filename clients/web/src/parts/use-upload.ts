@@ -49,7 +49,8 @@ export function useUpload<Result>(path: string, onRead: (result: Result, file: F
     }
     const { status, details, message } = response;
     if (status === 413 && !details["reason"]) return fail(t("upload.tooLargeForServer"));
-    const isPassing = status >= 500 || status === 408 || status === 429;
+    const isPassing =
+      status >= 500 || status === 408 || status === 429 || details["reason"] === "TEXT_FILE_TOO_COMPLEX";
     fail(errorMessage(details.code ?? "", details, times, message), isPassing ? file : undefined);
   };
   return { state, cancel, send: (files: readonly File[]): void => void send(files) };

@@ -104,7 +104,7 @@ export function isRow({ text, numbers }: Line): boolean {
 }
 
 export function hasBullet(text: string): boolean {
-  return /^(?:[•◦▪▫■□●○‣⁃·➢►✓]|[-–—*]\s|o\t)/u.test(withoutDirection(text.slice(0, 5)));
+  return /^(?:[•◦▪▫■□●○‣⁃·➢►✓✗☐☑☒◆❖]|[-–—*]\s|o\t)/u.test(withoutDirection(text.slice(0, 5)));
 }
 
 /**

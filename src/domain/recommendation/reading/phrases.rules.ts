@@ -51,7 +51,7 @@ const NAMES_BODY = new RegExp(`^(?:(?:the|we,?|l[ae]s?|el|los|ف?ان) |l['’]|
 const ANNOUNCES_REFERENCE = new RegExp(`(?<!\\p{L})${oneOf(BEFORE_REFERENCE)}$`, "u");
 const ANNOUNCES_NAMES = new RegExp(`(?<!\\p{L})${oneOf(BEFORE_NAMES)}(?!\\p{L})`, "u");
 
-const FOOTNOTE_MARK = String.raw`\s?(?:\[[\p{Nd}a-z]{1,4}\]|\(\p{Nd}{1,3}\)|[¹²³⁰⁴-⁹⁽⁾*†‡]{1,5})|\s\p{Nd}{1,3}\/`;
+const FOOTNOTE_MARK = String.raw`\s?(?:\[[\p{Nd}a-z]{1,4}\]|\(\p{Nd}{1,3}\)|[¹²³⁰⁴-⁹⁽⁾*†‡ᵃ-ᵛᶜᶠᶻʰ-ʸˡ-ˣⁱⁿ]{1,5})|\s\p{Nd}{1,3}\/`;
 const AFTER_SIGN = String.raw`(?:\p{Nd}{1,2}\/?)?(?:\s?["”’»)\]]|${FOOTNOTE_MARK}){0,4}(?:\s(?:and|or|et|ou|y|o|و|أو))?`;
 const ENDING = new RegExp(String.raw`([,،;؛:!?؟]|\.(?!(?<=\p{Nd}\.)\p{Nd}))${AFTER_SIGN}$`, "u");
 const SIGNS: Readonly<Record<string, Ending>> = { ",": ",", "،": ",", ";": ";", "؛": ";", ":": ":" };

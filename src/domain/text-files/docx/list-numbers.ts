@@ -1,6 +1,7 @@
 import { ABJAD, LATIN, letters, roman } from "../../recommendation/numbering.rules.js";
 import type { FileParagraph } from "../file-content.js";
 import type { Styles } from "./styles.js";
+import { fromSymbolFont } from "./symbol-fonts.js";
 import { child, children, type Element, isOn, valueOf } from "./xml.js";
 
 const DEPTHS = [0, 1, 2, 3, 4, 5, 6, 7, 8];
@@ -71,7 +72,11 @@ function count({ levels, counters, restarts }: List, own: number): void {
 
 function labelOf({ levels, counters }: List, depth: number): string {
   const pattern = (valueOf(levels[depth], "lvlText") ?? "").slice(0, MAX_PATTERN_LENGTH).replace(/\s+/g, " ").trim();
-  if (valueOf(levels[depth], "numFmt") === "bullet") return pattern && "•◦▪"[depth % 3]!;
+  if (valueOf(levels[depth], "numFmt") === "bullet") {
+    // Unlike other bullets, a box says something.
+    const sign = fromSymbolFont(pattern, child(levels[depth], "rPr", "rFonts")?.attributes["ascii"]);
+    return /^[☐☑☒✓✗]$/u.test(sign) ? sign : pattern && "•◦▪"[depth % 3]!;
+  }
   const isInDigits = isOn(child(levels[depth], "isLgl"));
   return pattern.replace(/%([1-9])/g, (_, place: string) => {
     const at = Number(place) - 1;

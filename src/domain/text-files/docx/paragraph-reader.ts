@@ -1,6 +1,6 @@
 import { withoutInvisible } from "../../../platform/kernel/text.js";
 import type { FileParagraph } from "../file-content.js";
-import { closeGaps } from "../visible-text.rules.js";
+import { closeGaps, inRaisedType, RAISED, withPlainEndings } from "../visible-text.rules.js";
 import type { ListNumbers } from "./list-numbers.js";
 import { contentOf, type RunReader, type Words } from "./run-reader.js";
 import type { Styles } from "./styles.js";
@@ -33,7 +33,7 @@ export class ParagraphReader {
         this.runs.read(element, own);
         words.text += own.text;
         words.hasPlainType ||= own.hasPlainType;
-        if (!goesOn(element) || closeGaps(own.text).trim() !== "") first ??= element;
+        if (!goesOn(element) || shownText(own.text) !== "") first ??= element;
         if (!goesOn(element)) end();
       } else if (element.name === "tr") {
         end();
@@ -51,7 +51,7 @@ export class ParagraphReader {
     const style = this.styles.nameOf(valueOf(properties, "pStyle"));
     const number = this.numbers.next(properties);
     const isProminent = !hasPlainType || /^(heading ?\d|title)$/.test(style);
-    const paragraph = { text: closeGaps(text).trim(), style, isProminent };
+    const paragraph = { text: shownText(text), style, isProminent };
     return number ? { ...paragraph, number } : paragraph;
   }
 
@@ -83,6 +83,12 @@ export class ParagraphReader {
 
 export function withLabel({ number, text }: FileParagraph): string {
   return number ? `${number.label} ${text}`.trim() : text;
+}
+
+/** Word divides a word into runs at will, so raised parts that touch are one. */
+function shownText(text: string): string {
+  const lowered = withPlainEndings(text.replaceAll("\ufffb\ufff9", ""));
+  return closeGaps(lowered.replace(RAISED, (_, part: string) => inRaisedType(part))).trim();
 }
 
 const noWords = (): Words => ({ text: "", hasPlainType: false });

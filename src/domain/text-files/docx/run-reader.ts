@@ -1,10 +1,11 @@
-import { GAP, raised } from "../visible-text.rules.js";
+import { GAP } from "../visible-text.rules.js";
 import type { Styles } from "./styles.js";
-import { fromSymbolFont } from "./symbol-font.js";
+import { fromSymbolFont, isSymbolFont } from "./symbol-fonts.js";
 import { child, descendants, type Element, isOn, valueOf } from "./xml.js";
 
 /** A paragraph while it is read. */
 export interface Words {
+  /** Has `GAP` for what is left out, and `RAISED` parts. */
   text: string;
   /** Whether some of its letters are neither bold nor large. */
   hasPlainType: boolean;
@@ -17,7 +18,7 @@ const CHARACTERS = new Map([
   ["noBreakHyphen", "\u2011"],
 ]);
 /** In half points. */
-const LARGE_TYPE = 32;
+const [LARGE_TYPE, RAISED_POSITION] = [32, 6];
 
 /** Reads the words of paragraphs as if all tracked changes were accepted, and collects what it leaves out. */
 export class RunReader {
@@ -54,10 +55,14 @@ export class RunReader {
       child(run, "rPr", name) ??
       this.styles.property(style, "rPr", name) ??
       this.styles.property(paragraphStyle, "rPr", name);
-    const stored = run.children.map((one) => this.textOf(one, isDeleted)).join("");
-    const isSymbol = property("rFonts")?.attributes["ascii"] === "Symbol" && !child(run, "sym");
-    const text = isSymbol ? fromSymbolFont(stored) : stored;
-    const isRaised = valueOf(property("vertAlign")) === "superscript";
+    const font = property("rFonts")?.attributes["ascii"];
+    const shown = (element: Element): string => {
+      const stored = this.textOf(element, isDeleted);
+      return element.name !== "sym" && isSymbolFont(font) ? fromSymbolFont(stored, font) : stored;
+    };
+    const text = run.children.map(shown).join("");
+    const isMovedUp = Number(valueOf(property("position"))) >= RAISED_POSITION && /^\S{1,3}$/u.test(text);
+    const isRaised = isMovedUp || valueOf(property("vertAlign")) === "superscript";
     const reference = child(run, "footnoteReference") ?? child(run, "endnoteReference");
     const isOwnMark = ["1", "true"].includes(reference?.attributes["customMarkFollows"] ?? "");
     if (reference && !isDeleted)
@@ -71,7 +76,7 @@ export class RunReader {
       // Who strikes a word by hand may catch the spaces on both sides.
       words.text += !isDeleted && /^ (.* )?$/.test(text) ? ` ${GAP}` : GAP;
     } else {
-      words.text += isRaised ? raised(text) : text;
+      words.text += isRaised ? `\ufff9${text}\ufffb` : text;
       const isBold = isOn(property("b")) || (isOn(property("rtl")) && isOn(property("bCs")));
       words.hasPlainType ||= !isBold && Number(valueOf(property("sz")) ?? 0) < LARGE_TYPE && /\p{L}/u.test(text);
     }
@@ -83,6 +88,8 @@ export class RunReader {
     if (name === "fldChar") {
       if (attributes["fldCharType"] !== "begin") this.fields.pop();
       if (attributes["fldCharType"] !== "end") this.fields.push(attributes["fldCharType"] === "begin");
+      const box = child(element, "ffData", "checkBox");
+      if (box) return isOn(child(box, "checked") ?? child(box, "default")) ? "☒" : "☐";
     }
     if (name === "rPr" || this.fields.includes(true)) return "";
     if (name === "t" || name === "delText") return element.text.replace(/\r\n?|\n/g, " ");
@@ -115,5 +122,5 @@ export function contentOf(element: Element): readonly Element[] {
 function symbolOf({ attributes }: Element): string {
   const code = parseInt(attributes["char"] ?? "", 16);
   if (code > 0xff && code < 0xd800) return String.fromCharCode(code);
-  return attributes["font"] === "Symbol" ? fromSymbolFont(String.fromCharCode(0xf000 + ((code || 0xff) % 256))) : "•";
+  return fromSymbolFont(String.fromCharCode(0xf000 + Math.max(code % 256 || 0x7f, 0x20)), attributes["font"]);
 }

@@ -64,12 +64,12 @@ export function mirrorBrackets(text: string): string {
 
 /**
  * Whether too many words cannot be Arabic: with a final letter in their middle, two alefs or three equal letters in a
- * row, or a foreign sign. Fonts give such words when they name ligatures and stretched letters wrongly.
+ * row, or a foreign sign. Fonts give such words when they name ligatures and stretched letters wrongly. A Latin name
+ * that touches a word is no such sign.
  */
 export function isGarbledArabic(text: string): boolean {
-  const words = (
-    text.replace(/\p{M}/gu, "").match(/(?:[\p{L}\ufffd]|(?<=[ء-ي])[!#-&*+0-9;-@\\^-`{-~](?=[ء-ي]))+/gu) ?? []
-  ).filter(isArabic);
+  const plain = text.replace(/\p{M}/gu, "").replace(/\p{Script=Latin}[\p{Script=Latin}\d./-]+/gu, " ");
+  const words = (plain.match(/(?:[\p{L}\ufffd]|(?<=[ء-ي])[!#-&*+0-9;-@\\^-`{-~](?=[ء-ي]))+/gu) ?? []).filter(isArabic);
   const impossible = /[ةى][ا-ي]|ا[اأإآ]|([ا-غف-كم-ي])\1\1|\ufffd|[ء-ي]{2}[^\u0600-\u06ff]|[^\u0600-\u06ff][ء-ي]/u;
   const count = (pattern: RegExp): number => words.filter((word) => pattern.test(word)).length;
   return (

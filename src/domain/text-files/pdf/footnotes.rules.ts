@@ -1,7 +1,8 @@
 import { endingOf, opensParagraph } from "../../recommendation/reading/phrases.rules.js";
+import { RAISED } from "../visible-text.rules.js";
 import { labelOf } from "./line-label.rules.js";
 import { MARK } from "./marks.rules.js";
-import { type Line, type Page, RAISED } from "./page-lines.rules.js";
+import type { Line, Page } from "./page-lines.rules.js";
 
 export interface Footnote {
   /** Empty for the rest of a footnote whose start is not in the file. */
@@ -62,7 +63,7 @@ function isAboveBody({ lines }: Page, index: number): boolean {
 }
 
 /** A rule closer to the line above underlines it. */
-function isBelowRule({ lines, rules }: Page, index: number): boolean {
+export function isBelowRule({ lines, rules }: Page, index: number): boolean {
   const [above, line] = [lines[index - 1], lines[index]!];
   if (!above) return false;
   const isBetween = (y: number): boolean => y > above.y + 0.3 * above.size && y < line.y - 0.6 * line.size;

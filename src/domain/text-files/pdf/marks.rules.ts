@@ -1,19 +1,13 @@
-import { raised } from "../visible-text.rules.js";
-import { type Cell, type Line, type Page, RAISED } from "./page-lines.rules.js";
+import { inRaisedType, RAISED, withPlainEndings } from "../visible-text.rules.js";
+import type { Cell, Line, Page } from "./page-lines.rules.js";
 
 export const MARK = /\p{Nd}+|[*†‡]+|[a-z]+/gu;
 const FIRST_LETTERS = /^\(?\ufff9\(?([a-z]|[ivx]{2,5})\)?\ufffb/u;
-const RAISED_LETTERS = "ᵃᵇᶜᵈᵉᶠᵍʰⁱʲᵏˡᵐⁿᵒᵖqʳˢᵗᵘᵛʷˣʸᶻ";
 
-/** Lowers raised letters, as in "1st" and "Mme", unless a line begins with them, as a note does with its mark. */
+/** Lowers raised endings, as in "1st" and "Mme", unless a line begins with them, as a note does with its mark. */
 export function withPlainLetters(pages: readonly Page[]): Page[] {
   const marks = new Set(pages.flatMap(({ lines }) => lines.map(({ text }) => FIRST_LETTERS.exec(text)?.[1])));
-  const lowered = <Part extends Cell>(part: Part): Part => ({
-    ...part,
-    text: part.text
-      .replace(RAISED, (run) => run.replace(/[a-z]+/g, (one) => (marks.has(one) ? one : `\ufffb${one}\ufff9`)))
-      .replace(/\ufff9([\s–-]*)\ufffb/g, "$1"),
-  });
+  const lowered = <Part extends Cell>(part: Part): Part => ({ ...part, text: withPlainEndings(part.text, marks) });
   return pages.map((page) => ({
     ...page,
     lines: page.lines.map((line) => ({ ...lowered(line), cells: line.cells.map(lowered) })),
@@ -39,7 +33,8 @@ export function markRemover(marks: ReadonlySet<string>, body: readonly Line[]): 
         const isPower = /^[-−–]/.test(run) || /(?<!\p{L})[kcdm]?m$/u.test(text.slice(Math.max(0, at - 3), at));
         const isDoubtful = mayBeNumber(text, at, at + all.length);
         const isMark = (one: string): boolean => marks.has(one) && !(isDoubtful && clear.has(one));
-        if (isPower || !(run.match(MARK) ?? []).every(isMark)) return all.replace(RAISED, inRaisedType(run));
+        if (isPower || /[A-Zè]/.test(run) || !(run.match(MARK) ?? []).every(isMark))
+          return all.replace(RAISED, inRaisedType(run));
         const space = all.startsWith(" ") && /[\p{L}\p{Nd}]/u.test(text[at + all.length] ?? "") ? " " : "";
         return space + (open && close ? "" : open + close);
       },
@@ -51,8 +46,4 @@ function mayBeNumber(text: string, start: number, end: number): boolean {
   const [before, after] = [text.slice(Math.max(0, start - 4), start), text.slice(end, end + 2)];
   if (/\d$/.test(before) && text.startsWith("\ufff9e\ufffb", start)) return true;
   return /(?:^|[\s\d(×·/])(?:[a-z]|[kcdm]m|ft|yd|mi)$|(?:^|[\s(×x·])(?:\d|10)$/.test(before) || /^[/⁄]\d/.test(after);
-}
-
-function inRaisedType(run: string): string {
-  return raised(run.replace("–", "-")).replace(/[a-z]/g, (letter) => RAISED_LETTERS[parseInt(letter, 36) - 10]!);
 }

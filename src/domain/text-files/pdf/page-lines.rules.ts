@@ -35,9 +35,6 @@ export interface Cell {
   readonly right: number;
 }
 
-/** Small raised figures and letters. Only the footnotes of the whole file tell whether they are marks. */
-export const RAISED = /\ufff9([^\ufffb]*)\ufffb/gu;
-
 /** A glyph, or the space between two. */
 interface Piece extends Cell {
   readonly look: "plain" | "raised" | "struck";
@@ -157,7 +154,7 @@ function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces, col
     if (isSpace(text)) space = /[\u00a0\u202f]/.test(text) ? text : " ";
     // A glyph that is drawn twice looks bold.
     if (isSpace(text) || (last?.text === text && left - last.left < 0.25 * (right - left))) continue;
-    const isRaised = glyph.size < 0.87 * size && y - glyph.y > 0.15 * size && /^[\p{Nd}a-z*†‡,()−–-]$/u.test(text);
+    const isRaised = glyph.size < 0.87 * size && y - glyph.y > 0.15 * size && /^[\p{Nd}a-zA-Zè*†‡,()−–-]$/u.test(text);
     const isStruck = through.some((rule) => rule.left < middleOf(glyph) && middleOf(glyph) < rule.right);
     const look = isStruck ? "struck" : isRaised ? "raised" : "plain";
     if (last && left - last.right > 0.05 * size && columns.some((x) => Math.abs(x - left) < 0.05))

@@ -1,16 +1,17 @@
 import type { FileContent, FileNote, FileParagraph, SetApart } from "../file-content.js";
 import { fileNote } from "../file-notes.rules.js";
 import { FileRefused } from "../file-refused.js";
-import { closeGaps } from "../visible-text.rules.js";
+import { closeGaps, RAISED } from "../visible-text.rules.js";
 import { hasMirroredBrackets, isGarbledArabic, mirrorBrackets } from "./arabic.rules.js";
-import { hasColumns } from "./columns.rules.js";
+import { isTextInColumns, linesInColumns } from "./columns.rules.js";
 import { splitFootnotes } from "./footnotes.rules.js";
 import { LineJoiner } from "./line-joiner.js";
 import { labelOf, withoutFormerLabel } from "./line-label.rules.js";
 import { splitLineNumbers } from "./line-numbers.rules.js";
 import { markRemover, withPlainLetters } from "./marks.rules.js";
+import { pageFeetOf } from "./page-feet.rules.js";
 import { pageHeadsOf } from "./page-heads.rules.js";
-import { type Line, type Page, RAISED } from "./page-lines.rules.js";
+import type { Cell, Line, Page } from "./page-lines.rules.js";
 import { groupLines, isRow } from "./paragraph-breaks.rules.js";
 import { withEmptyCells } from "./table-rows.rules.js";
 import { usualSize } from "./usual.rules.js";
@@ -23,8 +24,14 @@ export function pdfContent(drawn: readonly Page[]): Pick<FileContent, "paragraph
   const size = bodySize(lines);
   const heads = pageHeadsOf(pages, size);
   const inner = pages.map((page) => ({ ...page, lines: page.lines.filter((line) => !heads.has(line)) }));
-  const { body, footnotes } = splitFootnotes(inner, size);
-  requireTrusted(pages, body);
+  const { body: upper, footnotes } = splitFootnotes(inner, size);
+  const columns = upper
+    .map((own, index) => linesInColumns(own, pages[index]!.width, index === pages.length - 1))
+    .filter((own) => own.length > 0);
+  requireTrusted(upper.flat(), new Set(columns.flat()));
+  const feet = pageFeetOf(pages, without(upper, columns));
+  const strayFeet = feet.flatMap((foot) => (foot.interrupts ? [foot.lines] : []));
+  const body = without(upper, [...columns, ...strayFeet]);
   const withoutMarks = markRemover(new Set(footnotes.map(({ mark }) => mark)), body.flat());
   const joiner = new LineJoiner(lines.map(({ text }) => text));
   let before: Line | undefined;
@@ -38,11 +45,28 @@ export function pdfContent(drawn: readonly Page[]): Pick<FileContent, "paragraph
   if (struck.length > 0) notes.push(fileNote("STRUCK_WORDS", struck));
   if (empty.length > 0) notes.push(fileNote("PAGES_WITHOUT_TEXT", empty));
   if (joiner.doubtful.length > 0) notes.push(fileNote("CHECK_HYPHENS", joiner.doubtful));
-  const textOf = (own: readonly Line[]): string =>
+  const textOf = (own: readonly Cell[]): string =>
     closeGaps(joiner.join(own.map(({ text }) => text.replace(RAISED, " $1 "))))
       .replace(/\s+/g, " ")
       .trim();
+  if (columns.length > 0)
+    notes.push(
+      fileNote(
+        "COLUMNS",
+        columns.map(([first]) => String(first!.page)),
+      ),
+    );
+  if (feet.length > 0)
+    notes.push(
+      fileNote(
+        "CHECK_FOOTNOTES",
+        feet.map((foot) => textOf(foot.lines)),
+      ),
+    );
+  const rowOf = (line: Line): string => line.cells.map((cell) => textOf([cell])).join("\t");
   const setApart = [
+    ...columns.map((own): SetApart => ({ kind: "COLUMNS", text: own.map(rowOf).join("\n") })),
+    ...strayFeet.map((own): SetApart => ({ kind: "FOOTNOTE", text: textOf(own) })),
     ...footnotes.map((one): SetApart => ({
       kind: "FOOTNOTE",
       text: textOf(one.lines).replace(/^\p{Nd}+(?=\p{L})/u, "$& "),
@@ -68,14 +92,19 @@ function withTrueBrackets(pages: readonly Page[]): readonly Page[] {
   return pages.map((page) => (page.isRightToLeft ? { ...page, lines: page.lines.map(mirror) } : page));
 }
 
-function requireTrusted(pages: readonly Page[], body: readonly (readonly Line[])[]): void {
-  const text = body.flatMap((lines) => lines.map((line) => line.text)).join("\n");
+function without(pages: readonly (readonly Line[])[], parts: readonly (readonly Line[])[]): Line[][] {
+  const taken = new Set(parts.flat());
+  return pages.map((lines) => lines.filter((line) => !taken.has(line)));
+}
+
+function requireTrusted(body: readonly Line[], inColumns: ReadonlySet<Line>): void {
+  const text = body.map((line) => line.text).join("\n");
   if (text === "") throw new FileRefused("TEXT_FILE_IS_SCAN");
   if (isGarbledArabic(text)) throw new FileRefused("TEXT_FILE_WORD_ORDER");
   if ((text.match(/[\ufffd\p{Co}]/gu)?.length ?? 0) > 0.02 * text.length)
     throw new FileRefused("TEXT_FILE_UNKNOWN_LETTERS");
-  const page = pages.find(({ width }, index) => hasColumns(body[index]!, width));
-  if (page) throw new FileRefused("TEXT_FILE_HAS_COLUMNS", `They begin on page ${page.number}.`);
+  if (isTextInColumns(body, inColumns))
+    throw new FileRefused("TEXT_FILE_HAS_COLUMNS", `They begin on page ${[...inColumns][0]!.page}.`);
 }
 
 function paragraphOf(lines: readonly Line[], joiner: LineJoiner, size: number): FileParagraph {

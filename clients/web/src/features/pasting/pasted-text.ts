@@ -32,8 +32,8 @@ export function pastedText({ html, plain }: Clipboard, place: Place): PastedText
   const body = blocks.filter(({ runs }) => wordsOf(runs, ["STRUCK"]) !== "");
   const firstLabel = body[0]?.item?.label.trim();
   const isList = !place.isOneLine && body.length > 1 && body.some(({ item }) => item?.label);
-  const hasRaisedFigures = blocks.some(({ runs }) => runs.some(({ text, isRaised }) => isRaised && /\d/.test(text)));
-  if (leftOut.length === 0 && !isList && !hasRaisedFigures) return null;
+  const hasRaised = blocks.some(({ runs }) => runs.some(({ text, isRaised }) => isRaised && /[\d\p{L}]/u.test(text)));
+  if (leftOut.length === 0 && !isList && !hasRaised) return null;
   const isInLine = place.before.slice(place.before.lastIndexOf("\n") + 1).trim() !== "";
   // A few words from an item come with their list around them, but not with its number in the plain text.
   const hasLabels =
@@ -87,8 +87,7 @@ function wordsOf(runs: readonly Run[], kept: readonly LeftOut[]): string {
       continue;
     }
     let words = isMark && /^\w+$/.test(text) ? `[${text}]` : text;
-    if (isRaised && !isMark && !text.includes("["))
-      words = text.replace(/\d|[-−](?=\d)/g, (one) => "⁰¹²³⁴⁵⁶⁷⁸⁹"[Number(one)] ?? "⁻");
+    if (isRaised && !isMark && !text.includes("[")) words = raised(text, parts.at(-1) ?? "");
     if (gap !== "" && parts.length > 0) {
       const end = parts.at(-1)!.slice(-1);
       const isClosing = /^[,.)\]،؛]|^\u00a0[;:!?»]/.test(text) || (/^[;:!?]/.test(text) && /[\p{L}\p{N}]/u.test(gap));
@@ -105,6 +104,13 @@ function wordsOf(runs: readonly Run[], kept: readonly LeftOut[]): string {
     .replace(/ +/g, " ")
     .replace(/ ?([\n\t]) ?/g, "$1")
     .trim();
+}
+
+/** Raised letters end a number or an abbreviation, as in "5th" and "Mme". After a word they are a mark: "plan[e]". */
+function raised(text: string, before: string): string {
+  const isEnding = /(?:\d\.?|(?<!\p{L})(?:[IVXL]+|M|Dr?|Pr|Sr?|C|[Nn]))$/u.test(before.slice(-8));
+  const marked = isEnding ? text : text.replace(/^\p{L}+/u, "[$&]");
+  return marked.replace(/\d|[-−](?=\d)/g, (one) => "⁰¹²³⁴⁵⁶⁷⁸⁹"[Number(one)] ?? "⁻");
 }
 
 /** Marks are named only if they were copied without their notes. A struck space is shown as ␣. */

@@ -3,14 +3,25 @@ import type { ParagraphKind, ParagraphLevel } from "../../api/generated/types.js
 import { useDraft } from "../../parts/use-draft.js";
 import type { Correction } from "../reading/corrections.js";
 
-export const SET_APART = ["STRUCK", "TITLE_BLOCK", "CLOSING", "FOOTNOTE", "TEXT_BOX", "COMMENT", "PAGE_HEAD"] as const;
+export const SET_APART = [
+  "STRUCK",
+  "TITLE_BLOCK",
+  "CLOSING",
+  "COLUMNS",
+  "FOOTNOTE",
+  "TEXT_BOX",
+  "COMMENT",
+  "PAGE_HEAD",
+] as const;
 export const FILE_NOTES = [
   "TRACKED_CHANGES",
   "STRUCK_WORDS",
   "HIDDEN_TEXT",
   "PICTURES",
   "TABLE",
+  "COLUMNS",
   "PAGES_WITHOUT_TEXT",
+  "CHECK_FOOTNOTES",
   "CHECK_HYPHENS",
   "CHECK_WORDS",
   "TOO_LONG",
