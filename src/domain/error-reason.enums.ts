@@ -297,6 +297,7 @@ export const REASONS = {
     "The PDF has columns, so the order of its words cannot be trusted. Use the Word file, or paste each column.",
   TEXT_FILE_IS_DOC: "This file has the format of Word 97–2003 (.doc). Save it as .docx.",
   TEXT_FILE_IS_SCAN: "The file is a scan or a picture, without text. Use the original file, or type the text.",
+  TEXT_FILE_LACKS_PARAGRAPH: "The file does not have the paragraph that was chosen as the first or the last.",
   TEXT_FILE_OTHER_FORMAT: "This is neither a Word file (.docx) nor a PDF. Save it as .docx, or paste its text.",
   TEXT_FILE_PROTECTED: "The file is protected by a password. Save a copy without one.",
   TEXT_FILE_TOO_COMPLEX:

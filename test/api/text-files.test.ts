@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { beforeAll, expect, it } from "@jest/globals";
 import { useServer } from "../support/server.js";
 import { postTextFile, savedFile } from "../support/text-files.js";
@@ -33,6 +34,20 @@ it.each(["docx", "pdf"])("answers a %s file with a text that can be proposed as 
   );
   expect(recommendation.title).toBe("Bateaux et moteurs volés");
   expect(paragraphs).toMatchObject(recommendation.currentVersion.paragraphs);
+});
+
+it("reads the part of a file that the author chooses", async () => {
+  const file = readFileSync("test/inputs/other-bodies/two-resolutions.docx");
+  const { outline, notes } = JSON.parse((await postTextFile(desk.zambia, file)).text);
+  expect(notes).toMatchObject([{ kind: "SEVERAL_TEXTS", line: null }]);
+  const first = outline.lastIndexOf("The Meeting,") + 1;
+  expect(JSON.parse((await postTextFile(desk.zambia, file, `?first=${first}&last=${first + 1}`)).text)).toMatchObject({
+    title: "Resolution 2",
+    text: "The Meeting,\n\nNoting the survey of stolen engines,",
+  });
+  for (const query of ["?first=0", "?last=x", "?first=3&last=2"])
+    expect(await refusalOf(desk.zambia, file, query)).toBe("400 BAD_REQUEST");
+  expect(await refusalOf(desk.zambia, file, "?first=9")).toBe("400 TEXT_FILE_LACKS_PARAGRAPH");
 });
 
 it("reads files only for those who may write or translate", async () => {

@@ -11,3 +11,8 @@ export async function read(file: Buffer) {
     noted: text.notes.map(({ kind, typed }) => `${kind} ${typed}`.trim()),
   };
 }
+
+/** Returns the labels of paragraphs. "P" marks the preamble, and "-" an operative paragraph without a label. */
+export function shown(paragraphs: readonly { kind: string; label: string | null }[]): string {
+  return paragraphs.map(({ kind, label }) => (kind === "PREAMBULAR" ? `P${label ?? ""}` : (label ?? "-"))).join(" ");
+}

@@ -129,3 +129,40 @@ it("does not repeat a long name of a style for each paragraph", () => {
   const content = readDocx(docxOf(paragraph("Text", '<w:pStyle w:val="A"/>').repeat(10), { styles }));
   expect(JSON.stringify(content).length).toBeLessThan(2_000);
 });
+
+describe("marks and signs", () => {
+  /** What stands between two "^" is raised. */
+  const raised = (text: string): string =>
+    text
+      .split("^")
+      .map((part, at) =>
+        at % 2 ? [...part].map((one) => run(one, '<w:vertAlign w:val="superscript"/>')).join("") : run(part),
+      )
+      .join("");
+
+  it.each([
+    ["the 1^st^ and 22^nd^ of M^me^ Roux, n^o^ 4", "the 1st and 22nd of Mme Roux, no 4"],
+    ["le 1^er^ mai, la 2^ème^ fois, le XXI^e^ siècle, la Sr^a^", "le 1er mai, la 2ème fois, le XXIe siècle, la Sra"],
+    ["the plan^e^, the host^a,b^ and the Party^ii^", "the planᵉ, the hostᵃ,ᵇ and the Partyⁱⁱ"],
+    ["the plan^A^, the list^q^ and الخطة^أ^", "the planᴬ, the list(q) and الخطة(أ)"],
+    ["May 1^st2^ and 2030^b^", "May 1st² and 2030ᵇ"],
+  ])("reads %s", (typed, shown) => expect(textsOf(paragraph(raised(typed)))).toEqual([shown]));
+
+  const sign = (font: string, code: string): string => `<w:r><w:sym w:font="${font}" w:char="${code}"/></w:r>`;
+  const box = (value: number): string =>
+    `<w:r><w:fldChar w:fldCharType="begin"><w:ffData><w:checkBox><w:default w:val="${value}"/></w:checkBox></w:ffData></w:fldChar></w:r>${field("end")}`;
+
+  it.each([
+    ["®™€∞←", ["F0D2", "F0E4", "F0A0", "F0A5", "F0AC"].map((code) => sign("Symbol", code)).join("")],
+    ["☒✓✗☐→", ["F0FD", "F0FC", "F0FB", "006F", "F0E0"].map((code) => sign("Wingdings", code)).join("")],
+    ["☑☐", sign("Wingdings 2", "F052") + sign("Wingdings 2", "F0A3")],
+    ["☑ ☐", run("þ \uf0a8", '<w:rFonts w:ascii="Wingdings"/>')],
+    ["☒☐", box(1) + box(0)],
+    ["planᵉ", run("plan") + run("e", '<w:position w:val="6"/>')],
+  ])("shows %s", (text, runs) => expect(textsOf(paragraph(runs))).toEqual([text]));
+
+  it("asks to check a sign that it does not know", async () => {
+    const file = docxOf(paragraph(run("Approves ") + sign("Wingdings", "F04E") + sign("Own", "F041") + run(".")));
+    expect(await read(file)).toMatchObject({ lines: ["1. Approves \ufffd\ufffd."], noted: ["CHECK_WORDS"] });
+  });
+});

@@ -223,3 +223,54 @@ it("refuses Arabic whose words or ligatures are reversed", () => {
 it("refuses a font that does not name its letters", () => {
   expect(() => readGlyphs([..."7KH\ufffd0HHWLQJ\ufffd"])).toThrow("TEXT_FILE_UNKNOWN_LETTERS");
 });
+
+it("reads Arabic in which Latin names touch the next word", () => {
+  const glyphs = [
+    ...reversed("في الدورة المقبلة"),
+    ..."ITU",
+    ...reversed("مع "),
+    ..."HM-T",
+    ...reversed("يطلب إلى الأمانة أن تقدم تقريرا عن "),
+  ];
+  expect(readGlyphs(glyphs)).toBe("يطلب إلى الأمانة أن تقدم تقريرا عن HM-Tمع ITUفي الدورة المقبلة");
+});
+
+it("keeps a raised letter without a note raised", async () => {
+  expect((await read(pdfOf([marked("Adopts the plan^e^ and the list^B^.", 200)]))).text).toBe(
+    "Adopts the planᵉ and the listᴮ.",
+  );
+});
+
+it("sets only a table apart, and reads the text around it", async () => {
+  const rows = [0, 1, 2, 3, 4].map(
+    (row) =>
+      line("and the register of each boat", 72, 230 + 12 * row) +
+      line("with a report on the rest", 320, 230 + 12 * row),
+  );
+  const page = block(["1. Adopts this plan:"]) + rows.join("") + block(["2. Thanks the host."], 320);
+  const { lines, noted, apart } = await read(pdfOf([page]));
+  expect([lines, noted]).toEqual([["1. Adopts this plan:", "2. Thanks the host."], ["COLUMNS 1"]]);
+  expect(apart[0]!.split("\n")).toHaveLength(5);
+});
+
+const OPEN = ["1. Urges the bureaus to follow the plan,1 and to", "compare the register of each harbour with the"];
+it.each([
+  ["below a rule", ruleAt(690) + block(["See the records."], 705), "See the records."],
+  ["with a plain mark", block(["1 See the records."], 684), "1 See the records."],
+  [
+    "after a gap",
+    block(["This draft is not for the press.", "Keep it safe."], 700),
+    "This draft is not for the press. Keep it safe.",
+  ],
+])("takes a foot in the type of the body out of a sentence: %s", async (_, foot, words) => {
+  expect(await read(pdfOf([block(OPEN, 660) + foot, block(["shared list."], 140)]))).toMatchObject({
+    lines: [`${OPEN.join(" ")} shared list.`],
+    apart: [`FOOTNOTE ${words}`],
+    noted: [`CHECK_FOOTNOTES ${words}`],
+  });
+});
+
+it("asks to check such a foot after the end of a sentence", async () => {
+  const page = block(["1. Urges care."], 660) + ruleAt(690) + block(["See the records."], 705);
+  expect(await read(pdfOf([page]))).toMatchObject({ apart: [], noted: ["CHECK_FOOTNOTES See the records."] });
+});

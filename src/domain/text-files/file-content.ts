@@ -22,7 +22,8 @@ export interface FileParagraph {
 
 /** Words of a file that are in no paragraph of its text. */
 export interface SetApart {
-  readonly kind: "TITLE_BLOCK" | "CLOSING" | "FOOTNOTE" | "PAGE_HEAD" | "COMMENT" | "TEXT_BOX" | "STRUCK" | "COLUMNS";
+  readonly kind:
+    "TITLE_BLOCK" | "CLOSING" | "FOOTNOTE" | "PAGE_HEAD" | "COMMENT" | "TEXT_BOX" | "STRUCK" | "COLUMNS" | "OTHER_TEXT";
   readonly text: string;
 }
 
@@ -39,6 +40,9 @@ export interface FileNote {
     | "CHECK_FOOTNOTES"
     | "CHECK_WORDS"
     | "CHECK_HYPHENS"
+    | "FRONT_MATTER"
+    | "SEVERAL_TEXTS"
+    | "NUMBERS_ADDED"
     | "TOO_LONG";
   /** The words or page numbers concerned; can be empty. */
   readonly typed: string;

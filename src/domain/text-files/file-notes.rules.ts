@@ -12,6 +12,11 @@ const MESSAGES: Readonly<Record<FileNote["kind"], (typed: string) => string>> = 
   COLUMNS: (pages) => `Text that stands side by side, as in a table, was set apart on these pages: ${pages}.`,
   CHECK_FOOTNOTES: (lines) =>
     `These lines at the end of a page may be footnotes or page feet. Check whether the text should have them: “${lines}”.`,
+  FRONT_MATTER: (words) =>
+    `The sentences before the title were set apart: “${words}”. If they belong to the text, choose another first paragraph.`,
+  SEVERAL_TEXTS: (titles) =>
+    `The file has several texts. These were set apart: “${titles}”. To read another, choose its first and last paragraph.`,
+  NUMBERS_ADDED: () => "Paragraphs that have no number in the file got one.",
   TOO_LONG: () => "A text can have 1,000 paragraphs and 300,000 characters. Shorten this one before you send it.",
 };
 const MAX_QUOTED = 300;

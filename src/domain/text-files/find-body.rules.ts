@@ -1,118 +1,155 @@
-import { hasBullet } from "../recommendation/reading/lines.rules.js";
-import { endingOf, isTitle, opensParagraph } from "../recommendation/reading/phrases.rules.js";
-import { typedNumbersOf } from "../recommendation/reading/typed-number.rules.js";
-import type { FileParagraph, SetApart } from "./file-content.js";
+import {
+  FRONT_MATTER,
+  isDesignation,
+  isTitleLine,
+  MAX_TITLE_LINES,
+  type Opening,
+  openingsOf,
+} from "../recommendation/reading/openings.rules.js";
+import { endingOf, opensParagraph } from "../recommendation/reading/phrases.rules.js";
+import { startNumberOf } from "../recommendation/reading/start-number.rules.js";
+import type { FileNote, FileParagraph, SetApart } from "./file-content.js";
+import { fileNote } from "./file-notes.rules.js";
+import { isSentence, oneLine, titleBlockLength, titleIn } from "./title-block.rules.js";
+import { withLabel } from "./visible-text.rules.js";
 
-export interface Body {
-  readonly title: string | null;
-  readonly paragraphs: readonly FileParagraph[];
-  /** The title block, with the title, and the lines that say when the text was adopted. */
-  readonly setApart: readonly SetApart[];
+/** The first and the last paragraph of the text among those of its file, counted from 1. */
+export interface Range {
+  readonly first: number;
+  readonly last: number;
 }
 
-const MAX_TITLE_BLOCK = 40;
-const SUBJECT = /^(?:subject|title|objet|titre|asunto|objeto|título|الموضوع|العنوان)\s?:\s*/iu;
-/** The number of a resolution before its title: "79/10." */
-const SYMBOL = /^[A-Z-]{0,4}\p{Nd}{1,4}\/\p{Nd}{1,4}\s?[.\-–]\s+/u;
-/** "The General Assembly", which has no comma if its decision follows at once. */
-export const NAME_OF_BODY = /^(?:(?:the|les?|la|el|l[ao]s|إن) |l[’'])[^.:]{3,80}$/iu;
-const PART_NAME = /^(?:preamble|préambule|preámbulo|(?:ال)?ديباجة|introduction|introducción|مقدمة)$/iu;
+export interface Body extends Range {
+  readonly title: string | null;
+  readonly paragraphs: readonly FileParagraph[];
+  /** What stands before and after the text, and the lines that say when it was adopted. */
+  readonly setApart: readonly SetApart[];
+  readonly notes: readonly FileNote[];
+}
+
 const MEETING =
   /^(?:\d{1,3}\S{0,4} (?:\(\p{L}+\) )?(?:plenary meeting|meeting|séance|sesión)|الجلسة (?:العامة )?\p{Nd})[^;:]{0,50}$/u;
 const ADOPTED = /^[[(]?(?:adopted|adoptée?|aprobad[oa]|adoptad[oa]|اعتُ?مدت?)(?!\p{L}).{0,120}$/isu;
 const DATE = /^\p{Nd}{1,2}\S{0,2} [\p{L}\p{M}/ ]{3,30} \p{Nd}{4}$/u;
 const ORNAMENT = /^(?:[-_—–*ـ]\s?){3,}$/u;
 
-/** Tells the text of a file from what stands before and after it. */
-export function findBody(all: readonly FileParagraph[]): Body {
-  const isContents = ({ style }: FileParagraph): boolean => /^(toc|contents) /.test(style ?? "");
-  const others = all.filter((one) => !isContents(one));
-  const block = others.slice(0, titleBlockLength(others));
-  const setApart = [...block, ...all.filter(isContents)].map(({ text }): SetApart => ({ kind: "TITLE_BLOCK", text }));
-  const paragraphs: FileParagraph[] = [];
-  let isClosing = false;
-  for (const [index, paragraph] of others.entries()) {
-    if (index < block.length) continue;
+/** Tells the text of a file from what stands before and after it. An end that the author has `chosen` is not searched. */
+export function findBody(all: readonly FileParagraph[], chosen: Partial<Range> = {}): Body {
+  const isChosen = (index: number): boolean => index + 1 === chosen.first || index + 1 === chosen.last;
+  const isContents = (index: number): boolean => /^(toc|contents) /.test(all[index]!.style ?? "") && !isChosen(index);
+  const places = [...all.keys()].filter((index) => !isContents(index));
+  const others = places.map((index) => all[index]!);
+  const { title, start, end, isAfterText, notes } = boundsOf(others, {
+    start: chosen.first === undefined ? undefined : places.indexOf(chosen.first - 1),
+    end: chosen.last === undefined ? undefined : places.indexOf(chosen.last - 1) + 1,
+  });
+  const apart = (kind: SetApart["kind"], some: readonly FileParagraph[]): SetApart[] =>
+    some.map((one) => ({ kind, text: withLabel(one) }));
+  const closing = closingLines(others.slice(start, end));
+  const kept = places.slice(start, end).filter((index) => isChosen(index) || !closing.has(all[index]!));
+  const paragraphs = kept.map((index) => all[index]!);
+  for (const one of paragraphs) closing.delete(one);
+  return {
+    title: titleIn(others.slice(title, start)),
+    paragraphs,
+    first: (kept[0] ?? 0) + 1,
+    last: (kept.at(-1) ?? 0) + 1,
+    setApart: [
+      ...apart(isAfterText ? "OTHER_TEXT" : "TITLE_BLOCK", others.slice(0, title)),
+      ...apart("TITLE_BLOCK", [...others.slice(title, start), ...all.filter((_, index) => isContents(index))]),
+      ...apart("CLOSING", [...closing]),
+      ...apart("OTHER_TEXT", others.slice(end)),
+    ],
+    notes,
+  };
+}
+
+/** Indexes of paragraphs: the title block goes from `title` to before `start`, and the text from there to before `end`. */
+interface Bounds {
+  readonly title: number;
+  readonly start: number;
+  readonly end: number;
+  /** Whether another text of the file comes before this one. */
+  readonly isAfterText: boolean;
+  readonly notes: readonly FileNote[];
+}
+
+function boundsOf(all: readonly FileParagraph[], chosen: Record<"start" | "end", number | undefined>): Bounds {
+  const texts = all.map(withLabel);
+  // The parts A and B of a resolution each have the formula, but belong together.
+  const isPart = ({ title, body }: Opening): boolean =>
+    texts.slice(title, body).some((one) => /^(?:[B-Z]|[IVX]+|باء|جيم)(?:$|\n)/u.test(one));
+  const openings = openingsOf(texts).filter((one, nth) => nth === 0 || !isPart(one));
+  const upper = all.slice(0, chosen.end);
+  const title = chosen.start === undefined ? frontMatterLength(upper, openings[0]) : titleStart(texts, chosen.start);
+  const found = chosen.start ?? title + titleBlockLength(upper.slice(title));
+  const start = chosen.end === undefined ? found : Math.min(found, chosen.end - 1);
+  const later = openings.slice(1).filter((one) => one.title > start);
+  const notes: FileNote[] = [];
+  const before = chosen.start === undefined ? all.slice(0, start) : [];
+  const sentence = before.find((one) => isSentence(one) && /\p{L}\.$/u.test(one.text));
+  if (sentence) notes.push(fileNote("FRONT_MATTER", [oneLine(sentence)]));
+  if (later.length > 0 && chosen.end === undefined) {
+    const nameOf = (one: Opening): string => texts.slice(one.title, one.body).find(isDesignation) ?? texts[one.title]!;
+    notes.push(
+      fileNote(
+        "SEVERAL_TEXTS",
+        later.map((one) => oneLine({ text: nameOf(one) })),
+      ),
+    );
+  }
+  const end = chosen.end ?? (later[0] ? afterClosing(all, later[0]) : all.length);
+  return { title, start, end, isAfterText: (openings[0]?.body ?? Infinity) < title, notes };
+}
+
+/** The lines between two texts begin with those that close the first. */
+function afterClosing(all: readonly FileParagraph[], { title, body }: Opening): number {
+  return title + closingLines(all.slice(title - 1, body)).size;
+}
+
+function titleStart(texts: readonly string[], start: number): number {
+  let title = start;
+  while (title > Math.max(0, start - MAX_TITLE_LINES) && isTitleLine(texts[title - 1]!)) title -= 1;
+  return title;
+}
+
+/**
+ * Returns how many paragraphs are a cover, a foreword and the like. They end at the title above the opening of a resolution
+ * or, after a heading such as "Foreword", at the title above the first number or the next sentence.
+ */
+function frontMatterLength(all: readonly FileParagraph[], opening: Opening | undefined): number {
+  const texts = all.map(withLabel);
+  const isFirstNumber = (text: string): boolean =>
+    !/[\t.]\s?\d+$/u.test(text) &&
+    (/^1 \p{Lu}\D+$/u.test(text) || Object.values(startNumberOf(text)?.ordinals ?? {}).includes(1));
+  const decision = texts.findIndex(
+    (text) => isFirstNumber(text) || (opensParagraph(text) && !isTitleLine(text) && !/^NOTE/u.test(text)),
+  );
+  const limit = Math.min(opening?.body ?? Infinity, decision === -1 ? all.length : decision);
+  const mark = texts.slice(0, limit).findLastIndex((text) => FRONT_MATTER.test(text));
+  const isNamed = (one: FileParagraph): boolean => one.isProminent === true || isDesignation(one.text);
+  const hasTitle = opening && all.slice(opening.title, opening.body).some((one) => mark !== -1 || isNamed(one));
+  let body = hasTitle && (mark === -1 || opening.body <= limit + MAX_TITLE_LINES) ? opening.body : -1;
+  if (body === -1 && mark !== -1) {
+    const isAfterTitle = (one: FileParagraph, index: number): boolean =>
+      index > mark + 1 && isSentence(one) && isNamed(all[index - 1]!) && !isSentence(all[index - 1]!);
+    body = decision === -1 ? all.findIndex(isAfterTitle) : limit;
+  }
+  if (body === -1 || body >= all.length) return 0;
+  const title = Math.max(titleStart(texts, body), mark + 1);
+  return titleBlockLength(all) < title ? title : 0;
+}
+
+function closingLines(all: readonly FileParagraph[]): Set<FileParagraph> {
+  const closing = new Set<FileParagraph>();
+  let last = "";
+  for (const [index, paragraph] of all.entries()) {
     const text = oneLine(paragraph);
-    const isAfterEnd: boolean = endingOf(paragraphs.at(-1)?.text ?? "") === "." && !paragraph.number;
-    const isAdoption = ADOPTED.test(text) && (endingOf(text) === null || index >= others.length - 2);
-    isClosing =
-      ORNAMENT.test(text) || (isAfterEnd && (MEETING.test(text) || isAdoption || (isClosing && DATE.test(text))));
-    if (isClosing) setApart.push({ kind: "CLOSING", text: paragraph.text });
-    else paragraphs.push(paragraph);
+    const isAfterEnd = endingOf(last) === "." && !paragraph.number;
+    const isAdoption = ADOPTED.test(text) && (endingOf(text) === null || index >= all.length - 2);
+    const isDate = closing.has(all[index - 1]!) && DATE.test(text);
+    if (ORNAMENT.test(text) || (isAfterEnd && (MEETING.test(text) || isAdoption || isDate))) closing.add(paragraph);
+    else last = paragraph.text;
   }
-  return { title: titleIn(block), paragraphs, setApart };
-}
-
-function titleBlockLength(all: readonly FileParagraph[]): number {
-  const start = all.slice(0, MAX_TITLE_BLOCK);
-  const isOpening = (one: FileParagraph): boolean =>
-    isNumbered(one) || opensParagraph(one.text) || PART_NAME.test(one.text);
-  const opening = start.findIndex((one) => isSentence(one) && isOpening(one));
-  const named = start.slice(0, opening === -1 ? 1 : opening).findLastIndex(isNamedTitle);
-  // A line of a long title can end with a comma or a colon.
-  const isInTitle = (index: number): boolean =>
-    [all[index], all[index + 1]].every((one) => one?.isProminent && !isOpening(one));
-  let length = start.findIndex((one, index) => index > named && isSentence(one) && !isInTitle(index));
-  if (length === -1) return all.length > 1 && all[0]!.isProminent && !isNumbered(all[0]!) ? 1 : 0;
-  const [title, name] = [all[opening - 2], all[opening - 1]];
-  // Between the title and the first verb stands who speaks. Whatever comes before, such as sponsors, is not the text.
-  const isAfterTitle =
-    title && !isOpening(title) && (isNamedTitle(title) || (title.isProminent && !endingOf(title.text)));
-  if (isAfterTitle && !name!.isProminent && NAME_OF_BODY.test(name!.text)) length = opening - 1;
-  // The heading of the first section belongs to the text. Its number can stand on a line of its own.
-  const later = new Set(all.slice(length).map(({ style }) => style));
-  const isHeading = (one: FileParagraph, index: number): boolean =>
-    isNumbered(one) ||
-    PART_NAME.test(one.text) ||
-    (index > 0 && /^heading/.test(one.style ?? "") && later.has(one.style));
-  if (length - 1 > named && isLikeLaterHeadings(all, length - 1) && !isNumbered(all[length - 2]!)) length -= 1;
-  while (length - 1 > named) {
-    if (isHeading(all[length - 1]!, length - 1)) length -= 1;
-    else if (/^(?:[IA]\.?|أولا)$/u.test(all[length - 2]?.text ?? "")) length -= 2;
-    else break;
-  }
-  return length;
-}
-
-/** Whether a line below the title has the type of later headings. What stands before a preamble is the title itself. */
-function isLikeLaterHeadings(all: readonly FileParagraph[], at: number): boolean {
-  const [{ isProminent, style }, { text }] = [all[at]!, all[at + 1]!];
-  if (!isProminent || endingOf(text) === "," || NAME_OF_BODY.test(text.replace(/\s?:$/, ""))) return false;
-  const isAlike = (one: FileParagraph): boolean => one.isProminent === true && one.style === style && isTitle(one.text);
-  return all.slice(0, at).some((one) => one.isProminent) && all.slice(at + 1, -1).some(isAlike);
-}
-
-function isSentence(paragraph: FileParagraph): boolean {
-  const { text, isProminent } = paragraph;
-  const ending = endingOf(text);
-  if (isNamedTitle(paragraph)) return false;
-  if (ending === "," || ending === ";") return true;
-  if (isNumbered(paragraph) || opensParagraph(text)) return ending !== null || !isProminent;
-  if (ending === null) return !isProminent && text.length > 300;
-  return !/^[[(]|\t/.test(text) && /\s/.test(text) && (ending === ":" || !isProminent);
-}
-
-function isNumbered({ number, text }: FileParagraph): boolean {
-  if (number || hasBullet(text)) return true;
-  return /^[IA]\.?(?:$|\n)|^A\.\s/.test(text) || typedNumbersOf(text).some((one) => one.isClear && !one.ordinals.ANNEX);
-}
-
-const isNamedTitle = ({ style, text }: FileParagraph): boolean =>
-  style === "title" || SUBJECT.test(text) || SYMBOL.test(text);
-
-const oneLine = ({ text }: FileParagraph): string => text.replace(/[^\S\u00a0\u202f]+/g, " ");
-
-/** Without a word or a style that names it, the title is the last prominent line before the text. */
-function titleIn(block: readonly FileParagraph[]): string | null {
-  const found =
-    block.find(({ text }) => SUBJECT.test(text) && text.replace(SUBJECT, "") !== "") ??
-    block.find(({ style, text }) => style === "title" || SYMBOL.test(text)) ??
-    block.findLast(({ isProminent, text }) => isProminent && !SUBJECT.test(text)) ??
-    block.at(-1);
-  if (!found) return null;
-  const lines = /[,;:]$/.test(found.text)
-    ? block.slice(block.indexOf(found)).filter((one) => one === found || one.isProminent)
-    : [found];
-  return lines.map(oneLine).join(" ").replace(SUBJECT, "").replace(SYMBOL, "") || null;
+  return closing;
 }

@@ -9,11 +9,13 @@ import type { FileContent } from "./file-content.js";
 import { MAX_FILE_BYTES, READING_MEGABYTES, READING_SECONDS } from "./file-limits.js";
 import type { FileProblem } from "./file-refused.js";
 import type { FileText } from "./file-text.rules.js";
+import type { Range } from "./find-body.rules.js";
 
 /** What the process receives. Without a language, it returns the content of the file instead of its text. */
 export interface FileTask {
   readonly bytes: Buffer;
   readonly locale: Locale | null;
+  readonly chosen: Partial<Range>;
 }
 
 /** A server reads one file at a time. Waiting and reading together stay below the minute after which proxies give up. */
@@ -22,19 +24,23 @@ const LIMITS = { seconds: READING_SECONDS, heapMegabytes: 0.75 * READING_MEGABYT
 
 /** Returns the content of the Word or PDF file in the body of a request. Throws a `RequestError` with the reason. */
 export function readUpload(request: RouteRequest): Promise<FileContent> {
-  return readInProcess(request, null);
+  return readInProcess(request, null, {});
 }
 
 /** Like `readUpload()`, and finds the text in the content. `locale`: the language of the labels. */
-export function readUploadedText(request: RouteRequest, locale: Locale): Promise<FileText> {
-  return readInProcess(request, locale);
+export function readUploadedText(request: RouteRequest, locale: Locale, chosen: Partial<Range>): Promise<FileText> {
+  return readInProcess(request, locale, chosen);
 }
 
-async function readInProcess<Result extends object>({ message }: RouteRequest, locale: Locale | null): Promise<Result> {
+async function readInProcess<Result extends object>(
+  { message }: RouteRequest,
+  locale: Locale | null,
+  chosen: Partial<Range>,
+): Promise<Result> {
   const { socket } = message;
   const bytes = await readBody(message, MAX_FILE_BYTES);
   if (!bytes) throw fileError({ reason: "TEXT_FILE_TOO_LARGE" });
-  const task: FileTask = { bytes, locale };
+  const task: FileTask = { bytes, locale, chosen };
   const result = await reader.run(() => {
     if (socket.destroyed) throw new Overloaded(); // the client has stopped waiting
     return runLimited<Result | FileProblem>(new URL("./process/file.process.js", import.meta.url), task, LIMITS);

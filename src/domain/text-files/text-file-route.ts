@@ -8,6 +8,7 @@ import { ApiTokenScope } from "../identity/api-token.enums.js";
 import { type AdmissionRow, ADMISSIONS, maySpeakForDelegation, toAdmission } from "../round-table/admission.policy.js";
 import { readDesks } from "../translation-desk/desk-access.js";
 import { FILE_UPLOAD_MS } from "./file-limits.js";
+import type { Range } from "./find-body.rules.js";
 import { readUploadedText } from "./read-upload.js";
 
 /** Answers a Word or PDF file with its text. */
@@ -23,7 +24,8 @@ export function textFileRoute(reader: Reader): HttpRoute {
     handle: async (request, response) => {
       if (!(await mayWriteOrTranslate(reader, request.principal!.accountId)))
         throw new RequestError("FORBIDDEN", REASONS.WRITERS_ONLY, { reason: "WRITERS_ONLY" });
-      sendJson(response, 200, await readUploadedText(request, localeOf(request.message.url!)));
+      const query = new URLSearchParams(request.message.url!.split("?")[1]);
+      sendJson(response, 200, await readUploadedText(request, localeOf(query), rangeOf(query)));
     },
   };
 }
@@ -35,8 +37,20 @@ async function mayWriteOrTranslate(reader: Reader, accountId: string): Promise<b
   return (await readDesks(reader, accountId)).length > 0;
 }
 
-function localeOf(address: string): Locale {
-  const sent = new URLSearchParams(address.split("?")[1]).get("locale")?.toUpperCase() ?? Locale.EN;
+function localeOf(query: URLSearchParams): Locale {
+  const sent = query.get("locale")?.toUpperCase() ?? Locale.EN;
   if (Object.hasOwn(Locale, sent)) return sent as Locale;
   throw new RequestError("BAD_REQUEST", `The parameter locale must be one of ${Object.keys(Locale).join(", ")}.`);
+}
+
+function rangeOf(query: URLSearchParams): Partial<Range> {
+  const [first, last] = ["first", "last"].map((name) => {
+    const sent = query.get(name);
+    if (sent === null) return undefined;
+    if (/^[1-9]\d{0,8}$/.test(sent)) return Number(sent);
+    throw new RequestError("BAD_REQUEST", `The parameter ${name} must be the place of a paragraph in outline, from 1.`);
+  });
+  if (first && last && first > last)
+    throw new RequestError("BAD_REQUEST", "The parameter first must not be above last.");
+  return { ...(first && { first }), ...(last && { last }) };
 }

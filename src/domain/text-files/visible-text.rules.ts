@@ -1,3 +1,9 @@
+import type { FileParagraph } from "./file-content.js";
+
+export function withLabel({ number, text }: FileParagraph): string {
+  return number ? `${number.label} ${text}`.trim() : text;
+}
+
 /** Marks where words were left out, until their paragraph is complete. Neither XML nor a text can contain it. */
 export const GAP = "\uffff";
 
@@ -16,7 +22,7 @@ export const RAISED = /\ufff9([^\ufffb]*)\ufffb/gu;
 const ENDINGS: readonly (readonly [RegExp, RegExp])[] = [
   [/\d\.?$/u, /^(?:st|nd|rd|th|(?:e|er|[eè]?re|i?[eè]me|nde?|d[oa]|e?r[oa]|[tvmn][oa])s?)$/iu],
   [/(?<!\p{L})[IVXL]+$/u, /^(?:st|nd|rd|th|e|er|[eè]?re|i?[eè]me)$/u],
-  [/(?<!\p{L})(?:M|Dr?|Pr|Sr?|C|[Nn])$/u, /^(?:me|lle|gr|e|re?|ra|te?|ie|o)s?$/u],
+  [/(?<!\p{L})(?:M|Dr?|Pr|Sr?|C|[Nn])$/u, /^(?:me|lle|gr|e|re?|r?a|te?|ie|o)s?$/u],
 ];
 
 /** Whether raised letters end the word before them, as in "1st" and "Mme". Others would change it: "planᵉ" is no "plane". */

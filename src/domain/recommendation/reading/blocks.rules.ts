@@ -2,10 +2,13 @@ import { ParagraphLevel } from "../paragraph.enums.js";
 import type { Block } from "./block-text.rules.js";
 import { withSectionNumbers } from "./headings.rules.js";
 import { guessHyphen, spellingsOf } from "./hyphens.rules.js";
-import { withoutInitials } from "./initials.rules.js";
+import { INITIAL, withoutInitials } from "./initials.rules.js";
 import { hasBullet, isRow, type Line, printedLengths, widthOf } from "./lines.rules.js";
+import { ListCounts } from "./list-counts.rules.js";
 import { pageMarksOf } from "./page-marks.rules.js";
 import {
+  announcesDecisions,
+  announcesReasons,
   announcesReference,
   breaksOff,
   type Ending,
@@ -19,6 +22,7 @@ import {
   startsInLowerCase,
 } from "./phrases.rules.js";
 import { withSeparatedNumbers } from "./separated-numbers.rules.js";
+import { isBetweenSentences, startNumberOf, withLooseNumbers } from "./start-number.rules.js";
 import { levelsOf, type TypedNumber } from "./typed-number.rules.js";
 
 /** The paragraph that the next line may continue, and its last line so far. */
@@ -42,7 +46,9 @@ export function blocksOf(lines: readonly Line[], otherTexts: readonly string[] =
     if (marked.has(line)) return [];
     return marked.has(lines[index - 1]!) ? { ...line, startsPage: true } : line;
   });
-  const numbered = keepsApart ? withoutInitials(body) : withSectionNumbers(withoutInitials(withSeparatedNumbers(body)));
+  const numbered = keepsApart
+    ? withoutInitials(body)
+    : withSectionNumbers(withoutInitials(withLooseNumbers(withSeparatedNumbers(body))));
   const blocks = new BlockFinder(numbered, width, otherTexts).find();
   return [...blocks, ...marks.map(pageMark)].sort((one, other) => one.line - other.line);
 }
@@ -73,10 +79,7 @@ class BlockFinder {
   private readonly spellings: ReadonlySet<string>;
   /** Whether the author ends paragraphs with a single line break rather than with a blank line. */
   private readonly hasSingleBreaks: boolean;
-  /** The last value of each list, by style and level. */
-  private readonly counters = new Map<string, number>();
-  /** All values so far, with their style and level. A list below an item may have overwritten its counter. */
-  private readonly seen = new Set<string>();
+  private readonly counts = new ListCounts();
   private readonly blocks: Block[] = [];
 
   constructor(
@@ -128,21 +131,21 @@ class BlockFinder {
       isQuoted: false,
       isCited: line.isCited,
     });
-    for (const level of number ? levelsOf(number) : []) {
-      const ordinal = number!.ordinals[level]!;
-      this.counters.set(number!.style + level, ordinal);
-      this.seen.add(number!.style + level + ordinal);
-    }
+    if (number) this.counts.add(number);
     return this.blocks.at(-1)!;
   }
 
   /** Returns the number with which a line starts a paragraph; null if it has none, or if it continues a sentence with one. */
   private numberOf(line: Line, open: OpenBlock | null, following: Line | undefined): TypedNumber | null {
-    const next = line.numbers.find((one) => this.isNext(one));
+    const next = line.numbers.find((one) => this.counts.isNext(one));
     // "I." after "H." is a letter.
-    const letter = next && line.numbers.find((one) => one.style === "A." && this.isNext(one));
+    const letter = next && line.numbers.find((one) => one.style === "A." && this.counts.isNext(one));
     const number =
-      letter ?? line.numbers.find(({ isClear }) => isClear) ?? next ?? line.numbers.find((one) => this.resumes(one));
+      letter ??
+      line.numbers.find(({ isClear }) => isClear) ??
+      next ??
+      line.numbers.find((one) => this.counts.resumes(one)) ??
+      this.evidentNumberOf(line, open?.last);
     if (!number || (line.isStored && isWordsIfStored(number))) return null;
     if (!open || line.isSection || line.hasMovedNumber) return number;
     const { block, last } = open;
@@ -167,29 +170,15 @@ class BlockFinder {
     return !isFirst || ending !== null || /^\p{Lu}/u.test(number.rest) ? number : null;
   }
 
-  private isNext(number: TypedNumber): boolean {
-    if (number.style.startsWith("1.1") && !this.hasParent(number)) return false;
-    return levelsOf(number).some((level) =>
-      [1, (this.counters.get(number.style + level) ?? 0) + 1].includes(number.ordinals[level]!),
-    );
-  }
-
-  /** Whether a number goes on with an earlier list, perhaps after a gap of one. */
-  private resumes(number: TypedNumber): boolean {
-    const { style, ordinals } = number;
-    if (style !== "(a)") return false;
-    return levelsOf(number).some((level) =>
-      [1, 2].some((step) => this.seen.has(style + level + (ordinals[level]! - step))),
-    );
-  }
-
-  /** Without a paragraph or heading that it can belong to, "1.1" is a figure. */
-  private hasParent({ style, typed, rest }: TypedNumber): boolean {
-    if (this.counters.has(`1.1${ParagraphLevel.SUBPARAGRAPH}`)) return true;
-    if (style !== "1.1") return false;
-    const paragraph = this.counters.get(`1.${ParagraphLevel.PARAGRAPH}`);
-    if (paragraph === undefined) return opensParagraph(rest);
-    return !startsInLowerCase(rest) || Number.parseInt(typed) === paragraph;
+  /** Finds a number outside of its order. Within a text, a figure without a sign or a tab is rather a footnote's mark. */
+  private evidentNumberOf(line: Line, last: Line | undefined): TypedNumber | null {
+    if (line.isStored || line.isCited || !isBetweenSentences(line, last)) return null;
+    const number = startNumberOf(line.text, line.numbers);
+    if (!number || number.rest === "" || number.style === INITIAL) return null;
+    const [{ style, rest }, hasTab] = [number, number.prefix.includes("\t")];
+    if (style === "1.") return endingOf(rest) !== null && (hasTab || !last) ? number : null;
+    // Alone, "2.5 Tonnes are …" has nothing to show that it is a clause.
+    return hasTab || style === "(a)" || this.lines.length > 1 || opensParagraph(rest) ? number : null;
   }
 
   /** Returns the step after a number without words, or after a heading; null if the other rules decide. */
@@ -216,6 +205,7 @@ class BlockFinder {
     if (step) return step;
     if (line.after === "syllable") return "join";
     if (line.after === "break") return "line";
+    if (this.isLead(line, last) || (block.text === last.text && this.isLead(last, undefined))) return "start";
     if (isRow(line)) {
       if (isHeading(block, last)) return "start";
       return line.after !== "blank" || ending === ":" || isRow(last) ? "line" : "start";
@@ -240,6 +230,15 @@ class BlockFinder {
     // Without capitals, a short line that ends with no sign may be a heading or the first half of a sentence.
     if (ending === null && !isHeading(block, last) && !isRow(last) && !/^\p{Lu}/u.test(line.text)) return "line";
     return this.hasSingleBreaks || isHeading(block, last) ? "start" : "line";
+  }
+
+  /** Whether a line in lower case only announces what follows, as "considering" and "resolves" do. */
+  private isLead(line: Line, before: Line | undefined): boolean {
+    const { text } = line;
+    if (!startsInLowerCase(text) || (before && endingOf(before.text) === null)) return false;
+    if (this.width !== null && text.length > 0.6 * this.width) return false;
+    if (before && endingOf(text) === ":" && (endingOf(before.text) !== "," || this.isFull(before, line))) return false;
+    return announcesReasons(text) || announcesDecisions(text);
   }
 
   /** Whether a line is so long that the first word of the next one had no room on it. Letters differ in width. */
@@ -272,8 +271,8 @@ function standsAlone({ text }: Line, ending: Ending, following: Line | undefined
 }
 
 /** Texts were stored with "1.1.1" and "1.1 to" among their words, and a conference file brings them back so. */
-function isWordsIfStored({ style, rest }: TypedNumber): boolean {
-  return style.startsWith("1.1.") || (style === "1.1" && (rest === "" || startsInLowerCase(rest)));
+function isWordsIfStored({ style, rest, isProvisional }: TypedNumber): boolean {
+  return isProvisional || style.startsWith("1.1.") || (style === "1.1" && (rest === "" || startsInLowerCase(rest)));
 }
 
 /** Whether a block is so far one line that its number shows to be a heading, or the title of an annex. */

@@ -1,12 +1,10 @@
 import type { Line } from "./lines.rules.js";
-import { endingOf, opensParagraph, startsInLowerCase, withoutDirection } from "./phrases.rules.js";
+import { endingOf, opensParagraph, startsInLowerCase, startsWithMonth, withoutDirection } from "./phrases.rules.js";
 
 const RULE = /^[_ـ—–─-]{5,}$/u;
 const MARK = /^(?:[[(]?(\p{Nd}{1,3})[\])/]?(?:\s+|$|(?=\p{Lu}\p{Ll}))|([¹²³⁰⁴-⁹]{1,3}|[*†‡]{1,3})\s*)/u;
 /** The mark of a footnote in the text, as in "session,1". */
 const REFERENCE = /(?<=[\p{Ll}ء-ي][,;.”»)،؛]{0,2}[[(]?)(?:\p{Nd}{1,3}(?!\p{Nd})|[¹²³⁰⁴-⁹]{1,3})/gu;
-const MONTH =
-  /^(?:January|February|March|April|May|June|July|August|September|October|November|December|كانون|شباط|آذار|نيسان|أيار|حزيران|تموز|آب|أيلول|تشرين)(?!\p{L})/u;
 const MAX_FOOTNOTE_LINES = 8;
 
 type LineTest = (line: Line) => boolean;
@@ -85,6 +83,7 @@ function markOf(line: Line): string | null {
   const found = MARK.exec(text);
   if (!found) return null;
   const rest = text.slice(found[0].length);
-  if (/^(?!https?:|www\.)[\p{Ll}\p{Nd}\p{Pd}]/u.test(rest) || MONTH.test(rest) || opensParagraph(rest)) return null;
+  if (/^(?!https?:|www\.)[\p{Ll}\p{Nd}\p{Pd}]/u.test(rest) || startsWithMonth(rest) || opensParagraph(rest))
+    return null;
   return (found[1] ?? found[2]!).normalize("NFKC");
 }

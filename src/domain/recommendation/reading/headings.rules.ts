@@ -60,11 +60,13 @@ function citedSections(lines: readonly Line[], candidates: readonly TypedNumber[
   return cited;
 }
 
-/** Turns "1. Harbours" into a heading if paragraphs with numbers or verbs of their own follow it. */
+/** Turns "1. Harbours" into a heading if paragraphs with numbers or verbs of their own follow it, or clauses such as "2.1". */
 export function withDigitHeadings(blocks: readonly Block[]): Block[] {
+  const hasClauses = blocks.some(({ number, text }) => number?.style.startsWith("1.1") && endingOf(text) === ".");
   const looksLikeHeading = ({ text, isStored }: Block, index: number): boolean => {
     const next = blocks[index + 1];
-    return !isStored && isTitle(text) && !opensParagraph(text) && next !== undefined && !isLongTitle(next.text);
+    if (isStored || !isTitle(text) || opensParagraph(text) || !next) return false;
+    return !isLongTitle(next.text) || next.number?.style === "1.1" || (hasClauses && !next.number);
   };
   const annex = blocks.findIndex(({ number }) => number?.ordinals.ANNEX !== undefined);
   const body = annex === -1 ? blocks : blocks.slice(0, annex);
@@ -81,13 +83,14 @@ export function withDigitHeadings(blocks: readonly Block[]): Block[] {
     if (number?.style !== "1." || !looksLikeHeading(block, index)) return block;
     const [ordinal, next] = [number.ordinals.PARAGRAPH!, blocks[index + 1]!];
     const hasOwnNumbers = isCounted && next.number?.style === "1." && next.number.ordinals.PARAGRAPH !== 2;
-    const hasDecisions = index < body.length && next.number?.style !== "(a)" && opensParagraph(next.text);
+    const hasDecisions =
+      index < body.length && next.number?.style !== "(a)" && (hasClauses || opensParagraph(next.text));
     if (ordinal === 1 ? !hasOwnNumbers && !(hasOnlyTitles && hasDecisions) : ordinal !== last + 1) return block;
     last = ordinal;
     return {
       ...block,
       number: { ...number, ordinals: { HEADING: ordinal } },
-      remarks: [...block.remarks, { kind: "NUMBER_UNSURE", typed: number.typed }],
+      remarks: hasClauses ? block.remarks : [...block.remarks, { kind: "NUMBER_UNSURE", typed: number.typed }],
     };
   });
 }

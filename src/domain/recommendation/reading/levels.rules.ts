@@ -1,7 +1,10 @@
 import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { depthOf, type Structured } from "../structure.rules.js";
 import type { Block } from "./block-text.rules.js";
+import type { PlacedBlock } from "./outline.rules.js";
 import {
+  announcesDecisions,
+  concludesReasons,
   endingOf,
   isAdoptionLine,
   isFormula,
@@ -10,17 +13,24 @@ import {
   opensOperative,
   opensParagraph,
   opensPreambular,
+  startsInLowerCase,
 } from "./phrases.rules.js";
+import { ownNumberOf } from "./start-number.rules.js";
 
 const { PARAGRAPH, SUBPARAGRAPH, SUB_SUBPARAGRAPH, UNNUMBERED, HEADING, ANNEX } = ParagraphLevel;
 
 /** Returns how many blocks at the start are the preamble. */
-export function preambleLength(blocks: readonly Block[], levels: readonly (ParagraphLevel | null)[]): number {
+export function preambleLength(blocks: readonly PlacedBlock[], levels: readonly (ParagraphLevel | null)[]): number {
+  const listed = blocks.findLastIndex(({ isListedReason }) => isListedReason) + 1;
+  if (listed > 0 && listed < blocks.length) return listed;
   const isSub = (index: number): boolean => depthOf(levels[index] ?? PARAGRAPH) > 1;
-  const first = blocks.findIndex(({ text }, index) => {
+  const first = blocks.findIndex(({ text, number }, index) => {
     if (levels[index] === ANNEX) return true;
     if (levels[index] === PARAGRAPH) return !opensPreambular(text) || endingOf(text) === ".";
-    if (levels[index] === HEADING || isSub(index) || isTitle(text)) return false;
+    if (levels[index] === HEADING) return number!.style === "1." && !opensPreambular(blocks[index + 1]?.text ?? "");
+    if (isSub(index) || isTitle(text)) return false;
+    if (endingOf(text) === ":" && announcesDecisions(text) && endingOf(blocks[index - 1]?.text ?? "") !== null)
+      return true;
     const isAfterFormula = opensInCapitals(text) && endingOf(text) !== "," && isFormula(blocks[index - 1]?.text ?? "");
     return opensOperative(text) || (isAfterFormula && !opensPreambular(text));
   });
@@ -35,7 +45,7 @@ export function preambleLength(blocks: readonly Block[], levels: readonly (Parag
     const [ending, opens] = [endingOf(text), opensPreambular(text)];
     const isReason = isInterrupted
       ? opens && ending === ","
-      : ending === "," || (opens && (ending !== "." || first !== -1));
+      : ending === "," || (end > 0 && concludesReasons(text)) || (opens && (ending !== "." || first !== -1));
     const namesBody =
       first !== -1 &&
       !isPageMark &&
@@ -57,15 +67,26 @@ export function isNumbered(
   preamble: number,
 ): boolean {
   const first = levels.indexOf(PARAGRAPH, preamble);
-  if (first === -1) return false;
+  if (first === -1)
+    return blocks.slice(preamble).filter(({ number, text }) => !number && ownNumberOf(text, false)).length > 1;
   if (isFirst(blocks[first]!)) return true;
   return blocks
     .slice(preamble, first)
     .every((block, index) => block.isPageMark || isHeading(block, levels[preamble + index]!, true));
 }
 
-/** Returns the level of an operative paragraph without a typed number. `next`: the paragraph after it. */
-export function untypedLevel(block: Block, next: Block | undefined, hasNumbers: boolean): ParagraphLevel {
+/** Returns the level of an operative paragraph without a typed number. With a number among its words, it gets no second one. */
+export function untypedLevel(block: Block, [before, next]: Neighbours, hasNumbers: boolean): ParagraphLevel {
+  const level = usualLevel(block, next, hasNumbers);
+  if (level === UNNUMBERED) return level;
+  const isTitleOfArticle = level === HEADING && before && ownNumberOf(before.text, true)?.rest === "";
+  const isNote = /^[ᵃ-ᵛᶜᶠᶻʰ-ʸˡ-ˣⁱⁿ¹²³⁴-⁹]{1,3}\s/u.test(block.text);
+  return isTitleOfArticle || isNote || ownNumberOf(block.text, level === HEADING) ? UNNUMBERED : level;
+}
+
+type Neighbours = readonly [before: Block | undefined, next: Block | undefined];
+
+function usualLevel(block: Block, next: Block | undefined, hasNumbers: boolean): ParagraphLevel {
   const isLast = !next || next.number?.ordinals.ANNEX !== undefined;
   if (block.isPageMark || block.isQuoted || (isAdoptionLine(block.text) && isLast)) return UNNUMBERED;
   if (!hasNumbers) {
@@ -74,6 +95,23 @@ export function untypedLevel(block: Block, next: Block | undefined, hasNumbers: 
   }
   if (block.isCited) return UNNUMBERED;
   return next?.number?.ordinals.PARAGRAPH !== undefined && isHeading(block, null, true) ? HEADING : UNNUMBERED;
+}
+
+/**
+ * Returns the lines that only announce decisions, and so get no number: one such as "RESUELVE:" right after the preamble, and
+ * all such as "resolves" if the reasons are announced in the same way. "URGES:" among other verbs is a decision itself.
+ */
+export function leadsOf(blocks: readonly PlacedBlock[], preamble: number): Set<Block> {
+  const [first, next] = [blocks[preamble], blocks[preamble + 1]];
+  if (preamble === 0 || !first || !next) return new Set();
+  const isListed = blocks.some(({ isListedReason }) => isListedReason);
+  const plain = blocks.slice(preamble).filter(({ number }) => !number);
+  const isAlone = plain.slice(1).every(({ text }) => !opensInCapitals(text));
+  const isFormal = !next.number && (/^\p{Lu}\P{Ll}*$/u.test(first.text) || !opensOperative(first.text));
+  const isLead = (block: Block): boolean =>
+    (block === first && isAlone && (isListed || isFormal)) ||
+    (isListed && (startsInLowerCase(block.text) || endingOf(block.text) === null));
+  return new Set(plain.filter((block) => isLead(block) && announcesDecisions(block.text)));
 }
 
 /** Returns for each block whether a heading without a number would take the number of a typed one, or be part of its section. */

@@ -5,11 +5,15 @@ import { withDigitHeadings } from "./headings.rules.js";
 import { type ListPlace, listPlaces } from "./lists.rules.js";
 import { endingOf, isTitle, opensInCapitals, opensParagraph, opensPreambular } from "./phrases.rules.js";
 import { withQuotations } from "./quotations.rules.js";
+import { listedPreambleLength } from "./reasons.rules.js";
+import { type TypedNumber, typedNumbersOf } from "./typed-number.rules.js";
 
 /** A block in the structure of its text. */
 export interface PlacedBlock extends Block {
   /** The level that its typed number shows; null if it has none. */
   readonly level: ParagraphLevel | null;
+  /** Whether it belongs to a preamble whose reasons are numbered, or stand below a line that announces them. */
+  readonly isListedReason: boolean;
 }
 
 /**
@@ -18,20 +22,43 @@ export interface PlacedBlock extends Block {
  * move behind the list.
  */
 export function outlineOf(found: readonly Block[], staysApart: (block: Block) => boolean): PlacedBlock[] {
-  const blocks = withDigitHeadings(withQuotations(found.filter(({ isPageMark }) => !isPageMark)));
-  const places = listPlaces(blocks, listsBelowDecisions(blocks));
+  const body = withQuotations(found.filter(({ isPageMark }) => !isPageMark));
+  const end = listedPreambleLength(body);
+  // No list goes on from the reasons to the decisions.
+  const reasons = withLevels(body.slice(0, end), staysApart, true);
+  return withPageMarks([...reasons, ...withLevels(withDigitHeadings(body.slice(end)), staysApart, false)], found);
+}
+
+function withLevels(
+  blocks: readonly Block[],
+  staysApart: (block: Block) => boolean,
+  isListedReason: boolean,
+): PlacedBlock[] {
+  const places = listPlaces(blocks, isListedReason ? new Set() : listsBelowDecisions(blocks));
   const inner = linesWithinLists(blocks, places);
   const placed: PlacedBlock[] = [];
   for (const [index, block] of blocks.entries()) {
     const [place, item] = [places[index], placed.at(-1)];
     const remarks = [...block.remarks];
     if (place?.isUnsure) remarks.push({ kind: "NUMBER_UNSURE", typed: block.number!.typed });
-    if (item && (inner.has(index) || (place?.depth ?? 0) > 3) && !block.isStored && !staysApart(block)) {
+    const depth = place?.depth ?? 0;
+    if (
+      item &&
+      (inner.has(index) || depth > 3 || (depth > 1 && holdsFirstItem(item))) &&
+      !block.isStored &&
+      !staysApart(block)
+    ) {
       item.text += `\n${typedText(block)}`;
       item.remarks.push({ kind: "JOINED_TO_ITEM", typed: firstWords(typedText(block)) }, ...remarks);
-    } else placed.push({ level: place?.level ?? null, ...block, remarks });
+    } else placed.push({ level: place?.level ?? null, isListedReason, ...block, remarks });
   }
-  return withPageMarks(placed, found);
+  return placed;
+}
+
+/** After "1. (a) Decides", the item "(b)" must not become the first one. */
+function holdsFirstItem({ level, text }: PlacedBlock): boolean {
+  const isFirstItem = ({ isClear, ordinals }: TypedNumber): boolean => isClear && ordinals.SUBPARAGRAPH === 1;
+  return level === ParagraphLevel.PARAGRAPH && typedNumbersOf(text.slice(0, 20)).some(isFirstItem);
 }
 
 /** Returns where "1." begins a list below a decision, in a text whose decisions have no numbers. */
@@ -87,7 +114,9 @@ function ownerOf(first: number, blocks: readonly Block[], places: readonly (List
 }
 
 function withPageMarks(placed: readonly PlacedBlock[], found: readonly Block[]): PlacedBlock[] {
-  const marks = found.filter(({ isPageMark }) => isPageMark).map((mark) => ({ level: null, ...mark }));
+  const marks = found
+    .filter(({ isPageMark }) => isPageMark)
+    .map((mark) => ({ level: null, isListedReason: false, ...mark }));
   const blocks: PlacedBlock[] = [];
   let next = 0;
   for (const block of placed) {

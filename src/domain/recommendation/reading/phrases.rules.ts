@@ -31,7 +31,15 @@ exhort|extend|give|grant|mandate|propose|remind|repeal|suggest|support|task|than
 remercie|salue)(?:nt)?|fait|reconnait|soutient|
 (?:acepta|agradece|anima|apoya|confirma|considera|crea|declara|deroga|designa|encarga|encomienda|faculta|felicita|hace|nombra|
 propone|ratifica|recuerda|refrenda|respalda|resuelve|ruega)n?`;
-const BODIES = `assembly|conference|meeting|committee|council|commission|heads|participants|delegates|round table|group|
+// These are known only on a line of their own, or before a colon.
+const BEFORE_REASONS = `vist[oa]s|vista|vus|resultando|considerandos|considerants|in view of|compte tenu|habida cuenta|en vista|
+gravely concerned|حيث|و?نظرا|و?بناء على|بعد الاطلاع`;
+const ENACTING = `resolved|decided|agreed|(?:has|have) (?:adopted|agreed|decided|resolved)|enacts?|orders?|
+arrete(?:nt)?|(?:a|ont) (?:adopte|decide|arrete)|(?:est|sont) convenue?s?(?: de)?|resout|resolvent|
+dispone|decreta|han? (?:adoptado|acordado|decidido|convenido|resuelto)(?: en)?|قررت?|قرروا|اتفقت?|اتفقوا|اوصت|اوصى`;
+const AS_FOLLOWS = `that|to|as follows|(?:on )?(?:this|the following)(?: [a-z]+)?|que|de|ce qui suit|(?:la|le) presente? [a-z]+|
+lo siguiente|(?:la|el) (?:presente|siguiente) [a-z]+|ب?ما يلي|على ما يلي|الاتي`;
+const BODIES = `board|congress|parties|ministers|junta|congreso|partes|ministros|congres|ministres|assembly|conference|meeting|committee|council|commission|heads|participants|delegates|round table|group|
 assemblee|reunion|comite|conseil|chefs|delegues|table ronde|groupe|asamblea|conferencia|consejo|comision|jefes|participantes|
 delegados|mesa redonda|grupo|جمعية|مؤتمر|اجتماع|لجنة|مجلس|رؤساء|مشارك|مائدة`;
 const BEFORE_REFERENCE = `(?:sub-?)?paragraphs?|articles?|rules?|sections?|items?|goals?|annex|(?:sous-)?paragraphes?|alineas?|points?|annexe|
@@ -48,6 +56,10 @@ const OPENS_OPERATIVE = opening(OPERATIVE);
 const OPENS_PREAMBULAR_IN_CAPITALS = opening(PREAMBULAR_IN_CAPITALS);
 const OPENS_OPERATIVE_IN_CAPITALS = opening(OPERATIVE_IN_CAPITALS);
 const NAMES_BODY = new RegExp(`^(?:(?:the|we,?|l[ae]s?|el|los|ف?ان) |l['’]|ال).{0,60}${oneOf(fold(BODIES))}`, "u");
+const VERB = `${oneOf(fold(OPERATIVE))}|${oneOf(OPERATIVE_IN_CAPITALS)}|${oneOf(fold(ENACTING))}`;
+const OPENS_REASONS = opening(`${PREAMBULAR}|${BEFORE_REASONS}`);
+const OPENS_DECISIONS = new RegExp(`^(?:${oneOf(ADVERBS)} )?(?:${VERB})(?![\\p{L}-])`, "u");
+const ENDS_WITH_VERB = new RegExp(`(?<![\\p{L}-])(?:${VERB})(?:,? ${oneOf(fold(AS_FOLLOWS))})?\\s?:?$`, "u");
 const ANNOUNCES_REFERENCE = new RegExp(`(?<!\\p{L})${oneOf(BEFORE_REFERENCE)}$`, "u");
 const ANNOUNCES_NAMES = new RegExp(`(?<!\\p{L})${oneOf(BEFORE_NAMES)}(?!\\p{L})`, "u");
 
@@ -55,6 +67,7 @@ const FOOTNOTE_MARK = String.raw`\s?(?:\[[\p{Nd}a-z]{1,4}\]|\(\p{Nd}{1,3}\)|[¹�
 const AFTER_SIGN = String.raw`(?:\p{Nd}{1,2}\/?)?(?:\s?["”’»)\]]|${FOOTNOTE_MARK}){0,4}(?:\s(?:and|or|et|ou|y|o|و|أو))?`;
 const ENDING = new RegExp(String.raw`([,،;؛:!?؟]|\.(?!(?<=\p{Nd}\.)\p{Nd}))${AFTER_SIGN}$`, "u");
 const SIGNS: Readonly<Record<string, Ending>> = { ",": ",", "،": ",", ";": ";", "؛": ";", ":": ":" };
+const MAX_LEAD_LENGTH = 80;
 const MAX_TITLE_LENGTH = 150;
 const MAX_LONG_TITLE_LENGTH = 400;
 
@@ -81,6 +94,40 @@ export function isFormula(text: string): boolean {
   return NAMES_BODY.test(fold(text)) && !text.split(/\s/u).some(opensOperative);
 }
 
+/** Whether a line only announces the reasons below it: "considering", "WHEREAS:", "Noting with concern that:". */
+export function announcesReasons(text: string): boolean {
+  if (text.length > MAX_LEAD_LENGTH || /[,،\n]/u.test(text) || !isLead(text)) return false;
+  const words = fold(text).replace(/^(?:and|et|y) /u, "");
+  if (words.split(/[\s:]/u).slice(1).some(opensOperative)) return false;
+  // "Welcoming remarks" is a heading.
+  const rest = words.replace(OPENS_REASONS, "");
+  const isPlain = endingOf(text) === ":" || !/^\p{Lu}/u.test(text) || /^(?: (?:that|que|further|also))?$/u.test(rest);
+  return rest !== words && isPlain;
+}
+
+/** Whether a line only announces the decisions below it: "resolves", "invites the members", "HAS ADOPTED THIS DECISION:". */
+export function announcesDecisions(text: string): boolean {
+  if (text.length > MAX_LONG_TITLE_LENGTH || !isLead(text)) return false;
+  const words = fold(text);
+  if (endingOf(text) === ":")
+    return ENDS_WITH_VERB.test(words) || (!/^\p{Lu}/u.test(text) && OPENS_DECISIONS.test(words));
+  // "Notes", "Mandate" and "Support for bureaus" are headings.
+  if (/^notes?$/u.test(words)) return false;
+  if (!/^\p{Lu}/u.test(text)) return text.length <= MAX_TITLE_LENGTH && OPENS_DECISIONS.test(words);
+  const verb = words.replace(/^(?:hereby|se|(?:now,? )?(?:therefore,? )?(?:be it|it is)) /u, "");
+  const isKnown = verb !== words || opensOperative(text) || /^(?:resuelve|resolved|ha[sn]? |have )/u.test(verb);
+  return isKnown && ENDS_WITH_VERB.exec(verb)?.index === 0;
+}
+
+/** Whether a line only leads from the reasons to the decisions: "NOW, THEREFORE,", "POR TANTO:". */
+export const concludesReasons = (text: string): boolean =>
+  text.length < MAX_LEAD_LENGTH &&
+  /^(?:(?:now,? )?therefore(?:,? be it)?|por (?:lo )?tanto|por lo expuesto|par ces motifs|en consequence|و?بناء على ذلك)\s?[,:،]?$/u.test(
+    fold(text),
+  );
+
+const isLead = (text: string): boolean => (endingOf(text) ?? ":") === ":";
+
 /** Whether a text is the word that closes a resolution. */
 export const isAdoptionLine = (text: string): boolean =>
   text.length < 15 && /^(?:adopted|adoptee?|a(?:prob|dopt)ad[oa]|اعتمدت?|معتمد)\.?$/u.test(fold(text));
@@ -98,6 +145,11 @@ export const announcesNames = (text: string): boolean => ANNOUNCES_NAMES.test(fo
 export const breaksOff = (text: string): boolean =>
   /\s(?:the|of|and|or|les?|la|des?|du|et|el|l[oa]s|del|في|من|على|إلى)$/u.test(text.slice(-5)) &&
   endingOf(text) === null;
+
+export const startsWithMonth = (text: string): boolean =>
+  /^(?:January|February|March|April|May|June|July|August|September|October|November|December|كانون|شباط|آذار|نيسان|أيار|حزيران|تموز|آب|أيلول|تشرين)(?!\p{L})/u.test(
+    text,
+  );
 
 export const startsInLowerCase = (text: string): boolean => /^\p{Ll}/u.test(text);
 
@@ -117,7 +169,7 @@ export function withoutDirection(text: string): string {
 }
 
 function opens(text: string, always: RegExp, inCapitals: RegExp): boolean {
-  const start = fold(text.slice(0, 60));
+  const start = fold(text.slice(0, 60)).replace(/^\[+/, "");
   return always.test(start) || (opensInCapitals(text) && inCapitals.test(start));
 }
 

@@ -7,11 +7,12 @@ import { type ParagraphContent, splitText } from "../paragraphs.rules.js";
 import type { Structured } from "../structure.rules.js";
 import { type Block, typedText } from "./block-text.rules.js";
 import { blocksOf, withText } from "./blocks.rules.js";
-import { fitLevels, isNumbered, preambleLength, untypedLevel, withinSections } from "./levels.rules.js";
+import { fitLevels, isNumbered, leadsOf, preambleLength, untypedLevel, withinSections } from "./levels.rules.js";
 import { linesOf, withEditedParagraphs } from "./lines.rules.js";
-import { type Note, note, notesOn, remarksOn } from "./notes.rules.js";
+import { type Note, note, notesOn, notesOnHeadings, notesOnOpenings, remarksOn } from "./notes.rules.js";
 import { outlineOf, type PlacedBlock } from "./outline.rules.js";
 import { withoutTypedNumber } from "./read-paragraphs.rules.js";
+import { withOwnNumber } from "./start-number.rules.js";
 
 export type { Note };
 
@@ -65,12 +66,13 @@ export function readText(text: string, options: ReadingOptions): Reading {
   const found = blocksOf(lines, [], keepsApart).map((block) =>
     withText(corrected.has(block.line) ? block : asStored(block, stored)),
   );
-  const all = outlineOf(
-    found,
-    ({ line, text: words, number }) =>
-      keepsApart || corrected.has(line) || omitted.has(line) || (!number && stored.has(visibleText(words))),
-  );
-  const blocks = all.filter(({ line }) => !omitted.has(line));
+  const staysApart = ({ line, text: words, number }: Block): boolean =>
+    keepsApart || corrected.has(line) || omitted.has(line) || (!number && stored.has(visibleText(words)));
+  const all = outlineOf(found, staysApart);
+  const within = withoutOmittedEnds(found, all, omitted);
+  const blocks = (within.length === found.length ? all : outlineOf(within, staysApart))
+    .filter(({ line }) => !omitted.has(line))
+    .map((block) => (corrected.has(block.line) && !keepsApart ? withOwnNumber(block) : block));
   options.checkCount?.(blocks.length);
   const rows = structureOf(blocks, earlier, corrections);
   const counts = countParagraphs(rows);
@@ -80,9 +82,18 @@ export function readText(text: string, options: ReadingOptions): Reading {
     return { kind, level, text: textOf(block, counts[index]!), line: block.line, label };
   });
   const notes = blocks.flatMap((block, index) => notesOn(block, counts[index]!, paragraphs[index]!.label));
+  if (!keepsApart) notes.push(...notesOnHeadings(blocks, paragraphs), ...notesOnOpenings(blocks));
   for (const block of all)
     if (omitted.has(block.line)) notes.push(note("OMITTED", block, typedText(block), "The paragraph is left out."));
   return { paragraphs, notes };
+}
+
+/** What the author leaves out before the first and after the last paragraph says nothing about the lists between them. */
+function withoutOmittedEnds(found: readonly Block[], placed: readonly Block[], omitted: ReadonlySet<number>): Block[] {
+  const lines = placed.flatMap(({ line, isPageMark }) => (isPageMark ? [] : line));
+  const isKept = (line: number): boolean => !omitted.has(line);
+  const [start, end] = [lines.find(isKept) ?? 0, lines[lines.findLastIndex(isKept) + 1] ?? Infinity];
+  return found.filter(({ line, isPageMark }) => isPageMark || (line >= start && line < end));
 }
 
 /** A paragraph of the wording of an amendment. */
@@ -142,11 +153,14 @@ function structureOf(
   if (levels.includes(ParagraphLevel.ANNEX)) preamble = Math.min(preamble, levels.indexOf(ParagraphLevel.ANNEX));
   const isInSection = withinSections(blocks, typed);
   const body = blocks.filter(({ isPageMark }) => !isPageMark);
-  const following = new Map(body.map((block, index) => [block, body[index + 1]]));
+  const neighbours = new Map(body.map((block, index) => [block, [body[index - 1], body[index + 1]] as const]));
+  const leads = leadsOf(blocks, preamble);
   return fitLevels(
     blocks.map((block, index) => {
       if (index < preamble) return { kind: PREAMBULAR, level: levels[index] ?? ParagraphLevel.PARAGRAPH };
-      const untyped = untypedLevel(block, following.get(block), hasNumbers);
+      const untyped = leads.has(block)
+        ? ParagraphLevel.UNNUMBERED
+        : untypedLevel(block, neighbours.get(block) ?? [undefined, undefined], hasNumbers);
       const isSubHeading = untyped === ParagraphLevel.HEADING && isInSection[index];
       return { kind: OPERATIVE, level: levels[index] ?? (isSubHeading ? ParagraphLevel.UNNUMBERED : untyped) };
     }),

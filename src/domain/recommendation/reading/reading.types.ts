@@ -14,6 +14,8 @@ export enum ReadingNoteKind {
   HYPHEN_KEPT = "HYPHEN_KEPT",
   JOINED_TO_ITEM = "JOINED_TO_ITEM",
   NUMBER_UNSURE = "NUMBER_UNSURE",
+  NUMBER_ADDED = "NUMBER_ADDED",
+  TEXT_BEGINS = "TEXT_BEGINS",
 }
 registerEnumType(ReadingNoteKind, {
   name: "ReadingNoteKind",
@@ -36,6 +38,8 @@ registerEnumType(ReadingNoteKind, {
         "A line between the items of a list, or an item below the third level, became a line of this paragraph.",
     },
     NUMBER_UNSURE: { description: "The typed number may belong to other words or to another level." },
+    NUMBER_ADDED: { description: "The heading was typed without a number, and gets one." },
+    TEXT_BEGINS: { description: "A text seems to begin here, after a foreword or after another text." },
   },
 });
 
@@ -58,7 +62,11 @@ export class ReadingCorrectionInput {
   })
   level?: ParagraphLevel | null;
 
-  @Field(() => Boolean, { nullable: true, description: "Whether to leave the paragraph out, such as a page number." })
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "Whether to leave the paragraph out, such as a page number. To choose the first and the last paragraph, leave out all before and after them.",
+  })
   isOmitted?: boolean | null;
 }
 

@@ -20,16 +20,24 @@ export interface TypedNumber {
   readonly style: string;
   /** False if it may be something else, as the "M." of a name. It then counts only as the first or next of its list. */
   readonly isClear: boolean;
+  /** Whether only a draft has such a number, as "2 bis" and "[2.". In a stored paragraph, it is part of the words. */
+  readonly isProvisional: boolean;
 }
 
-const DIGITS = "[0-9٠-٩۰-۹]";
+/** The style of "PP1", which numbers a preambular paragraph. */
+export const PREAMBULAR_STYLE = "PP1";
+
+export const DIGITS = "[0-9٠-٩۰-۹]";
 const NUMBER = `(1000|${DIGITS}{1,3})`;
-const DASH = "[-–—ـ]";
+export const DASH = "[-–—ـ]";
 const DIRECTION = String.raw`[\u200e\u200f\u061c]{0,3}`;
 const SPACE = String.raw`(?=${DIRECTION}(?:\s|$))`;
-const SPACE_OR_WORD = String.raw`(?=${DIRECTION}(?:\s|$|\p{Lu}\p{Ll}|[ء-ي]))`;
+const SPACE_OR_WORD = String.raw`(?=${DIRECTION}(?:\s|$|\[?\p{Lu}\p{Ll}|[ء-ي]))`;
+/** What follows the number of a paragraph that was inserted: "2 bis". */
+const BIS = String.raw`(?:bis|BIS|ter|quater|quinquies|sexies|septies|alt|مكرر\u064b?ا?\u064b?)`;
+const INSERTED = String.raw`[ -]{0,3}(?:${BIS}|\((?:${BIS}|new|nouveau|nuevo|جديدة?)\))(?:[.:)]| ?${DASH})?${SPACE}`;
 const NO_FIGURE = String.raw`(?!\s{0,3}\p{Nd})`;
-const NO_AMOUNT = String.raw`(?!\s+(?:[\p{Nd}%]|[mb]ill[io]|per ?cent|pour cent|por ciento|في المائة|مليون))`;
+const NO_AMOUNT = String.raw`(?!\s+(?:[\p{Nd}%]|[mbMB]ill[io]|per ?cent|pour cent|por ciento|في المائة|مليون))`;
 const ARABIC_LETTERS = "([ء-ي]ـ?(?: [ء-ي]ـ?){0,40})";
 const ARABIC_HEADING = ARABIC_HEADINGS.map((word) => `${word.slice(0, -1).replace("أ", "[أا]")}\u064b?ا\u064b?`).join(
   "|",
@@ -37,7 +45,9 @@ const ARABIC_HEADING = ARABIC_HEADINGS.map((word) => `${word.slice(0, -1).replac
 const NUMERALS = new Map(Array.from({ length: 1_000 }, (_, index) => [roman(index + 1), index + 1]));
 
 type Parts = Pick<TypedNumber, "typed" | "prefix" | "rest">;
-type Form = readonly [style: string, pattern: string, ordinals: (value: string) => Ordinals, isClear: boolean];
+/** The first group of the pattern is the value of the number. */
+export type Form = readonly [style: string, pattern: string, ordinals: (value: string) => Ordinals, isClear: boolean];
+type CompiledForm = Pick<TypedNumber, "style" | "isClear"> & { readonly pattern: RegExp; readonly ordinals: Form[2] };
 
 const paragraph = (value: string): Ordinals => ({ [PARAGRAPH]: valueOf(value) });
 const latin = (value: string): Ordinals =>
@@ -69,7 +79,7 @@ const FORMS = (
     ["1.", String.raw`${NUMBER}${DIRECTION} ?${DASH}${SPACE}`, paragraph, false],
     ["1.", String.raw`OP ?${NUMBER}[.:]?${SPACE}`, paragraph, true],
     ["1.", String.raw`${NUMBER}(?=\t\p{L}[^\t]{15,}$)`, paragraph, false],
-    ["1)", String.raw`${NUMBER}(?:\.?[°º]?\)|\.?[°º]\.?${SPACE})${SPACE_OR_WORD}`, paragraph, true],
+    ["1)", String.raw`${NUMBER}(?:\.?[°ºᵒ]?\)|\.?[°ºᵒ]\.?${DASH}?${SPACE})${SPACE_OR_WORD}`, paragraph, true],
     ["(1)", String.raw`\(${NUMBER}\)${SPACE_OR_WORD}`, paragraph, true],
     ["’1‘", String.raw`[’‘'"“”]${NUMBER}[’‘'"“”]${SPACE}`, (value) => ({ [SUB_SUBPARAGRAPH]: valueOf(value) }), true],
     ["(a)", String.raw`\(?([a-z]{1,40})\)${SPACE_OR_WORD}`, latin, true],
@@ -83,7 +93,26 @@ const FORMS = (
     ["I.", String.raw`(${ARABIC_HEADING}) ?[-–—ـ:.]`, (value) => ({ [HEADING]: arabicHeading(value) }), true],
     ["I.", String.raw`القسم ${NUMBER} ?${DASH}`, (value) => ({ [HEADING]: valueOf(value) }), true],
   ] satisfies Form[]
-).map(([style, pattern, ordinals, isClear]) => ({ style, ordinals, isClear, pattern: atStart(pattern) }));
+).map(compiled);
+
+const PROVISIONAL_FORMS = (
+  [
+    ["1.", String.raw`(?:OP ?)?${NUMBER}[.)]?${INSERTED}`, paragraph, true],
+    [
+      "1.",
+      String.raw`(?:OP ?)?${NUMBER}[a-hA-H](?:[.)](?=\s+[\p{Lu}ء-ي])|[.)]?(?=\t\p{L}))(?!\s*\S[^\t]*\t)`,
+      paragraph,
+      true,
+    ],
+    ["(a)", String.raw`\(?([a-z]{1,4})(?:\)${INSERTED}|(?:[ -]${BIS}|\.?\d)\)${SPACE})`, latin, true],
+    ["(a)", String.raw`\(${ARABIC_LETTERS}(?:\)${INSERTED}| ${BIS}\)${SPACE})`, arabic, true],
+    ["(a)", String.raw`${DIGITS}{1,3} ?\(([a-z])\)(?=\t|\s\p{Lu}\p{Ll})`, latin, true],
+    ["(a)", String.raw`\(([a-r]|[ivx]{2,4})\)(?=\p{Ll}{2})`, latin, false],
+    [PREAMBULAR_STYLE, String.raw`PP ?${NUMBER}(?:\.?${INSERTED}|[.:]?${SPACE})`, paragraph, true],
+  ] satisfies Form[]
+).map(compiled);
+/** The bracket around a paragraph that is not agreed, or the word that marks a new one. */
+const BEFORE_NUMBER = atStart(String.raw`(?:(\[{1,3}) ?|(?:New|NEW|Nouveau|NOUVEAU|Nuevo|NUEVO) )`);
 
 const ANNEX_WORD = "Annexe?|ANNEXE?|Anexo|ANEXO|Appendix|APPENDIX|Appendice|Apéndice|(?:ال)?مرفق|(?:ال)?ملحق";
 const ANNEX_NUMBER = String.raw`[IVXLC]{1,9}|${DIGITS}{1,3}|[A-H](?!\s+\p{Ll})|${ARABIC_ORDINALS.join("|")}`;
@@ -108,7 +137,7 @@ export function sectionNumbersOf(line: string): TypedNumber[] {
     ordinal ? [typedNumber(parts, style, { [HEADING]: ordinal }, true)] : [];
   if (letter) return number("A.", ARABIC_CAPITALS.indexOf(letter[1]!) + 1);
   const [word, value] = [found[1], found[2]!];
-  if (word) return number(word.toLowerCase(), value === "premier" ? 1 : arabicHeading(value) || annexOf(value));
+  if (word) return number(word.toLowerCase(), value === "premier" ? 1 : arabicHeading(value) || ordinalOf(value));
   // Before a title, "A" may be its first word.
   const isLetter = parts.rest === "" || parts.typed !== value;
   return [
@@ -121,16 +150,45 @@ export function sectionNumbersOf(line: string): TypedNumber[] {
 export function typedNumbersOf(line: string): TypedNumber[] {
   const annex = ANNEX_TITLE.exec(line);
   if (annex) {
-    const number = typedNumber(split(line, annex), "Annex", { [ANNEX]: annexOf(annex[1]) }, true);
+    const number = typedNumber(split(line, annex), "Annex", { [ANNEX]: ordinalOf(annex[1]) }, true);
     return number.rest === "" || isTitle(number.rest) ? [number] : [];
   }
+  const before = BEFORE_NUMBER.exec(line);
+  return before ? numbersAfter(line.slice(before[0].length), before) : plainNumbersOf(line);
+}
+
+function plainNumbersOf(line: string): TypedNumber[] {
+  const [usual, [provisional]] = [numbersIn(line, FORMS), numbersIn(line, PROVISIONAL_FORMS)];
+  // The longer one counts: "2. bis" is not "2." and a word.
+  const isLonger = provisional && usual.every(({ typed }) => typed.length < provisional.typed.length);
+  return isLonger ? [{ ...provisional, isProvisional: true }] : usual;
+}
+
+/** A bracket stays with the words, unless it closes right after the number: "[2.] Decides". */
+function numbersAfter(line: string, [before, bracket]: RegExpExecArray): TypedNumber[] {
+  const closed = bracket ? line.replace(/^([^\s\]]{1,9}(?: [^\s\]]{1,9})?)\]+(?=\s)/u, "$1") : line;
+  return plainNumbersOf(closed).flatMap((one) => {
+    if (!one.isClear || one.rest === "") return [];
+    const prefix = before + line.slice(0, line.length - one.rest.length);
+    const isOpen = bracket !== undefined && !prefix.includes("]");
+    const parts = isOpen ? { prefix: one.prefix, rest: bracket + one.rest } : { prefix, typed: prefix.trim() };
+    return { ...one, ...parts, isProvisional: true };
+  });
+}
+
+/** Returns the numbers that these forms find at the start of a line. */
+export function numbersIn(line: string, forms: readonly CompiledForm[]): TypedNumber[] {
   const numbers: TypedNumber[] = [];
-  for (const { style, pattern, ordinals, isClear } of FORMS) {
+  for (const { style, pattern, ordinals, isClear } of forms) {
     const found = pattern.exec(line);
     const number = found && typedNumber(split(line, found), style, ordinals(found[1]!), isClear);
     if (number && levelsOf(number).length > 0) numbers.push(number);
   }
   return numbers;
+}
+
+export function compiled([style, pattern, ordinals, isClear]: Form): CompiledForm {
+  return { style, ordinals, isClear, pattern: atStart(pattern) };
 }
 
 /** The levels that a number can mean, by its value on them: "(i)" is rather the first numeral than the ninth letter. */
@@ -144,7 +202,7 @@ function atStart(pattern: string): RegExp {
 
 /** Lists the properties, because an object that adds some after a spread is several times slower to make and to read. */
 function typedNumber({ typed, prefix, rest }: Parts, style: string, ordinals: Ordinals, isClear: boolean): TypedNumber {
-  return { typed, prefix, rest, style, ordinals, isClear };
+  return { typed, prefix, rest, style, ordinals, isClear, isProvisional: false };
 }
 
 function split(line: string, [found]: RegExpExecArray): Parts {
@@ -169,7 +227,7 @@ function arabicHeading(word: string): number {
   return ARABIC_HEADINGS.indexOf(word.replaceAll("\u064b", "").replace(/^ا/u, "أ")) + 1;
 }
 
-function annexOf(number: string | undefined): number {
+export function ordinalOf(number: string | undefined): number {
   if (number === undefined) return 1;
   if (/^\p{Nd}/u.test(number)) return valueOf(number);
   if (/^[A-H]$/.test(number)) return LATIN.indexOf(number.toLowerCase()) + 1;

@@ -14,7 +14,8 @@ import {
 import { depthOf, structureProblem } from "../../recommendation/structure.rules.js";
 import { similarity, wordsOf } from "../../recommendation/word-diff.rules.js";
 import type { FileParagraph } from "../file-content.js";
-import { type FileRow, fileRows, printedRow, shownLevels } from "./file-rows.rules.js";
+import type { FileRow } from "./file-row.rules.js";
+import { fileRows, printedRow, shownLevels } from "./file-rows.rules.js";
 import { matchRows } from "./match-rows.rules.js";
 
 const { PARAGRAPH, UNNUMBERED, HEADING, ANNEX } = ParagraphLevel;
@@ -70,7 +71,6 @@ export function editedText(
         !(shown[first!] ?? (opensPreambular(row.text) && !opensPreambular(source.text))));
     const level = keepsLevel ? (previous = source.level) : levelAt(first!);
     let text = isNumberInText ? row.whole : row.text;
-    for (const joined of sources.slice(1)) text = withoutLabel(text, labels[joined]!);
     if (source) text = visibleText(row.whole) === visibleText(old!.whole) ? source.text : asStored(text, source.text);
     const whole: EditedParagraph = {
       kind:
@@ -95,12 +95,6 @@ export function asStored(text: string, stored: string): string {
     const character = String.fromCodePoint(parseInt(hex, 16));
     return stored.includes(character) && !stored.includes(code) ? character : code;
   });
-}
-
-/** Who joins two paragraphs often leaves the number of the second between them. */
-function withoutLabel(text: string, label: string | null): string {
-  const at = label === null ? -1 : text.indexOf(`${label}\t`);
-  return at === -1 ? text : `${text.slice(0, at).trimEnd()} ${text.slice(at + label!.length).trimStart()}`;
 }
 
 function levelAfter(previous: ParagraphLevel, text: string): ParagraphLevel {

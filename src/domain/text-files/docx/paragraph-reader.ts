@@ -1,6 +1,6 @@
 import { withoutInvisible } from "../../../platform/kernel/text.js";
 import type { FileParagraph } from "../file-content.js";
-import { closeGaps, inRaisedType, RAISED, withPlainEndings } from "../visible-text.rules.js";
+import { closeGaps, inRaisedType, RAISED, withPlainEndings, withLabel } from "../visible-text.rules.js";
 import type { ListNumbers } from "./list-numbers.js";
 import { contentOf, type RunReader, type Words } from "./run-reader.js";
 import type { Styles } from "./styles.js";
@@ -79,10 +79,6 @@ export class ParagraphReader {
     }
     return [{ text: texts.join("\t").trim() }];
   }
-}
-
-export function withLabel({ number, text }: FileParagraph): string {
-  return number ? `${number.label} ${text}`.trim() : text;
 }
 
 /** Word divides a word into runs at will, so raised parts that touch are one. */

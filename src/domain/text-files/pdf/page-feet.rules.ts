@@ -1,4 +1,9 @@
-import { endingOf, opensParagraph, startsInLowerCase } from "../../recommendation/reading/phrases.rules.js";
+import {
+  endingOf,
+  opensParagraph,
+  startsInLowerCase,
+  startsWithMonth,
+} from "../../recommendation/reading/phrases.rules.js";
 import { isBelowRule } from "./footnotes.rules.js";
 import { labelOf } from "./line-label.rules.js";
 import type { Line, Page } from "./page-lines.rules.js";
@@ -45,7 +50,8 @@ const beginsParagraph = (text: string): boolean => labelOf(text) !== null || ope
 /** Whether a line begins with a mark that follows a word further up, as in "plan,1" and "plan (1)". */
 function hasMarkAbove(lines: readonly Line[], index: number): boolean {
   const [typed, mark] = PLAIN_MARK.exec(lines[index]!.text) ?? [];
-  if (!typed || opensParagraph(lines[index]!.text.slice(typed.length))) return false;
+  const rest = lines[index]!.text.slice(typed?.length);
+  if (!typed || opensParagraph(rest) || startsWithMonth(rest)) return false;
   const marksIn = ({ text }: Line): string[] =>
     text.match(/(?<=[\p{Ll}ء-ي][,;.”»)،؛]{0,2}(?: ?[[(]|\ufff9)?)(?:\p{Nd}+|[*†‡]+)/gu) ?? [];
   return lines.slice(0, index).some((line) => marksIn(line).includes(mark!));

@@ -154,7 +154,7 @@ function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces, col
     if (isSpace(text)) space = /[\u00a0\u202f]/.test(text) ? text : " ";
     // A glyph that is drawn twice looks bold.
     if (isSpace(text) || (last?.text === text && left - last.left < 0.25 * (right - left))) continue;
-    const isRaised = glyph.size < 0.87 * size && y - glyph.y > 0.15 * size && /^[\p{Nd}a-zA-Zè*†‡,()−–-]$/u.test(text);
+    const isRaised = glyph.size < 0.87 * size && y - glyph.y > 0.15 * size && mayBeRaised(text, last);
     const isStruck = through.some((rule) => rule.left < middleOf(glyph) && middleOf(glyph) < rule.right);
     const look = isStruck ? "struck" : isRaised ? "raised" : "plain";
     if (last && left - last.right > 0.05 * size && columns.some((x) => Math.abs(x - left) < 0.05))
@@ -175,6 +175,11 @@ function piecesOf(row: readonly Glyph[], { y, size, through, hasTypedSpaces, col
       ? { ...one, text: "\t", look: one.look === "struck" ? "struck" : "plain" }
       : one,
   );
+}
+
+/** In a masthead, small capitals stand beside large ones. So a capital is raised only after a word. */
+function mayBeRaised(text: string, last: Piece | undefined): boolean {
+  return /^[\p{Nd}a-zè*†‡,()−–-]$/u.test(text) || (/^[A-Z]$/.test(text) && /\p{Ll}/u.test(last?.text ?? ""));
 }
 
 function wordsOf(

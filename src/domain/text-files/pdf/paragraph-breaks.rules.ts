@@ -1,5 +1,7 @@
 import { groupBy } from "../../../platform/kernel/group-by.js";
 import {
+  announcesDecisions,
+  announcesReasons,
   announcesReference,
   endingOf,
   opensParagraph,
@@ -94,6 +96,11 @@ function begins(line: Line, paragraph: readonly Line[], { edges, isJustified, le
   // A letter of another font can make a line higher.
   if (extra > 0.25) return isShort || ending !== null || extra > 1 || label !== null || /^\p{Lu}/u.test(text);
   if (paragraph.length === 1 && (labelOf(last) === last || /^(?:[IVXL]+|[A-Z])$/.test(last))) return true;
+  const isLeadLine = (one: Line): boolean => isLead(one, edges.get(one.page)!);
+  if ((ending !== null && isLeadLine(line)) || (paragraph.length === 1 && isLeadLine(before))) return true;
+  const isSetOff = (line.secondWord?.left ?? 0) - line.left - line.firstWordWidth > 1.5 * size;
+  // A number without a sign stands before a tab, and the mark of a note is raised.
+  if ((/^\p{Nd}{1,3}\s/u.test(text) && isSetOff) || (ending === "." && /^[ᵃ-ᵛᶜᶠᶻʰ-ʸˡ-ˣⁱⁿ] /u.test(text))) return true;
   if (goesOn && (ending === null || ending === "," || !isShort)) return false;
   const isIndented = line.left > before.left + size && (paragraph.length > 1 || labelOf(last) === null);
   const isClose = isSpaced && !isNewPage;
@@ -118,6 +125,12 @@ function begins(line: Line, paragraph: readonly Line[], { edges, isJustified, le
   if (line.isBold !== before.isBold && (ending !== null || before.isBold)) return true;
   const opens = opensParagraph(text) || (ending === "," && PARTICIPLE.test(text));
   return ending !== null && (isIndented || (opens && !isFlush(line, paragraph)));
+}
+
+/** Whether a short line in lower case only announces what follows, as "considering" does. `edge`: where full lines end. */
+function isLead({ text, left, right }: Line, edge: number): boolean {
+  if (!startsInLowerCase(text) || endingOf(text) !== null || right - left > 0.6 * (edge - left)) return false;
+  return announcesReasons(text) || announcesDecisions(text);
 }
 
 /** Whether a line begins where a paragraph goes on, if its first line begins elsewhere. */

@@ -7,6 +7,7 @@ export const SET_APART = [
   "STRUCK",
   "TITLE_BLOCK",
   "CLOSING",
+  "OTHER_TEXT",
   "COLUMNS",
   "FOOTNOTE",
   "TEXT_BOX",
@@ -24,6 +25,9 @@ export const FILE_NOTES = [
   "CHECK_FOOTNOTES",
   "CHECK_HYPHENS",
   "CHECK_WORDS",
+  "FRONT_MATTER",
+  "SEVERAL_TEXTS",
+  "NUMBERS_ADDED",
   "TOO_LONG",
 ] as const;
 
@@ -32,6 +36,13 @@ export interface ReadFile extends Report {
   readonly paragraphs: readonly FileParagraph[];
   readonly text: string;
   readonly corrections: readonly Correction[];
+}
+
+/** How each paragraph of a file begins, and which of them are the first and the last of the text, counted from 1. */
+export interface FileRange {
+  readonly outline: readonly string[];
+  readonly first: number;
+  readonly last: number;
 }
 
 /** What a form says about a file. */
