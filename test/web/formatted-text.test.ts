@@ -168,6 +168,23 @@ describeInBrowser("formatted text", () => {
 
   it("fills the form from a dropped file, and keeps what was set apart through a reload", async () => {
     await openForm();
+    await dropOn(page.locator("form h2"), {}, [input("other-bodies/two-resolutions.docx")]);
+    await expectText(page.locator(".file-report"), /several texts[^]*Resolution 2/);
+    await page.getByText("Choose the first and last paragraph").press("Enter");
+    await page.getByLabel("First paragraph").selectOption("6");
+    await press("Read this part");
+    await expectField("The Meeting,\n\nNoting the survey of stolen engines,\n\nDecides to create a fund.");
+    expect(await title().inputValue()).toBe("Resolution 2");
+    await press(/^Noting the survey/);
+    await expectUsable("the choice of a part");
+    await press("Begin the text here");
+    await expectCount(page.locator(".read-row"), 2);
+    await press("End the text here");
+    await expectValue(
+      () => page.locator(".read-row > span").allTextContents(),
+      ["Noting the survey of stolen engines,"],
+    );
+    await field().fill("");
     await dropOn(page.locator("form h2"), {}, [input("text-files/resolution-en.docx")]);
     await expectLabels(LABELS);
     expect(await title().inputValue()).toBe("Stolen boats and engines");

@@ -69,15 +69,23 @@ export const ReadRow = memo(function ReadRow({
 });
 
 /** The label may be in another script than the words, so `dir="auto"` cannot decide. */
-const directionOf = (text: string): "rtl" | "ltr" => (/^\P{L}*\p{Script=Arabic}/u.test(text) ? "rtl" : "ltr");
+export const directionOf = (text: string): "rtl" | "ltr" => (/^\P{L}*\p{Script=Arabic}/u.test(text) ? "rtl" : "ltr");
 
 interface ParagraphChoicesProps {
   readonly paragraph: Paragraph;
   /** Null while nothing can be corrected. */
   readonly onChange: ((correction: Correction) => void) | null;
+  /** Leave out all paragraphs before or after this one; null if there are none. */
+  readonly onFirst: (() => void) | null;
+  readonly onLast: (() => void) | null;
 }
 
-export function ParagraphChoices({ paragraph: { line, kind, level }, onChange }: ParagraphChoicesProps) {
+export function ParagraphChoices({
+  paragraph: { line, kind, level },
+  onChange,
+  onFirst,
+  onLast,
+}: ParagraphChoicesProps) {
   const levels = kind === "OPERATIVE" ? LEVELS : LEVELS.filter((one) => one !== "UNNUMBERED" && one !== "ANNEX");
   return (
     <fieldset className="read-choices" disabled={!onChange}>
@@ -104,6 +112,16 @@ export function ParagraphChoices({ paragraph: { line, kind, level }, onChange }:
       <button type="button" className="button is-small" onClick={() => onChange?.({ line, isOmitted: true })}>
         {t("reading.omit")}
       </button>
+      {onFirst && (
+        <button type="button" className="button is-small" onClick={onFirst}>
+          {t("reading.first")}
+        </button>
+      )}
+      {onLast && (
+        <button type="button" className="button is-small" onClick={onLast}>
+          {t("reading.last")}
+        </button>
+      )}
     </fieldset>
   );
 }

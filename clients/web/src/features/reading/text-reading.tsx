@@ -76,6 +76,11 @@ function Paragraphs({ reading: { paragraphs, notes }, lang, correct }: Paragraph
     if (correction.isOmitted) focus(current === 0 ? 1 : current - 1);
     correct?.([correction]);
   };
+  /** The button that was pressed disappears, so the focus goes to the paragraph at `index`. */
+  const omitter = (index: number, start: number, end?: number): (() => void) | null => {
+    const omitted = paragraphs.slice(start, end).map(({ line }) => ({ line, isOmitted: true }));
+    return omitted.length === 0 ? null : () => (focus(index), correct?.(omitted));
+  };
   return (
     <>
       <p className="small quiet">{t("reading.hint", { count: paragraphs.length })}</p>
@@ -99,7 +104,14 @@ function Paragraphs({ reading: { paragraphs, notes }, lang, correct }: Paragraph
               onFocus={setFocused}
               onToggle={toggle}
             />
-            {open === paragraph.line && <ParagraphChoices paragraph={paragraph} onChange={correct && change} />}
+            {open === paragraph.line && (
+              <ParagraphChoices
+                paragraph={paragraph}
+                onChange={correct && change}
+                onFirst={omitter(index, 0, index)}
+                onLast={omitter(index, index + 1)}
+              />
+            )}
           </li>
         ))}
       </ol>
@@ -127,9 +139,7 @@ function Summary({ notes, count, correct, onNext }: SummaryProps) {
   return (
     <div className={count > 0 ? "notice is-warning" : "notice"}>
       {count > 0 && <p role="status">{t("reading.toCheck", { count })}</p>}
-      {omitted!.length > 0 && (
-        <p>{t("reading.omitted", { texts: omitted!.map(({ typed }) => typed.slice(0, 60)).join(" · ") })}</p>
-      )}
+      {omitted!.length > 0 && <p>{t("reading.omitted", { texts: startsOf(omitted!) })}</p>}
       <p className="row-of-buttons">
         {count > 0 && button(t("reading.next"), onNext)}
         {marks!.length > 0 && button(t("reading.omitMarks"), omit(marks!, true))}
@@ -137,6 +147,12 @@ function Summary({ notes, count, correct, onNext }: SummaryProps) {
       </p>
     </div>
   );
+}
+
+/** Of many paragraphs, it names the first and the last ones. */
+function startsOf(notes: Reading["notes"]): string {
+  const starts = notes.map(({ typed }) => typed.slice(0, 60));
+  return (starts.length > 8 ? [...starts.slice(0, 4), "…", ...starts.slice(-3)] : starts).join(" · ");
 }
 
 function groupByLine(notes: Reading["notes"]): Map<number, Reading["notes"][number][]> {

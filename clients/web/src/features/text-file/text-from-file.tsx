@@ -32,6 +32,8 @@ export function TextFromFile({ title, text, locale, isLocked, children }: TextFr
   const [stored, store] = useStoredFile<Stored>(text.name);
   const { waiting, report, taken = [] } = stored ?? {};
   const root = useRef<HTMLDivElement>(null);
+  /** The text of the last file. Another part of that file replaces it without a question. */
+  const filled = useRef("");
   const insert = useInsert(() => root.current!.querySelector("textarea"));
   const write = (next: Corrected): void => {
     text.write(next.text);
@@ -41,6 +43,7 @@ export function TextFromFile({ title, text, locale, isLocked, children }: TextFr
     // A kind would also apply to the paragraphs that are there.
     const levels = file.corrections.flatMap(({ line, level }) => (level ? [{ line, level }] : []));
     write(isAdded ? withParagraphs(text, { text: file.text, corrections: levels }) : file);
+    filled.current = file.text;
     if (file.title && (title.text.trim() === "" || (!isAdded && title.text === report?.title))) title.write(file.title);
     const earlier = isAdded ? (report?.setApart ?? []) : [];
     const notes = file.notes.filter(({ line }) => line === null);
@@ -72,12 +75,14 @@ export function TextFromFile({ title, text, locale, isLocked, children }: TextFr
     root.current!.querySelector("button")!.focus();
   };
   const isEmpty = text.text.trim() === "";
+  const read = (file: ReadFile, isPart: boolean): void => {
+    const isUntouched = isEmpty || (isPart && text.text === filled.current);
+    if (isUntouched && !isLocked) fill(file);
+    else store({ ...stored, waiting: file });
+  };
   return (
     <div className="text-file" ref={root}>
-      <TextFileDrop
-        locale={locale}
-        onRead={(file) => (isEmpty && !isLocked ? fill(file) : store({ ...stored, waiting: file }))}
-      />
+      <TextFileDrop locale={locale} onRead={read} />
       {waiting && <Question name={waiting.name} isLocked={isLocked} onAnswer={answer} />}
       {report?.title && !isEmpty && <TitleOffer offered={report.title} title={title} isLocked={isLocked} />}
       {children}
