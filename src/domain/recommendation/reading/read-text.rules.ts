@@ -52,7 +52,7 @@ export interface ReadParagraph extends ParagraphContent {
   readonly label: string | null;
 }
 
-/** Finds the paragraphs of a text as people type or paste it, with their kinds and levels. docs/using/pasting.md has the rules. */
+/** Finds the paragraphs of a text as people type or paste it, with their kinds and levels. docs/reference/reading.md has the rules. */
 export function readText(text: string, options: ReadingOptions): Reading {
   const { locale, earlier = [], corrections = [], keepsApart = false } = options;
   const stored = new Map(earlier.map((one) => [visibleText(one.text), one]));

@@ -6,7 +6,7 @@ import type {
   PieceOperation,
 } from "../../api/generated/types.js";
 
-/** The response of `POST /text-files/amendments/{id}`, which docs/using/amend-in-word.md describes. */
+/** The response of `POST /text-files/amendments/{id}`, which docs/api/text-files.md describes. */
 export interface Comparison {
   readonly downloadedVersion: number;
   readonly currentVersion: number;
