@@ -110,3 +110,14 @@ it.each([
 ])("adds before %j the words %j", (place, typed, printed) => {
   expect(amend(place, typed)).toEqual(expected("ADD", place, printed));
 });
+
+it.each(["I", "I.\tI"])("finds no change in a heading without a title that a download has as %j", (heading) => {
+  const text = textOf(readText("I\n\n1. Urges care.", { locale: "EN" }).paragraphs);
+  expect(
+    compare(
+      text,
+      ["Border posts", heading, "1.\tUrges care."].map((words) => ({ text: words })),
+      { locale: "EN" },
+    ),
+  ).toEqual([]);
+});

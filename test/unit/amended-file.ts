@@ -7,7 +7,7 @@ import { type AmendmentChange, byAmendment } from "../../src/domain/recommendati
 import { outcomesOfAdoption } from "../../src/domain/recommendation/amendments/outcomes.rules.js";
 import { proposedChanges } from "../../src/domain/recommendation/amendments/proposed-changes.js";
 import { titleIn, withoutTitle, withTitle } from "../../src/domain/recommendation/amendments/title.rules.js";
-import { paragraphLabels } from "../../src/domain/recommendation/numbering.rules.js";
+import { paragraphLabels } from "../../src/domain/recommendation/reading/printed-label.rules.js";
 import {
   newParagraphs,
   type Paragraph,

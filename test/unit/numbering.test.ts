@@ -1,8 +1,9 @@
 import { describe, expect, it } from "@jest/globals";
-import { paragraphLabels, paragraphNumbers } from "../../src/domain/recommendation/numbering.rules.js";
+import { paragraphNumbers } from "../../src/domain/recommendation/numbering.rules.js";
 import { ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
 import { paragraphName } from "../../src/domain/recommendation/paragraph-name.rules.js";
 import { paragraphsHash } from "../../src/domain/recommendation/paragraphs.rules.js";
+import { paragraphLabels } from "../../src/domain/recommendation/reading/printed-label.rules.js";
 import { parentIndexes, structureProblem, withDescendants } from "../../src/domain/recommendation/structure.rules.js";
 import fc from "../support/fast-check.js";
 

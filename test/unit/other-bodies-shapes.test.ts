@@ -90,6 +90,13 @@ describe.each([
     expect(printed.join("|").replaceAll("\n", "|")).toBe(lines);
   });
 
+  it("prints one number for a heading or an annex without a title", async () => {
+    const lines = "The Meeting,|I|1. Urges care.|II|2. Ends.|Annex|1. It meets.";
+    const { paragraphs } = await reading(lines);
+    expect(paragraphs.map(({ label, text }) => (label ? `${label} ${text}` : text)).join("|")).toBe(lines);
+    expect([1, 3, 5].map((index) => paragraphs[index].level)).toEqual(["HEADING", "HEADING", "ANNEX"]);
+  });
+
   it("says that a heading gets a numeral", async () => {
     expect(noted(await reading("1. Urges care.|Money|2. Ends."), "NUMBER_ADDED")).toEqual(["Money"]);
   });

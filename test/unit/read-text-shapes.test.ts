@@ -57,7 +57,7 @@ describe.each(["\n", "\n\n"])("with %j between paragraphs", (gap) => {
     ["1. Decides:|(a) to add:|“5. Boats have:|(a) a name;|(b) a flag.”;|(b) to meet;|2. Ends.", "1. (a)+++ (b) 2."],
     ["1. Décide d’ajouter :|« Article 5|1. Un nom.|2. Un pavillon. » ;|2. Prie le bureau.", "1. - - - 2."],
     ["1. Urges:|(a) x;|Also requests:|(a) y.", "1. (a) - (a)"],
-    ["The Meeting,|I|1. Urges it;|II|Recalling it,|2. Ends.", "P I. 1. II. - 2."],
+    ["The Meeting,|I|1. Urges it;|II|Recalling it,|2. Ends.", "P - 1. - - 2."],
     ["The Meeting,|A|Harbours|1. Urges it;|B|Airports|2. Ends.", "P I. 1. II. 2."],
     ["Section I|Harbours|1. Urges it;|Boats|2. Notes it;|Section II: Airports|1. Ends.", "I. 1. - 2. II. 3."],
     ["La Réunion,|Chapitre premier|Ports|1. Prie ;|Chapitre II|Aéroports|2. Décide.", "P I. 1. II. 2."],

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { LATIN, letters, paragraphLabels, roman } from "../../src/domain/recommendation/numbering.rules.js";
+import { LATIN, letters, roman } from "../../src/domain/recommendation/numbering.rules.js";
 import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
 import {
   isPreambleFirst,
@@ -7,6 +7,7 @@ import {
   type ParagraphContent,
   splitText,
 } from "../../src/domain/recommendation/paragraphs.rules.js";
+import { paragraphLabels } from "../../src/domain/recommendation/reading/printed-label.rules.js";
 import { readText } from "../../src/domain/recommendation/reading/read-text.rules.js";
 import { structureProblem } from "../../src/domain/recommendation/structure.rules.js";
 import { normalizeText, textProblem, visibleText } from "../../src/platform/kernel/text.js";

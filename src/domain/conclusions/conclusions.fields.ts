@@ -7,7 +7,7 @@ import { Conference } from "../conference/conference.entity.js";
 import { participationIn } from "../conference/conference.loaders.js";
 import { mayManage } from "../conference/conference.policy.js";
 import type { Participation } from "../conference/participation.entity.js";
-import { labelOf } from "../recommendation/numbering.rules.js";
+import { printedLabel } from "../recommendation/reading/printed-label.rules.js";
 import { Conformity, type RecommendationText } from "../recommendation/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import {
@@ -246,13 +246,10 @@ export function paragraphsIn(
   locale: Locale,
   isConformed: boolean,
 ): ConclusionsParagraph[] {
-  return paragraphs.map(({ kind, level, count, number, texts }) => ({
-    kind,
-    level,
-    label: labelOf(count, locale),
-    number,
-    text: isConformed ? (texts.find((one) => one.locale === locale)?.text ?? null) : null,
-  }));
+  return paragraphs.map(({ kind, level, count, number, texts }) => {
+    const text = isConformed ? (texts.find((one) => one.locale === locale)?.text ?? null) : null;
+    return { kind, level, label: printedLabel(count, locale, text), number, text };
+  });
 }
 
 /** The secretariat can see the draft. All participants can see the published document. */

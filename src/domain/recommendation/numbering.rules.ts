@@ -48,11 +48,6 @@ export function paragraphNumbers(paragraphs: readonly Structured[]): (string | n
   return countParagraphs(paragraphs).map(({ number }) => number);
 }
 
-/** Returns what is printed before each paragraph in a language. */
-export function paragraphLabels(paragraphs: readonly Structured[], locale: `${Locale}`): (string | null)[] {
-  return countParagraphs(paragraphs).map((count) => labelOf(count, locale));
-}
-
 export function labelOf({ level, ordinal, isOnlyAnnex }: Count, locale: `${Locale}`): string | null {
   if (ordinal === null) return null;
   const style = STYLES[locale];

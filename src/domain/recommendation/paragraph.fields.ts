@@ -13,6 +13,7 @@ import { roundTableById } from "../round-table/round-table.loaders.js";
 import { ENTERED_BY, loadEnteredBy } from "../spoken-entries/spoken-entry.loaders.js";
 import { labelOf } from "./numbering.rules.js";
 import { allOutdatedTextsOf } from "./outdated-translations.loaders.js";
+import { printedLabel } from "./reading/printed-label.rules.js";
 import { compareVersionsCached } from "./version-diff.js";
 import { OutdatedTranslation, Paragraph, ParagraphChange, TextPiece, VersionLanguage } from "./paragraph.types.js";
 import { ParagraphChangeKind, ParagraphLevel, PieceOperation } from "./paragraph.enums.js";
@@ -54,14 +55,16 @@ export class ParagraphResolver {
   @FieldResolver(() => String, {
     nullable: true,
     description:
-      'What is printed before the paragraph, in the style of a language: "2.", "(a)", "a)", "(أ)", "II." or "Annex I". Null if nothing is.',
+      'What is printed before the paragraph, in the style of a language: "2.", "(a)", "a)", "(أ)", "II." or "Annex I". Null if nothing is, also if the words of a heading or an annex are only its typed number.',
   })
   label(
     @Root() paragraph: Paragraph,
     @Arg("locale", () => Locale, { nullable: true, description: "The language; that of `text` if omitted." })
     locale: Locale | null,
   ): string | null {
-    return labelOf(paragraph.count, locale ?? paragraph.locale);
+    const language = locale ?? paragraph.locale;
+    const words = paragraph.texts.find((text) => text.locale === language)?.text ?? paragraph.text;
+    return printedLabel(paragraph.count, language, words);
   }
 }
 

@@ -11,7 +11,7 @@ import { fileURLToPath } from "node:url";
 const built = (path) => import(`../../../dist/src/domain/${path}.js`);
 const { paragraphBlock } = await built("documents/contents/paragraph-block.rules");
 const { renderDocx } = await built("documents/formats/render-docx");
-const { paragraphLabels } = await built("recommendation/numbering.rules");
+const { paragraphLabels } = await built("recommendation/reading/printed-label.rules");
 
 const LEVELS = ["PARAGRAPH", "HEADING", "PARAGRAPH", "SUBPARAGRAPH", "PARAGRAPH", "ANNEX", "UNNUMBERED"];
 const here = fileURLToPath(new URL(".", import.meta.url));

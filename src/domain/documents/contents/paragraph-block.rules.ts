@@ -9,7 +9,7 @@ export interface LabelledParagraph {
 
 /** Returns a paragraph of an adopted text as a block. `indent` is that of the whole text. */
 export function paragraphBlock({ level, label, text }: LabelledParagraph, indent = 0): TextBlock {
-  if (level === ParagraphLevel.ANNEX) return { kind: "subheading", text: `${label}\n${text}`, indent };
+  if (level === ParagraphLevel.ANNEX) return { kind: "subheading", text: label ? `${label}\n${text}` : text, indent };
   if (level === ParagraphLevel.HEADING) return { kind: "subheading", label, text, indent };
   return { kind: "paragraph", label, text, indent: indent + (INDENTS[level] ?? 0) };
 }

@@ -3,7 +3,7 @@ import { type Locale, textIn } from "../../../platform/graphql/locale.js";
 import { loadAdoptedLanguage } from "../../conclusions/adopted-language.js";
 import { loadCorrigenda } from "../../corrigenda/corrigendum.loaders.js";
 import { loadCorrectedParagraphs, loadCorrectedTitle } from "../../corrigenda/shown-text.loaders.js";
-import { labelOf } from "../../recommendation/numbering.rules.js";
+import { printedLabel } from "../../recommendation/reading/printed-label.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { paragraphsOf, type PlacedParagraph } from "../../recommendation/recommendation.loaders.js";
 import { marksOf } from "../contents/corrigenda.js";
@@ -32,10 +32,9 @@ function adoptedText(locale: Locale, title: string, paragraphs: readonly PlacedP
     locale,
     title,
     marks: [],
-    paragraphs: paragraphs.map(({ level, count, texts }) => ({
-      level,
-      label: labelOf(count, locale),
-      text: texts.find((one) => one.locale === locale)!.text,
-    })),
+    paragraphs: paragraphs.map(({ level, count, texts }) => {
+      const { text } = texts.find((one) => one.locale === locale)!;
+      return { level, label: printedLabel(count, locale, text), text };
+    }),
   };
 }

@@ -11,6 +11,7 @@ import { fitLevels, isNumbered, leadsOf, preambleLength, untypedLevel, withinSec
 import { linesOf, withEditedParagraphs } from "./lines.rules.js";
 import { type Note, note, notesOn, notesOnHeadings, notesOnOpenings, remarksOn } from "./notes.rules.js";
 import { outlineOf, type PlacedBlock } from "./outline.rules.js";
+import { printedLabel } from "./printed-label.rules.js";
 import { withoutTypedNumber } from "./read-paragraphs.rules.js";
 import { withOwnNumber } from "./start-number.rules.js";
 
@@ -77,11 +78,11 @@ export function readText(text: string, options: ReadingOptions): Reading {
   const rows = structureOf(blocks, earlier, corrections);
   const counts = countParagraphs(rows);
   const paragraphs = blocks.map((block, index) => {
-    const label = labelOf(counts[index]!, locale);
+    const text = textOf(block, counts[index]!);
     const { kind, level } = rows[index]!;
-    return { kind, level, text: textOf(block, counts[index]!), line: block.line, label };
+    return { kind, level, text, line: block.line, label: printedLabel(counts[index]!, locale, text) };
   });
-  const notes = blocks.flatMap((block, index) => notesOn(block, counts[index]!, paragraphs[index]!.label));
+  const notes = blocks.flatMap((block, index) => notesOn(block, counts[index]!, labelOf(counts[index]!, locale)));
   if (!keepsApart) notes.push(...notesOnHeadings(blocks, paragraphs), ...notesOnOpenings(blocks));
   for (const block of all)
     if (omitted.has(block.line)) notes.push(note("OMITTED", block, typedText(block), "The paragraph is left out."));

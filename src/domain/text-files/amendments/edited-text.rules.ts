@@ -1,7 +1,6 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { visibleText } from "../../../platform/kernel/text.js";
 import { titleIn } from "../../recommendation/amendments/title.rules.js";
-import { paragraphLabels } from "../../recommendation/numbering.rules.js";
 import { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { joinText, type Paragraph, type ParagraphContent, splitText } from "../../recommendation/paragraphs.rules.js";
 import { fitLevels } from "../../recommendation/reading/levels.rules.js";
@@ -11,6 +10,7 @@ import {
   opensParagraph,
   opensPreambular,
 } from "../../recommendation/reading/phrases.rules.js";
+import { paragraphLabels } from "../../recommendation/reading/printed-label.rules.js";
 import { depthOf, structureProblem } from "../../recommendation/structure.rules.js";
 import { similarity, wordsOf } from "../../recommendation/word-diff.rules.js";
 import type { FileParagraph } from "../file-content.js";
