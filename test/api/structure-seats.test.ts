@@ -260,6 +260,42 @@ it("a drafting group gains a member of its round table, and loses one that leave
   await expectVerified(conferenceId);
 });
 
+it("a further round that lacks the quorum of the first names that round, whose annulment helps", async () => {
+  const { conference, conferenceId, secretariat, idOf } = await buildStructure(server);
+  const rounds = { maximum: 3, after: ["TIE"] };
+  await change(secretariat, "changeRules", { conferenceId, rounds, quorum: { number: 3 } });
+  const africa = await openRoundTable(conference);
+  const ballotIds: string[] = [];
+  for (const _round of [1, 2]) {
+    ballotIds.push(await openBallot(africa));
+    await voteAndDeclare(africa, ballotIds.at(-1)!, ["FOR", "AGAINST"]);
+  }
+  await change(secretariat, "withdrawDelegation", { delegationId: idOf("ng") });
+  const refusal = async (): Promise<unknown> => {
+    const { data } = await africa.chair.send(
+      `mutation O($id: ID!) { openBallot(input: { recommendationId: $id }) {
+        ... on QuorumNotMet { reason message requiredCount isQuorumOfFirstRound objects { id } } } }`,
+      { id: africa.recommendationId },
+    );
+    return data.openBallot;
+  };
+  expect(await refusal()).toMatchObject({ isQuorumOfFirstRound: false, objects: [] });
+
+  await change(secretariat, "changeRules", { conferenceId, quorum: { number: 2 } });
+  expect(await refusal()).toEqual({
+    reason: "QUORUM_NOT_MET",
+    message: expect.stringContaining("A further round keeps the quorum of the first round."),
+    requiredCount: 3,
+    isQuorumOfFirstRound: true,
+    objects: [{ id: ballotIds[0] }],
+  });
+  for (const ballotId of ballotIds.toReversed()) {
+    await change(africa.chair, "proposeAnnulment", { ballotId, reason: "New rules" });
+    await change(secretariat, "confirmAnnulment", { ballotId });
+  }
+  expect(await read(secretariat, "ballot", await openBallot(africa), "round")).toEqual({ round: 1 });
+});
+
 it("the record names a country that attended and left before the first ballot", async () => {
   const { conference, secretariat, regions, idOf } = await buildStructure(server);
   const africa = await openRoundTable(conference);

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { REASONS } from "../error-reason.enums.js";
@@ -30,7 +31,7 @@ import type { SealingService } from "./secret/sealing.service.js";
 import { amendmentAsSubject, textAsSubject } from "./ballot-subject.js";
 import { type KindOfQuestion, resolveTerms } from "./ballot-terms.js";
 import type { Question } from "./question.rules.js";
-import { allowsAnotherRound, previousRound } from "./rounds.js";
+import { allowsAnotherRound, firstRound, previousRound } from "./rounds.js";
 import { publishBallotEvent } from "./publish-ballot-event.js";
 import { MotionKind } from "./motions/motion.enums.js";
 import type { motionAsSubject } from "./motions/motion-subject.js";
@@ -73,7 +74,7 @@ export async function createBallot(
   const { id, amendmentId, motion, closesAt = null } = input;
   const recommendationId = recommendation.id;
   const previous = motion ? null : await previousRound(tx, recommendationId, amendmentId);
-  const { ruleSet, conference } = await rulesFor(tx, roundTable, previous?.ballot);
+  const { ruleSet, conference, quorumKeptFrom } = await rulesFor(tx, roundTable, previous?.ballot);
   const isAnotherRound =
     previous !== null && allowsAnotherRound(ruleSet.rules.rounds, previous.ballot, previous.decision);
   await requireVotable(tx, recommendation, isAnotherRound && amendmentId === null);
@@ -89,7 +90,7 @@ export async function createBallot(
       ? await textAsSubject(tx, recommendation, requiredLanguages, minimum)
       : await amendmentAsSubject(tx, recommendation, amendmentId, isAnotherRound);
   const entitled = await requireEntitledDelegations(tx, roundTable);
-  const counts = await countMembers(tx, roundTable.id, ruleSet);
+  const counts = await countMembers(tx, roundTable.id, ruleSet, quorumKeptFrom);
   const { warnings: subjectWarnings, ...subjectColumns } = subject;
   await tx.insert(Ballot, {
     id,
@@ -177,11 +178,15 @@ async function requireVotable(
   if (item.state !== AgendaItemState.UNDER_DISCUSSION) refuse(new AgendaItemNotUnderDiscussion(item.state), [item]);
 }
 
-/** Counts members and presence. Throws `QuorumNotMet` if the rules require a quorum for opening a ballot. */
+/**
+ * Counts members and presence. Throws `QuorumNotMet` if the rules require a quorum for opening a ballot. `keptFrom`: the
+ * previous round, if its quorum is no longer that of the conference.
+ */
 async function countMembers(
   tx: EntityManager,
   roundTableId: string,
   ruleSet: RuleSet,
+  keptFrom: Ballot | null,
 ): Promise<{ members: number; quorumBase: number; presentAtOpen: number }> {
   const [row]: { members: number; base: number; present: number }[] = await tx.query(
     `SELECT count(*)::int AS members, count(*) FILTER (WHERE ${OF_QUORUM_BASE})::int AS base,
@@ -192,8 +197,10 @@ async function countMembers(
   );
   const { members, base, present } = row!;
   const { quorum } = ruleSet.rules;
-  if (quorum.at.includes("OPEN_BALLOT") && !hasQuorum(quorum, base, present))
-    refuse(new QuorumNotMet(present, requiredPresence(quorum, base), base));
+  if (quorum.at.includes("OPEN_BALLOT") && !hasQuorum(quorum, base, present)) {
+    const error = new QuorumNotMet(present, requiredPresence(quorum, base), base, keptFrom !== null);
+    refuse(error, keptFrom ? [await firstRound(tx, keptFrom)] : []);
+  }
   return { members, quorumBase: base, presentAtOpen: present };
 }
 
@@ -232,7 +239,11 @@ async function rulesFor(
   tx: EntityManager,
   roundTable: RoundTable,
   previous: Ballot | undefined,
-): Promise<{ ruleSet: RuleSet; conference: Conference }> {
+): Promise<{ ruleSet: RuleSet; conference: Conference; quorumKeptFrom: Ballot | null }> {
   const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
-  return { conference, ruleSet: await tx.findOneByOrFail(RuleSet, { id: (previous ?? conference).ruleSetId }) };
+  const present = await tx.findOneByOrFail(RuleSet, { id: conference.ruleSetId });
+  if (!previous) return { conference, ruleSet: present, quorumKeptFrom: null };
+  const ruleSet = await tx.findOneByOrFail(RuleSet, { id: previous.ruleSetId });
+  const isSameQuorum = isDeepStrictEqual(ruleSet.rules.quorum, present.rules.quorum);
+  return { conference, ruleSet, quorumKeptFrom: isSameQuorum ? null : previous };
 }

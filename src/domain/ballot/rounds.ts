@@ -31,6 +31,12 @@ export async function previousRound(
   return { ballot, decision: await tx.findOneByOrFail(Decision, { ballotId: row.id }) };
 }
 
+/** Returns the first round of the question of a ballot. */
+export async function firstRound(tx: EntityManager, ballot: Ballot): Promise<Ballot> {
+  const id = ballot.previousRoundId;
+  return id === null ? ballot : firstRound(tx, await tx.findOneByOrFail(Ballot, { id }));
+}
+
 /** Returns whether the rule set allows another ballot on the question of a declared ballot. */
 export function allowsAnotherRound(
   { maximum, after }: RoundsRule,

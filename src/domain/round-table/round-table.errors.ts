@@ -62,11 +62,20 @@ export class QuorumNotMet extends DomainError {
   requiredCount: number;
   @Field(() => Int, { description: "Number of delegations from which the quorum is calculated." })
   baseCount: number;
-  constructor(present: number, required: number, base: number) {
+  @Field(() => Boolean, {
+    description:
+      "Whether this is the quorum of a question's first round, which a further round keeps although the rules have changed. `objects` then has the ballot of the first round.",
+  })
+  isQuorumOfFirstRound: boolean;
+  constructor(present: number, required: number, base: number, isQuorumOfFirstRound = false) {
     super();
+    this.isQuorumOfFirstRound = isQuorumOfFirstRound;
     this.presentCount = present;
     this.requiredCount = required;
     this.baseCount = base;
-    this.message = `${present} of ${base} delegations are present, but ${required} are required. ${required - present} more must check in.`;
+    const advice = isQuorumOfFirstRound
+      ? "A further round keeps the quorum of the first round. To vote under the present rules, annul the earlier rounds."
+      : `${required - present} more must check in.`;
+    this.message = `${present} of ${base} delegations are present, but ${required} are required. ${advice}`;
   }
 }

@@ -95,7 +95,9 @@ type ErrorDetails = Readonly<Record<string, unknown>>;
  * server's English message.
  */
 export function errorMessage(code: string, details: ErrorDetails, times: ConferenceTimes, message?: string): string {
-  const key = [details["reason"], code].map((name) => `refusal.${String(name)}`).find(isKey);
+  const key = details["isQuorumOfFirstRound"]
+    ? "quorum.ofFirstRound"
+    : [details["reason"], code].map((name) => `refusal.${String(name)}`).find(isKey);
   const values = valuesOf(details, times);
   let text = key ? t(key, values) : withEnglish(t("refusal.UNKNOWN"), message);
   if (code === "INVALID_INPUT" && values["field"] && isKey("input.inField")) text = inputMessage(text, values);
