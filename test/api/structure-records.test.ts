@@ -6,7 +6,7 @@ import { docxParagraphs } from "../support/file-contents.js";
 import { download, downloadRows } from "../support/files.js";
 import { openBallot, type OpenRoundTable, openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
-import { change as succeed, idsByCode } from "../support/structure.js";
+import { addHead, change as succeed, idsByCode, read } from "../support/structure.js";
 
 const server = useServer();
 
@@ -83,8 +83,27 @@ describe("the attendance in the records", () => {
     ]);
     const lines = await linesOf(secretariat, "attendance", roundTable.id);
     expect(lines).toContain("5 of 6 member delegations attended.");
+    expect(lines.slice(0, lines.indexOf("Changes of seats")).filter((line) => line === "Kenya")).toHaveLength(1);
     expect(lines.indexOf("Angola")).toBeGreaterThan(lines.indexOf("Changes of seats"));
     expect(await resultFiles()).toEqual(result);
+  });
+
+  it("counts and lists a member that attended only after the first ballot", async () => {
+    const { secretariat, conferenceId, roundTable, add, sentences } = await arrange();
+    await decide(roundTable);
+    await add("AO");
+    const head = await addHead(server, secretariat, (await idsByCode(server, conferenceId))("AO"));
+    await succeed(head, "checkIn", { roundTableId: roundTable.id });
+
+    const count = "Member delegations that attended: 6, including 5 of the 6 that had a seat at the first ballot.";
+    expect(await sentences()).toEqual([count, "Angola received a seat on … and attended."]);
+    const lines = await linesOf(secretariat, "attendance", roundTable.id);
+    expect(lines).toContain(count);
+    expect(lines.slice(lines.indexOf("Members"), lines.indexOf("Changes of seats"))).toContain("Angola");
+    const fields = "attendanceRecord { memberCount attendedCount totalAttendedCount }";
+    expect(await read(secretariat, "roundTable", roundTable.id, fields)).toEqual({
+      attendanceRecord: { memberCount: 6, attendedCount: 5, totalAttendedCount: 6 },
+    });
   });
 
   it("follows the seats until the close if there is no ballot, and then stays", async () => {
@@ -96,7 +115,10 @@ describe("the attendance in the records", () => {
     await move("GH", "AFRICA");
     await succeed(await conference.as("head-gh"), "checkIn", { roundTableId: roundTable.id });
     await move("GH", "AMERICAS");
-    const expected = ["4 of 6 member delegations attended.", "The seat of Ghana ended on …."];
+    const expected = [
+      "Member delegations that attended: 5, including 4 of the 6 that kept their seat.",
+      "The seat of Ghana ended on ….",
+    ];
     expect(await sentences()).toEqual(expected);
     await change("closeRoundTable", { roundTableId: roundTable.id });
     const rows = await downloadRows(secretariat, "attendance", roundTable.id);

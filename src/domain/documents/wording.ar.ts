@@ -6,6 +6,9 @@ export const ar: typeof en = {
   "attendance.title": "قائمة الحضور",
   "attendance.none": "لم يُسجَّل حضور الأعضاء.",
   "attendance.count": "عدد وفود الأعضاء التي حضرت: {attended} من أصل {members}.",
+  "attendance.total": "عدد وفود الأعضاء التي حضرت: {total}، منها {attended} من أصل {members} احتفظت بمقاعدها.",
+  "attendance.totalAtBallot":
+    "عدد وفود الأعضاء التي حضرت: {total}، منها {attended} من أصل {members} كانت لها مقاعد عند التصويت الأول.",
   "attendance.MEMBER": "الأعضاء",
   "attendance.OBSERVER": "المراقبون",
   "attendance.attended": "حضر",

@@ -6,6 +6,10 @@ export const en = {
   "attendance.title": "Attendance",
   "attendance.none": "No attendance of members was recorded.",
   "attendance.count": "{attended} of {members} member delegations attended.",
+  "attendance.total":
+    "Member delegations that attended: {total}, including {attended} of the {members} that kept their seat.",
+  "attendance.totalAtBallot":
+    "Member delegations that attended: {total}, including {attended} of the {members} that had a seat at the first ballot.",
   "attendance.MEMBER": "Members",
   "attendance.OBSERVER": "Observers",
   "attendance.attended": "Attended",

@@ -6,6 +6,10 @@ export const es: typeof en = {
   "attendance.title": "Lista de asistencia",
   "attendance.none": "No se registró la asistencia de miembros.",
   "attendance.count": "Delegaciones miembros que asistieron: {attended} de {members}.",
+  "attendance.total":
+    "Delegaciones miembros que asistieron: {total}, incluidas {attended} de las {members} que conservaron su puesto.",
+  "attendance.totalAtBallot":
+    "Delegaciones miembros que asistieron: {total}, incluidas {attended} de las {members} que tenían un puesto en la primera votación.",
   "attendance.MEMBER": "Miembros",
   "attendance.OBSERVER": "Observadores",
   "attendance.attended": "Asistió",

@@ -6,6 +6,10 @@ export const fr: typeof en = {
   "attendance.title": "Liste de présence",
   "attendance.none": "Aucune présence de membres n’a été enregistrée.",
   "attendance.count": "Délégations membres ayant participé : {attended} sur {members}.",
+  "attendance.total":
+    "Délégations membres ayant participé : {total}, dont {attended} sur les {members} qui ont gardé leur siège.",
+  "attendance.totalAtBallot":
+    "Délégations membres ayant participé : {total}, dont {attended} sur les {members} qui avaient un siège lors du premier scrutin.",
   "attendance.MEMBER": "Membres",
   "attendance.OBSERVER": "Observateurs",
   "attendance.attended": "A participé",

@@ -6,12 +6,13 @@ import type { AttendanceRecord, RecordedSeat } from "./attendance-record.types.j
 
 export async function loadAttendanceRecord(context: Context, roundTableId: string): Promise<AttendanceRecord> {
   const seats = await context.load(recordedSeatsOf, roundTableId);
-  const members = seats.filter(
-    ({ isCounted, delegationKind }) => isCounted && delegationKind === DelegationKind.MEMBER,
-  );
+  const members = seats.filter(({ delegationKind }) => delegationKind === DelegationKind.MEMBER);
+  const attended = members.filter(({ firstCheckedInAt }) => firstCheckedInAt);
   return {
-    memberCount: members.length,
-    attendedCount: members.filter(({ firstCheckedInAt }) => firstCheckedInAt).length,
+    memberCount: members.filter(({ isCounted }) => isCounted).length,
+    attendedCount: attended.filter(({ isCounted }) => isCounted).length,
+    totalAttendedCount: new Set(attended.map(({ delegationId }) => delegationId)).size,
+    isCountedAtBallot: seats.some(({ hasBallot }) => hasBallot),
     seats,
   };
 }
@@ -31,14 +32,16 @@ const SEATS = `(SELECT * FROM seat x WHERE x.ended_at IS NULL OR NOT EXISTS (
  */
 const RECORDED_SEATS = `
   SELECT t.id AS "roundTableId", s.delegation_id AS "delegationId", s.delegation_kind AS "delegationKind",
-    is_counted AS "isCounted", CASE WHEN s.began_at >= counts_at THEN s.began_at END AS "beganAt",
+    m.has_ballot AS "hasBallot", is_counted AS "isCounted",
+    CASE WHEN s.began_at >= counts_at THEN s.began_at END AS "beganAt",
     CASE WHEN s.ended_at < closes_at THEN s.ended_at END AS "endedAt", ${PRESENT_SEAT} AS "isPresent",
     (SELECT min(p.at) FROM seat o JOIN ${RECORDS} p ON p.seat_id = o.id AND p.number = 1
      WHERE o.round_table_id = t.id AND o.delegation_id = s.delegation_id AND (is_counted OR o.id = s.id)) AS "firstCheckedInAt"
   FROM round_table t
   CROSS JOIN LATERAL (
     SELECT CASE WHEN t.state = 'CLOSED' THEN coalesce(t.closed_at, '-infinity') ELSE 'infinity' END AS closes_at) c
-  CROSS JOIN LATERAL (SELECT coalesce(min(opened_at), c.closes_at) AS counts_at FROM ballot WHERE round_table_id = t.id) m
+  CROSS JOIN LATERAL (
+    SELECT coalesce(min(opened_at), c.closes_at) AS counts_at, count(*) > 0 AS has_ballot FROM ballot WHERE round_table_id = t.id) m
   JOIN ${SEATS} s ON s.round_table_id = t.id JOIN delegation d ON d.id = s.delegation_id
   CROSS JOIN LATERAL (SELECT coalesce(s.began_at < counts_at, true) AND coalesce(s.ended_at > counts_at, true) AS is_counted) k
   WHERE t.id = ANY($1) AND coalesce(s.began_at < closes_at, true)
@@ -49,9 +52,9 @@ const RECORDED_SEATS = `
           AND (coalesce(o.ended_at > counts_at, true) OR EXISTS (SELECT FROM ${RECORDS} p WHERE seat_id = o.id))))
   ORDER BY d.position, s.began_at NULLS FIRST`;
 
-async function recordedSeatsOf(reader: Reader, roundTableIds: readonly string[]): Promise<RecordedSeat[][]> {
-  const rows: (RecordedSeat & { roundTableId: string })[] = await reader.read((tx) =>
-    tx.query(RECORDED_SEATS, [roundTableIds]),
-  );
+type SeatRow = RecordedSeat & { roundTableId: string; hasBallot: boolean };
+
+async function recordedSeatsOf(reader: Reader, roundTableIds: readonly string[]): Promise<SeatRow[][]> {
+  const rows: SeatRow[] = await reader.read((tx) => tx.query(RECORDED_SEATS, [roundTableIds]));
   return groupByKey(roundTableIds, rows, ({ roundTableId }) => roundTableId);
 }

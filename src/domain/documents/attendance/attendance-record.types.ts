@@ -54,6 +54,17 @@ export class AttendanceRecord {
   @Field(() => Int, { description: "How many of them have checked in at least once." })
   attendedCount!: number;
 
+  @Field(() => Int, {
+    description:
+      "The number of member delegations that have checked in at least once, also at a seat that is not counted.",
+  })
+  totalAttendedCount!: number;
+
+  @Field(() => Boolean, {
+    description: "Whether the round table had a ballot, whose opening is the moment of the count.",
+  })
+  isCountedAtBallot!: boolean;
+
   @Field(() => [RecordedSeat], {
     description:
       "The counted seats, those that began later, and earlier ones with a check-in whose delegation had not returned by the count, in the order of the delegations.",

@@ -1,5 +1,7 @@
 import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
+import { groupBy } from "../../../platform/kernel/group-by.js";
+import { type AttendanceCounts, attendanceSentence } from "../attendance/attendance-sentence.js";
 import { type Block, type Document, optionalBlock } from "../document.js";
 import { Wording } from "../wording.js";
 import {
@@ -20,10 +22,9 @@ export async function readAttendance(query: Query, locale: Locale): Promise<Docu
   const roundTable = await query<RoundTable>(ATTENDANCE);
   const wording = new Wording(locale, roundTable.conference.timeZone);
   const seats = sortByName(roundTable.attendanceRecord.seats, wording);
-  const counted = seats.filter(({ isCounted }) => isCounted);
-  const members = counted.filter(({ delegation }) => delegation.kind === "MEMBER");
-  const observers = counted.filter(({ delegation }) => delegation.kind !== "MEMBER");
-  const { attended } = roundTable.attendanceRecord;
+  const listed = listedSeats(seats);
+  const members = listed.filter(({ delegation }) => delegation.kind === "MEMBER");
+  const observers = listed.filter(({ delegation }) => delegation.kind !== "MEMBER");
   // A past conference that was imported has no check-ins, which does not mean that nobody attended.
   const isRecorded = seats.some((seat) => seat.firstCheckedInAt);
   const reference = roundTableReferenceOf(roundTable);
@@ -31,13 +32,7 @@ export async function readAttendance(query: Query, locale: Locale): Promise<Docu
     reference,
     pages: pagesOf(wording, { title: wording.text("attendance.title"), symbol: `${reference}/INF` }, roundTable, [
       ...optionalBlock("small", roundTable.state !== "CLOSED" && wording.text("record.provisional")),
-      {
-        kind: "paragraph",
-        text: wording.text(attended > 0 ? "attendance.count" : "attendance.none", {
-          attended,
-          members: members.length,
-        }),
-      },
+      { kind: "paragraph", text: attendanceSentence(wording, roundTable.attendanceRecord) },
       ...roundTable.attendanceCalls.toReversed().map((call): Block => ({
         kind: "paragraph",
         text: wording.text("attendance.call", { ...call, at: wording.time(call.at) }),
@@ -76,6 +71,13 @@ const COLUMNS = [
   "seat_ended_at",
 ];
 
+/** Returns one seat for each delegation that is counted or has attended. */
+function listedSeats(seats: readonly Seat[]): Seat[] {
+  return [...groupBy(seats, (seat) => seat.delegation.id).values()].flatMap(
+    (own) => own.find(({ isCounted }) => isCounted) ?? own.find(({ firstCheckedInAt }) => firstCheckedInAt) ?? [],
+  );
+}
+
 function listOf(heading: string, seats: readonly Seat[], wording: Wording, isRecorded: boolean): Block[] {
   if (seats.length === 0) return [];
   const header = [
@@ -113,12 +115,16 @@ function changesOf(seats: readonly Seat[], wording: Wording): Block[] {
 const ATTENDANCE = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
     ${ROUND_TABLE}
-    attendanceRecord { attended: attendedCount seats { isCounted beganAt endedAt isPresent firstCheckedInAt ${DELEGATION} } }
+    attendanceRecord {
+      memberCount attendedCount totalAttendedCount isCountedAtBallot
+      seats { isCounted beganAt endedAt isPresent firstCheckedInAt ${DELEGATION} delegation { id } }
+    }
     attendanceCalls { at present: presentCount members: memberCount }
   }
 }`);
 
 interface Seat extends WithDelegation {
+  delegation: WithDelegation["delegation"] & { id: string };
   isCounted: boolean;
   beganAt: string | null;
   endedAt: string | null;
@@ -127,6 +133,6 @@ interface Seat extends WithDelegation {
 }
 
 interface RoundTable extends RoundTableData {
-  attendanceRecord: { attended: number; seats: Seat[] };
+  attendanceRecord: AttendanceCounts & { seats: Seat[] };
   attendanceCalls: { at: string; present: number; members: number }[];
 }

@@ -4,6 +4,7 @@ import { sittingsOf } from "../../programme/programme.loaders.js";
 import type { AppointmentRole } from "../../round-table/appointment.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { loadAttendanceRecord } from "../attendance/attendance-record.loaders.js";
+import { attendanceSentence } from "../attendance/attendance-sentence.js";
 import type { MessageKey, Wording } from "../wording.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
 import { chairChangesOf, officersOf } from "./summary-record.loaders.js";
@@ -37,8 +38,8 @@ export async function openingSentences(
 
 /** Returns the count, and then the seats that began or ended after its moment. */
 async function attendanceSentences(context: Context, wording: Wording, source: RoundTable): Promise<SummarySentence[]> {
-  const { attendedCount: attended, memberCount: members, seats } = await loadAttendanceRecord(context, source.id);
-  const count = wording.text(attended > 0 ? "attendance.count" : "attendance.none", { attended, members });
+  const { seats, ...counts } = await loadAttendanceRecord(context, source.id);
+  const count = attendanceSentence(wording, counts);
   const changes: TimedSentence[] = [];
   for (const { delegationId, beganAt, endedAt, firstCheckedInAt } of seats) {
     if (!beganAt && !endedAt) continue;
