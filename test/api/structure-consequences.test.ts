@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
+import { createTopic, openBreakout, openRanking, rankAndReport, readNode } from "../support/breakout.js";
 import { runCommand } from "../support/command.js";
 import { buildConference } from "../support/conference.js";
 import { agree, amendmentOf, replaceWords } from "../support/drafting.js";
@@ -86,6 +87,26 @@ describe("with a seat", () => {
     const events = await eventsDuring(africa, () => change(chair, "reopenAgendaItem", { agendaItemId }));
     expect(events).not.toContainEqual({ __typename: "InterventionRestoredEvent" });
     expect((await chair.send(`{ strawPoll(id: "${strawPoll.id}") { counts } }`)).data.strawPoll.counts[0]).toBe(1);
+  });
+
+  it("ends its answer to an open ranking, so that a delegation that moves counts in one region", async () => {
+    const { conference, secretariat, africa, idOf, head } = await arrange();
+    const breakoutId = await openBreakout(africa.chair, africa.agendaItemId);
+    const topicIds = [await createTopic(africa.chair, breakoutId, "Training")];
+    await createTopic(africa.chair, breakoutId, "Equipment");
+    const heads = [head("KE"), head("ZM")];
+    const closed = await rankAndReport(africa.chair, heads, breakoutId, [topicIds, topicIds]);
+    const rankingId = await openRanking(africa.chair, breakoutId);
+    for (const client of heads) await change(client, "namePriorities", { rankingId, topicIds });
+
+    const move = { delegationId: idOf("KE"), regionId: idOf("AMERICAS") };
+    const events = await eventsDuring(africa, () => change(secretariat, "changeDelegation", move));
+    expect(events).toContainEqual({ __typename: "RankingAnsweredEvent" });
+    await change(africa.chair, "closeRanking", { rankingId });
+    const countsOf = (id: string) => readNode(africa.chair, id, "Ranking", "answerCount result { count }");
+    expect(await countsOf(rankingId)).toEqual({ answerCount: 1, result: [{ count: 1 }, { count: 0 }] });
+    expect(await countsOf(closed.rankingId)).toEqual({ answerCount: 2, result: [{ count: 2 }, { count: 0 }] });
+    expect(await verifiedTrail(server, conference.id)).toMatchObject({ findings: [] });
   });
 
   it("ends an opposition that a new amendment would inherit", async () => {

@@ -217,7 +217,7 @@ export class RankingAnsweredEvent extends RankingEvent<{ delegationId: string; t
 
   @Field(() => Boolean, {
     description:
-      "Whether the answer is gone: staff took back their entry, or `changeCountry` left the delegation empty.",
+      "Whether the answer is gone: staff took back their entry, the seat ended, or `changeCountry` left the delegation empty.",
   })
   get isTakenBack(): boolean {
     return this.payload.topicIds.length === 0;

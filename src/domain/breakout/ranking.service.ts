@@ -2,6 +2,7 @@ import { In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
+import { groupBy } from "../../platform/kernel/group-by.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -126,22 +127,26 @@ export async function removePriority(
   });
 }
 
-/** Deletes a delegation's answers to the open rankings of a round table, which must be locked for writing. */
+/** Deletes the answers of delegations to the open rankings of a round table, which must be locked for writing. */
 export async function withdrawOpenPriorities(
   tx: Transaction,
   roundTableId: string,
-  delegationId: string,
+  delegationIds: readonly string[],
 ): Promise<void> {
-  const deleted: { rankingId: string; breakoutId: string; agendaItemId: string }[] = await tx.query(
-    `WITH deleted AS (
+  const deleted: { rankingId: string; delegationId: string; breakoutId: string; agendaItemId: string }[] =
+    await tx.query(
+      `WITH deleted AS (
        DELETE FROM ranking_answer a USING ranking r JOIN breakout b ON b.id = r.breakout_id
-       WHERE a.delegation_id = $2 AND r.id = a.ranking_id AND r.round_table_id = $1 AND r.result IS NULL
-       RETURNING r.id AS "rankingId", b.id AS "breakoutId", b.agenda_item_id AS "agendaItemId")
-     SELECT * FROM deleted`,
-    [roundTableId, delegationId],
-  );
-  for (const keys of deleted) {
-    await replaceEntries(tx, keys.rankingId, [delegationId]);
-    tx.publish(RankingAnsweredEvent, roundTableId, { ...keys, delegationId, topicIds: [] });
-  }
+       WHERE a.delegation_id = ANY($2) AND r.id = a.ranking_id AND r.round_table_id = $1 AND r.result IS NULL
+       RETURNING r.id AS "rankingId", a.delegation_id AS "delegationId", b.id AS "breakoutId", b.agenda_item_id AS "agendaItemId")
+     SELECT * FROM deleted ORDER BY 1, 2`,
+      [roundTableId, delegationIds],
+    );
+  for (const [rankingId, answers] of groupBy(deleted, (answer) => answer.rankingId))
+    await replaceEntries(
+      tx,
+      rankingId,
+      answers.map(({ delegationId }) => delegationId),
+    );
+  for (const answer of deleted) tx.publish(RankingAnsweredEvent, roundTableId, { ...answer, topicIds: [] });
 }

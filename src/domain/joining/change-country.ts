@@ -1,6 +1,5 @@
 import { type EntityManager, In, IsNull } from "typeorm";
 import { findIn } from "../../platform/graphql/row-loaders.js";
-import { withdrawOpenPriorities } from "../breakout/ranking.service.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { Participation } from "../conference/participation.entity.js";
@@ -72,7 +71,6 @@ async function endOpenAnswers({ tx, roundTables }: StructureChange, delegationId
   for (const { roundTableId } of await tx.findBy(Seat, { delegationId })) {
     if (roundTables.some((roundTable) => roundTable.id === roundTableId && isOver(roundTable))) continue;
     await endTakingPart(tx, roundTableId, [delegationId]);
-    await withdrawOpenPriorities(tx, roundTableId, delegationId);
   }
 }
 

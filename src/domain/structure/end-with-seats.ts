@@ -1,6 +1,7 @@
 import { type EntityManager, In } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { BilateralRequest } from "../bilaterals/bilateral-request.entity.js";
+import { withdrawOpenPriorities } from "../breakout/ranking.service.js";
 import { PositionTakenEvent } from "../recommendation/amendments/positions/position.events.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
@@ -14,7 +15,7 @@ import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.j
 
 /**
  * Ends what delegations have left unfinished at a round table where their seats have ended. Call it after the event that
- * ends the subscriptions of their people. Answers in a ranking stay, because who has answered counts as expected there.
+ * ends the subscriptions of their people.
  */
 export async function endWithSeats(
   tx: Transaction,
@@ -28,7 +29,7 @@ export async function endWithSeats(
   await lapseProposals(tx, { roundTableId, proposedById: In(delegationIds) }, ProposalLapseCause.SEAT_ENDED);
 }
 
-/** Ends requests for the floor, answers to the open straw poll, and positions on open amendments. */
+/** Ends requests for the floor, answers to the open straw poll and to open rankings, and positions on open amendments. */
 export async function endTakingPart(
   tx: Transaction,
   roundTableId: string,
@@ -36,6 +37,7 @@ export async function endTakingPart(
 ): Promise<void> {
   await clearFloorOfDelegations(tx, roundTableId, delegationIds);
   await withdrawOpenAnswers(tx, roundTableId, delegationIds);
+  await withdrawOpenPriorities(tx, roundTableId, delegationIds);
   await endPositions(tx, roundTableId, delegationIds);
 }
 
