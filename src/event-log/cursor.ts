@@ -69,10 +69,10 @@ export function cursorExpired(details: { readonly earliest?: number; readonly he
   );
 }
 
-/** The error when the database was restored, so that the client's cursor may name other events. */
+/** The error when the database was restored or the topic restarted, so that the client's cursor may name other events. */
 export function epochChanged(): RequestError {
   return new RequestError(
     "EPOCH_CHANGED",
-    "The database was restored, so this cursor is no longer valid. Load the snapshot again, then subscribe from its liveCursor.",
+    "The database was restored or a cancelled round table reopened, so this cursor is no longer valid. Load the snapshot again, then subscribe from its liveCursor.",
   );
 }

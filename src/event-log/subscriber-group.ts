@@ -66,9 +66,10 @@ export class SubscriberGroup {
 
   private remove({ topic: { topicId }, after }: SubscriptionGrant, error: Error | null): void {
     const isRevoked = error instanceof RequestError && error.extensions["code"] === "REVOKED";
-    if (isRevoked) this.admissions.revoked(topicId, this.members.get(topicId)?.position ?? after);
+    const mayReturn = !error || isRevoked;
+    if (mayReturn) this.admissions.left(topicId, this.members.get(topicId)?.position ?? after);
     this.members.delete(topicId);
-    if (this.members.size > 0 && (!error || isRevoked)) return;
+    if (this.members.size > 0 && mayReturn) return;
     this.leave();
     if (error) this.control.fail(error);
     else this.control.complete();

@@ -46,8 +46,8 @@ export interface GroupGrant {
 }
 
 export interface AdmissionWatch {
-  /** The viewer has lost access to a topic after the event `seq`, and may be admitted again. */
-  revoked(topicId: string, seq: number): void;
+  /** After the event `seq`, the viewer has lost access to a topic, or it has ended. A later event may admit the viewer again. */
+  left(topicId: string, seq: number): void;
   stop(): void;
 }
 

@@ -88,6 +88,14 @@ export class Transaction extends EntityManager {
     await this.query("INSERT INTO live_topic (topic_id, scope_id, parent_id) VALUES ($1, $2, $3)", values);
   }
 
+  /**
+   * Lets a topic that has ended take events again. It has dropped those in between, so it gets a new epoch, and clients with
+   * an earlier cursor reload.
+   */
+  async restartTopic(topicId: string): Promise<void> {
+    await this.query("UPDATE live_topic SET ended = false, epoch = epoch + 1 WHERE topic_id = $1 AND ended", [topicId]);
+  }
+
   /** Runs `work` only to learn whether it throws. Its rows, events and callbacks are dropped. */
   async tryOut(work: (tx: Transaction) => Promise<void>): Promise<void> {
     await this.query("SAVEPOINT trial");

@@ -16,7 +16,7 @@ const host: any = {
 const hub: any = {
   join: (one: any, selector: any, sink: any, own: any) => new Subscriber(one, selector, sink, own, host),
 };
-const group = { grants: [grant], watch: () => ({ revoked: nothing, stop: nothing }) };
+const group = { grants: [grant], watch: () => ({ left: nothing, stop: nothing }) };
 
 describe("a socket that stays open", () => {
   it.each([

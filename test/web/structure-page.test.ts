@@ -239,7 +239,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await desk.press(/^Assembly /);
       await desk.press("Remove this round table …");
       await desk.press("Remove this round table");
-      await expectText(desk.dialog, /was already used.*cannot be replaced/);
+      await expectText(desk.dialog, /was already used.*reopened later/);
       await desk.press("Cancel");
     });
 
@@ -293,6 +293,23 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await change(await conference.as("secretariat"), "createRegion", { conferenceId: conference.id, name: "Arctic" });
       await expectCount(desk.dialog.getByRole("option", { name: /Arctic/ }), 1);
       await desk.press("Cancel");
+    });
+
+    await step("a round table is cancelled and reopened", async () => {
+      const openPlace = () => main.getByRole("button", { name: /^Assembly/ }).click();
+      await openPlace();
+      await desk.press("Cancel this round table …");
+      await desk.press("Cancel this round table");
+      await desk.expectRefusal("Reason", "");
+      await desk.field("Reason").fill("A storm.");
+      await desk.confirm("Cancel this round table", "You can reopen it");
+      await openPlace();
+      await desk.press(/^Reopen/);
+      await desk.field("Reason").fill("The storm has passed.");
+      await desk.confirm("Reopen", "Its sittings stay cancelled");
+      await openPlace();
+      await expectText(desk.dialog, /Not yet open.*The storm has passed\./s);
+      await desk.page.keyboard.press("Escape");
     });
 
     await step("a sitting is reopened at its round table", async () => {

@@ -18,7 +18,7 @@ interface Follower {
   readonly filter: EventFilter | undefined;
   /** All round tables that it knows of. More can be created. */
   readonly known: Set<string>;
-  /** The round tables that do not admit the viewer, each with the `seq` up to which this is known. */
+  /** The round tables that do not admit the viewer or are cancelled, each with the `seq` up to which this is known. */
   readonly outside: Map<string, number>;
   readonly join: (grant: SubscriptionGrant) => void;
 }
@@ -76,7 +76,7 @@ export class ConferenceFeedService {
         const known = new Set(heads.map(({ id }) => id));
         const follower = { viewer, conferenceId: conferenceId.toLowerCase(), filter, known, outside, join };
         this.followers.add(follower);
-        return { revoked: (id, seq) => void outside.set(id, seq), stop: () => void this.followers.delete(follower) };
+        return { left: (id, seq) => void outside.set(id, seq), stop: () => void this.followers.delete(follower) };
       },
     });
   }

@@ -32,7 +32,7 @@ const NOW = (): string => "clock_timestamp()";
 
 /**
  * The states of a round table: SCHEDULED ⇄ OPEN ⇄ SUSPENDED; OPEN → CLOSED; SCHEDULED → CANCELLED. The secretariat can
- * reopen a closed one; see `reopenRoundTable()`.
+ * reopen a closed or cancelled one; see `reopenRoundTable()`.
  */
 export class SittingService {
   constructor(

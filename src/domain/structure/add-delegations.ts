@@ -16,7 +16,6 @@ import { Region } from "../conference/region.entity.js";
 import { LENGTHS, MOST, organisationKey } from "../conference/structure.rules.js";
 import { recordBureaus } from "../consultation/record-bureaus.js";
 import { refuseInput, requireRoom } from "../refusals.js";
-import { RoundTableState } from "../round-table/round-table.entity.js";
 import { RoundTableKind } from "../round-table/round-table.enums.js";
 import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
 import type { AddDelegationsInput, NewDelegationInput } from "./delegations.inputs.js";
@@ -171,9 +170,9 @@ async function seatRequestsOf(
   field: string,
 ): Promise<SeatRequest[]> {
   if (roundTableIds == null)
-    return change.roundTables.flatMap(({ id, kind, regionId, state }) => {
+    return change.roundTables.flatMap(({ id, kind, regionId }) => {
       const isUsual = kind === RoundTableKind.PLENARY || (regionId !== null && regionId === delegation.regionId);
-      return isUsual && state !== RoundTableState.CANCELLED ? { roundTableId: id, delegation } : [];
+      return isUsual ? { roundTableId: id, delegation } : [];
     });
   const requests = [...new Set(roundTableIds.map((id) => id.toLowerCase()))].map((roundTableId) => ({
     roundTableId,

@@ -9,7 +9,7 @@ import { LENGTHS, organisationKey } from "../conference/structure.rules.js";
 import { recordBureaus } from "../consultation/record-bureaus.js";
 import { asJson } from "../identity/idempotency.js";
 import { refuseInput } from "../refusals.js";
-import { type RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
+import type { RoundTable } from "../round-table/round-table.entity.js";
 import { checkedInAt, checkInDelegates } from "../round-table/set-presence.js";
 import { requireCountryValues } from "./add-delegations.js";
 import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
@@ -84,8 +84,7 @@ async function moveSeat(change: StructureChange, delegation: Delegation, formerR
   const regional = change.roundTables.filter(({ regionId }) => regionId !== null);
   const isLeft = ({ regionId }: RoundTable): boolean =>
     delegation.kind === DelegationKind.MEMBER ? regionId !== delegation.regionId : regionId === formerRegionId;
-  const isJoined = ({ regionId, state }: RoundTable): boolean =>
-    regionId === delegation.regionId && state !== RoundTableState.CANCELLED;
+  const isJoined = ({ regionId }: RoundTable): boolean => regionId === delegation.regionId;
   const toRequest = ({ id }: RoundTable): SeatRequest => ({ roundTableId: id, delegation });
   const from = roundTableDuringSplit(change, formerRegionId);
   const people = from ? await checkedInAt(change.tx, [from.id]) : [];

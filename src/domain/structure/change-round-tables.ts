@@ -171,7 +171,7 @@ export async function removeRoundTable(change: StructureChange, input: RemoveRou
     refuseState(
       "ROUND_TABLE_IN_USE",
       roundTable,
-      "The round table was used and cannot be removed. It can be closed or cancelled, but a region or plenary then gets no other.",
+      "The round table was used and cannot be removed. It can be closed or cancelled, and reopened later.",
     );
   await tx.increment(Conference, { id: conference.id }, "programmeVersion", 1);
   tx.publish(RoundTableRemovedEvent, id, {}, { revokes, ends: true });

@@ -4,6 +4,7 @@ import { Conference, ConferenceState } from "../conference/conference.entity.js"
 import { refuseState } from "../refusals.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
+import { admittedAt } from "./affected-round-tables.js";
 import { areConclusionsPublished } from "./change-conference.js";
 import type { ReopenConferenceInput } from "./conference-details.inputs.js";
 import { endWithFormerSeats } from "./end-with-seats.js";
@@ -15,7 +16,7 @@ import {
   requireConferenceNotClosed,
   type StructureChange,
 } from "./structure-change.js";
-import { ConferenceReopenedEvent, RoundTableReopenedEvent } from "./structure.events.js";
+import { ConferenceReopenedEvent, RoundTableReopenedEvent, RoundTablesChangedEvent } from "./structure.events.js";
 
 /** Puts a closed conference in session again. Its round tables stay as they are. */
 export async function reopenConference(change: StructureChange, input: ReopenConferenceInput): Promise<Conference> {
@@ -41,28 +42,49 @@ export async function reopenConference(change: StructureChange, input: ReopenCon
   return { ...conference, state: ConferenceState.IN_SESSION };
 }
 
-/** Makes a closed round table SUSPENDED. What its close has ended, such as a breakout or a poll, stays so. */
+/**
+ * Makes a closed round table SUSPENDED, and a cancelled one SCHEDULED. What has ended with it, such as a breakout, a poll or
+ * a sitting, stays so.
+ */
 export async function reopenRoundTable(change: StructureChange, input: ReopenRoundTableInput): Promise<RoundTable> {
   const { tx, groups } = change;
   const roundTable = await findOwn(change, RoundTable, input.roundTableId);
   const { id } = roundTable;
   const reason = requireText("reason", input.reason, REASON_LENGTH);
   if (await claimKey(change, "reopenRoundTable", input, id)) return roundTable;
-  if (roundTable.state !== RoundTableState.CLOSED)
-    refuseState("ROUND_TABLE_STATE", roundTable, `The round table is ${roundTable.state}. It must be CLOSED for this.`);
+  const state = REOPENED_STATES[roundTable.state];
+  if (!state) {
+    const message = `The round table is ${roundTable.state}. It must be CLOSED or CANCELLED for this.`;
+    refuseState("ROUND_TABLE_STATE", roundTable, message);
+  }
   await requireUnpublished(change);
   requireConferenceNotClosed(change);
   if (groups.some((group) => group.id === id && group.isReturned))
     refuseState("NO_DRAFTING_GROUP", roundTable, "The drafting group has given its text back. Form a new one.");
-  await tx.update(RoundTable, { id }, { state: RoundTableState.SUSPENDED, closedAt: null });
+  await tx.update(RoundTable, { id }, { state, closedAt: null });
   // Officers who were appointed after the close now serve.
   await tx.update(Appointment, { roundTableId: id, endedAt: IsNull() }, { isInRecord: true });
-  tx.publish(RoundTableReopenedEvent, id, { reason });
+  if (roundTable.state === RoundTableState.CANCELLED) {
+    await tx.restartTopic(id);
+    // Subscriptions to the conference have dropped the round table, and take it up again for those whom an event names.
+    tx.publish(
+      RoundTableReopenedEvent,
+      id,
+      { reason },
+      { rechecks: [...(await admittedAt(tx, [id])).get(id)!.keys()] },
+    );
+    publishToAll(change, RoundTablesChangedEvent, {});
+  } else tx.publish(RoundTableReopenedEvent, id, { reason });
   await endWithFormerSeats(tx, id);
   return tx.findOneByOrFail(RoundTable, { id });
 }
 
 const REASON_LENGTH = 500;
+
+const REOPENED_STATES: Partial<Record<RoundTableState, RoundTableState>> = {
+  [RoundTableState.CLOSED]: RoundTableState.SUSPENDED,
+  [RoundTableState.CANCELLED]: RoundTableState.SCHEDULED,
+};
 
 async function requireUnpublished({ tx, conference }: StructureChange): Promise<void> {
   if (await areConclusionsPublished(tx, conference.id))

@@ -120,9 +120,14 @@ export class RoundTableCreatedEvent extends SittingEvent {}
 @roundTableEvent("ROUND_TABLE_CHANGED", actorForStaff, "The title or the code of the round table was changed.")
 export class RoundTableChangedEvent extends SittingEvent {}
 
-@roundTableEvent("ROUND_TABLE_REOPENED", actorForEveryone, "The closed round table is SUSPENDED, and can be resumed.", {
-  freeText: ["reason"],
-})
+@roundTableEvent(
+  "ROUND_TABLE_REOPENED",
+  actorForEveryone,
+  "The round table was reopened. A closed one is now SUSPENDED, and a cancelled one SCHEDULED.",
+  {
+    freeText: ["reason"],
+  },
+)
 export class RoundTableReopenedEvent extends SittingEvent<{ reason: string }> {
   @Field(() => String, { description: "The reason." })
   reason(): string {

@@ -12,6 +12,8 @@ interface ChangeDialogProps {
   readonly title: string;
   /** The label of the button that makes the change. */
   readonly label: string;
+  /** The label of the button that closes the dialog, where "Cancel" could mean the change itself. */
+  readonly closeLabel?: string;
   readonly send: SendChange;
   /** Whether a dry run comes first, and its consequences are shown. Without fields, it starts at once. */
   readonly hasDryRun?: boolean;
@@ -55,7 +57,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
       actions={
         <>
           <button type="button" className="button" onClick={goesBack ? forget : onClose}>
-            {t(goesBack ? "page.back" : "page.cancel")}
+            {goesBack ? t("page.back") : (props.closeLabel ?? t("page.cancel"))}
           </button>
           <button
             type="submit"

@@ -9,23 +9,29 @@ import { TextField } from "./field.js";
 import type { SendChange } from "./use-change.js";
 
 interface ReopenProps {
-  readonly kind: "conference" | "roundTable";
+  readonly kind: "conference" | "roundTable" | "cancelled";
   readonly id: string;
   readonly name: string;
   readonly className?: string;
 }
 
-/** Lets the secretariat undo the close of a conference or a round table. */
+/** Lets the secretariat undo the close of a conference or a round table, or the cancellation of a round table. */
 export function ReopenButton({ className = "button", ...closed }: ReopenProps) {
   const openDialog = useDialogs();
   const open = (): void => openDialog((close) => <ReopenDialog {...closed} onClose={close} />);
   return (
     <button type="button" className={className} onClick={open}>
       {t(closed.kind === "conference" ? "reopen.conference" : "reopen.send")} …
-      {closed.kind === "roundTable" && <span className="unseen"> {closed.name}</span>}
+      {closed.kind !== "conference" && <span className="unseen"> {closed.name}</span>}
     </button>
   );
 }
+
+const WORDS = {
+  conference: "reopen.conferenceWords",
+  roundTable: "reopen.roundTableWords",
+  cancelled: "reopen.cancelledWords",
+} as const;
 
 function ReopenDialog({ kind, id, name, onClose }: ReopenProps & { readonly onClose: () => void }) {
   const mutate = useSend();
@@ -51,7 +57,7 @@ function ReopenDialog({ kind, id, name, onClose }: ReopenProps & { readonly onCl
       onDone={finish}
       onClose={onClose}
     >
-      <p>{t(kind === "conference" ? "reopen.conferenceWords" : "reopen.roundTableWords")}</p>
+      <p>{t(WORDS[kind])}</p>
       <TextField
         name="reason"
         label={t("reopen.reason")}

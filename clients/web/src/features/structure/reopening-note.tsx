@@ -10,11 +10,11 @@ interface ReopeningNoteProps {
   readonly state: RoundTableState | ConferenceState;
 }
 
-/** Tells staff when and why something was reopened, until it is closed again. */
+/** Tells staff when and why something was reopened, until it is closed or cancelled again. */
 export function ReopeningNote({ id, state }: ReopeningNoteProps) {
   const times = useTimes();
   // The end of the pause loads the new reason.
-  const pause = state === "CLOSED";
+  const pause = state === "CLOSED" || state === "CANCELLED";
   const [{ data }] = useQuery({
     query: LastReopeningDocument,
     variables: { id },

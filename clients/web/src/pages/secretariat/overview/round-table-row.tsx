@@ -90,6 +90,9 @@ function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
           {appointsIn && roundTable.state === "CLOSED" && (
             <ReopenButton kind="roundTable" id={id} name={name} className="button is-small" />
           )}
+          {appointsIn && roundTable.state === "CANCELLED" && (
+            <ReopenButton kind="cancelled" id={id} name={name} className="button is-small" />
+          )}
           {appointsIn && (
             <button
               type="button"

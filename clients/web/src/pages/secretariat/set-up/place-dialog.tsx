@@ -10,7 +10,12 @@ import { AppointmentsDialog } from "../parts/appointments-dialog.js";
 import { DialogButton, ViewDialog } from "./dialog-button.js";
 import { HallScreenDialog } from "./hall-screen-dialog.js";
 import { RegionDialog, RemoveRegionDialog } from "./region-dialogs.js";
-import { NewRoundTableDialog, RemoveRoundTableDialog, RenameRoundTableDialog } from "./round-table-dialogs.js";
+import {
+  CancelRoundTableDialog,
+  NewRoundTableDialog,
+  RemoveRoundTableDialog,
+  RenameRoundTableDialog,
+} from "./round-table-dialogs.js";
 import { RoundTableSeatsDialog } from "./seat-dialogs.js";
 import { isLoneRoundTable, nameOfRegion, type Region, type RoundTable, titleOf, useStructure } from "./structure.js";
 import { ReopeningNote } from "../../../features/structure/reopening-note.js";
@@ -68,6 +73,7 @@ function RoundTableSteps({ roundTable }: OfRoundTable) {
   return (
     <div className="desk-buttons">
       {mayRearrange && state === "CLOSED" && <ReopenButton kind="roundTable" id={id} name={title} />}
+      {mayRearrange && state === "CANCELLED" && <ReopenButton kind="cancelled" id={id} name={title} />}
       {mayRearrange && state !== "CANCELLED" && (
         <DialogButton dialog={(close) => <RoundTableSeatsDialog roundTable={roundTable} onClose={close} />}>
           {t("seats.title")} …
@@ -90,6 +96,11 @@ function RoundTableSteps({ roundTable }: OfRoundTable) {
       <DialogButton dialog={(close) => <HallScreenDialog roundTableId={id} title={title} onClose={close} />}>
         {t("glance.screen")} …
       </DialogButton>
+      {mayRearrange && state === "SCHEDULED" && (
+        <DialogButton dialog={(close) => <CancelRoundTableDialog roundTable={roundTable} onClose={close} />}>
+          {t("cancelTable.send")} …
+        </DialogButton>
+      )}
       {mayRearrange && (state === "SCHEDULED" || state === "CANCELLED") && (
         <DialogButton
           className="button is-grave"

@@ -1,5 +1,6 @@
 import { useState } from "react";
 import {
+  StructureCancelRoundTableDocument,
   StructureChangeRoundTableDocument,
   StructureCreateRoundTableDocument,
   StructureRemoveRoundTableDocument,
@@ -10,6 +11,7 @@ import type { SendChange } from "../../../features/structure/use-change.js";
 import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
+import { useDraft } from "../../../parts/use-draft.js";
 import { useSend } from "../../../parts/use-send.js";
 import { SeatChoice } from "./seat-choice.js";
 import {
@@ -157,6 +159,32 @@ export function RenameRoundTableDialog({ roundTable, onClose }: RoundTableDialog
         value={values.code}
         onChange={(code) => setValues({ ...values, code })}
       />
+    </ChangeDialog>
+  );
+}
+
+export function CancelRoundTableDialog({ roundTable, onClose }: RoundTableDialogProps) {
+  const { onChanged } = useStructure();
+  const mutate = useSend();
+  const { text: reason, write, remove } = useDraft(`cancel ${roundTable.id}`);
+  const send: SendChange = ({ idempotencyKey }) =>
+    mutate(StructureCancelRoundTableDocument, { input: { roundTableId: roundTable.id, reason, idempotencyKey } });
+  const finish = (): void => {
+    remove();
+    onChanged();
+  };
+  return (
+    <ChangeDialog
+      isGrave
+      title={t("cancelTable.title", { name: titleOf(roundTable) })}
+      label={t("cancelTable.send")}
+      closeLabel={t("page.back")}
+      send={send}
+      onDone={finish}
+      onClose={onClose}
+    >
+      <p>{t("cancelTable.words")}</p>
+      <TextField name="reason" label={t("reopen.reason")} limit={500} value={reason} onChange={write} />
     </ChangeDialog>
   );
 }
