@@ -12,6 +12,7 @@ import { emptyDatabase, type TestDatabase } from "../support/database.mjs";
 import { importEdition } from "../support/editions.js";
 import { adopt, forward, openRegions } from "../support/plenary.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
+import { change, read } from "../support/structure.js";
 
 const drift = async (url: string): Promise<string[]> => {
   const source = await new DataSource(dataSourceOptions(url, { pool: 2 })).initialize();
@@ -50,6 +51,42 @@ describe("migrations", () => {
     await openBallot(roundTable);
     expect(await migrate(dataSourceOptions(app.config.databaseUrl!))).toEqual([]);
     expect(await drift(app.config.databaseUrl!)).toEqual([]);
+    await app.close();
+  });
+
+  it("link the practice copies that exist to their conferences, also with a shortened code or as a copy of a copy", async () => {
+    const app = await startApp();
+    await app.app.trail.stop(); // it would write while migrations are reverted
+    const copyOf = async (secretariat: Client, id: string, code?: string): Promise<[Client, string]> => {
+      const file = JSON.parse((await read(secretariat, "conference", id, "setUpFile")).setUpFile);
+      const input = {
+        file: JSON.stringify(code ? { ...file, series: { code, title: "Real" } } : file),
+        asPracticeCopy: !code,
+      };
+      const copy = await change(
+        await app.administrator(),
+        "importConference",
+        input,
+        "conference { id } access { accessCode }",
+      );
+      return [await app.signIn(copy.access[0].accessCode), copy.conference.id];
+    };
+    const conference = await buildConference(app, { africanDelegations: 2 });
+    const secretariat = await conference.as("secretariat");
+    await copyOf(...(await copyOf(...(await copyOf(secretariat, conference.id, "SHORT")))));
+    await copyOf(...(await copyOf(secretariat, conference.id, "ABCDEFGHIJKL")));
+    await copyOf(...(await copyOf(secretariat, conference.id, "SHORTP7")));
+    const source = await new DataSource(dataSourceOptions(app.config.databaseUrl!, { pool: 2 })).initialize();
+    const links = async (): Promise<unknown[][]> => [
+      await source.query("SELECT * FROM practice_copy ORDER BY 1"),
+      await source.query("SELECT * FROM copied_person ORDER BY 1, 2"),
+    ];
+    const before = await links();
+    expect(before[0]).toHaveLength(4);
+    await goBack(source, "LinkPracticeCopies");
+    await migrate(dataSourceOptions(app.config.databaseUrl!));
+    expect(await links()).toEqual(before);
+    await source.destroy();
     await app.close();
   });
 

@@ -3,6 +3,7 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { ConferenceLoadedEvent } from "../conference/conference.events.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import { Account } from "../identity/account.entity.js";
+import { linkEarlierCopies, linkToOriginal } from "../personal-data/practice-copies.js";
 import type { ConferenceFile } from "./file/conference-file.rules.js";
 import { importConference } from "./loading/import-conference.js";
 import { importConsultations } from "./loading/import-consultations.js";
@@ -106,6 +107,9 @@ export class ConferenceLoader {
     const isDemo = options.demoCode !== undefined;
     const imported = await importConference(tx, file, isDemo, options.conferenceId ?? uuidv7());
     const participants = await importParticipants(tx, imported);
+    const edition = { seriesCode: given.series.code, number: given.conference.number };
+    if (options.asPracticeCopy) await linkToOriginal(tx, imported.conferenceId, edition);
+    else await linkEarlierCopies(tx, imported.conferenceId, edition);
     await importProgramme(tx, imported, participants);
     await importConsultations(tx, imported, participants);
     const access = await this.issueAccess(tx, participants.people, options);

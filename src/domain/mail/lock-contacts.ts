@@ -16,5 +16,10 @@ export async function lockContacts(tx: Transaction, conferenceId: string): Promi
     if (!actor.isSecretariat || actor.apiTokenId)
       refuseViewer("SECRETARIAT_ONLY", "Only the people of the secretariat can set e-mail addresses and send mails.");
   }
+  await holdContacts(tx, conferenceId);
+}
+
+/** The lock of `lockContacts()` without its check, for a caller that only removes addresses. */
+export async function holdContacts(tx: Transaction, conferenceId: string): Promise<void> {
   await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('contacts ' || $1, 0))", [conferenceId]);
 }

@@ -38,6 +38,16 @@ export async function storeContacts(
 ): Promise<void> {
   if (changes.length === 0) return;
   await lockContacts(tx, conferenceId);
+  await storeLockedContacts(tx, codes, conferenceId, changes);
+}
+
+/** The same for a caller that has the lock, and has checked who may do this. */
+export async function storeLockedContacts(
+  tx: Transaction,
+  codes: AccessCodeService,
+  conferenceId: string,
+  changes: readonly ContactChange[],
+): Promise<void> {
   await requireNotAnonymised(
     tx,
     changes.map(({ participationId }) => participationId),

@@ -6,7 +6,7 @@ import { changeParticipations, storeNames } from "../conference/write-participat
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import { Account } from "../identity/account.entity.js";
 import { anonymiseCodes } from "../identity/write-access-codes.js";
-import { storeContacts } from "../mail/store-contacts.js";
+import { storeLockedContacts } from "../mail/store-contacts.js";
 import { PersonalDataRecordKind } from "./personal-data.entity.js";
 import { recordSteps } from "./record-step.js";
 
@@ -23,7 +23,7 @@ export async function forgetPeople(
   const ids = people.map(({ id }) => id);
   const accountIds = people.map(({ accountId }) => accountId);
   const contacts = ids.map((participationId) => ({ participationId, address: null }));
-  await storeContacts(tx, codes, actor.conferenceId, contacts);
+  await storeLockedContacts(tx, codes, actor.conferenceId, contacts);
   await tx.update(Account, { id: In(accountIds) }, { suspendedAt: () => "clock_timestamp()" });
   await codes.revokeAll(tx, accountIds);
   await anonymiseCodes(tx, accountIds);

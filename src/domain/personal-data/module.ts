@@ -10,10 +10,11 @@ import {
   PersonalDataRecordResolver,
 } from "./personal-data.fields.js";
 import { PersonalDataMutations } from "./personal-data.mutations.js";
+import { CopiedPerson, PracticeCopy } from "./practice-copy.entity.js";
 
 /** Triggers and verifier accept only an erasure that is recorded. A text that had a ballot is never erased. */
 export const personalDataModule: DomainModule = {
-  entities: [PersonalDataRecord, DeletedConference],
+  entities: [PersonalDataRecord, DeletedConference, PracticeCopy, CopiedPerson],
   events: [events],
   create: ({ database, transactions, codes }) => ({
     resolvers: [

@@ -87,6 +87,7 @@ export const SECTIONS: readonly Section[] = [
     ["appointments", "appointment.participation_id", `${ROUND_TABLE}, role, appointed_at, ended_at`],
     ["presiding", "round_table.presiding_id", "title AS round_table"],
     ["chairTaken", "chair_record.participation_id", `${ROUND_TABLE}, at`],
+    ["inRealConference", "copied_person.participation_id", "original_id"],
     ["hallScreens", "hall_screen.participation_id", ROUND_TABLE],
     ["presentations", "presentation_speaker.participation_id", "presentation_id, office"],
     [

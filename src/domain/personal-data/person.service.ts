@@ -5,6 +5,7 @@ import { requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { correctNames } from "../accreditation/correct-names.js";
 import { EXTERNAL_ID_LENGTH } from "../accreditation/external-ids.rules.js";
+import { Conference } from "../conference/conference.entity.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { holdStructure } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
@@ -12,20 +13,21 @@ import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import { changeParticipations } from "../conference/write-participations.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { lockContacts } from "../mail/lock-contacts.js";
+import { holdContacts, lockContacts } from "../mail/lock-contacts.js";
 import { refuseInput, refuseViewer } from "../refusals.js";
-import { acquireRoundTableLock, lockRoundTable } from "../round-table/access.js";
+import { acquireRoundTableLock } from "../round-table/access.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { endAppointment } from "../round-table/appointment.service.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { revokeHallScreens } from "../round-table/hall-screen.service.js";
-import { RoundTableState } from "../round-table/round-table.entity.js";
+import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { withdrawDelegates } from "../round-table/withdraw-delegates.js";
 import { Translator } from "../translation-desk/desk.entity.js";
 import { dismissTranslators } from "../translation-desk/translators.js";
 import { forgetPeople } from "./forget-people.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
+import { copiesOfPerson } from "./practice-copies.js";
 import { lockAsSecretariat } from "./record-step.js";
 
 /** Lets the secretariat correct the names and external ids of participants, and anonymise them. All are safe to repeat. */
@@ -65,27 +67,44 @@ export class PersonService {
     });
   }
 
-  /** The rows of the person stay, without a name, so that the votes and the attendance of the delegation stay provable. */
-  anonymise(viewer: Viewer, participationId: string): Promise<Participation> {
+  /**
+   * The rows of the person stay, without a name, so that the votes and the attendance of the delegation stay provable. Each
+   * practice copy has a transaction of its own. They come first: after a crash, a repeat still knows the name.
+   */
+  async anonymise(viewer: Viewer, participationId: string): Promise<Participation> {
     const id = requireId(participationId);
+    const copies = await this.transactions.run(viewer, async (tx) =>
+      copiesOfPerson(tx, (await lockOtherPerson(tx, viewer, id)).person),
+    );
+    for (const copy of copies) await this.anonymiseCopy(copy);
     return this.transactions.run(viewer, async (tx) => {
-      const { actor, person } = await lockPerson(tx, viewer, id);
-      if (id === actor.id)
-        refuseViewer("SECOND_PERSON_NEEDED", "Another member of the secretariat must anonymise you.", [person]);
-      if (await tx.existsBy(PersonalDataRecord, { subjectId: id, kind: PersonalDataRecordKind.PERSON_ANONYMISED }))
-        return person;
-
-      await lockContacts(tx, person.conferenceId); // before the round tables, as in an enrolment
-      await this.endFunctions(tx, viewer, person);
-      await forgetPeople(tx, this.codes, actor, [person]);
+      const { actor, person } = await lockOtherPerson(tx, viewer, id);
+      await this.anonymiseLocked(tx, actor, person);
       return tx.findOneByOrFail(Participation, { id });
     });
+  }
+
+  /** The viewer has no part in a practice copy, and none of its rows may refer to another conference. So it names the person. */
+  private anonymiseCopy(person: Participation): Promise<void> {
+    return this.transactions.run({ accountId: person.accountId }, async (tx) => {
+      await holdStructure(tx, person.conferenceId);
+      await tx.findOneOrFail(Conference, { where: { id: person.conferenceId }, lock: { mode: "for_no_key_update" } });
+      await holdContacts(tx, person.conferenceId);
+      await this.anonymiseLocked(tx, person, person);
+    });
+  }
+
+  private async anonymiseLocked(tx: Transaction, actor: Participation, person: Participation): Promise<void> {
+    const kind = PersonalDataRecordKind.PERSON_ANONYMISED;
+    if (await tx.existsBy(PersonalDataRecord, { subjectId: person.id, kind })) return;
+    await this.endFunctions(tx, actor, person);
+    await forgetPeople(tx, this.codes, actor, [person]);
   }
 
   /** Otherwise a person who can no longer sign in could still count for the quorum, or preside. */
   private async endFunctions(
     tx: Transaction,
-    viewer: Viewer,
+    actor: Participation,
     { id: participationId, conferenceId }: Participation,
   ): Promise<void> {
     const delegate = await tx.findOneBy(Delegate, { participationId, withdrawnAt: IsNull() });
@@ -95,15 +114,24 @@ export class PersonService {
     for (const roundTableId of [...seats, ...appointments, ...desks].map((one) => one.roundTableId).sort())
       await acquireRoundTableLock(tx, roundTableId, "write");
     for (const { id, roundTableId } of appointments) {
-      const access = await lockRoundTable(tx, viewer, roundTableId, "write");
+      const roundTable = await tx.findOneByOrFail(RoundTable, { id: roundTableId });
+      const access = { roundTable, admission: { participationId: actor.id } };
       // A closed round table keeps its list of officers.
-      if (access.roundTable.state === RoundTableState.CLOSED)
-        await revokeHallScreens(tx, this.codes, access.roundTable, participationId);
+      if (roundTable.state === RoundTableState.CLOSED)
+        await revokeHallScreens(tx, this.codes, roundTable, participationId);
       else await endAppointment(tx, this.codes, access, await tx.findOneByOrFail(Appointment, { id }));
     }
     await dismissTranslators(tx, conferenceId, { participationId });
     if (delegate) await withdrawDelegates(tx, [delegate.id]);
   }
+}
+
+async function lockOtherPerson(tx: Transaction, viewer: Viewer, id: string): ReturnType<typeof lockPerson> {
+  const { actor, person } = await lockPerson(tx, viewer, id);
+  if (id === actor.id)
+    refuseViewer("SECOND_PERSON_NEEDED", "Another member of the secretariat must anonymise you.", [person]);
+  await lockContacts(tx, person.conferenceId); // before the round tables, as in an enrolment
+  return { actor, person };
 }
 
 /** Throws `NotFound` for people of other conferences, programs and hall screens. */

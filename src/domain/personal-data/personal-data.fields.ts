@@ -88,7 +88,10 @@ export class ErasableTextResolver {
 
 @Resolver(() => PersonalDataRecord)
 export class PersonalDataRecordResolver {
-  @FieldResolver(() => Participation, { description: "Who has done it." })
+  @FieldResolver(() => Participation, {
+    description:
+      "Who has done it. For somebody in a practice copy who was anonymised with the real conference, that person.",
+  })
   async recordedBy(@Root() { recordedById }: PersonalDataRecord, @Ctx() context: Context): Promise<Participation> {
     return (await context.load(participationById, recordedById))!;
   }

@@ -61,7 +61,7 @@ export class PersonalDataMutations {
   @safeToRepeat
   @mutation(
     AnonymisePerson,
-    "Erases the name, the external id, the e-mail address and the linked identity of a participant, and ends the person's functions and access. Texts, the votes of the delegation and appointments at closed round tables stay. Only another member of the secretariat may do this. Cannot be undone.",
+    "Erases the name, the external id, the e-mail address and the linked identity of a participant, and ends the person's functions and access, also in the practice copies of the conference on this server. Texts, the votes of the delegation and appointments at closed round tables stay. Only another member of the secretariat may do this. Cannot be undone.",
   )
   async anonymisePerson(@input(AnonymisePersonInput) input: AnonymisePersonInput, @currentViewer viewer: Viewer) {
     return AnonymisePerson.success({ participation: await this.people.anonymise(viewer, input.participationId) });

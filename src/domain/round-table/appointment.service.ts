@@ -16,7 +16,7 @@ import { isChairOf, presidingOfficerOf, reassignChair } from "./chair.service.js
 import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot, type RoundTableAccess } from "./access.js";
 import { endDelegateAccess } from "./end-delegate-access.js";
 import { requirePerson, revokeHallScreens } from "./hall-screen.service.js";
-import { RoundTableState } from "./round-table.entity.js";
+import { type RoundTable, RoundTableState } from "./round-table.entity.js";
 import { AdmissionEndedEvent, AdmissionGrantedEvent } from "./round-table.events.js";
 import { withdrawDelegates } from "./withdraw-delegates.js";
 
@@ -126,7 +126,7 @@ export async function appoint(
 export async function endAppointment(
   tx: Transaction,
   codes: AccessCodeService,
-  { roundTable, admission }: RoundTableAccess,
+  { roundTable, admission }: { roundTable: RoundTable; admission: { participationId: string } },
   appointment: Appointment,
 ): Promise<void> {
   if (appointment.endedAt) return;
