@@ -7,6 +7,7 @@ import { download, downloadRows } from "../support/files.js";
 import { openBallot, type OpenRoundTable, openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
 import { addHead, change as succeed, idsByCode, read } from "../support/structure.js";
+import { verifiedTrail } from "../support/verified-trail.js";
 
 const server = useServer();
 
@@ -166,6 +167,30 @@ describe("the masthead", () => {
     expect(await linesOf(secretariat, "attendance", roundTable.id, "fr")).toEqual(
       before.filter((line) => line !== "Lyon").map((line) => line.replace(/Test conference \d+/, "Essai")),
     );
+  });
+
+  it("keeps the city and the days of a result and of published conclusions, which still show corrected names", async () => {
+    const { conferenceId, secretariat, roundTable, idOf, change } = await arrange("plenary");
+    await change("changeConference", { conferenceId, workingLanguages: ["EN"], city: "Accra" });
+    const ballotId = await decide(roundTable);
+    const result = await linesOf(secretariat, "ballot-result", ballotId);
+    expect(result).toContain("Accra");
+    const recommendationIds = [roundTable.recommendationId];
+    await change("arrangeConclusions", { conferenceId, expectedVersion: 0, preamble: [], recommendationIds });
+    await change("changeConference", { conferenceId, city: "Kumasi" });
+    expect(await linesOf(secretariat, "conclusions", conferenceId)).toContain("Kumasi");
+    await change("publishConclusions", { conferenceId });
+    const conclusions = await linesOf(secretariat, "conclusions", conferenceId);
+
+    await change("changeConference", { conferenceId, startsOn: "2019-04-01", timeZone: "Asia/Tokyo" });
+    await change("changeConference", { conferenceId, city: "Tokyo" });
+    await change("changeDelegation", { delegationId: idOf("KE"), names: [{ locale: "EN", text: "Kenya (Republic)" }] });
+    expect(await linesOf(secretariat, "conclusions", conferenceId)).toEqual(conclusions);
+    expect(await linesOf(secretariat, "ballot-result", ballotId)).toEqual(
+      result.map((line) => line.replace("Kenya", "Kenya (Republic)")),
+    );
+    expect(await linesOf(secretariat, "attendance", roundTable.id)).toContain("Tokyo");
+    expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
   });
 
   it("keeps the title of published conclusions, also if the series is named after the conference", async () => {

@@ -6,6 +6,7 @@ import { AUDIENCE_QUESTION_ROWS } from "../presentations/audience-question.audit
 import { AMENDMENT_ROWS } from "../recommendation/amendments/amendment.audit.js";
 import { BALLOT_ROWS, DECISION_ROWS, RESERVATION_ROWS, VOTE_ROWS } from "../ballot/ballot.audit.js";
 import { IDEA_ROWS, IDEA_WORDING_ROWS, REPORTED_TOPIC_ROWS } from "../breakout/breakout.audit.js";
+import { FORMER_VENUE_ROWS } from "../documents/masthead/former-venue.audit.js";
 import { AGREEMENT_ROWS } from "../drafting/agreement.audit.js";
 import { PUBLISHED_CONCLUSIONS_ROWS } from "../conclusions/conclusions.audit.js";
 import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "../comments/comment.audit.js";
@@ -90,6 +91,7 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
     condition: "round_table_id IN (SELECT id FROM round_table WHERE conference_id = $1)",
   },
   { ...PERSONAL_DATA_ROWS, key: ["id"], condition: "conference_id = $1" },
+  { ...FORMER_VENUE_ROWS, key: ["id"], condition: "conference_id = $1" },
   { ...IDEA_ROWS, key: ["id"], condition: AT_ROUND_TABLE },
   { ...IDEA_WORDING_ROWS, key: ["id"], condition: `idea_id IN (SELECT id FROM idea WHERE ${AT_ROUND_TABLE})` },
   {

@@ -11,9 +11,11 @@ import {
 import { FileService } from "./file.service.js";
 import { Renderer } from "./formats/renderer.js";
 import { Emblem } from "./masthead/emblem.entity.js";
+import { FormerVenue } from "./masthead/former-venue.entity.js";
 import { ConferenceMastheadResolver, EmblemResolver } from "./masthead/masthead.fields.js";
 import { MastheadMutations } from "./masthead/masthead.mutations.js";
 import { MastheadService } from "./masthead/masthead.service.js";
+import { BallotVenueResolver, ConferenceVenueResolver } from "./masthead/venue.fields.js";
 import { RecommendationAdoptedTextResolver } from "./summary-record/adopted-text.fields.js";
 import { SummaryNote } from "./summary-record/summary-note.entity.js";
 import { SummaryNoteMutations } from "./summary-record/summary-note.mutations.js";
@@ -30,7 +32,7 @@ import {
  * only after it was decoded and written again.
  */
 export const documentsModule: DomainModule = {
-  entities: [SummaryNote, Emblem],
+  entities: [SummaryNote, Emblem, FormerVenue],
   create: ({ transactions, hooks }) => {
     const renderer = new Renderer();
     const mastheads = new MastheadService(transactions, renderer, hooks.onConferenceChange);
@@ -51,6 +53,8 @@ export const documentsModule: DomainModule = {
         new RecommendationAdoptedTextResolver(),
         new ConferenceMastheadResolver(),
         new EmblemResolver(),
+        new ConferenceVenueResolver(),
+        new BallotVenueResolver(),
         new MastheadMutations(mastheads),
         new SummaryNoteMutations(new SummaryNoteService(transactions)),
       ],

@@ -11,6 +11,7 @@ import { RuleSet } from "../conference/rule-set.entity.js";
 import { rulesOf } from "../conference/rule-set.rules.js";
 import { Series } from "../conference/series.entity.js";
 import { LENGTHS, SERIES_CODE } from "../conference/structure.rules.js";
+import { keepVenue } from "../documents/masthead/keep-venue.js";
 import { asJson } from "../identity/idempotency.js";
 import { renameItems } from "../programme/agenda-change.service.js";
 import { refuseInput } from "../refusals.js";
@@ -52,6 +53,7 @@ export async function changeConference(change: StructureChange, input: ChangeCon
     await keepPublishedTitle(change);
     if (input.renamesNamesakes) await renameNamesakes(change, input, details);
   }
+  await keepVenue(tx, before, details);
   await tx.update(Conference, { id }, details);
   if (details.workingLanguages.join() !== before.workingLanguages.join())
     await followLanguages(change, details.workingLanguages);

@@ -246,6 +246,13 @@ export const TABLES: readonly AuditedTable[] = [
     condition: "conference_id = $1 AND published_at IS NOT NULL",
   },
   {
+    name: "former_venue",
+    key: ["id"],
+    columns: split("id conference_id city starts_on ends_on time_zone replaced_at"),
+    hidden: ["city"],
+    condition: "conference_id = $1",
+  },
+  {
     name: "personal_data_record",
     key: ["id"],
     columns: split("id kind subject_id recorded_by_id recorded_at renewed_hashes"),

@@ -13,6 +13,7 @@ export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
       is_structure_audited conclusions_titles`,
   },
   emblem: {},
+  former_venue: { proved: "id conference_id city starts_on ends_on time_zone replaced_at" },
   rule_set: { proved: "id code version rules", unread: "series_id title citation" },
   round_table: {
     proved: "id conference_id kind region_id code title title_translations",

@@ -75,6 +75,7 @@ export async function holdMeeting(server: TestServer): Promise<Meeting> {
     preamble: [{ locale: "EN", text: "The conference concludes:" }],
   });
   await send(secretariat, "publishConclusions", { conferenceId: conference.id });
+  await send(secretariat, "changeConference", { conferenceId: conference.id, city: "Nairobi" });
   await issueCorrigendum(secretariat, plenary.chair, textId, { locale: "FR", words: ["Conscient", "Consciente"] });
   await waitForCompleteTrail(server, conference.id);
   return { conference, secretariat, africa, textId, ballotId };

@@ -13,13 +13,16 @@ import {
   ROUND_TABLE,
   type RoundTableData,
   sortByName,
+  VENUE,
+  type VenueData,
   type WithDelegation,
 } from "./query.js";
 import type { MotionResult } from "../../ballot/motions/motion.enums.js";
 
 export async function readBallotResult(query: Query, locale: Locale): Promise<Document> {
   const ballot = await query<Ballot>(BALLOT);
-  const { roundTable, decision, motion } = ballot;
+  const { decision, motion } = ballot;
+  const roundTable = { ...ballot.roundTable, conference: { ...ballot.roundTable.conference, ...ballot.venue } };
   const wording = new Wording(locale, roundTable.conference.timeZone);
   const votes = sortByName(votesOf(ballot), wording);
   const { symbol } = ballot.amendment ?? ballot.recommendation;
@@ -178,6 +181,7 @@ const BALLOT = parse(`query ($id: ID!, $locale: Locale!) {
     id question(locale: $locale) mode state round majority openedAt closedAt declaredAt
     majorityRule { isStrict numerator denominator base }
     roundTable { ${ROUND_TABLE} }
+    venue ${VENUE}
     recommendation { symbol }
     amendment { symbol }
     motion { symbol result movedBy { ${DELEGATION_NAME} } }
@@ -212,6 +216,7 @@ interface Ballot {
     base: "CAST" | "CAST_WITH_ABSTENTIONS" | "MEMBERS" | "PRESENT";
   } | null;
   roundTable: RoundTableData;
+  venue: VenueData;
   recommendation: { symbol: string };
   amendment: { symbol: string } | null;
   motion: { symbol: string; result: MotionResult | null; movedBy: WithDelegation["delegation"] | null } | null;

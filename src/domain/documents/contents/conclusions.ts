@@ -8,7 +8,7 @@ import { type Block, type DataRow, type Document, optionalBlock } from "../docum
 import { type MessageKey, Wording } from "../wording.js";
 import { CORRIGENDA, type CorrigendumData, marksOf, notesOn, remarkBlocks, remarksOn } from "./corrigenda.js";
 import { paragraphBlock } from "./paragraph-block.rules.js";
-import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf } from "./query.js";
+import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf, VENUE, type VenueData } from "./query.js";
 
 /** A text without a conformed translation appears in its original language, with a remark. */
 export async function readConclusions(query: Query, locale: Locale): Promise<Document> {
@@ -27,7 +27,7 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
     preambles,
     items,
   } = conference.conclusionsDocument ?? conference.provisionalConclusions ?? refuse(new NotFound());
-  const wording = new Wording(locale, conference.timeZone);
+  const wording = new Wording(locale, conference.venue.timeZone);
   const preamble = translated ?? (preambles.find((one) => one.locale === "EN") ?? preambles[0])?.text;
   const rows = items.flatMap((item) => rowsOf(item, wording));
   if (preamble) rows.unshift({ kind: "PREAMBLE", text: preamble, is_translated: translated !== null });
@@ -35,7 +35,9 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
   const symbol = `${referenceOf(conference)}/CONCL`;
   const isCorrected = items.some(({ corrigenda }) => corrigenda.length > 0);
   const published = publishedAt && wording.text("conclusions.published", { at: wording.time(publishedAt) });
-  const titled = publishedAt ? { ...conference, title: conference.titleOfConclusions } : conference;
+  const titled = publishedAt
+    ? { ...conference, ...conference.venue, title: conference.titleOfConclusions }
+    : conference;
   return {
     reference: referenceOf(conference),
     pages: pagesOf(wording, { title: wording.text("conclusions.title"), symbol }, { conference: titled }, [
@@ -119,7 +121,7 @@ const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!, $isProvisional: Bo
   conference(id: $id) {
     ${CONFERENCE}
     conclusionsDocument { ...Document }
-    titleOfConclusions(locale: $locale)
+    titleOfConclusions(locale: $locale) venue: venueOfConclusions ${VENUE}
     roundTables @include(if: $isProvisional) { kind state }
     provisionalConclusions @include(if: $isProvisional) { ...Document }
   }
@@ -135,6 +137,7 @@ fragment Document on Conclusions {
 
 interface Conference extends ConferenceData {
   titleOfConclusions: string;
+  venue: VenueData;
   conclusionsDocument: {
     title: string;
     publishedAt: string | null;

@@ -26,6 +26,10 @@ export interface ConferenceData {
   readonly series: { readonly code: string };
 }
 
+export const VENUE = "{ city startsOn endsOn timeZone }";
+
+export type VenueData = Pick<ConferenceData, "city" | "startsOn" | "endsOn" | "timeZone">;
+
 export const ROUND_TABLE = `code state title(locale: $locale) conference { ${CONFERENCE} }`;
 
 export interface RoundTableData {

@@ -40,7 +40,7 @@ export function Conclusions({ id }: { readonly id: string }) {
       />
     );
   return (
-    <TimesProvider conference={data.conference!}>
+    <TimesProvider conference={data.conference!.venue}>
       <div>
         <PageStrip />
         <Dialogs>
@@ -82,7 +82,7 @@ function Sheet({ conference, document, reload }: SheetProps) {
         </p>
         <h1>{t("conclusionsDocument.title")}</h1>
         <p className="quiet">
-          <PlaceAndDays {...conference} />
+          <PlaceAndDays {...conference.venue} />
         </p>
       </header>
       {document.preamble && (

@@ -28,7 +28,7 @@ export default function ResultSheet({ id }: { readonly id: string }) {
   const ballot = data?.ballot;
   if (!ballot) return <MissingPage isLoading={fetching} error={error} reason="page.nothing" />;
   return (
-    <TimesProvider conference={ballot.roundTable.conference}>
+    <TimesProvider conference={ballot.venue}>
       <div>
         <PageStrip title={ballot.roundTable.title} />
         <Sheet ballot={ballot} />
