@@ -45,7 +45,7 @@ export const REQUEST_ERRORS: Record<ErrorCode, readonly [when: string, remedy: s
     "`earliest`, `head`",
   ],
   CURSOR_AHEAD: ["The cursor is newer than the newest event.", "As for `CURSOR_EXPIRED`."],
-  EPOCH_CHANGED: ["The database was restored.", "As for `CURSOR_EXPIRED`."],
+  EPOCH_CHANGED: ["The database was restored, or a cancelled round table was reopened.", "As for `CURSOR_EXPIRED`."],
   UNAVAILABLE: [
     "The database is temporarily not available, a disk is full ([faults.md](../operating/faults.md)), or the server stopped before it had a response. Nothing was changed, unless the server stopped or the connection failed during the commit.",
     "Send the request again after `retryAfterSeconds`. For a mutation, use [the same `idempotencyKey`](../api/repeating.md).",

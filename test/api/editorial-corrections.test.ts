@@ -259,3 +259,50 @@ it("leaves a conference that passes the recount and the audit", async () => {
       /^editorial_correction .*the quoted words/,
     );
 });
+
+describe("an adoption that editorial corrections have followed", () => {
+  const lastParagraph = async (id: string) => (await paragraphTextsOf(kenya, id))[4];
+  const undoable = async (id: string) =>
+    (await recommendationOf(chair, id, "undoableAgreement { id }")).undoableAgreement;
+
+  it("is undone by the chair alone, keeps the corrections, and can be agreed again", async () => {
+    const text = await propose();
+    const { id } = text;
+    await translate(text);
+    const amendmentId = await replaceWords(kenya, id, "a report", "a nmote");
+    const ballotId = await agree(chair, amendmentId);
+    await expectSuccess(correctWords(chair, id, "nmote on progress", "note on Progress"));
+    await expectSuccess(correct(id, { title: "Access for all" }, 3));
+    await expectSuccess(correctWords(chair, id, "next", "last"));
+    await expectSuccess(undo(id, 5));
+    expect(await undoable(id)).toEqual({ id: ballotId });
+
+    await expectSuccess(chair.mutate("undoAgreement", { ballotId }));
+    expect(await lastParagraph(id)).toBe("Requests a report on Progress at the next conference.");
+    expect(await recommendationOf(kenya, id, "title")).toEqual({ title: "Access for all" });
+    expect((await frenchOf(id))[0]).toBe("DRAFT");
+    expect(await undoable(id)).toBeNull();
+    expect(await secretariat.mutate("removeRecommendation", { recommendationId: id })).toMatchObject({
+      __typename: "InvalidState",
+    });
+    await agree(chair, amendmentId);
+    expect(await lastParagraph(id)).toBe("Requests a nmote on Progress at the next conference.");
+    expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
+  });
+
+  it("is annulled by two people after a later adoption in its paragraph was", async () => {
+    const { id } = await propose();
+    const first = await agree(chair, await replaceWords(kenya, id, "a report", "a note"));
+    const second = await agree(chair, await replaceWords(kenya, id, "the next", "each"));
+    await expectSuccess(correctWords(chair, id, "Requests", "Asks for"));
+    expect((await chair.mutate("undoAgreement", { ballotId: first })).reason).toBe("AGREEMENT_NOT_LAST");
+    const request = (ballotId: string) => chair.mutate("proposeAnnulment", { ballotId, reason: "A slip" });
+    expect((await request(first)).reason).toBe("LATER_DECISIONS");
+    for (const ballotId of [second, first]) {
+      await expectSuccess(request(ballotId));
+      await expectSuccess(secretariat.mutate("confirmAnnulment", { ballotId }));
+    }
+    expect(await lastParagraph(id)).toBe("Asks for a report on progress at the next conference.");
+    expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
+  });
+});

@@ -13,8 +13,8 @@ import { loadDelegationIds } from "../recommendation/amendments/positions/positi
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { isEditable, isVotable } from "../recommendation/recommendation.rules.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
-import { isAgreement, isUntouched } from "./agreement.loaders.js";
-import { isLastChange, obstacleToAgreement } from "./agreement.rules.js";
+import { correctionsOf, isAgreement, isUntouched } from "./agreement.loaders.js";
+import { isLastChange, lastChangedVersion, obstacleToAgreement } from "./agreement.rules.js";
 
 @Resolver(() => Amendment)
 export class AmendmentAgreementResolver {
@@ -57,18 +57,20 @@ export class RecommendationAgreementResolver {
   @FieldResolver(() => Ballot, {
     nullable: true,
     description:
-      "The last agreement on the text, if the text has not changed since; otherwise null. `undoAgreement` annuls it, unless a later ballot was about the same paragraph.",
+      "The last agreement on the text, if only editorial corrections have changed the text since; otherwise null. `undoAgreement` annuls it, unless a later ballot was about the same paragraph.",
   })
   async undoableAgreement(@Root() text: Recommendation, @Ctx() context: Context): Promise<Ballot | null> {
     const ballots = isVotable(text.state) ? await context.load(allBallotsOf, text.id) : [];
+    if (ballots.length === 0) return null;
+    const changedVersion = lastChangedVersion(text.currentVersion, await context.load(correctionsOf, text.id));
     const recent = ballots.filter(
-      ({ state, versionNumber }) => state === BallotState.DECLARED && versionNumber >= text.currentVersion - 1,
+      ({ state, versionNumber }) => state === BallotState.DECLARED && versionNumber >= changedVersion - 1,
     );
     const areAgreements = await Promise.all(recent.map((ballot) => isAgreement(context, ballot)));
     const last = recent[areAgreements.lastIndexOf(true)];
     if (!last) return null;
     const amendment = (await context.load(amendmentById, last.amendmentId!))!;
-    return isLastChange(last, amendment, text.currentVersion) ? last : null;
+    return isLastChange(last, amendment, changedVersion) ? last : null;
   }
 }
 

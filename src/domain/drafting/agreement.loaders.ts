@@ -1,11 +1,14 @@
 import type { Reader } from "../../platform/database/database.js";
 import { anyOf, queryPrepared } from "../../platform/database/prepared-statements.js";
 import type { Context } from "../../platform/graphql/context.js";
-import { rowBy } from "../../platform/graphql/row-loaders.js";
+import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import type { Ballot } from "../ballot/ballot.entity.js";
 import { BallotMode } from "../ballot/ballot.enums.js";
 import { IS_UNDONE_AGREEMENT } from "../recommendation/undone-agreements.js";
 import { Agreement } from "./agreement.entity.js";
+import { EditorialCorrection } from "./corrections/editorial-correction.entity.js";
+
+export const correctionsOf = rowsBy(EditorialCorrection, "recommendationId", { orderBy: "version" });
 
 const agreementOf = rowBy(Agreement, "ballotId");
 

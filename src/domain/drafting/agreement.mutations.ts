@@ -46,7 +46,7 @@ export class AgreementMutations {
 
   @mutation(
     UndoAgreement,
-    "Annuls an agreement without a second person, until the text changes again. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Annuls an agreement without a second person, until the text changes again, except by editorial corrections. These stay, unless they concern the agreed words. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async undoAgreement(@input(UndoAgreementInput) input: UndoAgreementInput, @currentViewer viewer: Viewer) {
     return UndoAgreement.success({ amendment: await this.agreements.undo(viewer, input.ballotId) });

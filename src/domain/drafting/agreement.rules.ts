@@ -2,6 +2,7 @@ import type { Ballot } from "../ballot/ballot.entity.js";
 import type { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { isWithdrawable } from "../recommendation/amendments/amendment.rules.js";
 import { contradictionsOf } from "../recommendation/amendments/contradictions.rules.js";
+import type { EditorialCorrection } from "./corrections/editorial-correction.entity.js";
 
 export interface Obstacle {
   readonly reason: "AMENDMENT_STATE" | "AMENDMENT_OPPOSED" | "AMENDMENT_CONTRADICTED" | "AMENDMENTS_PENDING";
@@ -31,7 +32,17 @@ export function obstacleToAgreement(
   return subs.length > 0 ? { reason: "AMENDMENTS_PENDING", message, objects: subs } : null;
 }
 
-/** Whether the text has no version after the one that the agreement gave. An amendment to an amendment creates none. */
-export function isLastChange(ballot: Ballot, { parentId }: Amendment, currentVersion: number): boolean {
-  return currentVersion === ballot.versionNumber + (parentId === null ? 1 : 0);
+/** Returns the newest version that neither an editorial correction nor its undoing has created. */
+export function lastChangedVersion(currentVersion: number, corrections: readonly EditorialCorrection[]): number {
+  const editorial = new Set(
+    corrections.flatMap(({ version, undoneAt }) => (undoneAt ? [version, version + 1] : version)),
+  );
+  let version = currentVersion;
+  while (editorial.has(version)) version -= 1;
+  return version;
+}
+
+/** Whether only editorial corrections have followed an agreement. An amendment to an amendment creates no version. */
+export function isLastChange(ballot: Ballot, { parentId }: Amendment, changedVersion: number): boolean {
+  return changedVersion <= ballot.versionNumber + (parentId === null ? 1 : 0);
 }

@@ -22,7 +22,8 @@ import { lockRow, requireChair, requireOpen } from "../round-table/access.js";
 import { AGREEMENT_ROWS } from "./agreement.audit.js";
 import { Agreement } from "./agreement.entity.js";
 import type { AgreeAmendmentInput } from "./agreement.inputs.js";
-import { isLastChange, obstacleToAgreement } from "./agreement.rules.js";
+import { isLastChange, lastChangedVersion, obstacleToAgreement } from "./agreement.rules.js";
+import { EditorialCorrection } from "./corrections/editorial-correction.entity.js";
 
 /** Adopts amendments that nobody opposes, and takes that back. */
 export class AgreementService {
@@ -90,7 +91,8 @@ async function requireAgreeable(
 async function requireUndoable(tx: Transaction, ballot: Ballot): Promise<void> {
   const { currentVersion } = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });
   const amendment = await tx.findOneByOrFail(Amendment, { id: ballot.amendmentId! });
-  if (!isLastChange(ballot, amendment, currentVersion))
+  const corrections = await tx.findBy(EditorialCorrection, { recommendationId: ballot.recommendationId });
+  if (!isLastChange(ballot, amendment, lastChangedVersion(currentVersion, corrections)))
     refuseState(
       "AGREEMENT_NOT_LAST",
       ballot,

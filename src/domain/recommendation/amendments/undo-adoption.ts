@@ -1,5 +1,6 @@
-import { type EntityManager, In } from "typeorm";
+import { type EntityManager, In, IsNull, MoreThan } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
+import { EditorialCorrection } from "../../drafting/corrections/editorial-correction.entity.js";
 import { refuseState } from "../../refusals.js";
 import type { Paragraph } from "../paragraphs.rules.js";
 import type { Recommendation } from "../recommendation.entity.js";
@@ -13,6 +14,7 @@ import { AmendmentReopenedEvent, idsOf } from "./amendment.events.js";
 import { amendmentSymbol, isInText, isUnsettled } from "./amendment.rules.js";
 import { allChangesOf, changesOf } from "./change.rules.js";
 import { consequencesOfRuling } from "./consequences.rules.js";
+import { type Correction, keepCorrections } from "./keep-corrections.rules.js";
 import { deleteOutdatedTexts, deleteTexts, readTranslations } from "./merge-translations.js";
 import { lapsed, type Outcomes, outcomesOf, outcomesOfRevision } from "./outcomes.rules.js";
 import { dropPositionsWithoutSeat } from "./positions/stored-positions.js";
@@ -23,7 +25,7 @@ import { AMENDMENT_CONTENT } from "./amendment.audit.js";
 
 /**
  * Takes an adopted amendment out of the text, in a new version. It is in order again, and the amendments that its adoption
- * changed or ended are as they were. Throws `InvalidState` if later decisions rest on it.
+ * changed or ended are as they were. Later editorial corrections stay. Throws `InvalidState` if later decisions rest on it.
  */
 export async function undoAdoptionOf(
   tx: Transaction,
@@ -34,12 +36,16 @@ export async function undoAdoptionOf(
   const all = await tx.find(Amendment, { where: { recommendationId: recommendation.id }, order: { number: "ASC" } });
   const saved = await readBeforeAdoption(tx, adopted, all);
   const history = await readHistory(tx, recommendation, adopted);
-  const undone = undoAdoption(history);
+  const corrections = await readCorrections(tx, adopted);
+  const undone = undoAdoption(keepCorrections(history, corrections, splitBy(adopted)));
   const overwriting = await laterAdoptionsOver(tx, adopted, saved);
   requireNoLaterDecision(recommendation, adopted, { all, saved, undone, overwriting });
   await requireNoLaterMotion(tx, adopted, undone);
+  const titleTranslations = titleIn(undone.paragraphs) === titleIn(history.before) ? saved.titleTranslations : {};
   const current =
-    adopted.parentId === null ? await restoreText(tx, recommendation, adopted, saved, undone) : recommendation;
+    adopted.parentId === null
+      ? await restoreText(tx, recommendation, adopted, titleTranslations, undone)
+      : recommendation;
   const reopened = await restoreAmendments(tx, adopted, all, saved);
   await adaptAmendments(tx, recommendation.id, { adopted, all, reopened, history, paragraphs: undone.paragraphs });
   const open = await unsettledAmendments(tx, recommendation.id);
@@ -80,6 +86,23 @@ async function readHistory(
   const after = adopted.parentId === null ? await read(adopted.baseVersion + 1) : before;
   return { before, after, now: await read(recommendation.currentVersion) };
 }
+
+/** Returns the editorial corrections since the adoption that stand, in their order. */
+async function readCorrections(tx: EntityManager, { recommendationId, baseVersion }: Amendment): Promise<Correction[]> {
+  const where = { recommendationId, version: MoreThan(baseVersion), undoneAt: IsNull() };
+  const corrections: Correction[] = [];
+  for (const { version, paragraphId } of await tx.find(EditorialCorrection, { where, order: { version: "ASC" } })) {
+    const read = async (currentVersion: number): Promise<Paragraph> => {
+      const paragraphs = await readAmendedText(tx, { id: recommendationId, currentVersion });
+      return paragraphs.find(({ id }) => id === (paragraphId ?? recommendationId))!;
+    };
+    corrections.push({ before: await read(version - 1), after: await read(version) });
+  }
+  return corrections;
+}
+
+const splitBy = (adopted: Amendment): Set<string> =>
+  new Set(changesOf(adopted).flatMap(({ paragraphId, levels }) => (levels?.length && paragraphId) || []));
 
 interface Undoing {
   readonly all: readonly Amendment[];
@@ -146,7 +169,7 @@ async function restoreText(
   tx: Transaction,
   recommendation: Recommendation,
   { baseVersion }: Amendment,
-  saved: BeforeAdoption,
+  titleTranslations: BeforeAdoption["titleTranslations"],
   { paragraphs, touched }: UndoneAdoption,
 ): Promise<Pick<Recommendation, "id" | "currentVersion">> {
   const { id, roundTableId } = recommendation;
@@ -157,7 +180,7 @@ async function restoreText(
   );
   const currentVersion = await replaceText(tx, recommendation, await readCurrentText(tx, recommendation), {
     title: titleIn(paragraphs),
-    titleTranslations: saved.titleTranslations,
+    titleTranslations,
     paragraphs: withoutTitle(paragraphs),
     translations,
     restores: baseVersion,
@@ -223,7 +246,7 @@ async function adaptAmendments(
   const others = all.filter(({ id, state }) => isUnsettled(state) && !reopened.has(id));
   const outcomes = revision(history.now, others);
   // Their delegations meant only the first part of a paragraph that is whole again.
-  const split = new Set(changesOf(adopted).flatMap(({ paragraphId, levels }) => (levels?.length && paragraphId) || []));
+  const split = splitBy(adopted);
   for (const one of others)
     if (changesOf(one).some(({ paragraphId, text }) => text === null && split.has(paragraphId!)))
       outcomes.set(one.number, lapsed("The split of its paragraph was annulled."));

@@ -43,6 +43,13 @@ export function editsBetween(before: string, after: string, order: number): Edit
   });
 }
 
+/** Like `editsBetween()`, but changes that have a word between them stay apart. */
+export function separateEditsBetween(before: string, after: string): Edit[] {
+  return changedRanges(before, after).map(({ from, to, start, end }) => {
+    return { from, to, text: after.slice(start, end), order: 0 };
+  });
+}
+
 /** Applies edits that do not overlap. */
 export function applyEdits(text: string, edits: readonly Edit[]): string {
   let result = "";
@@ -111,8 +118,11 @@ interface Range {
   readonly end: number;
 }
 
+const rangesBetween = (before: string, after: string): Range[] =>
+  phrasesOf(before, after, changedRanges(before, after));
+
 /** Compares words and signs, but not spaces. A range is what stands between two tokens that both texts have. */
-function rangesBetween(before: string, after: string): Range[] {
+function changedRanges(before: string, after: string): Range[] {
   const [old, now] = [tokensOf(before), tokensOf(after)];
   const ranges: Range[] = [];
   let [from, start] = [0, 0];
@@ -124,7 +134,7 @@ function rangesBetween(before: string, after: string): Range[] {
     if (range.from < range.to || range.start < range.end) ranges.push(range);
     [from, start] = [next.to, nowNext.to];
   }
-  return phrasesOf(before, after, ranges);
+  return ranges;
 }
 
 /** Leaves out the spaces and invisible characters that both texts have at the start and at the end of a range. */
