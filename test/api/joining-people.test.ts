@@ -329,6 +329,9 @@ describe("people without a country", () => {
       "id translatedRoundTableIds conference { roundTables { id } }",
     );
     expect([person.translatedRoundTableIds.length, person.conference.roundTables]).toEqual([3, []]);
+    const joiningFor = async (client: Client) =>
+      (await read(client, "conference", conferenceId, "joining { isOpen code path }")).joining;
+    expect(await joiningFor(await server.signIn(request.secret))).toEqual({ isOpen: true, code: null, path: null });
     const again = await ask();
     await meeting.admit([again], { participationId: person.id });
     expect(await idOf(await server.signIn(again.secret))).toBe(person.id);
@@ -337,6 +340,7 @@ describe("people without a country", () => {
       participationId: person.id,
       role: "VICE_CHAIR",
     });
+    expect(await joiningFor(await server.signIn(again.secret))).toMatchObject({ code: expect.any(String) });
     expect(await admitting(meeting, [await ask()], { participationId: person.id })).toBe(
       "NOT_SAME_PERSON participationId",
     );

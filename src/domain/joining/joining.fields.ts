@@ -27,6 +27,7 @@ import {
   peopleKeyOf,
   waitingRequestsOf,
 } from "./joining.loaders.js";
+import { maySeeJoiningCode } from "./joining.policy.js";
 import { isTranslator, longCodeOf, NO_COUNTRY } from "./joining.rules.js";
 import { JoiningInvitation, JoiningObject, OwnJoinRequest, StartedMeeting } from "./joining.types.js";
 import type { StarterService } from "./starter.service.js";
@@ -40,10 +41,11 @@ export class ConferenceJoiningResolver {
   async joining(@Root() { id }: Conference, @Ctx() context: Context): Promise<JoiningObject> {
     const joining = await context.load(joiningOf, id);
     const open = joining?.isOpen ? joining : null;
+    const shown = open && (await maySeeJoiningCode(context, id)) ? open : null;
     return {
       isOpen: open !== null,
-      code: open && open.code,
-      path: open && `/join/${longCodeOf(open)}`,
+      code: shown && shown.code,
+      path: shown && `/join/${longCodeOf(shown)}`,
       origin: this.publicOrigin(),
       expiresAt: open && open.expiresAt,
       allowsNewCountries: joining?.allowsNewCountries ?? false,

@@ -11,12 +11,16 @@ export class JoiningObject {
   @Field(() => Boolean, { description: "Whether people can ask now." })
   isOpen!: boolean;
 
-  @Field(() => String, { nullable: true, description: "The six letters that people type; null unless it is open." })
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "The six letters that people type; null unless it is open, and for people who only translate or have no function.",
+  })
   code!: string | null;
 
   @Field(() => String, {
     nullable: true,
-    description: "The path of the link for a QR code, such as /join/HQWRPX-BCDFGHJKLM; null unless it is open.",
+    description: "The path of the link for a QR code, such as /join/HQWRPX-BCDFGHJKLM; null if `code` is.",
   })
   path!: string | null;
 
