@@ -18,7 +18,7 @@ beforeEach(async () => {
 });
 
 const ROWS =
-  "rows { action problem nameBefore mayConfirmName delegate { id participation { id displayName externalId } } }";
+  "rows { action problem warning nameBefore mayConfirmName delegate { id participation { id displayName externalId } } }";
 const ENROL = `mutation Enrol($input: EnrolDelegatesInput!) {
   enrolDelegates(input: $input) { ... on EnrolDelegatesSuccess { ${ROWS} } ... on EnrolmentHasProblems { ${ROWS} } } }`;
 const row = (externalId: string | null, name: string, more: object = {}) => ({
@@ -140,9 +140,13 @@ describe("an external id", () => {
     expect((await add(externalId, "[anonymised]")).participation.id).not.toBe(participationId);
   });
 
-  it("gives no name to an anonymised person whom a line without an id has brought back", async () => {
+  it("warns of a line without an id that brings back an anonymised person, who gets no name", async () => {
     const participationId = (await add("1", "Ada")).participation.id;
     await change(secretariat, "anonymisePerson", { participationId });
+    expect(await enrol([row(null, "[anonymised]"), row(null, "Ben")], { dryRun: true })).toMatchObject([
+      { action: "ADD", problem: null, warning: "PERSON_ANONYMISED" },
+      { action: "ADD", warning: null },
+    ]);
     expect((await add(null, "[anonymised]")).participation.id).toBe(participationId);
     await enrol([row("2", "[anonymised]", { isNameConfirmed: true })]);
     await enrol([row("2", "Eve")]);

@@ -38,6 +38,7 @@ const SHARED = new Set([
 /** Prefixes of message keys, with the API enums that they translate. */
 const KINDS = {
   tableState: "RoundTableState",
+  lineWarning: "EnrolmentWarning",
   itemState: "AgendaItemState",
   textState: "RecommendationState",
   ballotState: "BallotState",

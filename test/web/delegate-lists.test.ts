@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { unzipSync, zipSync } from "fflate";
 import type { Page } from "playwright-core";
+import { change } from "../support/structure.js";
 import { withHiddenSheet, workbookOf } from "../support/workbooks.js";
 import { describeInBrowser, expectAccessible, openEnvironment, type TestEnvironment } from "./environment.js";
 
@@ -73,7 +74,7 @@ describeInBrowser("the secretariat page: lists of delegates in workbooks", () =>
     await context.close();
   });
 
-  it("reports a similar name and a placeholder, and enrols the name that the user confirms", async () => {
+  it("reports a similar name and a placeholder, enrols the name that the user confirms, and warns of an anonymised person", async () => {
     const { page, context } = await open();
     const people = ["René Koné", "Rene Kone", "TBC"].map((name) => ["Fiji", name, "Adviser"]);
     await choose(page, await workbookOf({ List: [HEADINGS, ...people] }));
@@ -84,6 +85,20 @@ describeInBrowser("the secretariat page: lists of delegates in workbooks", () =>
     await page.getByText("Done: added 2").waitFor();
     await press(page, /^Undo/);
     await page.getByText("Undone: 2. Not possible any more: 0.").waitFor();
+
+    const secretariat = await environment.client("demo-secretariat");
+    const input = {
+      conferenceId,
+      rows: [{ country: "Fiji", name: "Ada Naivalu", function: "ADVISER" }],
+      dryRun: false,
+    };
+    const { rows } = await change(secretariat, "enrolDelegates", input, "rows { delegate { participation { id } } }");
+    await change(secretariat, "anonymisePerson", { participationId: rows[0].delegate.participation.id });
+    await page.reload();
+    await choose(page, await workbookOf({ List: [HEADINGS, ["Fiji", "[anonymised]", "Adviser"]] }));
+    await page.getByText(/Read the warning in these lines first: .?2/).waitFor();
+    await page.getByRole("cell", { name: /brings back a person who was anonymised/ }).waitFor();
+    await expectAccessible(page, "a list with a warning");
     await context.close();
   });
 

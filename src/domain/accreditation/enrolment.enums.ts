@@ -26,6 +26,20 @@ registerEnumType(EnrolmentAction, {
   },
 });
 
+export enum EnrolmentWarning {
+  PERSON_ANONYMISED = "PERSON_ANONYMISED",
+}
+registerEnumType(EnrolmentWarning, {
+  name: "EnrolmentWarning",
+  description: "Why a valid line of a list of delegates is probably a mistake.",
+  valuesConfig: {
+    PERSON_ANONYMISED: {
+      description:
+        "The line brings back a person who was anonymised, and who can have no name and cannot sign in. Remove the line.",
+    },
+  },
+});
+
 const problems = Object.entries(PROBLEMS);
 export const EnrolmentProblem = Object.fromEntries(problems.map(([kind]) => [kind, kind]));
 registerEnumType(EnrolmentProblem, {

@@ -7,7 +7,7 @@ import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegateById, delegationById } from "../conference/delegations/delegation.loaders.js";
 import type { ProblemKind } from "./enrolment-problems.rules.js";
 import type { PlannedRow } from "./enrolment-rows.rules.js";
-import { EnrolmentAction, EnrolmentProblem } from "./enrolment.enums.js";
+import { EnrolmentAction, EnrolmentProblem, EnrolmentWarning } from "./enrolment.enums.js";
 import { replacedName } from "./external-ids.rules.js";
 
 @InputType({ description: "One line of a list of delegates." })
@@ -127,6 +127,12 @@ export class EnrolmentRow {
   @Field(() => Boolean, { description: "Whether `isNameConfirmed` would overrule the problem of this line." })
   mayConfirmName: boolean;
 
+  @Field(() => EnrolmentWarning, {
+    nullable: true,
+    description: "What is doubtful about a valid line; null if nothing is. It does not prevent the enrolment.",
+  })
+  warning: EnrolmentWarning | null;
+
   private readonly delegationId: string | null;
   /** `delegateId`: the delegate's id if the line has just added the person. */
   constructor(
@@ -142,6 +148,7 @@ export class EnrolmentRow {
     this.problem = planned.problem?.kind ?? null;
     this.problemDetail = planned.problem?.detail ?? null;
     this.mayConfirmName = planned.problem?.mayConfirmName ?? false;
+    this.warning = !planned.problem && planned.former?.isAnonymised ? EnrolmentWarning.PERSON_ANONYMISED : null;
     this.field = planned.problem?.field ?? null;
     this.message = planned.problem?.message ?? null;
     this.delegationId = planned.delegation?.id ?? null;

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { enumLabel } from "../../../parts/action.js";
-import { number } from "../../../messages/formats.js";
+import { list, number } from "../../../messages/formats.js";
 import { isKey, t } from "../../../messages/messages.js";
 import { withEnglish } from "../../../parts/failure.js";
 import type { Line } from "../parts/types.js";
@@ -25,8 +25,9 @@ export function EnrolmentTable({ lines, isDone, isBegun, onToggleName }: Enrolme
   const hasContacts = lines.some(({ email, language }) => email !== null || language !== null);
   const count = (action: string): number => lines.filter(({ result }) => result?.action === action).length;
   const problems = count("PROBLEM");
+  const warned = lines.filter(({ result }) => result?.warning);
   const shown = onlyProblems
-    ? lines.filter((line) => line.result?.action === "PROBLEM" || line.isNameConfirmed)
+    ? lines.filter((line) => line.result?.action === "PROBLEM" || line.result?.warning || line.isNameConfirmed)
     : lines;
   return (
     <>
@@ -38,6 +39,11 @@ export function EnrolmentTable({ lines, isDone, isBegun, onToggleName }: Enrolme
             same: count("UNCHANGED"),
             problems,
           })}
+        </p>
+      )}
+      {!isBegun && warned.length > 0 && (
+        <p className="notice is-warning">
+          {t("list.warnings", { lines: list(warned.map((line) => number(line.number))) })}
         </p>
       )}
       <label className="radio">
@@ -105,6 +111,7 @@ function LineRow({ line, hasContacts, onToggleName }: LineRowProps) {
       <td>
         {line.result ? enumLabel("enrolment", line.result.action) : "…"}
         {line.result?.problem && <span className="problem">{problemIn(line)}</span>}
+        {line.result?.warning && <span className="problem">{enumLabel("lineWarning", line.result.warning)}</span>}
         {onToggleName && (wasToggled || line.isNameConfirmed || line.result?.mayConfirmName) && (
           <label className="radio">
             <input
