@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { EntityManager } from "typeorm";
+import { isTrailClosed } from "../audit-trail/is-trail-closed.js";
 import { readConfig } from "../config.js";
 import {
   AccessCodesRevokedEvent,
@@ -156,20 +157,42 @@ export async function keepEvents({ conference, days }: { conference: string | nu
 }
 
 /** Writes the last entry of an audit trail. The record of the conference cannot change afterwards. */
-export async function closeTrail({ conference: name }: { conference: string }): Promise<void> {
+export async function closeTrail({ conference: name, dryRun }: { conference: string; dryRun?: true }): Promise<void> {
   const { Sequencer } = await import("../audit-trail/sequencer.js");
   const { trailTerms } = await import("../server/trail-terms.js");
   const config = readConfig(process.env);
-  const closed = await withInfrastructure(config, async ({ database, keys }) => {
+  const check = async (tx: EntityManager, id: string): Promise<void> => {
+    await requireNoOpenBallot(tx, id);
+    if (await hasUnpublishedConclusions(tx, id))
+      process.stderr.write(
+        `Warning: the conclusions of ${name} are not published. Once its audit trail is closed, they never can be.\n`,
+      );
+  };
+  const wasOpen = await withInfrastructure(config, async ({ database, keys }) => {
     const id = await conferenceNamed(database, name);
-    return new Sequencer(database, trailTerms(keys, packageVersion())).close(id, null, (tx) =>
-      requireNoOpenBallot(tx, id),
-    );
+    if (!dryRun)
+      return new Sequencer(database, trailTerms(keys, packageVersion())).close(id, null, (tx) => check(tx, id));
+    if (await database.read((tx) => isTrailClosed(tx, id))) return false;
+    await database.read((tx) => check(tx, id));
+    return true;
   });
-  if (!closed) throw new CommandRefused(`The audit trail of conference ${name} was closed before.`);
+  if (!wasOpen) throw new CommandRefused(`The audit trail of conference ${name} was closed before.`);
   say(
-    `The audit trail of conference ${name} is closed. Print its last signed head and keep it: ${commandLineFor(config, "audit", `head ${name}`)}`,
+    dryRun
+      ? `The audit trail of conference ${name} can be closed. Nothing was changed.`
+      : `The audit trail of conference ${name} is closed. Print its last signed head and keep it: ${commandLineFor(config, "audit", `head ${name}`)}`,
   );
+}
+
+/** Whether there is something to publish: a draft of the conclusions, or a text that the plenary has adopted. */
+async function hasUnpublishedConclusions(tx: EntityManager, conferenceId: string): Promise<boolean> {
+  const [{ isUnpublished }]: [{ isUnpublished: boolean }] = await tx.query(
+    `SELECT coalesce((SELECT published_at IS NULL FROM conclusions WHERE conference_id = $1), EXISTS (
+       SELECT FROM recommendation r JOIN round_table t ON t.id = r.round_table_id
+       WHERE t.conference_id = $1 AND t.kind = 'PLENARY' AND r.state = 'ADOPTED')) AS "isUnpublished"`,
+    [conferenceId],
+  );
+  return isUnpublished;
 }
 
 /** Its decision could never enter the audit trail. */

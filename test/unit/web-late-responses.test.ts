@@ -47,6 +47,11 @@ const posted = (id: string) => ({ __typename: "CommentPostedEvent", comment: com
 const page = (ids: readonly string[], hasNextPage = false) => ({
   recommendation: {
     ...text("r1"),
+    roundTable: {
+      __typename: "RoundTable",
+      id: "t1",
+      conference: { __typename: "Conference", id: "c1", state: "IN_SESSION", isTrailClosed: false },
+    },
     comments: {
       __typename: "CommentConnection",
       edges: ids.map((id) => ({ __typename: "CommentEdge", node: comment(id) })),

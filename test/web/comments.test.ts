@@ -2,6 +2,9 @@
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import type { Client } from "../support/client.js";
+import { runCommand } from "../support/command.js";
+import { buildConference } from "../support/conference.js";
+import { openRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { step } from "../support/step.js";
 import { PARAGRAPHS, proposeText, recommendationOf, type TestText } from "../support/texts.js";
@@ -250,5 +253,28 @@ describeInBrowser("comments", () => {
       await page.locator(`a[href$="#comment-${otherId}"]`).first().click();
       await expectShown(otherId, "Elsewhere");
     }
+  });
+
+  it("cannot be written once the audit trail is closed", async () => {
+    const own = await buildConference(environment.server);
+    const { id, recommendationId, chair } = await openRoundTable(own);
+    await expectSuccess(chair.mutate("postComment", { recommendationId, body: "Last words." }));
+    const { page } = await environment.visit(own.codes.get("head-zm")!, `/table/${id}/text/${recommendationId}`, PHONE);
+    pages.push(page);
+    const writing = page.getByRole("button", { name: /^(Comment|Reply)/ });
+    await writing.first().waitFor();
+    const [{ number }] = await environment.server.sql("SELECT number FROM conference WHERE id = $1", [own.id]);
+    const closing = await runCommand(environment.server, "admin", [
+      "close-trail",
+      "--conference",
+      `${own.series}/${number}`,
+    ]);
+    expect(closing.code).toBe(0);
+    await page.reload();
+    await page
+      .getByText(/Last words\.|1 comment/)
+      .first()
+      .waitFor();
+    await expectCount(writing, 0);
   });
 });

@@ -1,10 +1,12 @@
 import { Args, Ctx, FieldResolver, Int, Query, Resolver, Root } from "type-graphql";
 import type { HeadSigner } from "../../audit-trail/head-signer.js";
+import { isTrailClosed } from "../../audit-trail/is-trail-closed.js";
 import { countEntries, lagsOf, type ListedEntry, listEntries, signedHeads } from "../../audit-trail/read-trail.js";
 import type { Reader } from "../../platform/database/database.js";
 import { connectionOf, type Page, PageArgs, pageOf, pageRequest } from "../../platform/graphql/connection.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
+import { shareable } from "../../platform/graphql/sharing.js";
 import { Conference } from "../conference/conference.entity.js";
 import { participationIn } from "../conference/conference.loaders.js";
 import { mayManage } from "../conference/conference.policy.js";
@@ -67,6 +69,14 @@ export class ConferenceTrailResolver {
   trail(@Root() conference: Conference): Trail {
     return { conferenceId: conference.id };
   }
+
+  @shareable
+  @FieldResolver(() => Boolean, {
+    description: "Whether the operator has closed the audit trail, which ends all proceedings. No event tells of it.",
+  })
+  isTrailClosed(@Root() { id }: Conference, @Ctx() context: Context): Promise<boolean> {
+    return context.load(areClosed, id);
+  }
 }
 
 /** The newest signed head of each conference; null if there is none. */
@@ -75,6 +85,14 @@ async function headOf(reader: Reader, conferenceIds: readonly string[]): Promise
   return conferenceIds.map((id) => {
     const found = heads.find((head) => head.scopeId === id);
     return found ? { ...found, short: found.hash.slice(0, 16).match(/.{4}/g)!.join(" ") } : null;
+  });
+}
+
+function areClosed(reader: Reader, conferenceIds: readonly string[]): Promise<boolean[]> {
+  return reader.read(async (tx) => {
+    const closed: boolean[] = [];
+    for (const id of conferenceIds) closed.push(await isTrailClosed(tx, id));
+    return closed;
   });
 }
 

@@ -40,6 +40,8 @@ interface Page {
   readonly comments: readonly Comment[] | undefined;
   /** The cursor of the next page; null on the last one. */
   readonly next: string | null;
+  /** Whether the conference takes no more comments, whatever the state of the round table. */
+  readonly isConferenceOver: boolean;
   readonly error: CombinedError | undefined;
   readonly retry: () => void;
 }
@@ -90,7 +92,7 @@ export function Discussion({ textId, version, roundTable: { seats, state }, user
   const value: DiscussionValue = {
     textId,
     user,
-    isOver: state === "CLOSED" || state === "CANCELLED",
+    isOver: state === "CLOSED" || state === "CANCELLED" || pages[0]?.isConferenceOver === true,
     names,
     paragraphs,
     threads,
@@ -136,11 +138,13 @@ function PageLoader({ textId, after, named, paragraphs, onChange }: PageLoaderPr
     { changedBy: (event) => renamesOneOf(event, named), spread: LONG_SPREAD },
   );
   const page = data?.recommendation?.comments;
+  const conference = data?.recommendation?.roundTable.conference;
+  const isConferenceOver = conference?.state === "CLOSED" || conference?.isTrailClosed === true;
   useEffect(() => {
     const next = page?.pageInfo.hasNextPage ? page.pageInfo.endCursor : null;
-    onChange({ comments: page?.edges.map(({ node }) => node), next, error, retry: refetch });
+    onChange({ comments: page?.edges.map(({ node }) => node), next, isConferenceOver, error, retry: refetch });
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the functions are new in each render
-  }, [page, error]);
+  }, [page, isConferenceOver, error]);
   // Only the server knows where quoted words stand after a change of their paragraph.
   const seen = useRef(paragraphs);
   useEffect(() => {
