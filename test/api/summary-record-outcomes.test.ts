@@ -61,8 +61,12 @@ it("has the amended wording of a text from the declaration of its adoption until
     }),
   );
   await expectSuccess(table.chair.mutate("proposeAnnulment", { ballotId, reason: "Wrong text" }));
+  expect((await recordOf(heads[1]!, table.id)).join()).not.toContain("Wrong text");
   await expectSuccess(secretariat.mutate("confirmAnnulment", { ballotId }));
   expect(await quoting(secretariat, table.id)).toEqual([]);
+  expect(await recordOf(heads[1]!, table.id)).toContainEqual(
+    expect.stringMatching(/Annulled: .* Reason for the annulment: “Wrong text”$/),
+  );
 });
 
 it("does not put the wording under a failed consensus while the vote that adopts it is not declared", async () => {

@@ -102,6 +102,10 @@ describeInBrowser("an amendment with several changes", () => {
       await expectText(chair.locator(".resolution"), "1. Creates a working group;");
       await expectCount(chair.getByLabel("Correction"), 0);
       expect(await paragraphTextsOf(kenya, id)).toEqual(TEXT);
+      const { page: sheet, context } = await environment.visit(conference.codes.get("head-ke")!, `/ballot/${ballotId}`);
+      await expectText(sheet.locator(".sheet-verdict"), "Annulled. The result that no longer counts: 1 for");
+      await expectText(sheet.locator(".notice"), /Annulled: .?Wrong text/);
+      await context.close();
     });
 
     await step("after another adoption, the chair chooses a paragraph for the broken reference", async () => {

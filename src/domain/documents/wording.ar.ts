@@ -240,6 +240,7 @@ export const ar: typeof en = {
   "record.disowned": "أفاد وفد {name} بأنه لم يقترح {symbol}.",
   "record.agreement": "اتُّفق على {symbol} دون تصويت لعدم اعتراض أي وفد.",
   "record.agreementUndone": "اتُّفق على {symbol} دون تصويت، ثم أُلغي هذا القرار.",
+  "record.annulmentReason": "سبب الإبطال: «{reason}»",
   "record.groupFormed": "أُحيل {symbol} إلى فريق صياغة يضم: {names}.",
   "record.groupJoined": "انضم وفد {name} إلى فريق الصياغة المعني بالوثيقة {symbol} في {at}.",
   "record.groupReturned": "أعاد فريق الصياغة {symbol} بصيغة جديدة (النسخة {number}).",

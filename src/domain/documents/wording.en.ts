@@ -245,6 +245,7 @@ export const en = {
   "record.disowned": "{name} stated that it had not proposed {symbol}.",
   "record.agreement": "As no delegation opposed it, {symbol} was agreed without a vote.",
   "record.agreementUndone": "{symbol} was agreed without a vote; this decision was then annulled.",
+  "record.annulmentReason": "Reason for the annulment: “{reason}”",
   "record.groupFormed": "{symbol} was referred to a drafting group: {names}.",
   "record.groupJoined": "On {at}, {name} joined the drafting group on {symbol}.",
   "record.groupReturned": "The drafting group gave {symbol} back with a new wording (version {number}).",

@@ -247,6 +247,7 @@ export const es: typeof en = {
   "record.disowned": "La delegación de {name} declaró que no había propuesto {symbol}.",
   "record.agreement": "Al no oponerse ninguna delegación, se acordó {symbol} sin votación.",
   "record.agreementUndone": "Se acordó {symbol} sin votación; esa decisión se anuló después.",
+  "record.annulmentReason": "Motivo de la anulación: «{reason}»",
   "record.groupFormed": "Se remitió {symbol} a un grupo de redacción: {names}.",
   "record.groupJoined": "El {at}, {name} se incorporó al grupo de redacción sobre {symbol}.",
   "record.groupReturned": "El grupo de redacción devolvió {symbol} con una nueva redacción (versión {number}).",

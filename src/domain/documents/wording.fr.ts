@@ -247,6 +247,7 @@ export const fr: typeof en = {
   "record.disowned": "Une délégation ({name}) a déclaré ne pas avoir proposé {symbol}.",
   "record.agreement": "En l’absence d’opposition, {symbol} a été accepté sans vote.",
   "record.agreementUndone": "{symbol} a été accepté sans vote ; cette décision a ensuite été annulée.",
+  "record.annulmentReason": "Motif de l’annulation : « {reason} »",
   "record.groupFormed": "{symbol} a été renvoyé à un groupe de rédaction : {names}.",
   "record.groupJoined": "{name} : entrée dans le groupe de rédaction sur {symbol} le {at}.",
   "record.groupReturned": "Le groupe de rédaction a rendu {symbol} dans un nouveau libellé (version {number}).",

@@ -4,7 +4,7 @@ import type { Ballot } from "../../ballot/ballot.entity.js";
 import { BallotState, Outcome } from "../../ballot/ballot.enums.js";
 import { allBallotsOf, decisionOf, motionSymbol } from "../../ballot/ballot.loaders.js";
 import { maySeeDecision, maySeeVotes } from "../../ballot/ballot.policy.js";
-import { intentionsOf } from "../../ballot/procedure/procedure.loaders.js";
+import { annulmentOf, intentionsOf } from "../../ballot/procedure/procedure.loaders.js";
 import { tallyOf } from "../../ballot/proof.js";
 import { participationById } from "../../conference/conference.loaders.js";
 import { CHAIR_POSITION } from "../../conference/delegations/delegation.entity.js";
@@ -166,7 +166,7 @@ class SentenceWriter {
   private async decision(source: Ballot, symbol: string): Promise<TimedSentence[]> {
     if (!source.declaredAt || !maySeeDecision("OBSERVER", source)) return [];
     const { context, wording } = this;
-    const remarks = await consensusRemarks(context, wording, source);
+    const remarks = [...(await this.annulment(source)), ...(await consensusRemarks(context, wording, source))];
     if (await isAgreement(context, source)) {
       const key = source.state === BallotState.ANNULLED ? "record.agreementUndone" : "record.agreement";
       return [{ source, text: [wording.text(key, { symbol }), ...remarks].join(" "), at: source.closedAt! }];
@@ -192,6 +192,13 @@ class SentenceWriter {
     const meaning = meaningOfYes(source, wording.locale);
     const asked = meaning ? `${wording.text("record.ownQuestion", { question, meaning })} ` : "";
     return [{ source, text: asked + wording.text("record.decision", { symbol, mode, result }), at }];
+  }
+
+  /** A chair who undoes an agreement alone gives no reason. */
+  private async annulment({ id, state }: Ballot): Promise<string[]> {
+    const annulment = state === BallotState.ANNULLED ? await this.context.load(annulmentOf, id) : null;
+    if (!annulment || annulment.undoesAgreement) return [];
+    return [this.wording.text("record.annulmentReason", { reason: annulment.reason })];
   }
 
   /** Corrections belong to the sentence of their ballot, so that a late one does not change the numbers that people cite. */

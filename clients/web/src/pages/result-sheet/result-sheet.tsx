@@ -74,7 +74,13 @@ function Sheet({ ballot }: { readonly ballot: Ballot }) {
       {decision && declaredAt ? (
         <>
           <p className="sheet-verdict">{decisionSentence(decision, ballot)}</p>
-          {ballot.state === "ANNULLED" && <p className="notice is-warning">{t("outcome.ANNULLED")}</p>}
+          {ballot.state === "ANNULLED" && (
+            <p className="notice is-warning">
+              {ballot.isAgreement
+                ? t("outcome.ANNULLED")
+                : t("annulment.done", { reason: ballot.annulment?.reason ?? "" })}
+            </p>
+          )}
           <p>
             {ruleSentence(decision, ballot.majorityRule)} {quorumSentence(decision)}
           </p>

@@ -20,11 +20,13 @@ export function decisionSentence(
   decision: DecisionFieldsFragment,
   { turnout, motion }: { readonly turnout: { readonly voted: number }; readonly motion: Motion },
 ): string {
-  const outcome = enumLabel(...outcomeOf(decision, motion));
+  const word = enumLabel(...outcomeOf(decision, motion));
+  // Directly after the word "Annulled", the numbers would seem to be about the annulment.
+  const outcome = decision.outcome === "ANNULLED" ? t("decision.annulled") : word;
   if (decision.majority === "CONSENSUS")
     return t("decision.consensus", { outcome, objections: decision.objectionCount });
   const { tally } = decision;
-  if (!tally) return t("decision.withheld", { outcome });
+  if (!tally) return t("decision.withheld", { outcome: word });
   const absent = decision.absentCount;
   const silent = Math.max(0, decision.eligibleCount - turnout.voted - absent);
   return t("decision.sentence", { outcome, ...tally, silent, absent });
