@@ -280,6 +280,20 @@ describe("a straw poll", () => {
     expect(await record()).not.toContain("Three months");
   });
 
+  it("warns if a correction after its close changes letters, and the record quotes a changed name", async () => {
+    const strawPollId = await ask(itemIds[0]!, "Who hosts the meting?", ["Zambia", "perú"]);
+    await expectSuccess(chair.mutate("closeStrawPoll", { strawPollId }));
+    const warningsOf = async (question: string, options: string[]): Promise<string[]> =>
+      (await expectSuccess(chair.mutate("correctStrawPoll", { strawPollId, question, options }, "warnings"))).warnings;
+    expect(await warningsOf("Who hosts the meting ?", ["Zambia", "Peru"])).toEqual([]);
+    expect(await warningsOf("Who hosts the meeting?", ["Gambia", "Peru"])).toEqual([
+      expect.stringContaining("“meting” now stand under “meeting”"),
+      expect.stringContaining("“Zambia” now stand under “Gambia”"),
+    ]);
+    expect(await record()).toContain("were given. The delegations had read “Zambia” for “Gambia”. Gambia: 1.");
+    await expectSuccess(chair.mutate("discardStrawPoll", { strawPollId }));
+  });
+
   it("takes only another spelling after its close, and leaves the record when it is discarded", async () => {
     const agendaItemId = itemIds.pop()!;
     const asAsked = { question: "Is the dedline fine?", options: ["Fine", "Too shrot"] };

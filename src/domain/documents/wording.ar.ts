@@ -206,6 +206,7 @@ export const ar: typeof en = {
   "record.priority": "عدد الوفود التي اختارت «{title}» أولويةً: {total}.",
   "record.strawPoll": "في استطلاع غير ملزم، سألت الرئاسة: «{question}»",
   "record.strawPollCorrected": "صُحّح الإملاء بعد الإدلاء بالإجابات.",
+  "record.strawPollWord": "وكانت الوفود قد قرأت «{asked}» بدلاً من «{corrected}».",
   "record.onParagraph": "({symbol}، الفقرة {number})",
   "record.onPreamble": "({symbol}، الديباجة)",
   "record.onText": "({symbol})",

@@ -209,6 +209,7 @@ export const en = {
   "record.priority": "Delegations that named “{title}” as a priority: {total}.",
   "record.strawPoll": "In a straw poll, which is not binding, the chair asked: “{question}”",
   "record.strawPollCorrected": "The spelling was corrected after the answers were given.",
+  "record.strawPollWord": "The delegations had read “{asked}” for “{corrected}”.",
   "record.onParagraph": "({symbol}, paragraph {number})",
   "record.onPreamble": "({symbol}, preamble)",
   "record.onText": "({symbol})",

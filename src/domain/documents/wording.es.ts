@@ -210,6 +210,7 @@ export const es: typeof en = {
   "record.priority": "Delegaciones que nombraron «{title}» como prioridad: {total}.",
   "record.strawPoll": "En un sondeo, que no es vinculante, la presidencia preguntó: «{question}»",
   "record.strawPollCorrected": "La ortografía se corrigió después de las respuestas.",
+  "record.strawPollWord": "Las delegaciones habían leído «{asked}» en lugar de «{corrected}».",
   "record.onParagraph": "({symbol}, párrafo {number})",
   "record.onPreamble": "({symbol}, preámbulo)",
   "record.onText": "({symbol})",

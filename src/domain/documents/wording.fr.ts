@@ -210,6 +210,7 @@ export const fr: typeof en = {
   "record.priority": "Délégations ayant cité « {title} » comme priorité : {total}.",
   "record.strawPoll": "Lors d’un vote indicatif, non contraignant, la présidence a demandé : « {question} »",
   "record.strawPollCorrected": "L’orthographe a été corrigée après les réponses.",
+  "record.strawPollWord": "Les délégations avaient lu « {asked} » au lieu de « {corrected} ».",
   "record.onParagraph": "({symbol}, paragraphe {number})",
   "record.onPreamble": "({symbol}, préambule)",
   "record.onText": "({symbol})",

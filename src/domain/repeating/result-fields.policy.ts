@@ -75,6 +75,7 @@ export const DERIVED_FIELDS: Readonly<Record<string, Derive>> = {
 
   // Reports on the work of a request, which a repeat does not do. They can quote names and texts.
   "ChangeProgrammeSuccess.clashes": () => [],
+  "CorrectStrawPollSuccess.warnings": () => [],
   "EnrolDelegatesSuccess.rows": () => [],
   "RemoveStaffSuccess.consequences": () => new Consequences(),
   "ReviseRecommendationSuccess.notes": () => [],

@@ -17,6 +17,23 @@ export function isRespelling(before: string, after: string): boolean {
   return a.length === b.length && a.every((word, index) => isClose(word, b[index]!));
 }
 
+/** A word as the room saw it, and as it was corrected. */
+export interface ReplacedWord {
+  readonly asked: string;
+  readonly corrected: string;
+}
+
+/** Returns the words of a respelling that have other letters. Any of them can be another word, such as "Iraq" for "Iran". */
+export function replacedWords(before: string, after: string): ReplacedWord[] {
+  const [a, b] = [typedWordsIn(before), typedWordsIn(after)];
+  if (a.length !== b.length || wordsIn(before).join("") === wordsIn(after).join("")) return [];
+  return a
+    .map((asked, index) => ({ asked, corrected: b[index]! }))
+    .filter(({ asked, corrected }) => wordsIn(asked).join() !== wordsIn(corrected).join());
+}
+
+const typedWordsIn = (text: string): string[] => text.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+
 function isClose(word: string, other: string): boolean {
   const length = Math.max(word.length, other.length);
   const lettersOf = (one: string): string => [...one].sort().join("");

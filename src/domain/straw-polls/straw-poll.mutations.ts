@@ -12,6 +12,7 @@ import {
   DiscardStrawPollInput,
   OpenStrawPollInput,
 } from "./straw-poll.inputs.js";
+import { replacedWordsOf } from "./straw-poll.rules.js";
 import type { StrawPollService } from "./straw-poll.service.js";
 
 const OpenStrawPoll = mutationResult(
@@ -38,7 +39,13 @@ const CloseStrawPoll = mutationResult(
 const CorrectStrawPoll = mutationResult(
   "correctStrawPoll",
   "The straw poll has these words.",
-  { strawPoll: [StrawPoll, "The straw poll; a new one if it was open."] },
+  {
+    strawPoll: [StrawPoll, "The straw poll; a new one if it was open."],
+    warnings: [
+      [String],
+      "One for each word whose letters now differ from those that the delegations answered (English).",
+    ],
+  },
   [InvalidInput, InvalidState],
 );
 
@@ -89,7 +96,12 @@ export class StrawPollMutations {
     "Corrects the words of a straw poll. An open one is discarded and asked anew, so everybody answers again. A closed one keeps its answers, so only its spelling can change, and `asAsked` keeps what the room saw. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async correctStrawPoll(@input(CorrectStrawPollInput) input: CorrectStrawPollInput, @currentViewer viewer: Viewer) {
-    return CorrectStrawPoll.success({ strawPoll: await this.polls.correct(viewer, input) });
+    const strawPoll = await this.polls.correct(viewer, input);
+    const warnings = replacedWordsOf(strawPoll).map(
+      ({ asked, corrected }) =>
+        `The answers to “${asked}” now stand under “${corrected}”. If that means something else, discard the straw poll and ask again.`,
+    );
+    return CorrectStrawPoll.success({ strawPoll, warnings });
   }
 
   @mutation(

@@ -1,4 +1,5 @@
 import type { Locale } from "../../platform/graphql/locale.js";
+import { type ReplacedWord, replacedWords } from "./spelling.rules.js";
 import type { StrawPoll } from "./straw-poll.entity.js";
 
 /** Returns the question. The standard ones exist in all languages; the chair's own words stay as they are. */
@@ -19,6 +20,14 @@ export function wordsOf({ ownQuestion, ownOptions, correctedQuestion, correctedO
     ? { ownQuestion, ownOptions }
     : { ownQuestion: correctedQuestion, ownOptions: correctedOptions };
 }
+
+/** Returns the words whose letters were corrected after the answers were given. */
+export function replacedWordsOf(poll: StrawPoll): ReplacedWord[] {
+  const corrected = textsOf(wordsOf(poll));
+  return textsOf(poll).flatMap((asked, index) => replacedWords(asked, corrected[index]!));
+}
+
+export const textsOf = ({ ownQuestion, ownOptions }: Words): string[] => [ownQuestion ?? "", ...(ownOptions ?? [])];
 
 const STANDARD = {
   AR: {

@@ -34,7 +34,7 @@ import type {
   OpenStrawPollInput,
   StrawPollParagraphInput,
 } from "./straw-poll.inputs.js";
-import { type Words, wordsOf } from "./straw-poll.rules.js";
+import { textsOf, type Words, wordsOf } from "./straw-poll.rules.js";
 import { requireTranslations, requireWords, storeTypedTranslations } from "./typed-words.js";
 
 /** Opening and closing take the exclusive lock of the round table and answers the shared one, so no answer comes after the close. */
@@ -151,7 +151,6 @@ async function discardStrawPoll(tx: Transaction, { id, roundTableId, agendaItemI
 /** Compares with what the room saw, so that many small corrections cannot add up to another question. */
 async function respell(tx: Transaction, poll: StrawPoll, words: Words): Promise<StrawPoll> {
   const { id, roundTableId, agendaItemId } = poll;
-  const textsOf = ({ ownQuestion, ownOptions }: Words): string[] => [ownQuestion ?? "", ...(ownOptions ?? [])];
   const [asked, corrected] = [textsOf(poll), textsOf(words)];
   const isMended = (text: string, index: number): boolean =>
     text === asked[index] || (!asked.includes(text) && isRespelling(asked[index]!, text));

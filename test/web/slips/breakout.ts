@@ -135,6 +135,7 @@ async function mendStrawPolls({ table, chair, phone }: Scene): Promise<void> {
     await button(within, "Correct the question …").click();
     await dialog(chair).locator("input:focus").waitFor();
     await typeInto(dialog(chair).getByLabel("Question", { exact: true }), question);
+    await expectCount(dialog(chair).getByText("One letter can change the meaning"), label === "Ask again" ? 0 : 1);
     await button(chair, label).click();
     await expectCount(dialog(chair), 0);
   };

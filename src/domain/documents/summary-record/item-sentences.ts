@@ -20,7 +20,7 @@ import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { type RoundTable, RoundTableState } from "../../round-table/round-table.entity.js";
 import type { StrawPoll } from "../../straw-polls/straw-poll.entity.js";
 import { loadCounts, loadSubject, strawPollsOf } from "../../straw-polls/straw-poll.loaders.js";
-import { optionsOf, questionOf } from "../../straw-polls/straw-poll.rules.js";
+import { optionsOf, questionOf, replacedWordsOf } from "../../straw-polls/straw-poll.rules.js";
 import { isMessageKey, type MessageKey, type Wording } from "../wording.js";
 import { amendmentSentences } from "./amendment-sentences.js";
 import { breakoutSentences } from "./breakout-sentences.js";
@@ -102,6 +102,10 @@ class SentenceWriter {
     const parts = [
       wording.text("record.strawPoll", { question: questionOf(source, wording.locale) }),
       ...(source.correctedQuestion === null ? [] : [wording.text("record.strawPollCorrected")]),
+      // One letter turns a name into another. A script without capitals does not show which words are names.
+      ...replacedWordsOf(source)
+        .filter(({ asked }) => !/^\p{Ll}/u.test(asked))
+        .map((words) => wording.text("record.strawPollWord", { ...words })),
       ...(subject
         ? [
             wording.text(number ? "record.onParagraph" : unnumbered, {

@@ -48,6 +48,7 @@ export function CorrectDialog({ poll, onClose }: PollDialogProps) {
       <div className="straw-form">
         <OwnWords question={question} options={options} language={isOpen ? language : null} />
         <p className="notice">{t(isOpen ? "strawPoll.correctOpen" : "strawPoll.correctClosed")}</p>
+        {!isOpen && <p className="notice is-warning">{t("strawPoll.correctWarning")}</p>}
       </div>
     </FormDialog>
   );
