@@ -56,6 +56,18 @@ it("replaces a checked translation in a new version, which must be checked again
   expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
 });
 
+it("is in the record if only the title has changed, but not if nothing has", async () => {
+  const id = await proposeWithSlip(conference, plenary);
+  const { symbol, title } = await recommendationOf(zambia!, id, "symbol title(locale: FR)");
+  const text = FRENCH.join("\n\n");
+  await expectSuccess(replace(id, { text, title }));
+  await expectSuccess(file(id, { text, expectedVersion: 2, isConformed: true }));
+  await expectSuccess(replace(id, { text, expectedVersion: 2, title: "Les réponses" }));
+  expect((await recordOf(zambia!, plenary.id)).filter((one) => one.includes(`${symbol} was replaced`))).toEqual([
+    `The checked French title of ${symbol} was replaced by a corrected translation.`,
+  ]);
+});
+
 it("refuses without the new input, as checked at once, for the original, for others and after adoption", async () => {
   const id = await proposeWithSlip(conference, plenary);
   expect(await file(id)).toMatchObject({ reason: "TRANSLATION_CONFORMED" });

@@ -231,6 +231,7 @@ export const ar: typeof en = {
   "record.editorial": "كتصحيح تحريري ({place})، استعاضت الرئاسة عن «{former}» بعبارة «{words}».",
   "record.level": "كتصحيح تحريري ({place})، حوّلتها الرئاسة إلى {level}.",
   "record.translationReplaced": "استُعيض عن النص {language} المدقَّق للوثيقة {symbol} بترجمة مصحَّحة.",
+  "record.titleReplaced": "استُعيض عن العنوان {language} المدقَّق للوثيقة {symbol} بترجمة مصحَّحة.",
   "record.editorialUndone": "تراجعت الرئاسة عن التصحيح التحريري ({place}).",
   "level.PARAGRAPH": "فقرة",
   "level.SUBPARAGRAPH": "فقرة فرعية",

@@ -236,6 +236,7 @@ export const en = {
   "record.editorial": "As an editorial correction ({place}), the chair replaced “{former}” by “{words}”.",
   "record.level": "As an editorial correction ({place}), the chair made it {level}.",
   "record.translationReplaced": "The checked {language} text of {symbol} was replaced by a corrected translation.",
+  "record.titleReplaced": "The checked {language} title of {symbol} was replaced by a corrected translation.",
   "record.editorialUndone": "The chair undid the editorial correction ({place}).",
   "level.PARAGRAPH": "a paragraph",
   "level.SUBPARAGRAPH": "a sub-paragraph",

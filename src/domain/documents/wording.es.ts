@@ -238,6 +238,7 @@ export const es: typeof en = {
   "record.level": "Como corrección de redacción ({place}), la presidencia lo convirtió en {level}.",
   "record.translationReplaced":
     "El texto revisado en {language} de {symbol} se sustituyó por una traducción corregida.",
+  "record.titleReplaced": "El título revisado en {language} de {symbol} se sustituyó por una traducción corregida.",
   "record.editorialUndone": "La presidencia deshizo la corrección de redacción ({place}).",
   "level.PARAGRAPH": "un párrafo",
   "level.SUBPARAGRAPH": "un apartado",

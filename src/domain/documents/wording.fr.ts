@@ -238,6 +238,7 @@ export const fr: typeof en = {
     "À titre de correction rédactionnelle ({place}), la présidence a remplacé «\u00a0{former}\u00a0» par «\u00a0{words}\u00a0».",
   "record.level": "À titre de correction rédactionnelle ({place}), la présidence en a fait {level}.",
   "record.translationReplaced": "Le texte {language} vérifié de {symbol} a été remplacé par une traduction corrigée.",
+  "record.titleReplaced": "Le titre {language} vérifié de {symbol} a été remplacé par une traduction corrigée.",
   "record.editorialUndone": "La présidence a annulé la correction rédactionnelle ({place}).",
   "level.PARAGRAPH": "un paragraphe",
   "level.SUBPARAGRAPH": "un alinéa",

@@ -69,6 +69,7 @@ import {
 } from "./proposals/proposal.fields.js";
 import { ProposalMutations } from "./proposals/proposal.mutations.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
+import { ReplacedTitle } from "./replaced-title.entity.js";
 
 /**
  * A paragraph keeps its id through all versions of a text. Only the server reads pasted texts and numbers paragraphs.
@@ -90,6 +91,7 @@ export const recommendationModule: DomainModule = {
     DisownedAmendment,
     AmendmentWithdrawal,
     Proposal,
+    ReplacedTitle,
   ],
   events: [amendmentEvents, positionEvents, proposalEvents, recommendationEvents],
   hooks: {

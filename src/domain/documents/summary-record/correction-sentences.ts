@@ -31,9 +31,9 @@ export async function editorialSentences(
     sentences.push({ source, at: source.createdAt, text: parts.flat().join(" ") });
     if (undoneAt) sentences.push({ source, at: undoneAt, text: wording.text("record.editorialUndone", { place }) });
   }
-  for (const { versionId, locale } of await context.load(replacedTranslationsOf, id)) {
+  for (const { versionId, locale, isOnlyTitle } of await context.load(replacedTranslationsOf, id)) {
     const source = versions.find((one) => one.id === versionId)!;
-    const text = wording.text("record.translationReplaced", {
+    const text = wording.text(isOnlyTitle ? "record.titleReplaced" : "record.translationReplaced", {
       symbol,
       language: wording.text(`corrigendum.${locale}`),
     });

@@ -36,15 +36,17 @@ interface ReplacedTranslation {
   readonly textId: string;
   readonly versionId: string;
   readonly locale: Locale;
+  readonly isOnlyTitle: boolean;
 }
 
-/** The versions of each text in which a checked translation has other words, although the original is the same. */
+/** The versions of each text in which a checked translation has other words or another title, although the original is the same. */
 export async function replacedTranslationsOf(reader: Reader, ids: readonly string[]): Promise<ReplacedTranslation[][]> {
-  const sql = `SELECT v.recommendation_id AS "textId", v.id AS "versionId", t.locale
+  const sql = `SELECT v.recommendation_id AS "textId", v.id AS "versionId", t.locale, t.text = o.text AS "isOnlyTitle"
     FROM recommendation_version v
     JOIN recommendation_version p ON p.recommendation_id = v.recommendation_id AND p.number = v.number - 1 AND p.hash = v.hash
     JOIN recommendation_text o ON o.version_id = p.id AND o.conformity = 'CONFORMED'
-    JOIN recommendation_text t ON t.version_id = v.id AND t.locale = o.locale AND t.text <> o.text
+    JOIN recommendation_text t ON t.version_id = v.id AND t.locale = o.locale
+      AND (t.text <> o.text OR EXISTS (SELECT FROM replaced_title WHERE version_id = v.id AND locale = t.locale))
     WHERE v.recommendation_id = ${anyOf("$1")} ORDER BY v.number, t.locale`;
   const rows = await reader.read((tx) => queryPrepared<ReplacedTranslation>(tx, "replaced_translations", sql, [ids]));
   return groupByKey(ids, rows, ({ textId }) => textId);

@@ -7,6 +7,7 @@ import { auditVersion, TEXT_CONTENT } from "../recommendation.audit.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { RecommendationRevisedEvent, TranslationFiledEvent } from "../recommendation.events.js";
 import { Conformity, RecommendationText } from "../recommendation-version.entity.js";
+import { recordReplacedTitles } from "../record-replaced-titles.js";
 import { bindingsOf, carryReferences } from "../references.rules.js";
 import { requireNotWithGroup } from "../require-not-with-group.js";
 import { hasSameWords } from "../same-words.rules.js";
@@ -64,6 +65,7 @@ export async function replaceWords(
   const isSameTitle = hasSameWords(title, recommendation.title);
   const titleTranslations = { ...(isSameTitle && recommendation.titleTranslations), ...Object.fromEntries(titles) };
   const outdatedTitles = isSameTitle ? recommendation.outdatedTitles : outdateTitles(recommendation);
+  if (isSameTitle) await recordReplacedTitles(tx, versionId, recommendation.titleTranslations, titleTranslations);
   await tx.auditChange(TEXT_CONTENT, id);
   await tx.update(Recommendation, { id }, { title, titleTranslations, outdatedTitles, currentVersion: number });
 
