@@ -45,7 +45,7 @@ registerEnumType(ReportAudience, {
   description: "Who can read a progress report, besides the delegation of the own country.",
   valuesConfig: {
     SECRETARIAT: { description: "Only the secretariat." },
-    REGION: { description: "Also the delegations of the same region." },
+    REGION: { description: "Also the delegations of the region that the country has when it reports." },
     ALL: { description: "All delegations, also observers." },
   },
 });
@@ -102,6 +102,10 @@ export class Action {
   /** That of the newest report. It decides who can read the action. */
   @Column({ type: "text", default: ReportAudience.SECRETARIAT })
   audience!: ReportAudience;
+
+  /** That of the newest report. */
+  @Column({ type: "uuid", nullable: true })
+  regionId!: string | null;
 }
 
 /** Reports are only added. */
@@ -131,6 +135,10 @@ export class ProgressReport {
   @Field(() => ReportAudience, { description: "Who can read the report." })
   @Column({ type: "text" })
   audience!: ReportAudience;
+
+  /** The region that the country had then, which may be gone. Null if it had none, and in reports of earlier releases. */
+  @Column({ type: "uuid", nullable: true })
+  regionId!: string | null;
 
   @Field(() => Date, { description: "When it was reported." })
   @Column({ type: "timestamptz", default: () => "clock_timestamp()" })

@@ -4,13 +4,12 @@ import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { Conference } from "../conference/conference.entity.js";
 import { regionById } from "../conference/conference.loaders.js";
 import { Country, countryOf } from "../conference/country.types.js";
-import { DelegationKind } from "../conference/delegations/delegation.entity.js";
-import { delegationsOfConference } from "../conference/delegations/delegation.loaders.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { Conclusion } from "../conclusions/conclusions.fields.js";
 import { conclusionsOf } from "../conclusions/conclusions.loaders.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById } from "../recommendation/recommendation.loaders.js";
+import { roundTableById } from "../round-table/round-table.loaders.js";
 import { Action, ProgressReport } from "./action.entity.js";
 import * as load from "./follow-up.loaders.js";
 import { type FollowUpViewer, followUpViewers, isRepresentative, READABLE_ACTIONS } from "./follow-up.policy.js";
@@ -58,7 +57,7 @@ export class FollowUpEditionResolver {
 
   @FieldResolver(() => [RegionProgress], { description: "The actions for all its conclusions together, by region." })
   progress(@Root() { conferenceId }: FollowUpEdition, @Ctx() context: Context): Promise<RegionProgress[]> {
-    return progressByRegion(context, load.countsOfEdition, conferenceId);
+    return progressByRegion(context, load.countsOfEdition, conferenceId, conferenceId);
   }
 }
 
@@ -93,8 +92,10 @@ export class ConclusionActionsResolver {
   }
 
   @FieldResolver(() => [RegionProgress], { description: "The actions for this conclusion, by region." })
-  progress(@Root() { id }: Conclusion, @Ctx() context: Context): Promise<RegionProgress[]> {
-    return progressByRegion(context, load.countsOfConclusion, id);
+  async progress(@Root() { id }: Conclusion, @Ctx() context: Context): Promise<RegionProgress[]> {
+    const { roundTableId } = (await context.load(recommendationById, id))!;
+    const { conferenceId } = (await context.load(roundTableById, roundTableId))!;
+    return progressByRegion(context, load.countsOfConclusion, id, conferenceId);
   }
 }
 
@@ -130,13 +131,12 @@ async function progressByRegion(
   context: Context,
   countsOf: typeof load.countsOfConclusion,
   subjectId: string,
+  editionId: string,
 ): Promise<RegionProgress[]> {
   const viewer = await participantOf(context);
   if (!viewer) return [];
   const counts = await context.load(countsOf, joinKey(viewer.account_id, subjectId));
-  const members = (await context.load(delegationsOfConference, viewer.conference_id)).filter(
-    ({ kind }) => kind === DelegationKind.MEMBER,
-  );
+  const members = await context.load(load.regionsOfMembers, joinKey(viewer.conference_id, editionId));
   const regionIds = new Set([...members, ...counts].map(({ regionId }) => regionId));
   const regions = await Promise.all(
     [...regionIds].map(async (id) => (id === null ? null : context.load(regionById, id))),

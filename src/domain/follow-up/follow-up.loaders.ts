@@ -8,6 +8,7 @@ import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { conclusionsOf } from "../conclusions/conclusions.loaders.js";
 import { Action, ProgressReport } from "./action.entity.js";
 import { READABLE_ACTIONS, READABLE_REPORTS } from "./follow-up.policy.js";
+import { regionForEdition } from "./kept-regions.js";
 
 export const actionById = rowBy(Action, "id");
 
@@ -61,6 +62,22 @@ function countsBy(subject: "recommendation_id" | "conference_id") {
     );
     return groupByKey(keys, rows, (row) => joinKey(row.accountId, row.subjectId));
   };
+}
+
+/** The region in which each member of a conference counts for an edition. A key contains the ids of both. */
+export async function regionsOfMembers(
+  reader: Reader,
+  keys: readonly string[],
+): Promise<{ regionId: string | null }[][]> {
+  const rows: { conference: string; edition: string; regionId: string | null }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT k.conference, k.edition, ${regionForEdition("k.edition")} AS "regionId"
+       FROM unnest($1::uuid[], $2::uuid[]) k(conference, edition)
+       JOIN delegation d ON d.conference_id = k.conference AND d.kind = 'MEMBER' AND d.withdrawn_at IS NULL`,
+      splitKeys(keys),
+    ),
+  );
+  return groupByKey(keys, rows, ({ conference, edition }) => joinKey(conference, edition));
 }
 
 /** The conferences of a series up to this one that have published conclusions, the newest first. */

@@ -4,6 +4,7 @@ import type { DelegateFunction } from "../conference/delegations/delegate.entity
 import { DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { REPRESENTATIVES } from "../conference/delegations/delegation.policy.js";
 import { viewerOf } from "../identity/viewer.policy.js";
+import { regionAsKnown, regionForEdition } from "./kept-regions.js";
 
 /** A person in the follow-up of a series of conferences. An account takes part in one conference. */
 export interface FollowUpViewer {
@@ -16,6 +17,7 @@ export interface FollowUpViewer {
   /** The person's delegation; null for staff, also for members of the secretariat who have added themselves to one. */
   readonly delegation_id: string | null;
   readonly country_code: string | null;
+  readonly region_id: string | null;
   readonly kind: DelegationKind | null;
   readonly function: DelegateFunction | null;
   /** Whether the person's country has people at a newer conference of the series. They act for it from then on. */
@@ -34,34 +36,34 @@ const VIEWERS = `
   WHERE p.account_id = ANY($1)`;
 
 /**
- * SQL condition: the viewer may read what has this audience. This is the only place that decides it, for actions, reports and all
- * numbers. The other columns are those of `READABLE_ACTIONS`.
+ * SQL condition: the viewer `v` may read `item`, a report or an action with the values of its newest one. This is the only place
+ * that decides it, for actions, reports and all numbers. A report for a region stays with the region for which it was written.
  */
-const mayRead = (audience: string): string =>
-  `(reads_all OR ${audience} = 'ALL' OR (${audience} = 'REGION' AND is_same_region))`;
+const mayRead = (item: string): string => `(
+  v.is_secretariat OR coalesce(v.country_code = a.country_code, false) AND NOT v.is_succeeded OR ${item}.audience = 'ALL'
+  OR ${item}.audience = 'REGION' AND v.region_id = ${regionAsKnown(`${item}.region_id`)})`;
+
+/** SQL: each viewer `v` with the actions `a` of the editions `e`. `d` is the country as a member of the viewer's conference. */
+const ACTIONS_OF_VIEWERS = `(${VIEWERS}) v
+  JOIN conference e ON e.series_id = v.series_id AND e.number <= v.number AND (v.is_secretariat OR v.delegation_id IS NOT NULL)
+  JOIN round_table t ON t.conference_id = e.id JOIN recommendation r ON r.round_table_id = t.id
+  JOIN action a ON a.recommendation_id = r.id
+  LEFT JOIN delegation d ON d.conference_id = v.conference_id AND d.country_code = a.country_code AND d.kind = 'MEMBER' AND d.withdrawn_at IS NULL`;
 
 /**
- * SQL table of the actions that each of the accounts $1 may read. The audience of the newest report decides. `region_id` and
- * `position` are those of the country at the conference of the account, and null if it is not a member there.
+ * SQL table of the actions that each of the accounts $1 may read. The audience of the newest report decides. `region_id` is the
+ * region in which it counts. That and `position` are null if the country is not a member at the conference of the account.
  */
 export const READABLE_ACTIONS = `(
-  SELECT * FROM (
-    SELECT v.account_id, a.id, a.recommendation_id, e.id AS conference_id, a.country_code, a.status, a.audience, d.region_id, d.position,
-      v.is_secretariat OR coalesce(v.country_code = a.country_code, false) AND NOT v.is_succeeded AS reads_all,
-      d.region_id = v.region_id AS is_same_region
-    FROM (${VIEWERS}) v
-    JOIN conference e ON e.series_id = v.series_id AND e.number <= v.number
-    JOIN round_table t ON t.conference_id = e.id JOIN recommendation r ON r.round_table_id = t.id
-    JOIN action a ON a.recommendation_id = r.id
-    LEFT JOIN delegation d ON d.conference_id = v.conference_id AND d.country_code = a.country_code AND d.kind = 'MEMBER' AND d.withdrawn_at IS NULL
-    WHERE v.is_secretariat OR v.delegation_id IS NOT NULL
-  ) relation WHERE ${mayRead("audience")}
+  SELECT v.account_id, a.id, a.recommendation_id, e.id AS conference_id, a.country_code, a.status, d.position,
+    ${regionForEdition("e.id")} AS region_id
+  FROM ${ACTIONS_OF_VIEWERS} WHERE ${mayRead("a")}
 )`;
 
 /** SQL table of the reports on the actions $2 that each of the accounts $1 may read. */
 export const READABLE_REPORTS = `(
-  SELECT a.account_id, r.* FROM ${READABLE_ACTIONS} a JOIN progress_report r ON r.action_id = a.id
-  WHERE a.id = ANY($2) AND ${mayRead("r.audience")}
+  SELECT v.account_id, g.* FROM ${ACTIONS_OF_VIEWERS} JOIN progress_report g ON g.action_id = a.id
+  WHERE a.id = ANY($2) AND ${mayRead("a")} AND ${mayRead("g")}
 )`;
 
 /** Returns each account's place in the follow-up; null for an administrator of the server. */

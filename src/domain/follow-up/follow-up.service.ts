@@ -88,8 +88,9 @@ export class FollowUpService {
         const number = 1 + (await tx.countBy(ProgressReport, { actionId: id }));
         if (number > MAXIMUM_REPORTS)
           refuse(tooMany(ErrorReason.TOO_MANY_REPORTS, `This action has ${MAXIMUM_REPORTS} progress reports`));
-        await tx.insert(ProgressReport, { ...values, actionId: id, number });
-        await tx.update(Action, { id }, { status: ActionStatus[status], audience });
+        const { region_id: regionId } = await findViewer(tx, viewer);
+        await tx.insert(ProgressReport, { ...values, actionId: id, number, regionId });
+        await tx.update(Action, { id }, { status: ActionStatus[status], audience, regionId });
       }
       return tx.findOneByOrFail(Action, { id });
     });

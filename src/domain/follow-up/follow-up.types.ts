@@ -14,7 +14,8 @@ import { Region } from "../conference/region.entity.js";
 export class RegionProgress {
   @Field(() => Region, {
     nullable: true,
-    description: "The region at the viewer's conference; null for countries without a region or that are not there.",
+    description:
+      "The region at the viewer's conference; null for countries without a region or that are not there. A country counts where it was when the conclusions were published, if a region still has that code.",
   })
   region!: Region | null;
 

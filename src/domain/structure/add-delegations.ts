@@ -117,6 +117,7 @@ function toDelegation(
     conferenceId: conference.id,
     position: 1, // until it is inserted
     regionId: null,
+    conclusionsRegionId: null,
     countryNames: countryCode ? countryNames(countryCode) : null,
     bureau: null,
     credentials: conference.requiresCredentials ? Credentials.PENDING : Credentials.ACCEPTED,

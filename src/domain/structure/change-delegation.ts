@@ -7,6 +7,7 @@ import { reorderDelegations } from "../conference/delegations/insert-delegations
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, organisationKey } from "../conference/structure.rules.js";
 import { recordBureaus } from "../consultation/record-bureaus.js";
+import { keepRegions } from "../follow-up/kept-regions.js";
 import { asJson } from "../identity/idempotency.js";
 import { refuseInput } from "../refusals.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
@@ -48,6 +49,7 @@ export async function changeDelegation(change: StructureChange, input: ChangeDel
     if (before.withdrawnAt)
       refuseInput("VALUES_CONFLICT", "regionId", "The delegation has left. Add it again with its new region.");
     await recordBureaus(tx, conference.id);
+    await keepRegions(tx, [id]);
   }
   for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, id);
   await tx.update(Delegation, { id }, values);

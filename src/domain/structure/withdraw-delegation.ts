@@ -6,6 +6,7 @@ import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
 import { Participation } from "../conference/participation.entity.js";
 import { recordBureaus } from "../consultation/record-bureaus.js";
+import { keepRegions } from "../follow-up/kept-regions.js";
 import { withdrawDelegates } from "../round-table/withdraw-delegates.js";
 import { beginAndEndSeats } from "./change-seats.js";
 import type { WithdrawDelegationInput } from "./delegations.inputs.js";
@@ -43,6 +44,7 @@ export async function withdrawDelegations(change: StructureChange, delegations: 
   const { tx, conference, roundTables } = change;
   const ids = delegations.map(({ id }) => id);
   await recordBureaus(tx, conference.id);
+  await keepRegions(tx, ids);
   for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, ids);
   const people = await peopleOf(tx, ids);
   await requireTokenRemovesNoStaff(

@@ -21,7 +21,7 @@ export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
   },
   delegation: {
     proved: "id conference_id country_code organisation kind country_names region_id bureau withdrawn_at",
-    unread: "credentials voting_suspended position",
+    unread: "credentials voting_suspended position conclusions_region_id",
   },
   recommendation: {
     proved: "id round_table_id symbol title title_translations current_version entered_for_id",

@@ -106,6 +106,10 @@ export class Delegation {
   @Column({ type: "uuid", nullable: true })
   regionId!: string | null;
 
+  /** Its region when the conclusions were published; null unless it has moved or left since. The region may be gone. */
+  @Column({ type: "uuid", nullable: true })
+  conclusionsRegionId!: string | null;
+
   @Field(() => Credentials, {
     description: "The state of the credentials. Only delegations with accepted or provisional credentials can vote.",
   })

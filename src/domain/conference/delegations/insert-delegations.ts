@@ -6,7 +6,10 @@ import { RuleSet } from "../rule-set.entity.js";
 import { orderLanguage, sortDelegations } from "./delegation-order.rules.js";
 import { CHAIR_POSITION, Delegation } from "./delegation.entity.js";
 
-export type NewDelegation = Omit<Delegation, "conferenceId" | "position" | "votingSuspended" | "withdrawnAt">;
+export type NewDelegation = Omit<
+  Delegation,
+  "conferenceId" | "position" | "votingSuspended" | "withdrawnAt" | "conclusionsRegionId"
+>;
 
 /**
  * Inserts delegations, and gives all of the conference their positions; see `sortDelegations()`. Throws `DataRejected`
