@@ -576,6 +576,8 @@ describe("from a first draft to a published conclusion", () => {
       const { findings, entries } = await verifiedTrail(server, story.conferenceId);
       expect(findings).toEqual([]);
       expect(entries).toBeGreaterThan(150);
+      const { data } = await (await as("secretariat")).send("{ roundTables { code summaryRecord { isIntact } } }");
+      expect(data.roundTables.filter(({ summaryRecord }: any) => !summaryRecord.isIntact)).toEqual([]);
     });
   }, 60_000);
 });

@@ -33,6 +33,10 @@ export async function expectWhole(version: string, release: RestoredRelease): Pr
       expect(response.errors).toBeUndefined();
       expect(withSortedDelegations(response.data)).toEqual(withSortedDelegations(data));
     }
+    const records = await new Client(server.url, token).send("{ roundTables { summaryRecord { isIntact } } }");
+    expect(new Set(records.data.roundTables.map(({ summaryRecord }: any) => summaryRecord.isIntact))).toEqual(
+      new Set([true]),
+    );
     expect(storedEvents.map(({ kind }) => kind)).toContain("COMMENT_POSTED");
     expect(
       firstDifference(await replay(server.url, token, roundTableId, storedEvents.length), storedEvents),

@@ -158,6 +158,16 @@ describeInBrowser("corrigenda", () => {
     await issueCorrigendum(secretariat, room.table.demo.chair, room.textId, { title: "Prompt replies" });
     await record.getByText("Prompt replies").first().waitFor();
 
+    await step("the record and the text warn if a corrigendum was changed in the database", async () => {
+      const warning = (page: Page) => page.locator(".notice.is-wrong", { hasText: "was changed in the database" });
+      await expectCount(warning(record), 0);
+      await environment.server.sql(`DO $$ BEGIN SET LOCAL session_replication_role = replica;
+        UPDATE corrigendum SET reason = 'Forged' WHERE recommendation_id = '${room.textId}'; END $$`);
+      await record.reload();
+      await warning(record).waitFor();
+      await warning(await visit("demo-delegate-ke", atText(), PHONE)).waitFor();
+    });
+
     const desk = await visit("demo-secretariat", `/conference/${conferenceId}/texts/${room.textId}/fr`);
     expect(await readNode(secretariat, room.textId, "Recommendation", "lacksSecondPerson")).toMatchObject({
       lacksSecondPerson: false,

@@ -37,6 +37,10 @@ export class Corrigendum {
   proposedAt!: Date;
   @Field(() => Date, { nullable: true, description: "When it was confirmed; null unless it is ISSUED." })
   issuedAt!: Date | null;
+  @Field(() => Boolean, {
+    description: "False if its words no longer have their stored hash, because somebody has changed the database.",
+  })
+  isIntact!: boolean;
 
   recommendationId!: string;
   roundTableId!: string;

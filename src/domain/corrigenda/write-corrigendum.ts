@@ -1,4 +1,5 @@
 import type { Transaction } from "../../event-log/transactions.js";
+import { CORRIGENDUM_HASH } from "./corrigendum-hash.js";
 import { CORRIGENDUM_OUTCOME_ROWS, CORRIGENDUM_ROWS } from "./corrigendum.audit.js";
 import { CorrigendumOutcome, CorrigendumProposal } from "./corrigendum.entity.js";
 import { CorrigendumState } from "./corrigendum.enums.js";
@@ -7,9 +8,14 @@ import type { Corrigendum } from "./corrigendum.types.js";
 
 export async function insertProposal(
   tx: Transaction,
-  row: Omit<CorrigendumProposal, "proposedAt"> & { readonly proposedAt?: Date },
+  row: Omit<CorrigendumProposal, "proposedAt" | "hash"> & { readonly proposedAt?: Date },
 ): Promise<void> {
-  await tx.insert(CorrigendumProposal, row);
+  const [{ hash }]: [{ hash: string }] = await tx.query(
+    `SELECT ${CORRIGENDUM_HASH} AS hash FROM (VALUES ($1::uuid, $2::uuid, $3::uuid, $4::text, $5::text, $6::jsonb))
+       AS c(id, recommendation_id, version_id, locale, reason, changes)`,
+    [row.id, row.recommendationId, row.versionId, row.locale, row.reason, JSON.stringify(row.changes)],
+  );
+  await tx.insert(CorrigendumProposal, { ...row, hash });
   await tx.audit(CORRIGENDUM_ROWS, { id: row.id });
 }
 

@@ -91,6 +91,7 @@ export const en = {
   "corrigendum.unnumbered": "In a paragraph without a number, for “{before}” read “{after}”.",
   "corrigendum.hashes": "The hashes are those of the texts as adopted, without the corrigenda.",
   "corrigendum.annulled": "The adoption was then annulled, and these words became part of {symbol}.",
+  "corrigendum.altered": "Warning: {symbol} was changed in the database. Do not rely on it, and tell the secretariat.",
   "corrigendum.ofOrigin": "{symbol} comes from a text that has a corrigendum.",
   "corrigendum.missing": "It could not be carried into {symbol}.",
   "corrigendum.AR": "Arabic",
@@ -179,6 +180,8 @@ export const en = {
   "record.title": "Summary record",
   "record.provisional": "Provisional: the round table is not closed.",
   "record.organisation": "Sittings and attendance",
+  "record.altered":
+    "Warning: a decision or an adopted text in this record was changed in the database. Do not rely on it, and tell the secretariat.",
   "record.item": "Item {number}: {title}",
   "record.note": "Note by the rapporteur or the secretariat",
   "record.adoptedText": "Text as adopted",

@@ -91,6 +91,7 @@ export const es: typeof en = {
   "corrigendum.unnumbered": "En un párrafo sin número, donde dice «{before}» debe decir «{after}».",
   "corrigendum.hashes": "Las huellas son las de los textos tal como se aprobaron, sin las correcciones.",
   "corrigendum.annulled": "Después se anuló la aprobación, y estas palabras pasaron a formar parte de {symbol}.",
+  "corrigendum.altered": "Atención: {symbol} se modificó en la base de datos. No confíe en él y avise a la secretaría.",
   "corrigendum.ofOrigin": "{symbol} procede de un texto que tiene una corrección.",
   "corrigendum.missing": "No se pudo trasladar a {symbol}.",
   "corrigendum.AR": "árabe",
@@ -179,6 +180,8 @@ export const es: typeof en = {
   "record.title": "Acta resumida",
   "record.provisional": "Provisional: la mesa redonda no se ha cerrado.",
   "record.organisation": "Sesiones y asistencia",
+  "record.altered":
+    "Atención: una decisión o un texto aprobado de esta acta se modificó en la base de datos. No confíe en ella y avise a la secretaría.",
   "record.item": "Punto {number}: {title}",
   "record.note": "Nota del relator o de la secretaría",
   "record.adoptedText": "Texto aprobado",

@@ -92,6 +92,8 @@ export const fr: typeof en = {
   "corrigendum.unnumbered": "Dans un paragraphe sans numéro, au lieu de « {before} », lire « {after} ».",
   "corrigendum.hashes": "Les empreintes sont celles des textes tels qu’adoptés, sans les rectificatifs.",
   "corrigendum.annulled": "L’adoption a ensuite été annulée, et ces mots ont été intégrés à {symbol}.",
+  "corrigendum.altered":
+    "Attention : {symbol} a été modifié dans la base de données. Ne vous y fiez pas et prévenez le secrétariat.",
   "corrigendum.ofOrigin": "{symbol} provient d’un texte qui a fait l’objet d’un rectificatif.",
   "corrigendum.missing": "Il n’a pas pu être reporté dans {symbol}.",
   "corrigendum.AR": "arabe",
@@ -179,6 +181,8 @@ export const fr: typeof en = {
   "record.title": "Compte rendu analytique",
   "record.provisional": "Provisoire : la table ronde n’est pas close.",
   "record.organisation": "Séances et participation",
+  "record.altered":
+    "Attention : une décision ou un texte adopté de ce compte rendu a été modifié dans la base de données. Ne vous y fiez pas et prévenez le secrétariat.",
   "record.item": "Point {number} : {title}",
   "record.note": "Note du rapporteur ou du secrétariat",
   "record.adoptedText": "Texte adopté",

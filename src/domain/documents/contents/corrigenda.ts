@@ -6,7 +6,7 @@ import type { Wording } from "../wording.js";
 import { changedPhrases } from "./changed-phrases.rules.js";
 
 export const CORRIGENDA =
-  "corrigenda { number symbol locale reason issuedAt changes { paragraphId paragraphNumber before after } }";
+  "corrigenda { number symbol locale reason issuedAt isIntact changes { paragraphId paragraphNumber before after } }";
 
 export interface CorrigendumData {
   readonly number: number | null;
@@ -14,6 +14,7 @@ export interface CorrigendumData {
   readonly locale: Locale;
   readonly reason: string;
   readonly issuedAt: Date | string | null;
+  readonly isIntact: boolean;
   readonly changes: readonly {
     readonly paragraphId: string | null;
     readonly paragraphNumber: string | null;
@@ -27,9 +28,11 @@ export const marksOf = (corrigenda: readonly Pick<CorrigendumData, "number">[]):
   corrigenda.map(({ number }) => `Corr.${number}`);
 
 /** Returns a sentence about an issued corrigendum, and one for each phrase that it changes. */
-export function notesOn({ symbol, locale, reason, issuedAt, changes }: CorrigendumData, wording: Wording): string[] {
+export function notesOn(corrigendum: CorrigendumData, wording: Wording): string[] {
+  const { symbol, locale, reason, issuedAt, isIntact, changes } = corrigendum;
   const language = wording.text(`corrigendum.${locale}`);
   return [
+    ...(isIntact ? [] : [wording.text("corrigendum.altered", { symbol: symbol! })]),
     wording.text("corrigendum.issued", { symbol: symbol!, at: wording.time(issuedAt!), language, reason }),
     ...changes.flatMap(({ paragraphId, paragraphNumber: number, before, after }) => {
       const place = paragraphId === null ? "title" : number === null ? "unnumbered" : "paragraph";

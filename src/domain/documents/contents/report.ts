@@ -10,6 +10,7 @@ import { CORRIGENDA, type CorrigendumData, notesOn, remarkBlocks } from "./corri
 import { type LabelledParagraph, paragraphBlock } from "./paragraph-block.rules.js";
 import { PRIORITY_TABLES, type PriorityTable, priorityTableBlocks } from "./priorities.js";
 import { pagesOf, type Query, ROUND_TABLE, type RoundTableData, roundTableReferenceOf } from "./query.js";
+import { readIsIntact } from "./summary-record.js";
 
 /** What a round table agreed. It names no delegation and no person. */
 export async function readReport(query: Query, locale: Locale): Promise<Document> {
@@ -35,6 +36,7 @@ export async function readReport(query: Query, locale: Locale): Promise<Document
   return {
     reference,
     pages: pagesOf(wording, { title: wording.text("report.title"), symbol: `${reference}/REP` }, roundTable, [
+      ...optionalBlock("title", !(await readIsIntact(query)) && wording.text("record.altered")),
       ...optionalBlock("small", state !== "CLOSED" && wording.text("record.provisional")),
       ...section(wording.text("breakout.ranking"), rankings),
       ...section(wording.text("priorities.title"), regions),

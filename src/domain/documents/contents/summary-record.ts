@@ -11,8 +11,12 @@ import { pagesOf, type Query, ROUND_TABLE, type RoundTableData, roundTableRefere
 export async function readSummaryRecord(query: Query, locale: Locale): Promise<Document> {
   const roundTable = await query<RoundTable>(SUMMARY_RECORD);
   const wording = new Wording(locale, roundTable.conference.timeZone);
-  const blocks: Block[] = optionalBlock("small", roundTable.state !== "CLOSED" && wording.text("record.provisional"));
-  const rows: DataRow[] = [];
+  const warning = !(await readIsIntact(query)) && wording.text("record.altered");
+  const blocks: Block[] = [
+    ...optionalBlock("title", warning),
+    ...optionalBlock("small", roundTable.state !== "CLOSED" && wording.text("record.provisional")),
+  ];
+  const rows: DataRow[] = warning ? [{ record: "WARNING", text: warning }] : [];
   let number = 0;
   for (const { title: section, sentences, corrigenda, note } of roundTable.summaryRecord.sections) {
     blocks.push({ kind: "heading", text: section });
@@ -43,6 +47,13 @@ export async function readSummaryRecord(query: Query, locale: Locale): Promise<D
     data: { columns: ["record", "section", "number", "text", "source_type", "source_id"], rows },
   };
 }
+
+/** It has a query of its own, because a long record may need all rows that an operation can load. */
+export async function readIsIntact(query: Query): Promise<boolean> {
+  return (await query<{ summaryRecord: { isIntact: boolean } }>(IS_INTACT)).summaryRecord.isIntact;
+}
+
+const IS_INTACT = parse("query ($id: ID!) { roundTable(id: $id) { summaryRecord { isIntact } } }");
 
 /** Two steps set the numbers of its paragraphs apart from those of the record. */
 const QUOTED = 2;

@@ -10,6 +10,7 @@ import { Wording } from "../wording.js";
 import { loadAdoptedText, loadCorrectedText } from "./adopted-text.js";
 import { priorityTableSentences } from "./breakout-sentences.js";
 import { corrigendumNotes } from "./corrigendum-notes.js";
+import { isRecordIntact } from "./is-intact.js";
 import { itemSentences } from "./item-sentences.js";
 import { openingSentences } from "./opening-sentences.js";
 import { SummaryNote } from "./summary-note.entity.js";
@@ -44,6 +45,15 @@ export class SummaryRecordResolver {
       return { record, agendaItem, title: wording.text("record.item", { number: agendaItem.position, title }) };
     });
     return [{ record, agendaItem: null, title: wording.text("record.organisation") }, ...items];
+  }
+
+  @shareable
+  @FieldResolver(() => Boolean, {
+    description:
+      "False if a declared decision, an adopted text or a corrigendum no longer has its stored hash, because somebody has changed the database.",
+  })
+  isIntact(@Root() { roundTable }: SummaryRecord, @Ctx() context: Context): Promise<boolean> {
+    return isRecordIntact(context, roundTable.id);
   }
 
   @FieldResolver(() => Boolean, { description: "Whether the viewer may use `saveSummaryNote` here." })

@@ -22,9 +22,11 @@ interface CorrigendumProps {
   readonly children?: ReactNode;
 }
 
-export function Corrigendum({ corrigendum: { locale, reason, changes }, name, isWarning, children }: CorrigendumProps) {
+export function Corrigendum({ corrigendum, name, isWarning, children }: CorrigendumProps) {
+  const { locale, reason, changes, isIntact } = corrigendum;
   return (
     <div className={isWarning ? "notice is-warning corrigendum" : "notice corrigendum"} role="group" aria-label={name}>
+      {!isIntact && <p className="notice is-wrong">{t("corrigenda.altered")}</p>}
       <p>
         <strong>
           <bdi>{name}</bdi>

@@ -42,6 +42,7 @@ export function RecordPage({ id }: { readonly id: string }) {
             <bdi>{roundTable.title}</bdi>
           </h1>
           <Downloads kind="SUMMARY_RECORD" files={roundTable.files} />
+          {!roundTable.summaryRecord.isIntact && <p className="notice is-wrong">{t("record.altered")}</p>}
           {roundTable.state !== "CLOSED" && <p className="quiet">{t("record.provisional")}</p>}
           <Sections roundTable={roundTable} reload={reload} />
         </main>
