@@ -8,11 +8,10 @@ import { proofObject } from "../../ballot/proof.js";
 import { ruleSetById } from "../../conference/conference.loaders.js";
 import { CorrigendumState } from "../../corrigenda/corrigendum.enums.js";
 import { corrigendaOf } from "../../corrigenda/corrigendum.loaders.js";
-import { isAdopted } from "../../corrigenda/corrigendum.rules.js";
 import { joinText } from "../../recommendation/paragraphs.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { paragraphsOf, recommendationsAt, textsOf, versionsOf } from "../../recommendation/recommendation.loaders.js";
-import { versionHash } from "../../recommendation/recommendation.rules.js";
+import { isAdopted, versionHash } from "../../recommendation/recommendation.rules.js";
 
 /** Whether the declared decisions, the adopted texts and the corrigenda of a round table still have their stored hashes. */
 export async function isRecordIntact(context: Context, roundTableId: string): Promise<boolean> {
