@@ -265,6 +265,16 @@ describe("an adoption that editorial corrections have followed", () => {
   const undoable = async (id: string) =>
     (await recommendationOf(chair, id, "undoableAgreement { id }")).undoableAgreement;
 
+  it("does not bring back the translation of words that a correction has changed", async () => {
+    const text = await propose();
+    await translate(text);
+    const ballotId = await agree(chair, await replaceWords(kenya, text.id, "a report", "a note"));
+    await expectSuccess(correctWords(chair, text.id, "next", "last"));
+    await expectSuccess(chair.mutate("undoAgreement", { ballotId }));
+    expect(await lastParagraph(text.id)).toBe("Requests a report on progress at the last conference.");
+    expect((await frenchOf(text.id))[0]).toBeNull();
+  });
+
   it("is undone by the chair alone, keeps the corrections, and can be agreed again", async () => {
     const text = await propose();
     const { id } = text;

@@ -5,6 +5,7 @@ import { refuseState } from "../../refusals.js";
 import type { Paragraph } from "../paragraphs.rules.js";
 import type { Recommendation } from "../recommendation.entity.js";
 import { RecommendationRevisedEvent } from "../recommendation.events.js";
+import { hasSameWords } from "../same-words.rules.js";
 import { type MergedTranslation, readCurrentText, replaceText } from "../text-versions.js";
 import { requireNoAmendmentUnderVote } from "./amendment-checks.js";
 import { AmendmentText } from "./amendment-text.entity.js";
@@ -44,7 +45,7 @@ export async function undoAdoptionOf(
   const titleTranslations = titleIn(undone.paragraphs) === titleIn(history.before) ? saved.titleTranslations : {};
   const current =
     adopted.parentId === null
-      ? await restoreText(tx, recommendation, adopted, titleTranslations, undone)
+      ? await restoreText(tx, recommendation, adopted, { titleTranslations, before: history.before }, undone)
       : recommendation;
   const reopened = await restoreAmendments(tx, adopted, all, saved);
   await adaptAmendments(tx, recommendation.id, { adopted, all, reopened, history, paragraphs: undone.paragraphs });
@@ -169,11 +170,14 @@ async function restoreText(
   tx: Transaction,
   recommendation: Recommendation,
   { baseVersion }: Amendment,
-  titleTranslations: BeforeAdoption["titleTranslations"],
+  { titleTranslations, before }: Pick<BeforeAdoption, "titleTranslations"> & Pick<TextHistory, "before">,
   { paragraphs, touched }: UndoneAdoption,
 ): Promise<Pick<Recommendation, "id" | "currentVersion">> {
   const { id, roundTableId } = recommendation;
-  const kept = new Set(withoutTitle(paragraphs).map((one) => one.id));
+  const wordsBefore = new Map(before.map((one) => [one.id, one.text]));
+  // A paragraph that keeps a later correction of its words does not read as it was translated.
+  const asBefore = withoutTitle(paragraphs).filter((one) => hasSameWords(one.text, wordsBefore.get(one.id) ?? ""));
+  const kept = new Set(asBefore.map((one) => one.id));
   const earlier = await readTranslations(tx, { id, currentVersion: baseVersion });
   const translations: MergedTranslation[] = earlier.filter(
     (one) => touched.has(one.id) && kept.has(one.id) && !one.isOutdated,
