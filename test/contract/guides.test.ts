@@ -36,12 +36,17 @@ describe.each(GUIDES)("%s", (guide) => {
 const WITH_BOLD_LABELS = [
   "breakout",
   "delegate-lists",
+  "drafting",
   "e-mail",
   "files",
   "one-laptop",
+  "plenary",
   "quick-round-table",
   "regions",
   "set-up",
+  "slips",
+  "texts",
+  "word-and-pdf",
 ];
 
 it.each([...GUIDES, ...WITH_BOLD_LABELS.map((name) => `docs/using/${name}.md`), "docs/demo.md"])(
