@@ -60,7 +60,7 @@ async function withLoader<T>(
     return await work(new ConferenceLoader(transactions, codes));
   } catch (error) {
     if (!(error instanceof DataRejected)) throw error;
-    return refuseFile(path, [{ pointer: pointerTo(error.path), message: error.message, kind: "CONFLICT" }]);
+    return refuseFile(path, [{ pointer: pointerTo(error.path), sentence: error.sentence, kind: "CONFLICT" }]);
   }
 }
 
@@ -70,7 +70,7 @@ async function readValid(path: string): Promise<ConferenceFile> {
 }
 
 function refuseFile(path: string, problems: readonly Problem[]): never {
-  const lines = problems.map(({ pointer, message }) => `${pointer || "(whole file)"}: ${message}`);
+  const lines = problems.map(({ pointer, sentence }) => `${pointer || "(whole file)"}: ${sentence.en}`);
   const count = lines.length === 1 ? "1 problem" : `${lines.length} problems`;
   throw new CommandRefused(`${lines.join("\n")}\n\n${path} has ${count}. Nothing was loaded.`);
 }

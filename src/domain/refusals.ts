@@ -2,6 +2,7 @@
 import { InvalidInput, InvalidState, NotEntitled } from "../platform/graphql/domain-errors.js";
 import { refuse } from "../platform/kernel/refusal.js";
 import { type ErrorReason, REASONS } from "./error-reason.enums.js";
+import type { Sentence } from "../platform/kernel/sentence.js";
 
 type Objects = readonly { readonly id: string }[];
 
@@ -24,6 +25,13 @@ export function refuseState(
 /** Refuses if `count` things leave no room for another one. `{quota}` in the message stands for the quota. */
 export function requireRoom(reason: ErrorReason, count: number, quota: number, message: string): void {
   if (count >= quota) refuseState(reason, "FULL", message.replace("{quota}", String(quota)));
+}
+
+/** A value fails a check of the conference file. `message`: for programs, if it is not the English sentence. */
+export function refuseValue(field: string, sentence: Sentence, message = sentence.en): never {
+  const error = new InvalidInput("VALUE_INVALID", field, message);
+  error.localizedMessage = sentence;
+  return refuse(error);
 }
 
 /** A field of the input is not valid. */

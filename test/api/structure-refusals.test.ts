@@ -173,3 +173,21 @@ it("a retry returns the first result and changes nothing, also at the same momen
     "2019-04-10T07:00:00.000Z",
   );
 });
+
+it("says in all languages why a rule is refused", async () => {
+  const { data } = await scene.secretariat.send(
+    `mutation ($input: ChangeRulesInput!) {
+      changeRules(input: $input) { ... on InvalidInput { message localizedMessage { ar en fr es } } }
+    }`,
+    { input: { conferenceId: scene.conferenceId, lockSeconds: 1 } },
+  );
+  expect(data.changeRules).toEqual({
+    message: "lockSeconds: This must be at least 3.",
+    localizedMessage: {
+      ar: "يجب ألا تقل هذه القيمة عن \u20683\u2069.",
+      en: "This must be at least 3.",
+      fr: "Cette valeur doit être au moins égale à 3.",
+      es: "Este valor debe ser como mínimo 3.",
+    },
+  });
+});

@@ -25,10 +25,12 @@ export function exampleWith(...changes: Change[]): string {
   return JSON.stringify(file);
 }
 
-export function problemsOf(text: string): Problem[] {
+export function problemsOf(text: string): ReturnType<typeof inEnglish>[] {
   const reading = readConferenceFile(text);
-  return reading.ok ? [] : reading.problems;
+  return reading.ok ? [] : reading.problems.map(inEnglish);
 }
+
+export const inEnglish = ({ pointer, sentence, kind }: Problem) => ({ pointer, message: sentence.en, kind });
 
 export function pointersOf(...changes: Change[]): string[] {
   return problemsOf(exampleWith(...changes)).map(({ pointer }) => pointer);

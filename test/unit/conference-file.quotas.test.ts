@@ -1,7 +1,7 @@
 import { expect, it } from "@jest/globals";
 import { checkQuotas } from "../../src/domain/conference-import/file/quotas.rules.js";
 import { Findings } from "../../src/domain/conference/checks/problem.rules.js";
-import { exampleWith, problemsOf } from "./conference-file.example.js";
+import { exampleWith, inEnglish, problemsOf } from "./conference-file.example.js";
 
 /** Returns lists of 50 that have `total` items together. */
 const listsOf = (total: number, item: object) =>
@@ -27,5 +27,5 @@ it.each([
 ])("a conference file counts %i delegates over all delegations", (total, problems) => {
   const found = new Findings();
   checkQuotas(found, { delegations: listsOf(total, {}).map((delegates) => ({ delegates })) } as never);
-  expect(found.report()).toEqual(problems);
+  expect(found.report().map(inEnglish)).toEqual(problems);
 });

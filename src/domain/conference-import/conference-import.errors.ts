@@ -3,6 +3,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { domainError, DomainError } from "../../platform/graphql/domain-errors.js";
 import { ConferenceFileProblemKind, type ProblemKind } from "../conference/checks/problem.enums.js";
 import type { Problem } from "../conference/checks/problem.rules.js";
+import { LocalizedMessage } from "../../platform/graphql/localized-message.js";
 
 @ObjectType({ description: "A problem in a conference file." })
 @guard(inherited)
@@ -16,15 +17,19 @@ export class ConferenceFileProblem {
   @Field(() => String, { description: "What is wrong, as an English sentence." })
   message: string;
 
+  @Field(() => LocalizedMessage, { description: "What is wrong, with the same details in all working languages." })
+  localizedMessage: LocalizedMessage;
+
   @Field(() => ConferenceFileProblemKind, {
-    description: "What is wrong, so that a client can say it in any language.",
+    description: "What is wrong, for programs.",
   })
   kind: ProblemKind;
 
-  constructor({ pointer, message, kind }: Problem) {
+  constructor({ pointer, sentence, kind }: Problem) {
     this.kind = kind;
     this.path = pointer;
-    this.message = message;
+    this.message = sentence.en;
+    this.localizedMessage = sentence;
   }
 }
 

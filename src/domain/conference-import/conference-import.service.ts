@@ -93,6 +93,8 @@ function readValid(text: string): ConferenceFile {
 /** Returns the problem to the client if the database did not accept the file. Throws other errors. */
 function refuseRejected(error: unknown): never {
   if (error instanceof DataRejected)
-    refuse(new ConferenceFileRejected([{ pointer: pointerTo(error.path), message: error.message, kind: "CONFLICT" }]));
+    refuse(
+      new ConferenceFileRejected([{ pointer: pointerTo(error.path), sentence: error.sentence, kind: "CONFLICT" }]),
+    );
   throw error;
 }

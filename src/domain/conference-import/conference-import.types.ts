@@ -3,6 +3,7 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Day } from "../../platform/graphql/scalars.js";
 import { ConferenceState } from "../conference/conference.entity.js";
+import { ReadingNote } from "../recommendation/reading/reading.types.js";
 import type { ConferenceFile } from "./file/conference-file.rules.js";
 import { ImportWarningKind } from "./file/import-warning.enums.js";
 import { agendaItemsOf, importWarnings, recommendationsOf, type Warning } from "./file/import-warnings.rules.js";
@@ -34,6 +35,14 @@ class ImportWarning implements Warning {
   subjects!: readonly string[];
   @Field(() => String, { description: "The warning as an English sentence." })
   message!: string;
+  @Field(() => [ReadingNote], {
+    nullable: true,
+    description:
+      "For TEXT_UNCLEAR, the first three places to check. Null for other kinds, and if the text becomes one paragraph because its languages have different numbers of paragraphs or too many.",
+  })
+  notes?: readonly ReadingNote[];
+  @Field(() => Int, { nullable: true, description: "The number of all places to check; null if `notes` is." })
+  noteCount?: number;
 }
 
 interface Existing {

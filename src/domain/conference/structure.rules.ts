@@ -1,3 +1,6 @@
+import type { Sentence } from "../../platform/kernel/sentence.js";
+import { FORM } from "./checks/value-sentences.rules.js";
+
 /** The limits and formats of a conference's structure. They are the same in a conference file and in the API. */
 export const MOST = {
   regions: 50,
@@ -15,20 +18,20 @@ export const LENGTHS = { title: 300, city: 100, region: 100, name: 200 } as cons
 /** The format of a code, with its description for messages. */
 export interface CodeFormat {
   readonly pattern: RegExp;
-  readonly shape: string;
+  readonly shape: Sentence;
 }
 
 export const SERIES_CODE: CodeFormat = {
   pattern: /^[A-Z][A-Z0-9]{1,11}$/,
-  shape: "2 to 12 capital letters and digits, starting with a letter",
+  shape: FORM.seriesCode,
 };
 
 export const REGION_CODE: CodeFormat = {
   pattern: /^[A-Z][A-Z0-9_]{1,39}$/,
-  shape: "2 to 40 capital letters, digits and underscores, starting with a letter",
+  shape: FORM.regionCode,
 };
 
-export const ROUND_TABLE_CODE: CodeFormat = { pattern: /^[A-Z]{2,6}$/, shape: "2 to 6 capital letters" };
+export const ROUND_TABLE_CODE: CodeFormat = { pattern: /^[A-Z]{2,6}$/, shape: FORM.roundTableCode };
 
 export function isTimeZone(value: string): boolean {
   try {

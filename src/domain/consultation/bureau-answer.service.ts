@@ -144,6 +144,6 @@ function requireValue(question: ConsultationQuestion, input: SaveAnswerPartInput
   const isBlank = (input.text ?? "").trim() === "";
   const value = { text: isBlank ? "" : requireText("text", input.text!, 5_000), choices: [...(input.choices ?? [])] };
   const problem = answerProblem(question, value);
-  if (problem) refuseInput("VALUE_OUT_OF_RANGE", problem.field, problem.message);
+  if (problem) refuseInput("VALUE_OUT_OF_RANGE", problem.field, problem.sentence.en);
   return value;
 }

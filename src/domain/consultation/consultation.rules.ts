@@ -1,3 +1,6 @@
+import { QUESTION } from "./question-sentences.rules.js";
+import type { Sentence } from "../../platform/kernel/sentence.js";
+
 /** Maximum number of consultations of a conference. */
 export const MAX_CONSULTATIONS = 20;
 export const MAX_QUESTIONS = 20;
@@ -16,16 +19,16 @@ const OPTION_COUNTS: Readonly<Record<Question["kind"], readonly [least: number, 
   SCALE: [2, 2],
 };
 
-/** Returns a message if a question has too few or too many options; otherwise null. */
-export function optionsProblem({ kind, options }: Question): string | null {
+/** Returns a sentence if a question has too few or too many options; otherwise null. */
+export function optionsProblem({ kind, options }: Question): Sentence | null {
   const [least, most] = OPTION_COUNTS[kind];
   if (options.length >= least && options.length <= most) return null;
-  return `A question of the kind ${kind} has ${least === most ? most : `${least} to ${most}`} options.`;
+  return least === most ? QUESTION.optionCount({ kind, count: most }) : QUESTION.optionRange({ kind, least, most });
 }
 
 interface AnswerProblem {
   readonly field: "text" | "choices";
-  readonly message: string;
+  readonly sentence: Sentence;
 }
 
 /** Returns why an answer does not fit its question; null if it does. An empty answer fits every question. */
@@ -33,13 +36,13 @@ export function answerProblem(
   { kind, options }: Question,
   { text, choices }: { readonly text: string; readonly choices: readonly number[] },
 ): AnswerProblem | null {
-  if (kind === "TEXT") return choices.length > 0 ? { field: "choices", message: "This question needs a text." } : null;
-  if (text !== "") return { field: "text", message: "This question has no text." };
+  if (kind === "TEXT") return choices.length > 0 ? { field: "choices", sentence: QUESTION.needsText } : null;
+  if (text !== "") return { field: "text", sentence: QUESTION.hasNoText };
   const highest = kind === "SCALE" ? 5 : options.length;
   const most = kind === "RANK" ? highest : 1;
   const areValid = choices.every(
     (choice, index) => choice >= 1 && choice <= highest && choices.indexOf(choice) === index,
   );
   if (areValid && choices.length <= most) return null;
-  return { field: "choices", message: `Send ${most === 1 ? "one number" : "different numbers"} from 1 to ${highest}.` };
+  return { field: "choices", sentence: (most === 1 ? QUESTION.oneNumber : QUESTION.differentNumbers)({ highest }) };
 }

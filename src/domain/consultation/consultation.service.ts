@@ -172,7 +172,7 @@ function requireQuestions(questions: readonly ConsultationQuestionInput[]): Ques
     refuse(outOfRange("questions", `A consultation has 1 to ${MAX_QUESTIONS} questions.`));
   return questions.map(({ kind, text, textTranslations, options }, index) => {
     const problem = optionsProblem({ kind, options: options ?? [] });
-    if (problem) refuse(outOfRange("options", problem));
+    if (problem) refuse(outOfRange("options", problem.en));
     return {
       number: index + 1,
       kind,

@@ -1,4 +1,6 @@
 import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
+import { LEVEL } from "./level-sentences.rules.js";
+import type { Sentence } from "../../platform/kernel/sentence.js";
 
 /** What decides the number of a paragraph, and to which other one it belongs. */
 export interface Structured {
@@ -37,17 +39,20 @@ export function withDescendants<Row extends Structured & { readonly id: string }
 
 /** Returns why the levels of a text do not fit together, as a sentence for its author; null if they do. */
 export function structureProblem(paragraphs: readonly Structured[]): string | null {
+  return structureSentence(paragraphs)?.en ?? null;
+}
+
+/** Returns the same in all languages. */
+export function structureSentence(paragraphs: readonly Structured[]): Sentence | null {
   const parents = parentIndexes(paragraphs);
   for (const [index, { kind, level }] of paragraphs.entries()) {
-    const name = `Paragraph ${index + 1} of ${paragraphs.length}`;
+    const place = { number: index + 1, count: paragraphs.length };
     const parent = paragraphs[parents[index] ?? -1]?.level;
-    if (level === ParagraphLevel.ANNEX && kind === ParagraphKind.PREAMBULAR)
-      return `${name} starts an annex, so it must be operative.`;
+    if (level === ParagraphLevel.ANNEX && kind === ParagraphKind.PREAMBULAR) return LEVEL.annexInPreamble(place);
     const isUnderParagraph = parent !== undefined && depthOf(parent) === 1 && parent !== ParagraphLevel.HEADING;
-    if (level === ParagraphLevel.SUBPARAGRAPH && !isUnderParagraph)
-      return `${name} is a sub-paragraph, but no paragraph of its kind comes before it.`;
+    if (level === ParagraphLevel.SUBPARAGRAPH && !isUnderParagraph) return LEVEL.noParagraph(place);
     if (level === ParagraphLevel.SUB_SUBPARAGRAPH && parent !== ParagraphLevel.SUBPARAGRAPH)
-      return `${name} is on the level (i), but no sub-paragraph on the level (a) comes before it.`;
+      return LEVEL.noSubparagraph(place);
   }
   return null;
 }

@@ -20,7 +20,7 @@ import type { DisclosureRule } from "../conference/rule-set.rules.js";
 import { readWrittenRuleSet, storeRuleSet } from "../conference/store-rule-set.js";
 import { REASONS } from "../error-reason.enums.js";
 import { QUOTAS } from "../quotas.rules.js";
-import { refuseInput, requireRoom } from "../refusals.js";
+import { refuseInput, refuseValue, requireRoom } from "../refusals.js";
 import { quorumStatusesOf } from "../round-table/quorum-status.js";
 import { publishQuorumChange } from "../round-table/round-table.events.js";
 import { addRoundTableConsequences, requireBallotsDeclared } from "./affected-round-tables.js";
@@ -91,7 +91,7 @@ function requireValid(merged: WrittenRuleSet, input: ChangeRulesInput): WrittenR
   const [problem] = found.problems;
   if (!problem) return parsed.data!;
   const field = fieldOf(problem.pointer.split("/").slice(2), input);
-  return refuseInput("VALUE_INVALID", field, `${field}: ${problem.message}`);
+  return refuseValue(field, problem.sentence, `${field}: ${problem.sentence.en}`);
 }
 
 /** The fields of the input whose names differ from the keys in a conference file. */

@@ -4,13 +4,15 @@ import { requireTranslations, type TranslationInput } from "../../platform/graph
 import { line } from "../conference/checks/plain-text.rules.js";
 import { COUNTRY_CODES } from "../conference/country-names.rules.js";
 import type { CodeFormat } from "../conference/structure.rules.js";
-import { refuseInput } from "../refusals.js";
+import { refuseInput, refuseValue } from "../refusals.js";
+import { VALUE } from "../conference/checks/value-sentences.rules.js";
+import { sentenceOf } from "../conference/checks/issues.rules.js";
 
 /** Returns a title or name as it is stored. Throws `InvalidInput` for what a conference file could not have. */
 export function requireLine(field: string, value: string, maximum: number): string {
   const text = requireText(field, value, maximum);
   const problem = line(maximum).safeParse(text).error?.issues[0];
-  return problem ? refuseInput("VALUE_INVALID", field, problem.message) : text;
+  return problem ? refuseValue(field, sentenceOf(problem)) : text;
 }
 
 /** The same for its translations. */
@@ -32,7 +34,7 @@ export function requireCode(
   taken: readonly string[] = [],
 ): string {
   const code = value.trim().toUpperCase();
-  if (!pattern.test(code)) refuseInput("VALUE_INVALID", field, `The code must be ${shape}.`);
+  if (!pattern.test(code)) refuseValue(field, VALUE.mustBe({ what: shape }), `The code must be ${shape.en}.`);
   if (taken.includes(code)) refuseInput("CODE_IN_USE", field, `The code ${code} is already in use.`);
   return code;
 }

@@ -1,6 +1,7 @@
 import type { EntityManager, EntityTarget, ObjectLiteral } from "typeorm";
 import type { QueryDeepPartialEntity } from "typeorm/query-builder/QueryPartialEntity.js";
 import { sqlState } from "./errors.js";
+import { withValues, type Sentence } from "../kernel/sentence.js";
 
 /** A row to insert, and the place in a file or list that it comes from, as keys and indexes. */
 export interface SourcedRow<Row> {
@@ -19,10 +20,10 @@ export class DataRejected extends Error {
 
   constructor(
     readonly path: readonly PropertyKey[],
-    message: string,
+    readonly sentence: Sentence,
     options?: ErrorOptions,
   ) {
-    super(message, options);
+    super(sentence.en, options);
   }
 }
 
@@ -36,10 +37,16 @@ export async function writePart<T>(path: readonly PropertyKey[], write: () => Pr
   } catch (error) {
     if (!isRejectedData(error)) throw error;
     const reason = error instanceof Error ? error.message : String(error);
-    const message = `The database does not accept this part (${reason}). Correct it, or leave it out.`;
-    throw new DataRejected(path, message, { cause: error });
+    throw new DataRejected(path, notAccepted({ reason }), { cause: error });
   }
 }
+
+const notAccepted = withValues({
+  en: "The database does not accept this part ({reason}). Correct it, or leave it out.",
+  fr: "La base de données n’accepte pas cette partie ({reason}). Corrigez-la ou omettez-la.",
+  es: "La base de datos no acepta esta parte ({reason}). Corríjala u omítala.",
+  ar: "لا تقبل قاعدة البيانات هذا الجزء ({reason}). صحّحوه أو احذفوه.",
+});
 
 /**
  * Inserts any number of rows in their order, with one statement per thousand rows. Throws `DataRejected` with the path of

@@ -1,5 +1,6 @@
 import { Field, Int, InterfaceType, ObjectType } from "type-graphql";
 import { guard, inherited } from "./policy.js";
+import { LocalizedMessage } from "./localized-message.js";
 
 /** The fields of every domain error. With them, clients can also display errors that were added later. */
 @InterfaceType({
@@ -67,6 +68,12 @@ export class InvalidInput extends DomainError {
   line: number | null;
   @Field(() => Int, { nullable: true, description: "The place of `character` in its line, starting at 1." })
   column: number | null;
+  @Field(() => LocalizedMessage, {
+    nullable: true,
+    description:
+      "What is wrong, in all working languages. Set if a rule, a code or a name fails a check that it would also fail in a conference file.",
+  })
+  localizedMessage: LocalizedMessage | null = null;
   constructor(
     override readonly errorReason: string,
     field: string,

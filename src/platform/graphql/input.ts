@@ -30,7 +30,7 @@ export function requireText(field: string, value: string, maximum: number): stri
   const fault = textFault(text, maximum, value);
   if (!fault) return text;
   const reason = fault.characterLimit || fault.character ? "VALUE_INVALID" : "VALUE_MISSING";
-  throw new Refusal(new InvalidInput(reason, field, fault.message, fault));
+  throw new Refusal(new InvalidInput(reason, field, fault.sentence.en, fault));
 }
 
 /** Returns the id in lower case. Throws `NotFound` if it is not a UUID, as for an unknown id. */

@@ -1,7 +1,10 @@
+import { TEXT } from "./text-sentences.js";
+import type { Sentence } from "./sentence.js";
+
 /** Why a text is not allowed. */
 export interface TextFault {
   /** A sentence for the sender. */
-  readonly message: string;
+  readonly sentence: Sentence;
   /** The greatest length, if the text is longer. */
   readonly characterLimit?: number;
   /** The character that is not allowed, such as "U+0007", and its place. Lines and columns start at 1. */
@@ -31,7 +34,7 @@ const LINE_END = /\r\n?|[\n\v\f\u0085\u2028\u2029]/u;
 
 /** Returns why a text is not allowed, as a sentence for the sender; null if it is allowed. */
 export function textProblem(value: string, maximum: number): string | null {
-  return textFault(value, maximum)?.message ?? null;
+  return textFault(value, maximum)?.sentence.en ?? null;
 }
 
 /**
@@ -41,12 +44,11 @@ export function textProblem(value: string, maximum: number): string | null {
 export function textFault(value: string, maximum: number, typed = value): TextFault | null {
   const forbidden = FORBIDDEN.exec(typed);
   if (forbidden) return characterFault(typed, FORBIDDEN, nameOf(forbidden[0]));
-  if (withoutInvisible(value).trim() === "") return { message: "The text is empty." };
+  if (withoutInvisible(value).trim() === "") return { sentence: TEXT.empty };
   const marks = TOO_MANY_MARKS.exec(typed) ?? TOO_MANY_MARKS.exec(value);
-  if (marks)
-    return characterFault(marks.input, TOO_MANY_MARKS, "more than 100 accents or other combining marks in a row");
+  if (marks) return characterFault(marks.input, TOO_MANY_MARKS, TEXT.marks);
   if (value.length > maximum && [...value].length > maximum)
-    return { message: `The text is longer than ${maximum} characters.`, characterLimit: maximum };
+    return { sentence: TEXT.tooLong({ maximum }), characterLimit: maximum };
   return null;
 }
 
@@ -94,23 +96,23 @@ export function visibleText(value: string): string {
 }
 
 /** Names the first character that matches, with its place: "U+0007 in line 2, column 5". */
-export function placeOf(text: string, pattern: RegExp): string {
-  const { character, line, column } = locate(pattern.exec(text)!);
-  return `${character} in line ${line}, column ${column}`;
+export function placeOf(text: string, pattern: RegExp): Sentence {
+  return TEXT.place(locate(pattern.exec(text)!));
 }
 
 export function withoutInvisible(value: string): string {
   return value.replace(INVISIBLE, "");
 }
 
-function nameOf(character: string): string {
-  if (!character.isWellFormed()) return "half of a surrogate pair";
-  if (character < "\u0080") return "a control character";
-  return "a bidirectional override, which can display it in a misleading order";
+function nameOf(character: string): Sentence {
+  if (!character.isWellFormed()) return TEXT.surrogate;
+  if (character < "\u0080") return TEXT.control;
+  return TEXT.override;
 }
 
-function characterFault(text: string, pattern: RegExp, name: string): TextFault {
-  return { message: `The text contains ${name}: ${placeOf(text, pattern)}.`, ...locate(pattern.exec(text)!) };
+function characterFault(text: string, pattern: RegExp, what: Sentence): TextFault {
+  const place = locate(pattern.exec(text)!);
+  return { sentence: TEXT.contains({ what, place: TEXT.place(place) }), ...place };
 }
 
 function locate({ 0: found, input, index }: RegExpExecArray): { character: string; line: number; column: number } {

@@ -13,6 +13,7 @@ import { scanJson } from "./json-source.rules.js";
 import { parseLists } from "../../conference/checks/list.rules.js";
 import { Findings, type Path, type Problem } from "../../conference/checks/problem.rules.js";
 import { SHIPPED_RULE_SETS } from "../../conference/checks/shipped-rule-sets.rules.js";
+import { SOURCE } from "./sentences/source.rules.js";
 
 export type { ConferenceFile } from "./format.rules.js";
 export type { Problem } from "../../conference/checks/problem.rules.js";
@@ -30,20 +31,15 @@ export function readConferenceFile(text: string): ConferenceFileReading {
   const found = new Findings();
   const source = text.startsWith("\uFEFF") ? text.slice(1) : text;
   if (source.length > MAXIMUM_LENGTH) {
-    found.add([], `The file is longer than ${MAXIMUM_LENGTH} characters.`, "OUT_OF_RANGE");
+    found.add([], SOURCE.tooLong({ maximum: MAXIMUM_LENGTH }), "OUT_OF_RANGE");
     return { ok: false, problems: found.report() };
   }
   const { syntaxError, duplicates } = scanJson(source);
   if (syntaxError) {
-    found.add(
-      [],
-      `This is not JSON: line ${syntaxError.line}, column ${syntaxError.column}: ${syntaxError.message}.`,
-      "NOT_JSON",
-    );
+    found.add([], SOURCE.notJson(syntaxError), "NOT_JSON");
     return { ok: false, problems: found.report() };
   }
-  for (const pointer of duplicates)
-    found.problems.push({ pointer, message: "This key occurs twice.", kind: "REPEATED" });
+  for (const pointer of duplicates) found.problems.push({ pointer, sentence: SOURCE.keyRepeated, kind: "REPEATED" });
   return validate(found, source);
 }
 

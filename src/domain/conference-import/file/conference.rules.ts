@@ -1,26 +1,28 @@
 import type { LooseFile } from "./format.rules.js";
 import { checkUnique, type Findings, readableItems } from "../../conference/checks/problem.rules.js";
+import { CONFERENCE } from "./sentences/conference.rules.js";
+import { ROUND_TABLE } from "./sentences/programme.rules.js";
 
 /** Checks dates, working languages and regions of the conference. */
 export function checkConference(found: Findings, file: LooseFile): void {
   const { startsOn, endsOn, workingLanguages } = file.conference ?? {};
   if (startsOn && endsOn && endsOn < startsOn) {
-    found.add(["conference", "endsOn"], "The conference ends before it starts.", "ENDS_BEFORE_START");
+    found.add(["conference", "endsOn"], CONFERENCE.endsBeforeStart, "ENDS_BEFORE_START");
   }
   checkUnique(
     found,
     readableItems(workingLanguages).map(([index, language]) => [["conference", "workingLanguages", index], language]),
-    "This language is already listed.",
+    CONFERENCE.languageRepeated,
   );
   checkUnique(
     found,
     readableItems(file.regions).map(([index, region]) => [["regions", index, "code"], region.code]),
-    "Another region already has this code.",
+    CONFERENCE.regionRepeated,
   );
   for (const [index, { names }] of readableItems(file.regions)) {
     for (const [, language] of names ? readableItems(workingLanguages) : []) {
       if (!names || language in names) continue;
-      found.add(["regions", index, "names", language], "The region needs a name in this working language.", "MISSING");
+      found.add(["regions", index, "names", language], CONFERENCE.regionNeedsName, "MISSING");
     }
   }
 }
@@ -30,10 +32,6 @@ export function checkKindsOfRoundTables(found: Findings, file: LooseFile): void 
   const bodies = file.ruleSet?.bodies;
   for (const [index, { kind }] of readableItems(file.roundTables)) {
     if (!bodies || !kind || kind === "REGIONAL" || kind === "PLENARY" || bodies[kind]) continue;
-    found.add(
-      ["roundTables", index, "kind"],
-      `The rule set has no rules for this kind of round table. Add them to ruleSet.bodies.${kind}.`,
-      "UNKNOWN_REFERENCE",
-    );
+    found.add(["roundTables", index, "kind"], ROUND_TABLE.noRules({ kind }), "UNKNOWN_REFERENCE");
   }
 }

@@ -3,6 +3,8 @@ import type { LooseFile } from "./format.rules.js";
 import { checkLanguages } from "./references.rules.js";
 import { isObserver } from "./seats.rules.js";
 import { checkUnique, type Findings, type Path, readableItems } from "../../conference/checks/problem.rules.js";
+import { DELEGATION } from "./sentences/people.rules.js";
+import { CONSULTATION } from "./sentences/consultations.rules.js";
 
 type Consultation = NonNullable<NonNullable<LooseFile["consultations"]>[number]>;
 type Answer = NonNullable<NonNullable<Consultation["answers"]>[number]>;
@@ -20,7 +22,7 @@ export function checkConsultations(found: Findings, file: LooseFile): void {
 
 function checkQuestions(found: Findings, path: Path, { questions }: Consultation, file: LooseFile): void {
   const checkText = (at: Path, texts: object): void => {
-    if (Object.keys(texts).length === 0) found.add(at, "Write this text in at least one language.", "MISSING");
+    if (Object.keys(texts).length === 0) found.add(at, CONSULTATION.needsText, "MISSING");
     checkLanguages(found, at, texts, file);
   };
   for (const [index, { kind, text, options = [] }] of readableItems(questions)) {
@@ -35,20 +37,16 @@ function checkQuestions(found: Findings, path: Path, { questions }: Consultation
 function checkAnswers(found: Findings, path: Path, consultation: Consultation, file: LooseFile): void {
   const answers = readableItems(consultation.answers);
   if (answers.length > 0 && isIn(consultation, ["PREPARED"]))
-    found.add(
-      [...path, "answers"],
-      "Bureaus cannot answer a consultation that is PREPARED. Set its state.",
-      "CONFLICT",
-    );
+    found.add([...path, "answers"], CONSULTATION.answeredEarly, "CONFLICT");
   const places = answers.map(
     ([index, { delegation }]) => [[...path, "answers", index, "delegation"], delegation] as const,
   );
-  checkUnique(found, places, "This delegation already has an answer.");
+  checkUnique(found, places, CONSULTATION.answerRepeated);
   for (const [place, ref] of places) {
     const delegation = file.delegations?.find((one) => one?.ref === ref);
     if (ref === undefined || !file.delegations) continue;
-    if (!delegation) found.add(place, "The file has no delegation with this ref.", "UNKNOWN_REFERENCE");
-    else if (isObserver(delegation)) found.add(place, "Only member delegations can answer.", "CONFLICT");
+    if (!delegation) found.add(place, DELEGATION.unknown, "UNKNOWN_REFERENCE");
+    else if (isObserver(delegation)) found.add(place, CONSULTATION.answerOfObserver, "CONFLICT");
   }
   for (const [index, answer] of answers) checkParts(found, [...path, "answers", index, "parts"], answer, consultation);
 }
@@ -57,35 +55,33 @@ function checkParts(found: Findings, path: Path, { parts }: Answer, { questions 
   checkUnique(
     found,
     readableItems(parts).map(([index, { question }]) => [[...path, index, "question"], question?.toString()]),
-    "The answer to this question is already listed.",
+    CONSULTATION.partRepeated,
   );
   for (const [index, part] of readableItems(parts)) {
     const { question: number, text = "", choices = [] } = part;
     if (number === undefined || !questions) continue;
-    if (!("text" in part) && !("choices" in part))
-      found.add([...path, index], "An answer needs a text or choices.", "MISSING");
+    if (!("text" in part) && !("choices" in part)) found.add([...path, index], CONSULTATION.partEmpty, "MISSING");
     if (number > questions.length)
-      found.add([...path, index, "question"], "The consultation has fewer questions.", "UNKNOWN_REFERENCE");
+      found.add([...path, index, "question"], CONSULTATION.unknownQuestion, "UNKNOWN_REFERENCE");
     const { kind, options = [] } = questions[number - 1] ?? {};
     if (!kind || choices.includes(undefined)) continue;
     const problem = answerProblem({ kind, options }, { text, choices: choices as number[] });
-    if (problem) found.add([...path, index, problem.field], problem.message);
+    if (problem) found.add([...path, index, problem.field], problem.sentence);
   }
 }
 
 function checkThemes(found: Findings, path: Path, consultation: Consultation, file: LooseFile): void {
   const themes = readableItems(consultation.themes);
   if (themes.length > 0 && isIn(consultation, ["PREPARED", "OPEN"]))
-    found.add([...path, "themes"], "Only a consultation that is CLOSED or PUBLISHED has themes.", "CONFLICT");
+    found.add([...path, "themes"], CONSULTATION.themesEarly, "CONFLICT");
   const answered = new Set(readableItems(consultation.answers).map(([, { delegation }]) => delegation));
   for (const [index, { titles = {}, delegations }] of themes) {
     checkLanguages(found, [...path, "themes", index, "titles"], titles, file);
     const places = readableItems(delegations).map(
       ([nth, ref]) => [[...path, "themes", index, "delegations", nth], ref] as const,
     );
-    checkUnique(found, places, "This delegation is already listed.");
-    for (const [place, ref] of places)
-      if (!answered.has(ref)) found.add(place, "This delegation has no answer to the consultation.", "CONFLICT");
+    checkUnique(found, places, CONSULTATION.delegationRepeated);
+    for (const [place, ref] of places) if (!answered.has(ref)) found.add(place, CONSULTATION.noAnswer, "CONFLICT");
   }
 }
 

@@ -2,6 +2,8 @@ import { organisationKey } from "../../conference/structure.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { namesIn } from "./references.rules.js";
 import { checkUnique, type Findings, readableItems } from "../../conference/checks/problem.rules.js";
+import { CONFERENCE } from "./sentences/conference.rules.js";
+import { DELEGATION } from "./sentences/people.rules.js";
 
 type Delegation = NonNullable<NonNullable<LooseFile["delegations"]>[number]>;
 
@@ -19,16 +21,12 @@ export function checkDelegations(found: Findings, file: LooseFile): void {
     checkRegion(found, index, delegation, regions, hasRegionalRoundTables);
     checkDelegates(found, index, delegation);
     if (file.conference?.requiresCredentials === false && (delegation.credentials ?? "ACCEPTED") !== "ACCEPTED")
-      found.add(
-        ["delegations", index, "credentials"],
-        "The conference does without credentials. Leave this key out.",
-        "CONFLICT",
-      );
+      found.add(["delegations", index, "credentials"], DELEGATION.noCredentials, "CONFLICT");
   }
   checkUnique(
     found,
     readableItems(file.delegations).map(([index, one]) => [["delegations", index, "country"], one.country]),
-    "This country already has a delegation.",
+    DELEGATION.countryRepeated,
   );
   checkUnique(
     found,
@@ -36,7 +34,7 @@ export function checkDelegations(found: Findings, file: LooseFile): void {
       ["delegations", index, "organisation"],
       one.organisation && organisationKey(one.organisation),
     ]),
-    "This organisation already has a delegation.",
+    DELEGATION.organisationRepeated,
   );
 }
 
@@ -44,27 +42,14 @@ export function checkDelegations(found: Findings, file: LooseFile): void {
 function checkRepresented(found: Findings, index: number, delegation: Delegation): void {
   const country = "country" in delegation;
   const organisation = "organisation" in delegation;
-  if (!country && !organisation)
-    found.add(["delegations", index], "A delegation needs a country or an organisation.", "MISSING");
+  if (!country && !organisation) found.add(["delegations", index], DELEGATION.representsNobody, "MISSING");
   if (country && organisation) {
-    found.add(
-      ["delegations", index, "organisation"],
-      "A delegation can have a country or an organisation, but not both.",
-      "CONFLICT",
-    );
+    found.add(["delegations", index, "organisation"], DELEGATION.representsBoth, "CONFLICT");
   } else if (organisation && "names" in delegation) {
-    found.add(
-      ["delegations", index, "names"],
-      "Only a country can have names. An organisation has one name.",
-      "CONFLICT",
-    );
+    found.add(["delegations", index, "names"], DELEGATION.namesOfOrganisation, "CONFLICT");
   }
   if (organisation && !country && isMember(delegation)) {
-    found.add(
-      ["delegations", index, "kind"],
-      'An organisation can only be an observer. Write "kind": "OBSERVER".',
-      "CONFLICT",
-    );
+    found.add(["delegations", index, "kind"], DELEGATION.organisationAsMember, "CONFLICT");
   }
 }
 
@@ -78,10 +63,9 @@ function checkRegion(
   const { region } = delegation;
   const member = isMember(delegation) && !("organisation" in delegation);
   const path = ["delegations", index, "region"];
-  if (region != null && regions && !regions.has(region))
-    found.add(path, "The file has no region with this code.", "UNKNOWN_REFERENCE");
+  if (region != null && regions && !regions.has(region)) found.add(path, CONFERENCE.unknownRegion, "UNKNOWN_REFERENCE");
   if (!("region" in delegation) && hasRegionalRoundTables && member) {
-    found.add(path, "A member delegation needs a region, because the conference has regional round tables.", "MISSING");
+    found.add(path, DELEGATION.needsRegion, "MISSING");
   }
 }
 
@@ -97,7 +81,7 @@ function checkDelegates(found: Findings, index: number, { delegates }: Delegatio
       ["delegations", index, "delegates", at, "function"],
       one.function === "HEAD" ? "HEAD" : undefined,
     ]),
-    "The delegation already has a HEAD.",
+    DELEGATION.headRepeated,
   );
   for (const [at, { languages }] of readableItems(delegates)) {
     checkUnique(
@@ -106,7 +90,7 @@ function checkDelegates(found: Findings, index: number, { delegates }: Delegatio
         ["delegations", index, "delegates", at, "languages", nth],
         language,
       ]),
-      "This language is already listed.",
+      CONFERENCE.languageRepeated,
     );
   }
 }

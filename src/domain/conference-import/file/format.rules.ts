@@ -18,23 +18,27 @@ import { list } from "../../conference/checks/list.rules.js";
 import { code, line, prose, ref } from "../../conference/checks/plain-text.rules.js";
 import { BODY_KINDS, ruleSet } from "../../conference/checks/rule-set-format.rules.js";
 import { GENERIC_RULE_SET } from "../../conference/checks/shipped-rule-sets.rules.js";
+import { VALUE, FORM } from "../../conference/checks/value-sentences.rules.js";
+import { CONFERENCE } from "./sentences/conference.rules.js";
+import { DELEGATION } from "./sentences/people.rules.js";
+import { issueMessage } from "../../conference/checks/issues.rules.js";
 
 export const FORMAT = "rotunda-conference/1";
 
 const codeOf = ({ pattern, shape }: CodeFormat): z.ZodString => code(pattern, shape);
 const regionCode = codeOf(REGION_CODE);
 const language = z.enum(LANGUAGES);
-const DAY = "This must be a date such as 2019-04-09.";
+const DAY = issueMessage(VALUE.mustBe({ what: FORM.day }));
 // There is no year 0, and PostgreSQL does not store it.
 const day = z.iso.date(DAY).refine((value) => !value.startsWith("0000"), DAY);
 const moment = z.iso.datetime({
   offset: true,
-  error: "This must be a date and time with a UTC offset, such as 2019-04-09T09:00:00+02:00.",
+  error: issueMessage(VALUE.mustBe({ what: FORM.moment })),
 });
-const timeZone = z.string().refine(isTimeZone, "This is not an IANA time zone such as Europe/Paris.");
+const timeZone = z.string().refine(isTimeZone, issueMessage(CONFERENCE.timeZone));
 const country = z
   .string()
-  .refine((value) => COUNTRY_CODES.includes(value), "This is not an ISO 3166-1 alpha-2 code such as ZM.")
+  .refine((value) => COUNTRY_CODES.includes(value), issueMessage(DELEGATION.country))
   .meta({ enum: [...COUNTRY_CODES] });
 const headcount = z.int().min(0).max(1_000_000);
 

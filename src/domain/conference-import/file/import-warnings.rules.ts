@@ -1,3 +1,4 @@
+import type { Note } from "../../recommendation/reading/read-text.rules.js";
 import type { ConferenceFile } from "./conference-file.rules.js";
 import { ImportWarningKind } from "./import-warning.enums.js";
 import { readFileText } from "./read-file-text.rules.js";
@@ -6,6 +7,7 @@ type Item = ConferenceFile["roundTables"][number]["agenda"][number];
 
 const DAY = 86_400_000;
 const DAYS_OF_GRACE = 14;
+const MOST_NOTES = 3;
 
 export interface Warning {
   readonly kind: ImportWarningKind;
@@ -14,6 +16,9 @@ export interface Warning {
   /** The titles or refs of what the warning concerns. */
   readonly subjects: readonly string[];
   readonly message: string;
+  /** The first places to check in a text, and the number of all. */
+  readonly notes?: readonly Note[];
+  readonly noteCount?: number;
 }
 
 /**
@@ -46,8 +51,7 @@ export function importWarnings(file: ConferenceFile, formerTitle: string | null)
     if (agenda.length === 0) warn("NO_AGENDA", `${path}/agenda`, `${code} has no agenda item.`, [title]);
     for (const [item, { recommendations }] of agenda.entries())
       for (const [place, text] of recommendations.entries())
-        for (const message of textWarnings(text))
-          warn("TEXT_UNCLEAR", `${path}/agenda/${item}/recommendations/${place}`, message, [text.title]);
+        warnings.push(...textWarnings(text, `${path}/agenda/${item}/recommendations/${place}`));
   }
   const empty = file.delegations.filter(({ delegates }) => delegates.length === 0).map(({ ref }) => ref);
   if (empty.length > 0) {
@@ -74,19 +78,19 @@ export function credentialsWarnings({ conference, delegations, state }: Conferen
   return [{ kind: ImportWarningKind.CREDENTIALS_PENDING, path: "/delegations", subjects, message }];
 }
 
-function textWarnings(recommendation: Item["recommendations"][number]): string[] {
-  const { isDivided, notes } = readFileText(recommendation);
+function textWarnings(recommendation: Item["recommendations"][number], path: string): Warning[] {
+  const { isDivided, notes: all } = readFileText(recommendation);
+  const warning = { kind: ImportWarningKind.TEXT_UNCLEAR, path, subjects: [recommendation.title] };
   const name = `The text “${recommendation.title}”`;
-  if (!isDivided)
-    return [`${name} becomes one paragraph, because its languages have different numbers of paragraphs or too many.`];
-  if (notes.length === 0) return [];
-  const more = notes.length > 3 ? ` There are ${notes.length - 3} more such places.` : "";
-  return [
-    `${name} needs a check. ${notes
-      .slice(0, 3)
-      .map(({ message }) => message)
-      .join(" ")}${more}`,
-  ];
+  if (!isDivided) {
+    const message = `${name} becomes one paragraph, because its languages have different numbers of paragraphs or too many.`;
+    return [{ ...warning, message }];
+  }
+  if (all.length === 0) return [];
+  const notes = all.slice(0, MOST_NOTES);
+  const more = all.length > MOST_NOTES ? ` There are ${all.length - MOST_NOTES} more such places.` : "";
+  const message = `${name} needs a check. ${notes.map((note) => note.message).join(" ")}${more}`;
+  return [{ ...warning, message, notes, noteCount: all.length }];
 }
 
 /**

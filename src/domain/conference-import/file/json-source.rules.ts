@@ -1,4 +1,6 @@
 import { MOST_COUNTED, pointerTo } from "../../conference/checks/problem.rules.js";
+import { SYNTAX } from "./sentences/source.rules.js";
+import { oneOf, type Sentence } from "../../../platform/kernel/sentence.js";
 
 /** Maximum nesting, so that the recursion below cannot exhaust the stack. The format needs 8 levels. */
 const MAXIMUM_DEPTH = 64;
@@ -11,7 +13,7 @@ export interface JsonScanResult {
    * The first syntax error; null if the text is valid JSON. Line and column count from 1, the column in UTF-16 code
    * units.
    */
-  syntaxError: { line: number; column: number; message: string } | null;
+  syntaxError: { line: number; column: number; cause: Sentence } | null;
   /** JSON pointers to keys that occur again in the same object. */
   duplicates: string[];
 }
@@ -27,16 +29,16 @@ export function scanJson(text: string): JsonScanResult {
     return { syntaxError: null, duplicates: scanner.duplicates };
   } catch (error) {
     if (!(error instanceof JsonSyntaxError)) throw error;
-    return { syntaxError: { ...positionOf(text, error.at), message: error.message }, duplicates: scanner.duplicates };
+    return { syntaxError: { ...positionOf(text, error.at), cause: error.sentence }, duplicates: scanner.duplicates };
   }
 }
 
 class JsonSyntaxError extends Error {
   constructor(
     readonly at: number,
-    message: string,
+    readonly sentence: Sentence,
   ) {
-    super(message);
+    super(sentence.en);
   }
 }
 
@@ -55,7 +57,7 @@ class JsonScanner {
   document(): void {
     this.value();
     this.space();
-    if (this.at < this.text.length) this.fail("the end of the file");
+    if (this.at < this.text.length) this.fail(SYNTAX.end);
   }
 
   private value(): void {
@@ -64,19 +66,19 @@ class JsonScanner {
     if (first === "{") this.nested(() => this.object());
     else if (first === "[") this.nested(() => this.array());
     else if (first === '"') this.string();
-    else if (!this.matches(NUMBER) && !this.matches(LITERAL)) this.fail("a value");
+    else if (!this.matches(NUMBER) && !this.matches(LITERAL)) this.fail(SYNTAX.value);
   }
 
   private nested(read: () => void): void {
     if (this.path.length >= MAXIMUM_DEPTH)
-      throw new JsonSyntaxError(this.at, `nested more than ${MAXIMUM_DEPTH} levels deep`);
+      throw new JsonSyntaxError(this.at, SYNTAX.tooDeep({ maximum: MAXIMUM_DEPTH }));
     read();
   }
 
   private object(): void {
     const keys = new Set<string>();
     this.sequence("}", () => {
-      if (this.text[this.at] !== '"') this.fail("a key in double quotes");
+      if (this.text[this.at] !== '"') this.fail(SYNTAX.key);
       const key = this.string();
       this.path.push(key);
       if (keys.has(key) && this.duplicates.length < MOST_COUNTED) this.duplicates.push(pointerTo(this.path));
@@ -110,7 +112,7 @@ class JsonScanner {
       item();
       this.space();
       if (this.text[this.at] === end) break;
-      if (this.text[this.at] !== ",") this.fail(`"," or "${end}"`);
+      if (this.text[this.at] !== ",") this.fail(oneOf(['","', `"${end}"`]));
       this.at += 1;
     }
     this.at += 1;
@@ -120,9 +122,9 @@ class JsonScanner {
     const start = this.at;
     this.at += 1;
     for (let next = this.text[this.at]; next !== '"'; next = this.text[this.at]) {
-      if (next === undefined || next < " ") this.fail('the closing " of a string');
+      if (next === undefined || next < " ") this.fail(SYNTAX.closingQuote);
       if (next !== "\\") this.at += 1;
-      else if (!this.matches(ESCAPE)) this.fail("a valid escape sequence");
+      else if (!this.matches(ESCAPE)) this.fail(SYNTAX.escape);
     }
     this.at += 1;
     return JSON.parse(this.text.slice(start, this.at)) as string;
@@ -144,9 +146,9 @@ class JsonScanner {
     while (this.at < this.text.length && " \t\n\r".includes(this.text.charAt(this.at))) this.at += 1;
   }
 
-  private fail(expected: string): never {
+  private fail(expected: Sentence | string): never {
     const found = this.text.codePointAt(this.at);
-    const what = found === undefined ? "the end of the file" : JSON.stringify(String.fromCodePoint(found));
-    throw new JsonSyntaxError(this.at, `expected ${expected}, found ${what}`);
+    const what = found === undefined ? SYNTAX.end : JSON.stringify(String.fromCodePoint(found));
+    throw new JsonSyntaxError(this.at, SYNTAX.unexpected({ expected, found: what }));
   }
 }

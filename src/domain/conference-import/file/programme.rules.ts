@@ -5,6 +5,9 @@ import { checkRecommendations } from "./recommendations.rules.js";
 import { checkLanguages, namesIn } from "./references.rules.js";
 import { checkDay } from "./sittings.rules.js";
 import { checkUnique, type Findings, readableItems } from "../../conference/checks/problem.rules.js";
+import { CONFERENCE } from "./sentences/conference.rules.js";
+import { DELEGATION } from "./sentences/people.rules.js";
+import { ROUND_TABLE, AGENDA } from "./sentences/programme.rules.js";
 
 type FileRoundTable = NonNullable<NonNullable<LooseFile["roundTables"]>[number]>;
 
@@ -19,17 +22,17 @@ export function checkProgramme(found: Findings, file: LooseFile): void {
   checkUnique(
     found,
     at("code", (roundTable) => roundTable.code),
-    "Another round table already has this code.",
+    ROUND_TABLE.codeRepeated,
   );
   checkUnique(
     found,
     at("kind", ({ kind }) => (kind === "PLENARY" ? kind : undefined)),
-    "The conference already has a PLENARY.",
+    ROUND_TABLE.plenaryRepeated,
   );
   checkUnique(
     found,
     at("region", ({ kind, region }) => (kind === "REGIONAL" ? region : undefined)),
-    "This region already has a round table.",
+    ROUND_TABLE.regionRepeated,
   );
   for (const [index, roundTable] of roundTables) {
     const path = ["roundTables", index];
@@ -41,7 +44,7 @@ export function checkProgramme(found: Findings, file: LooseFile): void {
           [...path, "agenda", item, "earlierConclusions", index],
           symbol,
         ]),
-        "This conclusion is already listed.",
+        AGENDA.conclusionRepeated,
       );
       checkLanguages(found, [...path, "agenda", item, "titles"], titles, file);
       if (presentation) checkPresentation(found, [...path, "agenda", item, "presentation"], presentation, file);
@@ -56,32 +59,29 @@ export function checkProgramme(found: Findings, file: LooseFile): void {
 function checkRoundTableRegion(found: Findings, index: number, roundTable: FileRoundTable, file: LooseFile): void {
   const path = ["roundTables", index, "region"];
   const regions = namesIn(file.regions?.map((region) => region?.code));
-  if (roundTable.kind === "REGIONAL" && !("region" in roundTable))
-    found.add(path, "A REGIONAL round table needs a region.", "MISSING");
+  if (roundTable.kind === "REGIONAL" && !("region" in roundTable)) found.add(path, ROUND_TABLE.needsRegion, "MISSING");
   if (roundTable.kind && roundTable.kind !== "REGIONAL" && "region" in roundTable) {
-    found.add(path, "Only a REGIONAL round table can have a region.", "CONFLICT");
+    found.add(path, ROUND_TABLE.regionNotAllowed, "CONFLICT");
   }
   if (roundTable.region !== undefined && regions && !regions.has(roundTable.region)) {
-    found.add(path, "The file has no region with this code.", "UNKNOWN_REFERENCE");
+    found.add(path, CONFERENCE.unknownRegion, "UNKNOWN_REFERENCE");
   }
 }
 
 function checkSeats(found: Findings, index: number, roundTable: FileRoundTable, file: LooseFile): void {
   const path = ["roundTables", index, "seats"];
   const { kind, seats } = roundTable;
-  if (kind && kind !== "REGIONAL" && seats === "REGION")
-    found.add(path, 'Only a REGIONAL round table can have the seats "REGION".', "CONFLICT");
-  if (kind === "REGIONAL" && seats === "ALL")
-    found.add(path, 'The seats of a REGIONAL round table must be "REGION" or a list of delegations.', "CONFLICT");
+  if (kind && kind !== "REGIONAL" && seats === "REGION") found.add(path, ROUND_TABLE.regionSeatsNotAllowed, "CONFLICT");
+  if (kind === "REGIONAL" && seats === "ALL") found.add(path, ROUND_TABLE.allSeatsNotAllowed, "CONFLICT");
   if (!Array.isArray(seats)) return;
   const places = readableItems(seats).map(([seat, ref]) => [[...path, seat], ref] as const);
-  checkUnique(found, places, "This delegation already has a seat at this round table.");
+  checkUnique(found, places, ROUND_TABLE.seatRepeated);
   for (const [place, ref] of places) {
     if (!file.delegations) continue;
     const delegation = file.delegations.find((one) => one?.ref === ref);
-    if (!delegation) found.add(place, "The file has no delegation with this ref.", "UNKNOWN_REFERENCE");
+    if (!delegation) found.add(place, DELEGATION.unknown, "UNKNOWN_REFERENCE");
     else if (kind === "REGIONAL" && isFromOtherRegion(delegation, roundTable.region)) {
-      found.add(place, "This delegation belongs to another region.", "CONFLICT");
+      found.add(place, ROUND_TABLE.otherRegion, "CONFLICT");
     }
   }
 }

@@ -1,13 +1,15 @@
 import { MAX_AMENDED_CHARACTERS, proposedEdits } from "../../recommendation/amendments/apply-amendment.rules.js";
 import { MAX_PARAGRAPHS, splitText } from "../../recommendation/paragraphs.rules.js";
 import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
-import { structureProblem } from "../../recommendation/structure.rules.js";
+import { structureSentence } from "../../recommendation/structure.rules.js";
 import { LANGUAGES } from "../../conference/country-names.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { checkLanguages } from "./references.rules.js";
 import { isObserver, seatedIndexes } from "./seats.rules.js";
 import { checkUnique, type Findings, type Path, readableItems } from "../../conference/checks/problem.rules.js";
 import { amendedWording, type FileText, readFileText } from "./read-file-text.rules.js";
+import { DELEGATION } from "./sentences/people.rules.js";
+import { RECOMMENDATION } from "./sentences/recommendations.rules.js";
 
 type FileRoundTable = NonNullable<NonNullable<LooseFile["roundTables"]>[number]>;
 type Item = NonNullable<NonNullable<FileRoundTable["agenda"]>[number]>;
@@ -31,11 +33,7 @@ export function checkRecommendations(
         checkAmendments(found, path, one, text);
       }
       if (one.state === "ADOPTED" && (file.state ?? "PLANNED") === "PLANNED") {
-        found.add(
-          [...path, "state"],
-          "A recommendation cannot be ADOPTED while the conference is PLANNED.",
-          "CONFLICT",
-        );
+        found.add([...path, "state"], RECOMMENDATION.adoptedEarly, "CONFLICT");
       }
       checkSponsors(found, path, one, roundTable, file);
     }
@@ -52,11 +50,7 @@ function checkSponsors(
   const { proposedBy } = one;
   const sponsors = readableItems(one.sponsors).map(([at, ref]) => [[...path, "sponsors", at], ref] as const);
   const proposer = [[...path, "proposedBy"], proposedBy] as const;
-  checkUnique(
-    found,
-    [proposer, ...sponsors],
-    "This delegation is already the proposer or a sponsor of the recommendation.",
-  );
+  checkUnique(found, [proposer, ...sponsors], RECOMMENDATION.sponsorRepeated);
   const amenders = readableItems(one.amendments).map(
     ([at, amendment]) => [[...path, "amendments", at, "proposedBy"], amendment.proposedBy] as const,
   );
@@ -66,10 +60,9 @@ function checkSponsors(
     if (ref === undefined) continue;
     const position = file.delegations.findIndex((delegation) => delegation?.ref === ref);
     const delegation = file.delegations[position];
-    if (!delegation) found.add(where, "The file has no delegation with this ref.", "UNKNOWN_REFERENCE");
-    else if (!seated.has(position)) found.add(where, "This delegation has no seat at this round table.", "CONFLICT");
-    else if (isObserver(delegation))
-      found.add(where, "An observer delegation cannot propose, sponsor or amend a recommendation.", "CONFLICT");
+    if (!delegation) found.add(where, DELEGATION.unknown, "UNKNOWN_REFERENCE");
+    else if (!seated.has(position)) found.add(where, RECOMMENDATION.sponsorWithoutSeat, "CONFLICT");
+    else if (isObserver(delegation)) found.add(where, RECOMMENDATION.sponsorIsObserver, "CONFLICT");
   }
 }
 
@@ -89,17 +82,20 @@ function checkStructure(found: Findings, path: Path, { preambular, levels }: Rec
   if (!text.isDivided) {
     found.add(
       where,
-      `With ${levels ? "levels" : "preambular paragraphs"}, the text must have the same number of paragraphs in all languages, at most ${MAX_PARAGRAPHS}. Separate paragraphs with empty lines.`,
+      RECOMMENDATION.undivided({
+        feature: levels ? RECOMMENDATION.levels : RECOMMENDATION.preamble,
+        maximum: MAX_PARAGRAPHS,
+      }),
       "CONFLICT",
     );
   } else if (text.count < (preambular ?? 0)) {
-    found.add([...path, "preambular"], "The text has fewer paragraphs than this number.", "UNKNOWN_REFERENCE");
+    found.add([...path, "preambular"], RECOMMENDATION.preambleTooLong, "UNKNOWN_REFERENCE");
   } else if (levels && levels.length !== text.count) {
-    found.add(where, `The text has ${text.count} paragraphs. Give one level for each.`, "CONFLICT");
+    found.add(where, RECOMMENDATION.levelCount({ count: text.count }), "CONFLICT");
   } else if (levels) {
     const kindAt = (index: number): ParagraphKind =>
       index < (preambular ?? 0) ? ParagraphKind.PREAMBULAR : text.rows[index]!.kind;
-    const problem = structureProblem(
+    const problem = structureSentence(
       text.rows.map(({ level }, index) => ({ kind: kindAt(index), level: levels[index] ?? level })),
     );
     if (problem !== null) found.add(where, problem);
@@ -113,25 +109,19 @@ function checkAmendments(found: Findings, path: Path, { amendments, state }: Rec
   if (amendments?.length && lengths.reduce((sum, { length }) => sum + length, 0) > MAX_AMENDED_CHARACTERS)
     found.add(
       [...path, "amendments"],
-      `The text and its amendments have more than ${MAX_AMENDED_CHARACTERS} characters.`,
+      RECOMMENDATION.amendedTooLong({ maximum: MAX_AMENDED_CHARACTERS }),
       "OUT_OF_RANGE",
     );
   for (const [at, { paragraph, text }] of readableItems(amendments)) {
     const where = [...path, "amendments", at];
-    if (state !== undefined && state !== "PROPOSED")
-      found.add(where, "Only a PROPOSED text can have amendments.", "CONFLICT");
+    if (state !== undefined && state !== "PROPOSED") found.add(where, RECOMMENDATION.amendedNotProposed, "CONFLICT");
     else if (read.count > MAX_PARAGRAPHS)
-      found.add(where, `A text with more than ${MAX_PARAGRAPHS} paragraphs cannot have amendments.`, "CONFLICT");
-    else if (!read.isDivided)
-      found.add(
-        where,
-        "With amendments, the text must have the same number of paragraphs in all languages.",
-        "CONFLICT",
-      );
+      found.add(where, RECOMMENDATION.amendedTooManyParagraphs({ maximum: MAX_PARAGRAPHS }), "CONFLICT");
+    else if (!read.isDivided) found.add(where, RECOMMENDATION.amendedUndivided, "CONFLICT");
     else if (paragraph === undefined || text === undefined) continue;
     else if (paragraph > original.length)
-      found.add([...where, "paragraph"], "The text has fewer paragraphs.", "UNKNOWN_REFERENCE");
-    else if (splitText(text).length > 1) found.add([...where, "text"], "This must be one paragraph.");
+      found.add([...where, "paragraph"], RECOMMENDATION.unknownParagraph, "UNKNOWN_REFERENCE");
+    else if (splitText(text).length > 1) found.add([...where, "text"], RECOMMENDATION.notOneParagraph);
     else if (
       proposedEdits(
         original[paragraph - 1]!,
@@ -140,14 +130,14 @@ function checkAmendments(found: Findings, path: Path, { amendments, state }: Rec
         [],
       ).length === 0
     )
-      found.add([...where, "text"], "The amendment changes no words.");
+      found.add([...where, "text"], RECOMMENDATION.noChange);
   }
 }
 
 function checkTexts(found: Findings, path: Path, { texts }: Recommendation, file: LooseFile): void {
   if (!texts) return;
   if (Object.keys(texts).length === 0) {
-    found.add([...path, "texts"], "A recommendation needs a text in at least one language.", "MISSING");
+    found.add([...path, "texts"], RECOMMENDATION.needsText, "MISSING");
   }
   checkLanguages(found, [...path, "texts"], texts, file);
 }

@@ -1,6 +1,9 @@
 import { LANGUAGES } from "../../conference/country-names.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { checkUnique, type Findings, type Path, readableItems } from "../../conference/checks/problem.rules.js";
+import { CONFERENCE } from "./sentences/conference.rules.js";
+import { DELEGATION, PERSON } from "./sentences/people.rules.js";
+import { ROUND_TABLE, AGENDA } from "./sentences/programme.rules.js";
 
 /** Checks that a text has only translations into working languages. */
 export function checkLanguages(found: Findings, path: Path, texts: object, file: LooseFile): void {
@@ -8,7 +11,7 @@ export function checkLanguages(found: Findings, path: Path, texts: object, file:
   if (!working || working.includes(undefined)) return;
   for (const language of LANGUAGES)
     if (language in texts && !working.includes(language))
-      found.add([...path, language], "This is not a working language of the conference.", "CONFLICT");
+      found.add([...path, language], CONFERENCE.notWorkingLanguage, "CONFLICT");
 }
 
 /**
@@ -29,12 +32,12 @@ export function checkRefs(found: Findings, file: LooseFile): void {
   checkUnique(
     found,
     delegations.map(([index, one]) => [["delegations", index, "ref"], one.ref]),
-    "Another delegation already has this ref.",
+    DELEGATION.refRepeated,
   );
   checkUnique(
     found,
     roundTables.map(([index, one]) => [["roundTables", index, "ref"], one.ref]),
-    "Another round table already has this ref.",
+    ROUND_TABLE.refRepeated,
   );
   checkUnique(
     found,
@@ -43,7 +46,7 @@ export function checkRefs(found: Findings, file: LooseFile): void {
         ([item, { ref }]) => [["roundTables", roundTable, "agenda", item, "ref"], ref] as const,
       ),
     ),
-    "Another agenda item already has this ref.",
+    AGENDA.refRepeated,
   );
   checkUnique(
     found,
@@ -55,6 +58,6 @@ export function checkRefs(found: Findings, file: LooseFile): void {
       ),
       ...readableItems(file.staff).map(([index, one]) => [["staff", index, "ref"], one.ref] as const),
     ],
-    "Another delegate or member of staff already has this ref.",
+    PERSON.refRepeated,
   );
 }

@@ -2,6 +2,7 @@ import { findClashes } from "../../programme/clashes.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { checkLanguages, namesIn } from "./references.rules.js";
 import { checkUnique, type Findings, type Path, readableItems } from "../../conference/checks/problem.rules.js";
+import { ROUND_TABLE, SITTING } from "./sentences/programme.rules.js";
 
 type FileSitting = NonNullable<NonNullable<LooseFile["sittings"]>[number]>;
 
@@ -11,7 +12,7 @@ export function checkSittings(found: Findings, file: LooseFile): void {
   checkUnique(
     found,
     sittings.map(([index, { ref }]) => [["sittings", index, "ref"], ref]),
-    "Another sitting already has this ref.",
+    SITTING.refRepeated,
   );
   const roundTables = namesIn(file.roundTables?.map((roundTable) => roundTable?.ref));
   for (const [index, sitting] of sittings) {
@@ -20,17 +21,16 @@ export function checkSittings(found: Findings, file: LooseFile): void {
     if (!sitting.outsideDays) checkDay(found, [...path, "startsAt"], sitting.startsAt ?? undefined, file);
     const { roundTable, kind, startsAt, endsAt } = sitting;
     if (roundTable !== undefined && roundTables && !roundTables.has(roundTable))
-      found.add([...path, "roundTable"], "The file has no round table with this ref.", "UNKNOWN_REFERENCE");
+      found.add([...path, "roundTable"], ROUND_TABLE.unknown, "UNKNOWN_REFERENCE");
     if ("roundTable" in sitting && kind && kind !== "MEETING")
-      found.add([...path, "kind"], "A sitting of a round table must be a MEETING.", "CONFLICT");
+      found.add([...path, "kind"], SITTING.notMeeting, "CONFLICT");
     if ("roundTable" in sitting && (sitting.bilateralTables ?? 0) > 0)
-      found.add([...path, "bilateralTables"], "A sitting of a round table has no bilateral meetings.", "CONFLICT");
+      found.add([...path, "bilateralTables"], SITTING.noBilaterals, "CONFLICT");
     if (!("roundTable" in sitting) && !("title" in sitting))
-      found.add([...path, "title"], "A sitting without a round table needs a title.", "MISSING");
-    if (startsAt === null && endsAt)
-      found.add([...path, "endsAt"], "A sitting without a start has no end.", "CONFLICT");
+      found.add([...path, "title"], SITTING.needsTitle, "MISSING");
+    if (startsAt === null && endsAt) found.add([...path, "endsAt"], SITTING.endWithoutStart, "CONFLICT");
     if (startsAt && endsAt && Date.parse(endsAt) <= Date.parse(startsAt))
-      found.add([...path, "endsAt"], "This must be later than startsAt.", "ENDS_BEFORE_START");
+      found.add([...path, "endsAt"], SITTING.endsBeforeStart, "ENDS_BEFORE_START");
   }
   checkRoundTables(found, file, sittings);
   checkClashes(found, sittings);
@@ -45,11 +45,7 @@ export function checkDay(found: Findings, path: Path, time: string | undefined, 
   // The Swedish locale formats dates as in ISO 8601.
   const day = new Intl.DateTimeFormat("sv", { timeZone, dateStyle: "short" }).format(start);
   if (day >= startsOn && day <= endsOn) return;
-  found.add(
-    path,
-    "This is not during the conference. The days count in the time zone of the conference.",
-    "OUT_OF_RANGE",
-  );
+  found.add(path, SITTING.outsideDays, "OUT_OF_RANGE");
 }
 
 /** Checks the sittings that agenda items name, and that a round table has its time and room in only one place. */
@@ -58,15 +54,11 @@ function checkRoundTables(found: Findings, file: LooseFile, sittings: readonly [
     const own = sittings.filter(([, { roundTable }]) => roundTable !== undefined && roundTable === ref);
     for (const [key, value] of Object.entries({ room, startsAt }))
       if (value !== undefined && own.length > 0)
-        found.add(["roundTables", index, key], "This round table has sittings. Set this value there.", "CONFLICT");
+        found.add(["roundTables", index, key], SITTING.setInSittings, "CONFLICT");
     const refs = new Set(own.map(([, sitting]) => sitting.ref));
     for (const [item, { sitting }] of readableItems(agenda))
       if (sitting !== undefined && !refs.has(sitting))
-        found.add(
-          ["roundTables", index, "agenda", item, "sitting"],
-          "The round table has no sitting with this ref.",
-          "UNKNOWN_REFERENCE",
-        );
+        found.add(["roundTables", index, "agenda", item, "sitting"], SITTING.unknown, "UNKNOWN_REFERENCE");
   }
 }
 
@@ -82,10 +74,7 @@ function checkClashes(found: Findings, sittings: readonly [number, FileSitting][
   }));
   for (const { kind, sittings: two } of findClashes(planned, new Map())) {
     const later = two[1].index;
-    const [key, message] =
-      kind === "ROOM"
-        ? ["room", "Another sitting is in this meeting room at the same time."]
-        : ["roundTable", "This round table has another sitting at the same time."];
-    found.add(["sittings", later, key!], message!, "CONFLICT");
+    const [key, sentence] = kind === "ROOM" ? ["room", SITTING.roomClash] : ["roundTable", SITTING.roundTableClash];
+    found.add(["sittings", later, key], sentence, "CONFLICT");
   }
 }

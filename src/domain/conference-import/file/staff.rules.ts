@@ -2,6 +2,8 @@ import { QUOTAS } from "../../quotas.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { namesIn } from "./references.rules.js";
 import { checkUnique, type Findings, readableItems } from "../../conference/checks/problem.rules.js";
+import { PERSON } from "./sentences/people.rules.js";
+import { ROUND_TABLE } from "./sentences/programme.rules.js";
 
 /**
  * Checks that roles refer to existing round tables, that no person has a role twice, and that a round table has one
@@ -25,26 +27,22 @@ export function checkStaff(found: Findings, file: LooseFile): void {
   );
   for (const [place, own] of people)
     if (readableItems(own).filter(([, role]) => "roundTable" in role).length > QUOTAS.appointmentsOfPerson)
-      found.add(
-        [...place, "roles"],
-        `A person can have ${QUOTAS.appointmentsOfPerson} roles at round tables.`,
-        "OUT_OF_RANGE",
-      );
+      found.add([...place, "roles"], PERSON.tooManyRoles({ maximum: QUOTAS.appointmentsOfPerson }), "OUT_OF_RANGE");
   for (const { path, roundTable } of roles) {
     if (roundTable === undefined || !roundTables || roundTables.has(roundTable)) continue;
-    found.add([...path, "roundTable"], "The file has no round table with this ref.", "UNKNOWN_REFERENCE");
+    found.add([...path, "roundTable"], ROUND_TABLE.unknown, "UNKNOWN_REFERENCE");
   }
   checkUnique(
     found,
     roles.map(({ member, path, role, roundTable }) => [path, role && `${member} ${role} ${roundTable ?? ""}`]),
-    "This person already has this role.",
+    PERSON.roleRepeated,
   );
   const facilitators = roles.filter(({ role }) => role === "FACILITATOR");
   const first = new Map<string, number>();
   for (const { path, member, roundTable } of facilitators) {
     if (roundTable === undefined) continue;
     if ((first.get(roundTable) ?? member) !== member) {
-      found.add([...path, "roundTable"], "This round table already has a facilitator.", "REPEATED");
+      found.add([...path, "roundTable"], PERSON.facilitatorRepeated, "REPEATED");
     }
     first.set(roundTable, first.get(roundTable) ?? member);
   }

@@ -3,6 +3,7 @@ import { DataRejected, insertInBatches } from "../../../platform/database/batch-
 import { AgendaConclusion } from "../../follow-up/agenda-conclusion.entity.js";
 import { earlierConclusionsOf } from "../../follow-up/earlier-conclusions.js";
 import type { Path } from "../../conference/checks/problem.rules.js";
+import { AGENDA } from "../file/sentences/programme.rules.js";
 
 /** An imported agenda item. */
 interface ImportedItem {
@@ -28,11 +29,7 @@ export async function importEarlierConclusions(
     earlierConclusions.map((symbol, index) => {
       const place = [...path, "earlierConclusions", index];
       const recommendationId = ids.get(symbol);
-      if (recommendationId === undefined)
-        throw new DataRejected(
-          place,
-          "No earlier conference of the series has a published conclusion with this symbol.",
-        );
+      if (recommendationId === undefined) throw new DataRejected(place, AGENDA.unknownConclusion);
       return { path: place, row: { agendaItemId, recommendationId } };
     }),
   );

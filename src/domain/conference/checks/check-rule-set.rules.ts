@@ -1,5 +1,6 @@
 import { checkUnique, type Findings, type Loose, type Path, readableItems } from "./problem.rules.js";
 import { BODY_KINDS, type BodyRules, MAJORITIES, type RuleSet } from "./rule-set-format.rules.js";
+import { RULE_SET } from "./rule-set-sentences.rules.js";
 
 /** Checks that quorum and majorities can be reached, that all names exist, and that each default is an allowed value. */
 export function checkRuleSet(found: Findings, ruleSet: Loose<RuleSet> | undefined): void {
@@ -10,17 +11,12 @@ export function checkRuleSet(found: Findings, ruleSet: Loose<RuleSet> | undefine
     ["ruleSet", "majorities", index, "name"],
     name,
   ]);
-  checkUnique(found, names, "Another majority already has this name.");
+  checkUnique(found, names, RULE_SET.nameRepeated);
   for (const [path, name] of names)
-    if (name && RESERVED.includes(name))
-      found.add(path, "This name belongs to a standard majority. Choose another name.", "REPEATED");
+    if (name && RESERVED.includes(name)) found.add(path, RULE_SET.nameReserved, "REPEATED");
   for (const [index, { numerator = 0, denominator = Infinity, strict = false }] of defined)
     if (isImpossible(numerator, denominator, strict))
-      found.add(
-        ["ruleSet", "majorities", index],
-        "This majority can never be reached. It requires more votes than there are.",
-        "UNREACHABLE",
-      );
+      found.add(["ruleSet", "majorities", index], RULE_SET.majorityUnreachable, "UNREACHABLE");
   const known: readonly string[] = [...MAJORITIES, ...names.flatMap(([, name]) => name ?? [])];
   for (const kind of BODY_KINDS) {
     const rules = bodies?.[kind];
@@ -30,7 +26,7 @@ export function checkRuleSet(found: Findings, ruleSet: Loose<RuleSet> | undefine
       if (!known.includes(name))
         found.add(
           ["ruleSet", "bodies", kind, "majorities", index],
-          `There is no majority ${name}. Define it in ruleSet.majorities, or use one of ${MAJORITIES.join(", ")}.`,
+          RULE_SET.unknownMajority({ name, standard: MAJORITIES.join(", ") }),
           "UNKNOWN_REFERENCE",
         );
   }
@@ -46,17 +42,9 @@ function checkQuorum(found: Findings, quorum: Loose<RuleSet["quorum"]>): void {
   const { numerator, denominator, strict, number } = quorum;
   const parts = [numerator, denominator, strict].filter((one) => one !== undefined).length;
   if (number === undefined ? parts !== 3 : parts !== 0)
-    found.add(
-      ["ruleSet", "quorum"],
-      'The quorum needs either "numerator", "denominator" and "strict", or only "number" for a fixed number.',
-      "MISSING",
-    );
+    found.add(["ruleSet", "quorum"], RULE_SET.quorumIncomplete, "MISSING");
   else if (isImpossible(numerator ?? 0, denominator ?? Infinity, strict ?? false))
-    found.add(
-      ["ruleSet", "quorum"],
-      "This quorum can never be reached. It requires more delegations than there are.",
-      "UNREACHABLE",
-    );
+    found.add(["ruleSet", "quorum"], RULE_SET.quorumUnreachable, "UNREACHABLE");
 }
 
 function checkBodyRules(found: Findings, path: Path, rules: { [Key in keyof BodyRules]?: unknown }): void {
@@ -67,21 +55,17 @@ function checkBodyRules(found: Findings, path: Path, rules: { [Key in keyof Body
     const allowed = rules[list];
     if (!Array.isArray(allowed)) continue;
     if (rules[value] !== undefined && !allowed.includes(rules[value])) {
-      found.add([...path, value], `This value must also be in the list "${list}".`, "CONFLICT");
+      found.add([...path, value], RULE_SET.notInList({ list }), "CONFLICT");
     }
     checkUnique(
       found,
       readableItems(allowed as (string | undefined)[]).map(([index, item]) => [[...path, list, index], item]),
-      "This value is already listed.",
+      RULE_SET.valueRepeated,
     );
   }
   const { mode, majority } = rules;
   // With the mode CONSENSUS, another majority is allowed: it applies if a vote is requested.
   if (majority === "CONSENSUS" && mode !== undefined && mode !== "CONSENSUS") {
-    found.add(
-      [...path, "majority"],
-      "The majority CONSENSUS is only possible with the mode CONSENSUS. Choose another majority.",
-      "CONFLICT",
-    );
+    found.add([...path, "majority"], RULE_SET.consensusNeedsMode, "CONFLICT");
   }
 }

@@ -1,46 +1,54 @@
 import type { z } from "zod";
 import type { ProblemKind } from "./problem.enums.js";
 import type { Findings, Path } from "./problem.rules.js";
+import { VALUE, FORM } from "./value-sentences.rules.js";
+import { oneOf, type Sentence } from "../../../platform/kernel/sentence.js";
 
 type Issue = z.core.$ZodIssue;
 type RawIssue = z.core.$ZodRawIssue;
 
-const REQUIRED = "This is required.";
-
 /** Names of the types in messages. All numbers in the format are whole numbers. */
-const TYPE_NAMES: Record<string, string> = {
-  string: "a text",
-  number: "a whole number",
-  int: "a whole number",
-  boolean: "true or false",
-  array: "a list",
-  object: "an object",
+const TYPE_NAMES: Readonly<Record<string, Sentence>> = {
+  string: FORM.text,
+  number: FORM.wholeNumber,
+  int: FORM.wholeNumber,
+  boolean: FORM.boolean,
+  array: FORM.list,
+  object: FORM.object,
 };
+
+/** Returns a sentence as the message of a zod issue, which can only be a string. `sentenceOf()` reads it back. */
+export function issueMessage(sentence: Sentence): string {
+  return JSON.stringify(sentence);
+}
+
+/** Returns the sentence of an issue. Where zod has written the message itself, the other languages get a general one. */
+export function sentenceOf({ message }: Pick<Issue, "message">): Sentence {
+  return message.startsWith("{") ? (JSON.parse(message) as Sentence) : { ...VALUE.noForm, en: message };
+}
 
 /**
  * Returns the message for a zod issue, written for the author of the file. Null keeps the message that the format
  * defines.
  */
 export function messageFor(issue: RawIssue): string | null {
-  if (issue.input === undefined && issue.code !== "unrecognized_keys") return REQUIRED;
+  const sentence = sentenceFor(issue);
+  return sentence && issueMessage(sentence);
+}
+
+function sentenceFor(issue: RawIssue): Sentence | null {
+  if (issue.input === undefined && issue.code !== "unrecognized_keys") return VALUE.required;
   switch (issue.code) {
     case "invalid_type":
-      return `This must be ${TYPE_NAMES[issue.expected] ?? issue.expected}.`;
+      return VALUE.mustBe({ what: TYPE_NAMES[issue.expected] ?? issue.expected });
     case "invalid_value":
-      return `This must be ${issue.values
-        .map((value) => JSON.stringify(value))
-        .join(", ")
-        .replace(/, (?=[^,]*$)/, " or ")}.`;
+      return VALUE.mustBe({ what: oneOf(issue.values.map((value) => JSON.stringify(value))) });
     case "too_small":
-      return issue.origin === "array"
-        ? `This list is too short. Minimum number of entries: ${issue.minimum}.`
-        : `This must be at least ${issue.minimum}.`;
+      return (issue.origin === "array" ? VALUE.listTooShort : VALUE.tooSmall)({ minimum: Number(issue.minimum) });
     case "too_big":
-      return issue.origin === "array"
-        ? `This list is too long. Maximum number of entries: ${issue.maximum}.`
-        : `This must be at most ${issue.maximum}.`;
+      return (issue.origin === "array" ? VALUE.listTooLong : VALUE.tooBig)({ maximum: Number(issue.maximum) });
     case "invalid_union":
-      return "This value has none of the forms that are allowed here.";
+      return VALUE.noForm;
     default:
       return null;
   }
@@ -51,19 +59,19 @@ export function reportIssues(found: Findings, issues: readonly Issue[], at: Path
   return issues.flatMap((issue) => {
     const path = [...at, ...issue.path];
     if (issue.code === "unrecognized_keys") {
-      for (const key of issue.keys) found.add([...path, key], "Unknown key. Check the spelling.", "UNKNOWN_KEY");
+      for (const key of issue.keys) found.add([...path, key], VALUE.unknownKey, "UNKNOWN_KEY");
       return [];
     }
     const branch = issue.code === "invalid_union" ? intendedBranch(issue.errors) : undefined;
     if (branch) return reportIssues(found, branch, path);
-    found.add(path, issue.message, kindOf(issue));
+    found.add(path, sentenceOf(issue), kindOf(issue));
     if (issue.code === "invalid_union" && issue.discriminator !== undefined) return [path.slice(0, -1)];
     return [path];
   });
 }
 
 function kindOf({ code, message }: Issue): ProblemKind {
-  if (message === REQUIRED) return "MISSING";
+  if (message === issueMessage(VALUE.required)) return "MISSING";
   return code === "too_small" || code === "too_big" ? "OUT_OF_RANGE" : "INVALID";
 }
 

@@ -1,9 +1,11 @@
 import type { ProblemKind } from "./problem.enums.js";
+import { VALUE } from "./value-sentences.rules.js";
+import type { Sentence } from "../../../platform/kernel/sentence.js";
 
 /** A problem in a conference file. `pointer`: JSON pointer (RFC 6901) to the value; "" means the whole file. */
 export interface Problem {
   pointer: string;
-  message: string;
+  sentence: Sentence;
   kind: ProblemKind;
 }
 
@@ -27,21 +29,21 @@ export function pointerTo(path: Path): string {
 export class Findings {
   readonly problems: Problem[] = [];
 
-  add(path: Path, message: string, kind: ProblemKind = "INVALID"): void {
-    if (this.problems.length < MOST_COUNTED) this.problems.push({ pointer: pointerTo(path), message, kind });
+  add(path: Path, sentence: Sentence, kind: ProblemKind = "INVALID"): void {
+    if (this.problems.length < MOST_COUNTED) this.problems.push({ pointer: pointerTo(path), sentence, kind });
   }
 
   /** Returns the problems without duplicates, at most MOST_PROBLEMS. `isComplete`: whether the whole file was checked. */
   report(isComplete = this.problems.length < MOST_COUNTED): Problem[] {
     const seen = new Set<string>();
-    const unique = this.problems.filter(({ pointer, message }) => {
-      const key = `${pointer}\n${message}`;
+    const unique = this.problems.filter(({ pointer, sentence }) => {
+      const key = `${pointer}\n${sentence.en}`;
       return !seen.has(key) && seen.add(key);
     });
     if (isComplete && unique.length <= MOST_PROBLEMS) return unique;
     const shown = unique.slice(0, MOST_PROBLEMS - 1);
-    const more = isComplete ? unique.length - shown.length : "Many";
-    return [...shown, { pointer: "", message: `${more} more problems are not shown.`, kind: "MORE" }];
+    const more = isComplete ? VALUE.more({ count: unique.length - shown.length }) : VALUE.manyMore;
+    return [...shown, { pointer: "", sentence: more, kind: "MORE" }];
   }
 }
 
@@ -51,12 +53,12 @@ export class Findings {
 export function checkUnique(
   found: Findings,
   places: Iterable<readonly [Path, string | undefined]>,
-  message: string,
+  sentence: Sentence,
 ): void {
   const seen = new Set<string>();
   for (const [path, value] of places) {
     if (value === undefined) continue;
-    if (seen.has(value)) found.add(path, message, "REPEATED");
+    if (seen.has(value)) found.add(path, sentence, "REPEATED");
     seen.add(value);
   }
 }

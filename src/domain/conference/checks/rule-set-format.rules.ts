@@ -3,6 +3,7 @@ import { MAJORITY_BASES, QUORUM_MEASURES, ROUND_REASONS } from "../rule-set.rule
 import { LANGUAGES } from "../country-names.rules.js";
 import { list } from "./list.rules.js";
 import { code, line, prose } from "./plain-text.rules.js";
+import { FORM } from "./value-sentences.rules.js";
 
 export const BALLOT_MODES = ["RECORDED", "CONSENSUS", "ROLL_CALL", "SECRET"] as const;
 export const MAJORITIES = [
@@ -31,10 +32,7 @@ export const BODY_KINDS = ["REGIONAL", "PLENARY", "DRAFTING_GROUP", "PANEL"] as 
 
 const mode = z.enum(BALLOT_MODES);
 /** The name of a standard majority, or of one in `majorities` of the rule set. `checkRuleSet` checks that it exists. */
-const majority = code(
-  /^[A-Z][A-Z0-9_]{1,39}$/,
-  "the name of a majority: 2 to 40 capital letters, digits and underscores, starting with a letter",
-);
+const majority = code(/^[A-Z][A-Z0-9_]{1,39}$/, FORM.majority);
 const share = z.int().min(1).max(1000);
 
 /** Maximum number of majorities that a rule set may define itself. */
@@ -83,10 +81,7 @@ const speaking = z.strictObject({
 });
 
 export const ruleSet = z.strictObject({
-  code: code(
-    /^[A-Z][A-Z0-9_-]{1,39}$/,
-    "2 to 40 capital letters, digits, hyphens and underscores, starting with a letter",
-  ),
+  code: code(/^[A-Z][A-Z0-9_-]{1,39}$/, FORM.ruleSetCode),
   title: line(200),
   citation: prose(1000),
   quorum,

@@ -10,6 +10,8 @@ export interface Note {
   readonly kind: `${ReadingNoteKind}`;
   readonly line: number;
   readonly typed: string;
+  /** The number that a renumbered paragraph gets. */
+  readonly label?: string | null;
   readonly message: string;
 }
 
@@ -34,7 +36,10 @@ export function notesOn(block: Block, count: Count, label: string | null): Note[
   else if (text === "" && level === ParagraphLevel.HEADING)
     notes.push(note("HEADING_WITHOUT_TITLE", block, typed, "The heading has no title."));
   if (ordinals[level] !== ordinal || isRestyled(number, count))
-    notes.push(note("RENUMBERED", block, typed, `“${typed}” becomes “${label}”. Check the references to it.`));
+    notes.push({
+      ...note("RENUMBERED", block, typed, `“${typed}” becomes “${label}”. Check the references to it.`),
+      label,
+    });
   const second = typedNumbersOf(text.slice(0, 40)).find(({ isClear }) => isClear);
   if (second && second.typed !== typed && (second.ordinals.HEADING ?? second.ordinals.ANNEX) === undefined)
     notes.push(note("NUMBER_UNSURE", block, second.typed, `“${second.typed}” ${MESSAGES.NUMBER_UNSURE}`));

@@ -96,6 +96,8 @@ export class ReadingNote {
   line!: number;
   @Field(() => String, { description: "The number, word or line concerned, as it was typed." })
   typed!: string;
+  @Field(() => String, { nullable: true, description: "The number that the paragraph gets; only for RENUMBERED." })
+  label?: string | null;
   @Field(() => String, { description: "The note as an English text for people." })
   message!: string;
 }

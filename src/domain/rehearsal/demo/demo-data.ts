@@ -92,6 +92,6 @@ function rehearsalCode(person: Person): string | null {
 export async function readDemoFile(path: string): Promise<ConferenceFile> {
   const reading = readConferenceFile(await readFile(path, "utf8"));
   if (reading.ok) return reading.file;
-  const problems = reading.problems.map(({ pointer, message }) => `${pointer}: ${message}`);
+  const problems = reading.problems.map(({ pointer, sentence }) => `${pointer}: ${sentence.en}`);
   throw new Error(`The demo file ${path} is not a valid conference file.\n${problems.join("\n")}`);
 }

@@ -99,6 +99,6 @@ async function pairs(tx: Transaction, select: string, conferenceId: string): Pro
 function checked(file: object): ConferenceFile {
   const reading = readConferenceFile(JSON.stringify(file));
   if (reading.ok) return reading.file;
-  const problems = reading.problems.map(({ pointer, message }) => `${pointer}: ${message}`);
+  const problems = reading.problems.map(({ pointer, sentence }) => `${pointer}: ${sentence.en}`);
   throw new Error(`The conference of the live demo is not valid.\n${problems.join("\n")}`);
 }
