@@ -6,7 +6,7 @@ import type { CombinedError } from "urql";
 import { ConferenceTimes } from "../../clients/web/src/messages/formats.js";
 import { isKey, loadMessages, setLanguage } from "../../clients/web/src/messages/messages.js";
 import { listRefusal } from "../../clients/web/src/pages/secretariat/enrolment/list-refusal.js";
-import { fileProblemSentence } from "../../clients/web/src/pages/secretariat/new-conference/file-problem.js";
+import { warningSentence } from "../../clients/web/src/pages/secretariat/new-conference/warning-sentence.js";
 import { errorMessage } from "../../clients/web/src/parts/action.js";
 import { causeOf } from "../../clients/web/src/parts/failure.js";
 import { packageRoot } from "../../src/platform/package-root.js";
@@ -17,8 +17,6 @@ const ENGLISH_FIELDS: Readonly<Record<string, readonly [prefix: string, enumType
   "DomainError.message": ["refusal", "ErrorReason"],
   "InvalidInput.message": ["listProblem", "DelegateListProblemKind"],
   "EnrolmentRow.message": ["lineProblem", "EnrolmentProblem"],
-  "ConferenceFileProblem.message": ["fileProblem", "ConferenceFileProblemKind"],
-  "ImportWarning.message": ["warning", "ImportWarningKind"],
   "OpenBallotSuccess.warnings": null,
   "RecountFinding.expected": null,
   "RecountFinding.found": null,
@@ -66,7 +64,6 @@ describe("the English sentences of the server", () => {
       ({ graphQLErrors: [{ message, extensions: { code } }] }) as unknown as CombinedError;
     const shown = [
       ...["NEW", "INTERNAL_SERVER_ERROR", "BAD_USER_INPUT", "FORBIDDEN"].map((code) => causeOf(failed(code))),
-      ...["NEW", ...valuesOf("ConferenceFileProblemKind")].map((kind) => fileProblemSentence({ kind, message })),
       ...["NEW", ...valuesOf("ErrorReason")].flatMap((reason) =>
         ["NEW", "INVALID_INPUT"].flatMap((code) => {
           const refusal = { code, reason, message, field: "file" };
@@ -75,6 +72,16 @@ describe("the English sentences of the server", () => {
       ),
     ];
     expect(shown.filter((sentence) => !/\p{Script=Arabic}/u.test(sentence.split(message)[0]!))).toEqual([]);
+  });
+
+  it("are not shown for the warnings of an import, which name the places to check in a text", () => {
+    expect(valuesOf("ImportWarningKind").filter((kind) => !isKey(`warning.${kind}`))).toEqual([]);
+    const warning = { kind: "TEXT_UNCLEAR", path: "", subjects: ["Water"], notes: null, noteCount: null } as const;
+    const notes = [{ kind: "RENUMBERED", line: 7, typed: "4.", label: "2." }] as const;
+    expect(warningSentence([{ ...warning, notes, noteCount: 6 }])).toMatch(
+      /^[^a-z]*\u2068Water\u2069[^a-z]*7[^a-z]*\u20684\.\u2069[^a-z]*\u20682\.\u2069[^a-z]*5\.$/,
+    );
+    expect(warningSentence([warning])).toContain("سيصبح فقرة واحدة");
   });
 
   it("are not shown for a list of delegates, whose message names the sheet and the lines", () => {

@@ -5,6 +5,7 @@ import type { Page } from "playwright-core";
 import { pdfWords } from "../support/file-contents.js";
 import { openServer, type OpenServer } from "../support/server.js";
 import { step } from "../support/step.js";
+import { exampleWith } from "../unit/conference-file.example.js";
 import { openDeskPage } from "./desk-navigation.js";
 import {
   type Browsers,
@@ -164,8 +165,33 @@ describeInBrowser("the set-up of a conference", () => {
     await page.getByText("After loading, a button leads to “Conference and rules”.").waitFor();
     await press(page, "Load it");
     await press(page, "Go to: Conference and rules");
+    await step("a set-up form says what a check of the file would say", async () => {
+      await press(page, "Edit the details");
+      await page.getByLabel("City", { exact: true }).fill("Ge\tnève");
+      await page.getByRole("dialog").locator("[type=submit]").click();
+      await page.getByText(/^The text must be on one line.* U\+0009 in line 1, column 3\.$/).waitFor();
+      await press(page, "Cancel");
+    });
     await page.locator(".structure-entry").first().click();
     await page.getByRole("button", { name: /^Chair, vice-chairs/ }).waitFor();
+  });
+
+  it("explains the problems and warnings of a conference file in Arabic, with their details", async () => {
+    const { page } = await browsers.visit(server.adminCode, "/conference/new/file", { language: "ar" });
+    const choose = (text: string): Promise<void> =>
+      page
+        .locator("[type=file]")
+        .setInputFiles({ name: "a.json", mimeType: "application/json", buffer: Buffer.from(text) });
+    const expectSentence = (sentence: string | RegExp): Promise<void> => page.getByText(sentence).waitFor();
+    await choose('{\n  "format": }');
+    await expectSentence('السطر \u20682\u2069، العمود \u206813\u2069: المتوقع قيمة، والموجود \u2068"}"\u2069.');
+    await choose(exampleWith(["/conference/number", 0], ["/state", "OPEN"]));
+    await expectSentence("يجب ألا تقل هذه القيمة عن \u20681\u2069.");
+    await expectSentence(/"PLANNED".، ."IN_SESSION". أو ."CLOSED"/);
+    expect(await page.locator(".problems").innerText()).not.toContain("This ");
+    const text = { title: "Water", texts: { en: "1. Urges.\n\n4. Decides." }, proposedBy: EXAMPLE.delegations[0].ref };
+    await choose(exampleWith(["/roundTables/0/agenda/0/recommendations", [text]]));
+    await expectSentence(/Water.*السطر 3:.*4\..*2\./);
   });
 
   it("offers a practice copy of a file whose edition exists", async () => {

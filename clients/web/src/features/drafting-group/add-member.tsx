@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { StructureChangeSeatsDocument, StructureGroupCandidatesDocument } from "../../api/generated/structure.js";
+import { StructureChangeSeatsDocument, StructureGroupCandidatesDocument } from "../../api/generated/chair-structure.js";
 import type { DraftingGroupFieldsFragment as Group } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";

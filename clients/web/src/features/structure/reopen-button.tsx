@@ -1,4 +1,7 @@
-import { StructureReopenConferenceDocument, StructureReopenRoundTableDocument } from "../../api/generated/structure.js";
+import {
+  StructureReopenConferenceDocument,
+  StructureReopenRoundTableDocument,
+} from "../../api/generated/chair-structure.js";
 import { t } from "../../messages/messages.js";
 import { announceNow } from "../../parts/announcer.js";
 import { useDialogs } from "../../parts/dialog.js";

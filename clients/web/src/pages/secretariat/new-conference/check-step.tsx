@@ -84,7 +84,7 @@ export function CheckStep({ checked, file, isBusy, error, onOpen, onCheck, onCre
 function Warnings({ warnings, onOpen }: Pick<CheckStepProps, "onOpen"> & { readonly warnings: readonly Warning[] }) {
   const { draft } = useForm();
   const wayOut = (warning: Warning) => {
-    const { step, path } = placeProblems(draft, [warning])[0]!;
+    const { step, path } = placeProblems(draft, [{ path: warning.path, message: "" }])[0]!;
     const field = warning.kind === "NO_FACILITATOR" ? `${path}/facilitator` : path;
     return (
       <button type="button" className="button is-small" onClick={() => onOpen(step, field)}>

@@ -7,16 +7,21 @@ import type {
   SecretariatImportConferenceMutation,
   SecretariatPreviewConferenceImportMutation,
 } from "../../../api/generated/types.js";
+import { language } from "../../../messages/messages.js";
 import { errorMessage, type SuccessOf, useAction } from "../../../parts/action.js";
 import { useApp, useTimes } from "../../../parts/app-context.js";
 import { codeOf } from "../../../parts/failure.js";
-import { fileProblemSentence } from "./file-problem.js";
 
 type Result = SecretariatPreviewConferenceImportMutation["importConference"];
 export type Preview = NonNullable<Extract<Result, { __typename: "ImportConferenceSuccess" }>["preview"]> & {
   readonly asPracticeCopy: boolean;
 };
-export type FileProblem = Extract<Result, { __typename: "ConferenceFileRejected" }>["problems"][number];
+
+export interface FileProblem {
+  readonly path: string;
+  /** In the language of the page. */
+  readonly message: string;
+}
 
 export type Warning = Preview["warningDetails"][number];
 type Success = SuccessOf<SecretariatImportConferenceMutation>;
@@ -53,7 +58,10 @@ export function useConferenceImport() {
     if (result.__typename === "ConferenceFileRejected")
       return {
         kind: "invalid",
-        problems: result.problems.map((one) => ({ ...one, message: fileProblemSentence(one) })),
+        problems: result.problems.map(({ path, localizedMessage }) => ({
+          path,
+          message: localizedMessage[language()],
+        })),
       };
     return { kind: "unchecked", message: errorMessage(result.code, {}, times, result.message) };
   };

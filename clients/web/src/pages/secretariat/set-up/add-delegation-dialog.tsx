@@ -10,7 +10,7 @@ import type { Closable } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
 import { searchable } from "../../../parts/names.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSendValues } from "./use-send-values.js";
 
 interface AddDelegationDialogProps extends Closable {
   readonly conferenceId: string;
@@ -29,7 +29,7 @@ interface Values {
 
 /** Adds a country or an organisation, also one that has left. It needs nothing of the page around it. */
 export function AddDelegationDialog({ conferenceId, listed = "", onAdded, onClose }: AddDelegationDialogProps) {
-  const mutate = useSend();
+  const mutate = useSendValues();
   const { data, error, reload } = usePolledQuery(StructureCountriesDocument, { id: conferenceId, locale: locale() }, 0);
   const [chosen, setChosen] = useState<Partial<Values>>({});
   const countryCode = findCountry(data?.countries ?? [], listed);

@@ -6,7 +6,7 @@ import type { SendChange } from "../../../features/structure/use-change.js";
 import { t } from "../../../messages/messages.js";
 import { useDialogs } from "../../../parts/dialog.js";
 import type { Closable } from "../../../parts/form-dialog.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSendValues } from "./use-send-values.js";
 import { AppointmentFields, NO_APPOINTMENT } from "./appointment-fields.js";
 import { ViewDialog } from "./dialog-button.js";
 import { BadgeLink } from "./person-dialog.js";
@@ -15,7 +15,7 @@ import { useStructure } from "./structure.js";
 /** Adds a person who belongs to no delegation, and then offers their badge. */
 export function AddStaffDialog({ isSecondPerson = false, onClose }: Closable & { readonly isSecondPerson?: boolean }) {
   const { conference, onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const openDialog = useDialogs();
   const [name, setName] = useState("");
   const [isSecretariat, setSecretariat] = useState(isSecondPerson);

@@ -13,7 +13,7 @@ import type { Closable } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
 import { nameOf } from "../../../parts/names.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSendValues } from "./use-send-values.js";
 import { type Delegation, nameOfRegion, type Region, useStructure } from "./structure.js";
 import type { Translations } from "./translations.js";
 
@@ -27,7 +27,7 @@ export function MoveDialog({
   onClose,
 }: DelegationDialogProps & { readonly region: Region | null }) {
   const { onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const name = nameOf(delegation);
   const send: SendChange = (attempt) =>
     mutate(StructureChangeDelegationDocument, {
@@ -49,7 +49,7 @@ export function MoveDialog({
 
 export function WithdrawDialog({ delegation, onClose }: DelegationDialogProps) {
   const { onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const name = nameOf(delegation);
   const send: SendChange = (attempt) =>
     mutate(StructureWithdrawDelegationDocument, {
@@ -73,7 +73,7 @@ export function WithdrawDialog({ delegation, onClose }: DelegationDialogProps) {
 /** Corrects the names of a country and its bureau, or the name of an organisation. Only what was typed is sent. */
 export function NamesDialog({ delegation, onClose }: DelegationDialogProps) {
   const { onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const [names, setNames] = useState<Translations>({});
   const [texts, setTexts] = useState<{ readonly bureau?: string; readonly organisation?: string }>({});
   const input = {

@@ -9,7 +9,7 @@ import { days, list, zoneName } from "../../../messages/formats.js";
 import { locale, LOCALES, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSendValues } from "./use-send-values.js";
 import { changedValues, type SetUpConference, useStructure } from "./structure.js";
 import { changedTranslations, TranslationFields, type Translations, translationsOf } from "./translations.js";
 
@@ -35,7 +35,7 @@ interface FieldsProps {
 /** Changes the details of the conference. New days, a new time zone and other languages show their consequences first. */
 export function DetailsDialog({ onClose }: Closable) {
   const { conference, onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const [first] = useState(() => valuesOf(conference));
   const [values, setValues] = useState(first);
   const set = (some: Partial<Values>): void => setValues((earlier) => ({ ...earlier, ...some }));

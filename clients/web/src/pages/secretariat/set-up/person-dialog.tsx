@@ -18,7 +18,8 @@ import { locale, t } from "../../../messages/messages.js";
 import { enumLabel, type Outcome } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { Problem } from "../../../parts/problem.js";
-import { type Send, useSend } from "../../../parts/use-send.js";
+import type { Send } from "../../../parts/use-send.js";
+import { useSendValues } from "./use-send-values.js";
 import { AppointmentFields, NO_APPOINTMENT } from "./appointment-fields.js";
 import { DialogButton, ViewDialog } from "./dialog-button.js";
 import { type Person, type SetUpConference, shortNameOf, useStructure } from "./structure.js";
@@ -94,7 +95,7 @@ const once =
 
 function Functions({ person, isViewer }: { readonly person: Person; readonly isViewer: boolean }) {
   const { conference, onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const [appointment, setAppointment] = useState(NO_APPOINTMENT);
   const [problem, setProblem] = useState<string | null>(null);
   const run = async (step: Step): Promise<boolean> => {
@@ -163,7 +164,7 @@ function functionsOf(person: Person, isViewer: boolean, conference: SetUpConfere
 
 function NameDialog({ person, onClose }: Closable & { readonly person: Person }) {
   const { onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const [name, setName] = useState(person.displayName);
   const send: SendChange = () =>
     mutate(PersonalDataCorrectNameDocument, { input: { participationId: person.id, name } });
@@ -189,7 +190,7 @@ function NameDialog({ person, onClose }: Closable & { readonly person: Person })
 
 function RemoveDialog({ person, onClose }: Closable & { readonly person: Person }) {
   const { onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const send: SendChange = ({ dryRun }) =>
     mutate(StructureRemoveStaffDocument, { input: { participationId: person.id, dryRun }, locale: locale() });
   return (

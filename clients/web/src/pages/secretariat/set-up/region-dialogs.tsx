@@ -10,14 +10,14 @@ import { TextField } from "../../../features/structure/field.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
 import { LOCALES, t } from "../../../messages/messages.js";
 import type { Closable } from "../../../parts/form-dialog.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSendValues } from "./use-send-values.js";
 import { changedValues, nameOfRegion, type Region, useStructure } from "./structure.js";
 import { toInput, TranslationFields, type Translations } from "./translations.js";
 
 /** Adds a region, or renames one. */
 export function RegionDialog({ region, onClose }: Closable & { readonly region?: Region }) {
   const { conference, onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   // The language of `name` in the API.
   const main = conference.workingLanguages.includes("EN") ? "EN" : conference.workingLanguages[0]!;
   const [first] = useState(() => namesOf(region, main));
@@ -66,7 +66,7 @@ function namesOf(region: Region | undefined, main: Locale): { name: string; tran
 
 export function RemoveRegionDialog({ region, onClose }: Closable & { readonly region: Region }) {
   const { onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   return (
     <ChangeDialog
       isGrave

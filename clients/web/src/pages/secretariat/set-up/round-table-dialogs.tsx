@@ -12,7 +12,7 @@ import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { useDraft } from "../../../parts/use-draft.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSendValues } from "./use-send-values.js";
 import { SeatChoice } from "./seat-choice.js";
 import {
   changedValues,
@@ -30,7 +30,7 @@ import { changedTranslations, type Titles, toInput, TranslationFields, translati
 /** Adds a round table. It starts with the usual seats of its kind, which can be changed before it is created. */
 export function NewRoundTableDialog({ region, onClose }: Closable & { readonly region?: Region }) {
   const { conference, delegations, onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const options = useKindOptions(conference);
   const [choice, setChoice] = useState(region?.id ?? options[0]![0]);
   const [titles, setTitles] = useState<Titles>({ title: region ? nameOfRegion(region) : "", translations: {} });
@@ -132,7 +132,7 @@ interface RoundTableDialogProps extends Closable {
 
 export function RenameRoundTableDialog({ roundTable, onClose }: RoundTableDialogProps) {
   const { conference, onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const current = conference.roundTables.find(({ id }) => id === roundTable.id) ?? roundTable;
   const first = { title: roundTable.title, translations: translationsOf(roundTable), code: roundTable.code };
   const [values, setValues] = useState(first);
@@ -165,7 +165,7 @@ export function RenameRoundTableDialog({ roundTable, onClose }: RoundTableDialog
 
 export function CancelRoundTableDialog({ roundTable, onClose }: RoundTableDialogProps) {
   const { onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const { text: reason, write, remove } = useDraft(`cancel ${roundTable.id}`);
   const send: SendChange = ({ idempotencyKey }) =>
     mutate(StructureCancelRoundTableDocument, { input: { roundTableId: roundTable.id, reason, idempotencyKey } });
@@ -191,7 +191,7 @@ export function CancelRoundTableDialog({ roundTable, onClose }: RoundTableDialog
 
 export function RemoveRoundTableDialog({ roundTable, onClose }: RoundTableDialogProps) {
   const { onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const send: SendChange = ({ idempotencyKey }) =>
     mutate(StructureRemoveRoundTableDocument, { input: { roundTableId: roundTable.id, idempotencyKey } });
   return (

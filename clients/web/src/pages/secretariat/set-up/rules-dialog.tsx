@@ -7,7 +7,7 @@ import type { SendChange } from "../../../features/structure/use-change.js";
 import { locale, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSendValues } from "./use-send-values.js";
 import {
   BODY_KEYS,
   type BodyKey,
@@ -33,7 +33,7 @@ interface FieldsProps {
 /** Changes single rules, or replaces all by a shipped set. */
 export function RulesDialog({ onClose }: Closable) {
   const { conference, onChanged } = useStructure();
-  const mutate = useSend();
+  const mutate = useSendValues();
   const [ruleSet] = useState(() => rulesInUse(conference));
   const first = valuesOf(ruleSet);
   const [values, setValues] = useState(first);

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { StructureChangeSeatsDocument } from "../../../api/generated/structure.js";
+import { StructureChangeSeatsDocument } from "../../../api/generated/chair-structure.js";
 import { ChangeDialog } from "../../../features/structure/change-dialog.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
 import { locale, t } from "../../../messages/messages.js";
