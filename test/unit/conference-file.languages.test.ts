@@ -36,7 +36,7 @@ describe("a problem of a conference file", () => {
       ["U+202E", "1", "3"],
     ],
     [["/ruleSet/bodies/PLENARY/majorities/6", "FOUR_FIFTHS"], ["FOUR_FIFTHS"]],
-  ])("has its details in all languages, isolated in Arabic: %j", (change, details) => {
+  ])("has its details in all languages, isolated in Arabic (case %#)", (change, details) => {
     const { ar, en, fr, es } = problemsIn(withChange(change))[0]!.sentence;
     for (const detail of details) {
       for (const sentence of [en, fr, es]) expect(sentence).toContain(detail);
