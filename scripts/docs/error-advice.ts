@@ -92,7 +92,8 @@ export const DOMAIN_ERRORS: Readonly<Record<string, string>> = {
   NotFound: "Check the id and your account.",
   NotPresent: "Call `checkIn`, then try again with a new `idempotencyKey`.",
   PointOfOrderPending: "Call `ruleOnPointOfOrder` first.",
-  QuorumNotMet: "Wait until `requiredCount` delegations are present. With `isQuorumOfFirstRound`, annulling the earlier rounds lets the present rules apply.",
+  QuorumNotMet:
+    "Wait until `requiredCount` delegations are present. With `isQuorumOfFirstRound`, annulling the earlier rounds lets the present rules apply.",
   RefreshTokenRejected:
     "Sign in again with the access code, or ask the secretariat if `endReason` says that it has ended.",
   RehearsalUnavailable: "Use a demo server.",
