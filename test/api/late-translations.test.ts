@@ -10,7 +10,8 @@ import {
   wordsOf,
 } from "../support/corrigenda.js";
 import { agree, correctWords, replaceWords } from "../support/drafting.js";
-import { downloadRows } from "../support/files.js";
+import { docxParagraphs } from "../support/file-contents.js";
+import { download, downloadRows } from "../support/files.js";
 import { buildConference } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { adopt } from "../support/plenary.js";
@@ -161,6 +162,25 @@ it("keeps the words that a waiting corrigendum quotes, and puts late words into 
   expect(await wordsOf(room.kenya, id, "FR", "paragraphs")).toEqual([FRENCH[0]!.replace("six", "trois"), MONTHLY[1]]);
   expect(await room.french(id)).toMatchObject({ conformity: "CONFORMED", marks: [] });
   expect((await recountAfter(server, room.conference.id)).findings).toEqual([]);
+});
+
+it("prints the late words of a text in its own file, and says when a corrigendum has outdated them", async () => {
+  const room = await openPlenary();
+  const id = await adoptAmended(room);
+  const printed = async (): Promise<string> => {
+    const response = await download(room.kenya, `/files/negotiating-text/${id}/fr.docx`);
+    return (await docxParagraphs(Buffer.from(await response.arrayBuffer()))).join("\n");
+  };
+  expect(await printed()).toContain(MONTHLY[0]);
+  const words = { title: "Ripostes", text: `Demande un rapport.\n\n${MONTHLY[1]}` };
+  await expectSuccess(room.file(id, words));
+  const late = await printed();
+  for (const part of ["Ripostes", "Demande un rapport.", MONTHLY[1], "Traduit après l’adoption"])
+    expect(late).toContain(part);
+  for (const part of [FRENCH[0], MONTHLY[0], "langue originale", "L’original fait foi"])
+    expect(late).not.toContain(part);
+  await issueCorrigendum(room.secretariat, room.chair, id, { words: ["month.", "week."] });
+  expect(await printed()).toContain("L’original fait foi");
 });
 
 it("brings a paragraph and a title back to the desk after an editorial correction, where the same words can stay", async () => {
