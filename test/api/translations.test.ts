@@ -7,6 +7,7 @@ import { docxParagraphs } from "../support/file-contents.js";
 import { download, downloadRows } from "../support/files.js";
 import { expectSuccess, openPoll, openPresentation } from "../support/presentation.js";
 import { mutateTwice } from "../support/repeater.js";
+import { withLock } from "../support/round-table-lock.js";
 import { useServer } from "../support/server.js";
 import { tablesWith } from "../support/stored-words.js";
 import {
@@ -288,6 +289,22 @@ describe("the language of an original", () => {
     expect(await taskFor(room.translator, room.id, words, "FR")).toBeUndefined();
     expect(await taskFor(room.translator, room.id, words, "EN")).toMatchObject({ originalLocale: "FR" });
     expect(await translationsOf(id, type)).toMatchObject([{ locale: "ES", originalLocale: "FR", isOutdated: false }]);
+  });
+
+  it.each([
+    ["idea", "withdrawIdea", "idea x JOIN breakout b ON b.id = x.breakout_id"],
+    ["comment", "withdrawComment", "comment x"],
+  ])("waits for the %s before it locks the translations, as a withdrawal does", async (kind, withdraw, rows) => {
+    const id = await (kind === "idea" ? postIdea(room.zambia, breakoutId, "Contraband") : comment("Contraband"));
+    const sent: Promise<any>[] = [];
+    await withLock(server, `SELECT FROM ${rows} WHERE x.id = $1 FOR NO KEY UPDATE`, [id], async (statementWaits) => {
+      sent.push(room.translator.mutate("changeOriginalLanguage", { subjectId: id, locale: "FR" }));
+      await statementWaits();
+      const isFree = "SELECT pg_try_advisory_xact_lock(hashtextextended('translations ' || $1, 0)) AS free";
+      expect(await server.sql(isFree, [room.id])).toEqual([{ free: true }]);
+      sent.push(room.zambia.mutate(withdraw, { [`${kind}Id`]: id }));
+    });
+    for (const result of sent) await expectSuccess(result);
   });
 
   it("is the author's again after an edit, and stays for a text", async () => {

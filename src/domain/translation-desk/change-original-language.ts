@@ -2,6 +2,7 @@ import type { Transaction } from "../../event-log/transactions.js";
 import { languageTag, type Locale } from "../../platform/graphql/locale.js";
 import { IdeaEditedEvent } from "../breakout/breakout.events.js";
 import { Idea } from "../breakout/idea.entity.js";
+import { lockBreakoutRow } from "../breakout/lock-breakout.js";
 import { Comment } from "../comments/comment.entity.js";
 import { aboutComment, CommentEditedEvent } from "../comments/comment.events.js";
 import { AudienceQuestion } from "../presentations/audience-question.entity.js";
@@ -14,6 +15,12 @@ import type { DeskPassage } from "./tasks.rules.js";
 import { writeTitle } from "./write-title.js";
 
 const { IDEA, COMMENT, AUDIENCE_QUESTION, TOPIC, BREAKOUT_QUESTION, AGENDA_ITEM } = PassageKind;
+
+/** Takes the lock that an edit or a withdrawal of an idea or a comment takes. Like them, call it before `lockTranslations()`. */
+export async function lockOriginal(tx: Transaction, { kind, subjectId: id }: DeskPassage): Promise<void> {
+  if (kind === IDEA) await lockBreakoutRow(tx, (await tx.findOneByOrFail(Idea, { id })).breakoutId);
+  if (kind === COMMENT) await tx.findOne(Comment, { where: { id }, lock: { mode: "for_no_key_update" } });
+}
 
 /** Corrects the language of a locked passage. Its words stay, so it does not count as edited, and people's translations stay current. */
 export async function changeOriginalLanguage(tx: Transaction, passage: DeskPassage, locale: Locale): Promise<void> {

@@ -15,7 +15,7 @@ import { lockTranslations, storeTranslations } from "../translation/stored-trans
 import { PassageKind } from "../translation/translation.enums.js";
 import { publishTranslations } from "../translation/translation.events.js";
 import { mayReadPassage } from "../translation/translation.rules.js";
-import { changeOriginalLanguage } from "./change-original-language.js";
+import { changeOriginalLanguage, lockOriginal } from "./change-original-language.js";
 import { lockDesk, requireOpenFor } from "./desk-access.js";
 import { TranslationClaim, TranslationRequest } from "./desk.entity.js";
 import type {
@@ -123,7 +123,7 @@ export class DeskService {
   changeLanguage(viewer: Viewer, { subjectId, locale }: ChangeOriginalLanguageInput): Promise<void> {
     const task = { subjectId, part: "", locale };
     return this.transactions.run(viewer, async (tx) => {
-      const desk = await lockTask(tx, viewer, task);
+      const desk = await lockTask(tx, viewer, task, { changesOriginal: true });
       requireOpenFor(desk, null);
       await changeOriginalLanguage(tx, await requirePassage(tx, task), locale);
     });
@@ -168,7 +168,12 @@ export class DeskService {
 }
 
 /** Also returns the proposal, if the task is or was one: unlike other tasks, it leaves the desk with its first wording. */
-async function lockTask(tx: Transaction, viewer: Viewer, input: TranslationTaskInput) {
+async function lockTask(
+  tx: Transaction,
+  viewer: Viewer,
+  input: TranslationTaskInput,
+  { changesOriginal = false } = {},
+) {
   const id = requireId(input.subjectId);
   const proposal = await tx.findOneBy(Proposal, { id });
   const seen = proposal ?? (await requirePassage(tx, input));
@@ -177,7 +182,10 @@ async function lockTask(tx: Transaction, viewer: Viewer, input: TranslationTaskI
   const desk = await lockDesk(tx, viewer, seen.roundTableId, mode);
   if (seen instanceof Proposal)
     await tx.findOne(Recommendation, { where: { id: seen.recommendationId }, lock: { mode: "pessimistic_write" } });
-  else await lockOwner(tx, seen);
+  else {
+    await lockOwner(tx, seen);
+    if (changesOriginal) await lockOriginal(tx, seen);
+  }
   await lockTranslations(tx, desk.roundTableId);
   return { ...desk, proposal: proposal && (await tx.findOneByOrFail(Proposal, { id })) };
 }
