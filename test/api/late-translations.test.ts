@@ -142,7 +142,8 @@ it("changes a language that was voted on only by corrigendum, and marks it while
   expect((await room.conclusion())[2]).toContain("L’original fait foi");
   await correct({ locale: "FR", words: ["année", "mois"] });
   expect(await room.french(id)).toMatchObject({ correctedConformity: "CONFORMED", isChecked: false });
-  await expectSuccess(room.file(id));
+  expect(await room.file(id, { expectedCorrigendumCount: 1 })).toMatchObject({ code: "STALE_VERSION" });
+  await expectSuccess(room.file(id, { expectedCorrigendumCount: 4 }));
   expect(await room.french(id)).toMatchObject({ isChecked: true, marks: [], outdatedTitle: null });
   expect((await verifiedTrail(server, room.conference.id)).findings).toEqual([]);
 });

@@ -30,6 +30,13 @@ export class FileTranslationInput {
   })
   expectedVersion!: number;
 
+  @Field(() => Int, {
+    nullable: true,
+    description:
+      "How many `corrigenda` of the adopted text the user has seen. They change its words, but not its version. If it has another number of them, the mutation returns `StaleVersion`. If omitted, the translation counts as one of the present words.",
+  })
+  expectedCorrigendumCount?: number | null;
+
   @Field(() => Locale, {
     description: "The language of the translation. It must be a working language of the conference.",
   })

@@ -1,5 +1,7 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
+import { refuse } from "../../platform/kernel/refusal.js";
 import { fileLateTranslation } from "../corrigenda/file-late-translation.js";
 import { readShownText } from "../corrigenda/shown-text.loaders.js";
 import type { Place } from "../corrigenda/shown-text.js";
@@ -40,6 +42,9 @@ export class TextTranslationService {
 async function translateAdopted(tx: Transaction, text: Recommendation, request: TranslationRequest): Promise<void> {
   const { locale, title, isConformed, replacesConformed, by } = request;
   const shown = await readShownText(tx, text);
+  const { length: corrigendumCount } = shown.stored.corrigenda;
+  if ((request.expectedCorrigendumCount ?? corrigendumCount) !== corrigendumCount)
+    refuse(new StaleVersion(text.currentVersion));
   const filed = shown.paragraphsIn(locale);
   const submitted = readSubmittedText(request.typed, filed);
   requireSeen({ ...text, titleTranslations: shown.titleTranslations }, filed, submitted, request);

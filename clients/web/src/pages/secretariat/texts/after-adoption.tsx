@@ -5,7 +5,7 @@ import { useAction } from "../../../parts/action.js";
 import { Dialog, useDialogs } from "../../../parts/dialog.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { Problem } from "../../../parts/problem.js";
-import { rightsOf, type Text } from "./translation.js";
+import { rightsOf, seenIn, type Text } from "./translation.js";
 
 interface AfterAdoptionProps {
   readonly text: Text;
@@ -40,9 +40,8 @@ export function AfterAdoption({ text, to }: AfterAdoptionProps) {
 function ConfirmDialog({ text, to, onClose }: AfterAdoptionProps & Closable) {
   const check = useAction(TextsFileTranslationDocument);
   const run = async (): Promise<void> => {
-    const { id: recommendationId, currentVersion } = text;
-    const input = { recommendationId, expectedVersion: currentVersion.number, locale: to, paragraphs: [] };
-    if ((await check.run({ input: { ...input, isConformed: true } }))?.kind === "done") onClose();
+    const input = { ...seenIn(text), locale: to, paragraphs: [], isConformed: true };
+    if ((await check.run({ input }))?.kind === "done") onClose();
   };
   return (
     <Dialog

@@ -5,7 +5,7 @@ import { useAction } from "../../../parts/action.js";
 import { Dialog, useDialogs } from "../../../parts/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { isVotable } from "./text-state.js";
-import { type Row, type Text, TITLE, withoutBlankLines } from "./translation.js";
+import { type Row, seenIn, type Text, TITLE, withoutBlankLines } from "./translation.js";
 
 interface FileDialogProps {
   readonly text: Text;
@@ -25,8 +25,7 @@ export function FileDialog({ text, to, rows, isFinal, onFiled, onClose }: FileDi
     const title = translations.find(({ key }) => key === TITLE)!;
     const outcome = await file.run({
       input: {
-        recommendationId: text.id,
-        expectedVersion: text.currentVersion.number,
+        ...seenIn(text),
         locale: to,
         isConformed,
         title: title.text,

@@ -9,7 +9,7 @@ import { useDraft } from "../../../parts/use-draft.js";
 import { FileDialog } from "./file-dialog.js";
 import { isVotable } from "./text-state.js";
 import { labelOf } from "./translation-row.js";
-import { directionOf, type Row, rowsOf, type Text, TITLE, withoutBlankLines } from "./translation.js";
+import { directionOf, type Row, rowsOf, seenIn, type Text, TITLE, withoutBlankLines } from "./translation.js";
 import { useFormattedPaste } from "../../../features/pasting/use-formatted-paste.js";
 
 interface ReplaceDialogProps extends Closable {
@@ -23,13 +23,12 @@ export function ReplaceDialog({ text, to, row, onClose }: ReplaceDialogProps) {
   const replace = useAction(TextsFileTranslationDocument);
   const openDialog = useDialogs();
   const draft = useDraft(`replaced translation ${to} ${row.key} ${text.id}`, row.filed);
-  const { number, originalLocale } = text.currentVersion;
+  const { originalLocale } = text.currentVersion;
   const send = async () => {
     const words = withoutBlankLines(draft.text);
     const outcome = await replace.run({
       input: {
-        recommendationId: text.id,
-        expectedVersion: number,
+        ...seenIn(text),
         locale: to,
         isConformed: false,
         replacesConformed: true,

@@ -1,4 +1,9 @@
-import type { Locale, ParagraphLevel, TextsTranslationQuery } from "../../../api/generated/types.js";
+import type {
+  FileTranslationInput,
+  Locale,
+  ParagraphLevel,
+  TextsTranslationQuery,
+} from "../../../api/generated/types.js";
 import { compare } from "../../../parts/text/compare.js";
 import { isVotable } from "./text-state.js";
 
@@ -183,3 +188,12 @@ export function readTyped(draft: string): TypedTranslation {
 export const withoutBlankLines = (text: string): string => text.trim().replaceAll(/\n\s*\n/g, "\n");
 
 export const directionOf = (one: Locale): "rtl" | "ltr" => (one === "AR" ? "rtl" : "ltr");
+
+/** Names the words that the page shows, so that the server refuses a translation or a check if they have changed since. */
+export function seenIn({
+  id,
+  currentVersion,
+  corrigenda,
+}: Text): Pick<FileTranslationInput, "recommendationId" | "expectedVersion" | "expectedCorrigendumCount"> {
+  return { recommendationId: id, expectedVersion: currentVersion.number, expectedCorrigendumCount: corrigenda.length };
+}
