@@ -98,6 +98,7 @@ describe("the first and the last paragraph that the author chooses", () => {
   it.each([
     ["two-resolutions.docx", {}, "Resolution 1", 2, 4, ["SEVERAL_TEXTS"]],
     ["two-resolutions.docx", { first: 6 }, "Resolution 2", 6, 8, []],
+    ["two-resolutions.docx", { first: 5 }, "Resolution 2", 6, 8, []],
     ["two-resolutions.docx", { last: 8 }, "Resolution 1", 2, 8, ["NUMBERS_ADDED", "TEXT_BEGINS"]],
     ["two-resolutions.docx", { first: 3, last: 3 }, null, 3, 3, []],
     ["two-resolutions.docx", { last: 1 }, null, 1, 1, []],

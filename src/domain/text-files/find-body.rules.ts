@@ -81,8 +81,9 @@ function boundsOf(all: readonly FileParagraph[], chosen: Record<"start" | "end",
     texts.slice(title, body).some((one) => /^(?:[B-Z]|[IVX]+|باء|جيم)(?:$|\n)/u.test(one));
   const openings = openingsOf(texts).filter((one, nth) => nth === 0 || !isPart(one));
   const upper = all.slice(0, chosen.end);
-  const title = chosen.start === undefined ? frontMatterLength(upper, openings[0]) : titleStart(texts, chosen.start);
-  const found = chosen.start ?? title + titleBlockLength(upper.slice(title));
+  const first = chosen.start === undefined ? undefined : belowDesignation(texts, openings, chosen.start);
+  const title = first === undefined ? frontMatterLength(upper, openings[0]) : titleStart(texts, first);
+  const found = first ?? title + titleBlockLength(upper.slice(title));
   const start = chosen.end === undefined ? found : Math.min(found, chosen.end - 1);
   const later = openings.slice(1).filter((one) => one.title > start);
   const notes: FileNote[] = [];
@@ -100,6 +101,12 @@ function boundsOf(all: readonly FileParagraph[], chosen: Record<"start" | "end",
   }
   const end = chosen.end ?? (later[0] ? afterClosing(all, later[0]) : all.length);
   return { title, start, end, isAfterText: (openings[0]?.body ?? Infinity) < title, notes };
+}
+
+/** Whoever chooses "Resolution 2" as the first paragraph means the text below this title. */
+function belowDesignation(texts: readonly string[], openings: readonly Opening[], start: number): number {
+  const named = openings.find(({ title, body }) => title <= start && start < body);
+  return named && isDesignation(texts[start]!) ? named.body : start;
 }
 
 /** The lines between two texts begin with those that close the first. */
