@@ -89,12 +89,15 @@ describeInBrowser("corrigenda", () => {
     });
 
     await step("one to the original outdates the French, until the secretariat confirms its words", async () => {
-      await issueCorrigendum(secretariat, room.table.demo.chair, room.textId, { words: ["every", "each"] });
+      await issueCorrigendum(secretariat, room.table.demo.chair, room.textId, { words: ["every", "every 2nd"] });
       await expectText(phone.locator("article"), "cette traduction n’a pas été vérifiée depuis");
+      await chair.getByText("French: translation out of date").waitFor();
       await button(desk, "The translation is still right …").waitFor();
       await expectUsable(desk, "an outdated translation of an adopted text");
       await expectUsable(phone, "an outdated translation on the phone");
       await button(desk, "The translation is still right …").click();
+      await expectText(desk.getByRole("dialog"), "A figure differs. Only the original says 2");
+      await expectUsable(desk, "differing figures before a check");
       await button(desk, "Yes, it is checked").click();
       await expectCount(phone.getByText("cette traduction n’a pas été vérifiée depuis"), 0);
     });

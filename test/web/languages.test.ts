@@ -222,6 +222,10 @@ describeInBrowser("a room that shares no language", () => {
     await fr.goto(`${environment.origin}/fr/table/${table.demo.id}/text/${room.textId}`);
     await expectText(fr.locator("main"), /traduction vérifiée.*Traduit après l’adoption/s);
     await expectUsable(fr, "a late translation on the phone");
+    const textPath = `/table/${table.demo.id}/text/${room.textId}`;
+    const { page: staff } = await environment.visit("demo-facilitator-africa", textPath, LAPTOP);
+    await expectText(staff.locator(".text-languages"), /French: checked translation(?! \()/);
+    await staff.context().close();
     await Promise.all([desk, hall].map((page) => page.context().close()));
   }, 240_000);
 

@@ -161,6 +161,9 @@ describeInBrowser("texts on the secretariat page", () => {
       await delegate.page.getByText(TRANSLATIONS.French[1]).waitFor();
       await expectAccessible(delegate.page, "the conclusions");
       await expectNoSidewaysScroll(delegate.page, "the conclusions");
+      await delegate.page.goto(delegate.page.url().replace("/fr/", "/en/"));
+      await delegate.page.getByText("In the original language").first().waitFor();
+      await delegate.page.getByText("La conférence conclut :").waitFor();
       await delegate.context.close();
     });
   }, 120_000);

@@ -68,5 +68,6 @@ function wordsOf({ kind, typed, message, line }: Note): string[] {
   const known = FILE_NOTES.find((one) => one === kind);
   if (!known) return [withEnglish(t("textFile.note.CHECK_WORDS"), message)];
   const words = t(`textFile.note.${known}`);
+  if (known === "SEVERAL_TEXTS" && typed !== "") return [`${words} ${t("textFile.notRead", { titles: typed })}`];
   return [typed === "" || known === "STRUCK_WORDS" ? words : t("refusal.objects", { message: words, objects: typed })];
 }

@@ -85,11 +85,7 @@ function Sheet({ conference, document, reload }: SheetProps) {
           <PlaceAndDays {...conference.venue} />
         </p>
       </header>
-      {document.preamble && (
-        <p className="conclusions-preamble words" dir="auto">
-          {document.preamble}
-        </p>
-      )}
+      <Preamble preambles={document.preambles} />
       {document.items.map((item) => (
         <Item key={item.symbol} item={item} conferenceId={id} reload={reload} />
       ))}
@@ -113,6 +109,22 @@ function Sheet({ conference, document, reload }: SheetProps) {
         </footer>
       )}
     </main>
+  );
+}
+
+/** Without one in the language of the page, it shows the same as the files: the English one, or else another. */
+function Preamble({ preambles }: Pick<Document, "preambles">) {
+  const inLanguage = (wanted: string): Document["preambles"][number] | undefined =>
+    preambles.find((one) => one.locale === wanted);
+  const shown = inLanguage(locale()) ?? inLanguage("EN") ?? preambles[0];
+  if (!shown) return null;
+  return (
+    <>
+      {shown.locale !== locale() && <p className="small quiet">{t("conclusionsDocument.original")}</p>}
+      <p className="conclusions-preamble words" lang={shown.locale.toLowerCase()} dir="auto">
+        {shown.text}
+      </p>
+    </>
   );
 }
 

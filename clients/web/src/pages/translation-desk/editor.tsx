@@ -1,8 +1,8 @@
 import { type FormEvent, type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { DeskSaveTranslationDocument } from "../../api/generated/translation-desk.js";
-import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
+import { sentencesAbout } from "../../parts/differing-figures.js";
 import { Problem } from "../../parts/problem.js";
 import { aroundChanges } from "../../parts/text/around-changes.js";
 import { compare } from "../../parts/text/compare.js";
@@ -168,13 +168,7 @@ function useSaving(task: Task, work: Work) {
 function wordsFor(doubt: Doubt, { locale }: Task): string {
   if (doubt.kind === "language")
     return t("queue.doubt.language", { detected: t(`language.${doubt.detected}`), wanted: t(`language.${locale}`) });
-  if (doubt.kind !== "figures") return t(`queue.doubt.${doubt.kind}`);
-  const { onlyInOriginal, onlyInTranslation } = doubt;
-  return [
-    t("queue.figures.differ"),
-    ...(onlyInOriginal.length > 0 ? [t("queue.figures.inOriginal", { figures: list(onlyInOriginal) })] : []),
-    ...(onlyInTranslation.length > 0 ? [t("queue.figures.inTranslation", { figures: list(onlyInTranslation) })] : []),
-  ].join(" ");
+  return doubt.kind === "figures" ? sentencesAbout(doubt) : t(`queue.doubt.${doubt.kind}`);
 }
 
 function hintOf({ kind, state, isBlocked, earlierText }: Task): string {

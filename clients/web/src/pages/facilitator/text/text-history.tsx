@@ -51,17 +51,19 @@ function EarlierVote({ id, name }: { readonly id: string; readonly name: string 
   );
 }
 
-/** Which translations of the text exist and are approved. */
+/** Which translations of the text exist and are approved. `missingParagraphs` ignores those that came after the adoption. */
 function Languages({ text }: { readonly text: TextDetails }) {
   return (
     <ul className="text-languages" aria-label={t("text.languages")}>
-      {text.currentVersion.languages.map(({ locale: one, conformity, missingParagraphs }) => (
+      {text.currentVersion.languages.map(({ locale: one, conformity, marks, missingParagraphs }) => (
         <li key={one} data-conformity={conformity ?? "missing"}>
           <span aria-hidden="true">{conformity === "ORIGINAL" || conformity === "CONFORMED" ? "✓" : "…"}</span>{" "}
           {conformityOf(
             enumLabel("language", one),
-            t(`conformity.${conformity ?? "missing"}`),
-            missingParagraphs.length,
+            t(
+              `conformity.${conformity === "DRAFT" && marks.includes("OUTDATED") ? "outdated" : (conformity ?? "missing")}`,
+            ),
+            conformity === null && !marks.includes("AFTER_ADOPTION") ? missingParagraphs.length : 0,
           )}
         </li>
       ))}

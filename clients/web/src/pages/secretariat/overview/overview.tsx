@@ -68,6 +68,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
                   key={id}
                   id={id}
                   appointsIn={isSecretariat ? conference.id : null}
+                  mayReopen={isSecretariat && conference.conclusionsPublishedAt === null}
                   needsTranslations={ruleSet!.bodies.some((one) => one.kind === kind && one.hasLanguageGate)}
                   now={now}
                   transport={transport}

@@ -23,6 +23,8 @@ interface RowProps {
   readonly id: string;
   /** The conference, if the user may appoint chairs. */
   readonly appointsIn: string | null;
+  /** True for the secretariat, until the conclusions are published. */
+  readonly mayReopen: boolean;
   /** Whether a vote can open only on texts with checked translations. */
   readonly needsTranslations: boolean;
   readonly now: number;
@@ -54,7 +56,7 @@ const CHANGES_TEXTS = new Set([
   "DecisionDeclaredEvent",
 ]);
 
-function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
+function Row({ id, appointsIn, mayReopen, needsTranslations, now, onChange }: RowProps) {
   const openDialog = useDialogs();
   const { error } = useFeedState();
   const data = useRoundTableData(SecretariatRoundTableDocument, "cache-first");
@@ -87,10 +89,10 @@ function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
       <RoundTableCells roundTable={roundTable} isPlanned={isPlanned} />
       <td>
         <div className="glance-actions">
-          {appointsIn && roundTable.state === "CLOSED" && (
+          {mayReopen && roundTable.state === "CLOSED" && (
             <ReopenButton kind="roundTable" id={id} name={name} className="button is-small" />
           )}
-          {appointsIn && roundTable.state === "CANCELLED" && (
+          {mayReopen && roundTable.state === "CANCELLED" && (
             <ReopenButton kind="cancelled" id={id} name={name} className="button is-small" />
           )}
           {appointsIn && (

@@ -70,10 +70,11 @@ function RoundTableSteps({ roundTable }: OfRoundTable) {
   const { conference, isSecretariat, mayRearrange } = useStructure();
   const { id, state } = roundTable;
   const title = titleOf(roundTable);
+  const reopens = mayRearrange && conference.conclusionsPublishedAt === null;
   return (
     <div className="desk-buttons">
-      {mayRearrange && state === "CLOSED" && <ReopenButton kind="roundTable" id={id} name={title} />}
-      {mayRearrange && state === "CANCELLED" && <ReopenButton kind="cancelled" id={id} name={title} />}
+      {reopens && state === "CLOSED" && <ReopenButton kind="roundTable" id={id} name={title} />}
+      {reopens && state === "CANCELLED" && <ReopenButton kind="cancelled" id={id} name={title} />}
       {mayRearrange && state !== "CANCELLED" && (
         <DialogButton dialog={(close) => <RoundTableSeatsDialog roundTable={roundTable} onClose={close} />}>
           {t("seats.title")} …

@@ -164,7 +164,7 @@ export function RenameRoundTableDialog({ roundTable, onClose }: RoundTableDialog
 }
 
 export function CancelRoundTableDialog({ roundTable, onClose }: RoundTableDialogProps) {
-  const { onChanged } = useStructure();
+  const { conference, onChanged } = useStructure();
   const mutate = useSendValues();
   const { text: reason, write, remove } = useDraft(`cancel ${roundTable.id}`);
   const send: SendChange = ({ idempotencyKey }) =>
@@ -184,6 +184,7 @@ export function CancelRoundTableDialog({ roundTable, onClose }: RoundTableDialog
       onClose={onClose}
     >
       <p>{t("cancelTable.words")}</p>
+      <p>{t(conference.conclusionsPublishedAt ? "cancelTable.final" : "cancelTable.reopens")}</p>
       <TextField name="reason" label={t("reopen.reason")} limit={500} value={reason} onChange={write} />
     </ChangeDialog>
   );

@@ -5,7 +5,8 @@ import { useAction } from "../../../parts/action.js";
 import { Dialog, useDialogs } from "../../../parts/dialog.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { Problem } from "../../../parts/problem.js";
-import { rightsOf, seenIn, type Text } from "./translation.js";
+import { FigureWarnings } from "./figure-warnings.js";
+import { rightsOf, rowsOf, seenIn, type Text } from "./translation.js";
 
 interface AfterAdoptionProps {
   readonly text: Text;
@@ -39,6 +40,7 @@ export function AfterAdoption({ text, to }: AfterAdoptionProps) {
 
 function ConfirmDialog({ text, to, onClose }: AfterAdoptionProps & Closable) {
   const check = useAction(TextsFileTranslationDocument);
+  const rows = rowsOf(text, text.currentVersion.originalLocale, to, {}, () => false).filter(({ changes }) => changes);
   const run = async (): Promise<void> => {
     const input = { ...seenIn(text), locale: to, paragraphs: [], isConformed: true };
     if ((await check.run({ input }))?.kind === "done") onClose();
@@ -58,6 +60,7 @@ function ConfirmDialog({ text, to, onClose }: AfterAdoptionProps & Closable) {
         </>
       }
     >
+      <FigureWarnings text={text} to={to} rows={rows} />
       <p>{t("translate.stillRightWords")}</p>
       <Problem message={check.problem} />
     </Dialog>

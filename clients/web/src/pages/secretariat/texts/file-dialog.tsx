@@ -4,6 +4,7 @@ import { t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
 import { Dialog, useDialogs } from "../../../parts/dialog.js";
 import { Problem } from "../../../parts/problem.js";
+import { FigureWarnings } from "./figure-warnings.js";
 import { isVotable } from "./text-state.js";
 import { type Row, seenIn, type Text, TITLE, withoutBlankLines } from "./translation.js";
 
@@ -59,6 +60,7 @@ export function FileDialog({ text, to, rows, isFinal, onFiled, onClose }: FileDi
         </>
       }
     >
+      <FigureWarnings text={text} to={to} rows={rows} />
       <p>{t(isVotable(text) ? "translate.finalWords" : "translate.lateWords")}</p>
       {!isFinal && isVotable(text) && <p>{t("translate.draftWords")}</p>}
       <Problem message={file.problem} />

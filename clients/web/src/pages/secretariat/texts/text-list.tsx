@@ -161,6 +161,9 @@ function stateOf(text: ListedText, isBlocked: boolean): string[] {
     .filter(({ locale: one, title }) => title === null && !unconformed.includes(one))
     .map((one) => one.locale);
   const outdated = text.currentVersion.languages.flatMap((one) => (one.marks.includes("OUTDATED") ? one.locale : []));
+  const drafts = text.currentVersion.languages.flatMap(({ locale: one, conformity }) =>
+    conformity === "DRAFT" && !outdated.includes(one) && isTranslatable(text, one) ? one : [],
+  );
   const amendments = untranslatedAmendments(text);
   const counted = [...new Set(amendments.map(({ count }) => count))].map((count) => {
     const languages = names(amendments.filter((one) => one.count === count).map((one) => one.locale));
@@ -170,6 +173,7 @@ function stateOf(text: ListedText, isBlocked: boolean): string[] {
     enumLabel("textState", text.state),
     isBlocked && t("texts.blocked", { languages: names(unconformed) }),
     outdated.length > 0 && t("texts.outdated", { languages: names(outdated) }),
+    drafts.length > 0 && t("texts.drafts", { languages: names(drafts) }),
     untitled.length > 0 && t("texts.untitled", { languages: names(untitled) }),
     ...counted,
     missingLanguages(text).length === 0 && t("texts.complete"),
