@@ -148,6 +148,10 @@ describe("marks and signs", () => {
     ["May 1^st2^ and 2030^b^", "May 1st² and 2030ᵇ"],
   ])("reads %s", (typed, shown) => expect(textsOf(paragraph(raised(typed)))).toEqual([shown]));
 
+  it("raises nothing between the annotation characters of a file", () => {
+    expect(textsOf(paragraph("the \ufff9plan\ufffb of \ufff9all"))).toEqual(["the plan of all"]);
+  });
+
   const sign = (font: string, code: string): string => `<w:r><w:sym w:font="${font}" w:char="${code}"/></w:r>`;
   const box = (value: number): string =>
     `<w:r><w:fldChar w:fldCharType="begin"><w:ffData><w:checkBox><w:default w:val="${value}"/></w:checkBox></w:ffData></w:fldChar></w:r>${field("end")}`;

@@ -92,7 +92,9 @@ export class RunReader {
       if (box) return isOn(child(box, "checked") ?? child(box, "default")) ? "☒" : "☐";
     }
     if (name === "rPr" || this.fields.includes(true)) return "";
-    if (name === "t" || name === "delText") return element.text.replace(/\r\n?|\n/g, " ");
+    // U+FFF9 and U+FFFB are not printed, and would be taken for the marks of `RAISED` parts.
+    if (name === "t" || name === "delText")
+      return element.text.replace(/\r\n?|\n/g, " ").replace(/[\ufff9\ufffb]/g, "");
     if (name === "br") return ["page", "column"].includes(attributes["type"] ?? "") ? ` ${GAP}` : "\n";
     if (name === "sym") return symbolOf(element);
     if (name !== "drawing" && name !== "pict" && name !== "object")
