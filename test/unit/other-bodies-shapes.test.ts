@@ -47,6 +47,10 @@ describe.each([
     ["ANTECEDENTES:|1. El informe.|CONSIDERANDO:|1. Que se roban.|RESUELVE|Artículo\u00a01.- Instar.|Artículo\u00a02.- Pedir.", "P P P P - 1. 2."],
     ["Considerando que se roban barcos,|POR TANTO:|RESUELVE:|Aprobar el plan.|Publicarlo.", "P P - 1. 2."],
     ["WHEREAS, boats are stolen;|NOW, THEREFORE, BE IT|RESOLVED, that a list be kept.", "P P 1."],
+    ["La Junta,|CONSIDERANDO|I|Que se roban barcos.|II|Que pocos aparecen.|POR TANTO|RESUELVE|1. Instar.|2. Pedir.", "P P P P P P P - 1. 2."],
+    ["The Council,|HAVING REGARD to the plan;|On the proposal of the Committee:|I. AGREES to meet.|II. URGES care.", "P P P 1. 2."],
+    ["The Council,|Recalling the plan,|In the light of the above:|Urges care;|Requests a report.", "P P P 1. 2."],
+    ["The Council,|Recalling the plan,|Asks members to:|Note the plan.", "P P 1. 2."],
     ["considering|a) that it rains,|resolves|to wait.", "P P(a) - 1."],
     ["1. Recognizing the need, bureaus keep a list.|2. Urges care.", "1. 2."],
     ["The Meeting,|Noting that:|(a) it rains,|(b) it is cold,|Proclaims a year of boats;|Urges care.", "P P P(a) P(b) 1. 2."],
@@ -74,6 +78,9 @@ describe.each([
     ["Article 7: Boats are listed.|Article 9: The list is shared.", "- -", ""],
     ["1. Urges care.|Goal 2: Boats|2. Ends.", "1. - 2.", ""],
     ["1 Urges care;|2 Ends.", "1. 2.", ""],
+    ["2~Entries|2.1~Each has one.|2.2~It is shared.", "- (a) (b)", "2.1 2.2"],
+    ["G7 Ministers meet.|G8 Ministers agree.", "1. 2.", ""],
+    ["Urges care.|Day 1: Boats are listed.|Day 2: The list is shared.|Requests a report.", "1. - - 2.", ""],
   ])("has one number on each paragraph of %s, and a note for each other label", async (lines, expected, changed) => {
     const text = await reading(lines);
     expect([shown(text.paragraphs), noted(text, "RENUMBERED").join(" ")]).toEqual([expected, changed]);
@@ -85,6 +92,16 @@ describe.each([
     "1. Meets on:|1 March;|2 April.",
     "1. Notes the rise.|2.5 million boats are listed.",
     "1. (a) Decides to meet;|(b) Urges care;|2. Ends.",
+    "1. Names the seat:|12 bis rue de la Paix.",
+    "1. Buys:|2 (new) boats.",
+    "The Meeting,|[1. Recalling the plan,]|1. Urges care.",
+    "1. Decides that the rule reads:|“Rule 1|[2. Boats are listed.]”|2. Ends.",
+    "Principle 1: Boats are listed.|This is urgent.|Principle 2: The list is shared.",
+    "Section 1. Boats are listed.|Section 2. The list is shared.",
+    "The Meeting,|Action 1 – Boats are listed.|Action 2 – The list is shared.",
+    "A.1 Boats are listed.|A.2 Engines are listed.|B.1 The list is shared.",
+    "R1. Boats are listed.|R2. The list is shared.",
+    "2.1 “Boat” means a hull.|2.2 “List” means a register.",
   ])("keeps the figures and letters of %s", async (lines) => {
     const printed = (await reading(lines)).paragraphs.map(({ label, text }) => (label ? `${label} ${text}` : text));
     expect(printed.join("|").replaceAll("\n", "|")).toBe(lines);
@@ -103,6 +120,11 @@ describe.each([
 });
 
 describe("a file", () => {
+  it("has reasons below numerals on lines of their own", async () => {
+    const lines = "La Junta,|CONSIDERANDO|I|Que se roban barcos.|II|Que pocos aparecen.|1. Insta a cooperar.";
+    expect(shown((await read(fileOf(lines))).paragraphs)).toBe("P P P P P P 1.");
+  });
+
   it.each([
     ["*Rules|#Article 1|#Purpose|Boats are listed.|#Article 2|#Entries|Each has one.", "- - - - - -"],
     [
@@ -167,6 +189,8 @@ describe("a file", () => {
     "The Meeting,|I|*Harbours|Recalling the plan,|1. Urges care.|II|*Airports|Noting it,|2. Ends.",
     "Boats are stolen.|*Recommendation 1|Bureaus keep a list.|*Recommendation 2|They share it.",
     "Boats are stolen.|*Measures|Noting the thefts,|Urges care.",
+    "The Meeting,|Recalling the plan,|1. Urges care.|The Meeting further,|Noting the cost,|2. Requests a report.",
+    "The Meeting,|1. Urges care.|*Engines|The Ministers,|2. Request a report.|3. Agree to meet.",
   ])("is one text: %s", async (lines) => {
     expect(await read(fileOf(`*Boats|${lines}`))).toMatchObject({ title: "Boats", apart: ["TITLE_BLOCK Boats"] });
   });
@@ -178,6 +202,11 @@ describe("a file", () => {
     ["Topic~Stolen boats|Signatories~Kenya", "Stolen boats"],
     ["*Stolen boats|*Lyon, 5 May 2031", "Stolen boats"],
     ["*Stolen boats|*Sponsors: Kenya, Zambia", "Stolen boats"],
+    ["*Stolen boats|*Submitted by Kenya and Zambia", "Stolen boats"],
+    ["*Bateaux volés|*Présenté par le Mali|*Lyon, août 2031", "Bateaux volés"],
+    ["*Barcos robados|*Mayo de 2031", "Barcos robados"],
+    ["*Harbour Union|*Agenda 2030", "Agenda 2030"],
+    ["*Elections of May 2031", "Elections of May 2031"],
     ["Stolen boats|(Adopted on 5 May 2031)|May 5, 2031", "Stolen boats"],
     ["*Measures against the theft of|*Boats and Engines", "Measures against the theft of Boats and Engines"],
     ["*Boats: a plan for the period up to 31 December 2035", "Boats: a plan for the period up to 31 December 2035"],

@@ -26,6 +26,15 @@ const OTHER_FIELD =
   /^(?:(?:co-?|main )?(?:sponsor|submitt|author|auteur|autor|patrocina|signat)|coauteur|committee|comit[eé]|co?mm?isi?si?[oó]n|forum|date|fecha|original|distr|source|origine?|agenda|item|point|session|contact|مقدم|اللجنة|التاريخ|الأصل|المصدر)[^:]{0,20}:/iu;
 const DATE =
   /(?:\p{Nd}\S{0,2} [\p{L}\p{M}/ ]{3,30}|\p{L}{3} \d{1,2},|\p{Nd}{1,2}[./-]\p{Nd}{1,2}[./-]) ?\p{Nd}{4}\)?$|\d{4}-\d\d-\d\d$/u;
+const MONTHS = `january february march april may june july august september october november december
+  janvier février mars avril mai juin juillet août septembre octobre novembre décembre
+  enero febrero marzo abril mayo junio julio agosto septiembre octubre noviembre diciembre
+  يناير فبراير مارس أبريل مايو يونيو يونيه يوليو يوليه أغسطس سبتمبر أكتوبر نوفمبر ديسمبر`.split(/\s+/u);
+/** Without a day, only the name of the month tells a date from "Agenda 2030". */
+const MONTH_OF_YEAR = new RegExp(String.raw`(?:^|[,،] )(?:${MONTHS.join("|")})(?: de)? \p{Nd}{4}$`, "iu");
+/** The sponsors without a colon. */
+const SUBMITTED_BY =
+  /^(?:(?:co-?)?(?:submitted|sponsored|proposed|presented) by|(?:présenté|soumis|proposé)e? par|(?:presentad|propuest)[oa] por|مقدمة? من)\s/iu;
 
 /** Returns how many paragraphs at the start are the title and the lines around it. */
 export function titleBlockLength(all: readonly FileParagraph[]): number {
@@ -129,7 +138,8 @@ function subjectOf(block: readonly FileParagraph[], index: number): string {
 function mayBeTitle({ text, isProminent }: FileParagraph): boolean {
   if (SUBJECT.test(text) || OTHER_FIELD.test(text) || isDesignation(text) || /\t|^[[(].*[\])]$/su.test(text))
     return false;
-  const date = DATE.exec(text);
+  if (SUBMITTED_BY.test(text) && !startsInLowerCase(text)) return false;
+  const date = DATE.exec(text) ?? MONTH_OF_YEAR.exec(text);
   // A place can stand before a date. A title that ends with one has more words.
   if (date && text.slice(0, date.index).split(/\s+/u).length <= 5) return false;
   return /\p{L}{3}/u.test(text) && (isProminent === true || (!FIELD.test(text) && endingOf(text) !== "."));

@@ -24,5 +24,7 @@ export interface Remark {
 /** Returns the text of a block with its typed number. */
 export function typedText({ number, text }: Block): string {
   if (!number) return text;
+  if (number.bracket && text.startsWith(number.bracket))
+    return number.bracket + number.prefix + text.slice(number.bracket.length);
   return number.prefix + (number.rest === "" && /^[^\n]/.test(text) ? " " : "") + text;
 }

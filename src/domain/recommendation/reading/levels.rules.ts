@@ -52,13 +52,20 @@ export function preambleLength(blocks: readonly PlacedBlock[], levels: readonly 
       levels[index] === null &&
       isFormula(text) &&
       (ending === ":" || (index === first - 1 && !/^\p{Lu}{2}|^ال/u.test(text)));
-    if (isSub(index) ? end === index && end > 0 : isReason || (namesBody && !isInterrupted && !isSub(index + 1)))
-      [end, isInterrupted] = [index + 1, false];
+    const isLink = end > 0 && index === first - 1 && levels[index] === null && leadsToVerb(text, blocks[first]!.text);
+    const closesReasons = (namesBody || isLink) && !isInterrupted && !isSub(index + 1);
+    if (isSub(index) ? end === index && end > 0 : isReason || closesReasons) [end, isInterrupted] = [index + 1, false];
     else if (!isTitle(text) && !isPageMark) isInterrupted = true;
   }
   // A text is there to decide something, so it is not all preamble.
   return end === blocks.length ? 0 : end;
 }
+
+/** "On the proposal of the Committee:" decides nothing if the verb comes next. "Asks members to:" does. */
+const leadsToVerb = (text: string, next: string): boolean =>
+  endingOf(text) === ":" &&
+  !/\s(?:to|that|should|shall|de|que|à|a)\s?:$/u.test(text.slice(-10)) &&
+  opensParagraph(next);
 
 /** Whether the author numbers the operative paragraphs, so that one without a number is meant to have none. */
 export function isNumbered(

@@ -34,6 +34,7 @@ export function openingsOf(paragraphs: readonly string[]): Opening[] {
   let [title, hasDecided, isInAnnex, isNamed, hasReasonFirst] = [0, false, false, false, false];
   /** The first words of the first formula. */
   let speaker: string | undefined;
+  const isInCount = withinCount(paragraphs);
   for (const [index, text] of paragraphs.entries()) {
     const hasFormula = isOpeningFormula(text, paragraphs.slice(index + 1, index + 5));
     if (!hasFormula && isTitleLine(text)) continue;
@@ -49,7 +50,7 @@ export function openingsOf(paragraphs: readonly string[]): Opening[] {
     const startsAgain = hasFormula ? !isInAnnex || speakerOf(text) === speaker : hasNewReasons && !isInAnnex;
     const isLater =
       (titles.length > 0 ? ending !== ":" : ending === ".") &&
-      ((isNamed && isNamedHere) || (hasDecided && startsAgain));
+      ((isNamed && isNamedHere) || (hasDecided && startsAgain && !isInCount[index]));
     const begins = annex === -1 && (openings.length === 0 ? isFirst : isLater);
     if (begins) {
       openings.push({ title: index - titles.length, body: index });
@@ -62,6 +63,19 @@ export function openingsOf(paragraphs: readonly string[]): Opening[] {
     title = index + 1;
   }
   return openings;
+}
+
+/** Returns for each paragraph whether the numbers go on across it, as they do only within one text. */
+function withinCount(paragraphs: readonly string[]): boolean[] {
+  const within = paragraphs.map(() => false);
+  let last: { readonly index: number; readonly ordinal: number } | undefined;
+  for (const [index, text] of paragraphs.entries()) {
+    const ordinal = startNumberOf(text)?.ordinals.PARAGRAPH;
+    if (ordinal === undefined) continue;
+    if (last?.ordinal === ordinal - 1) within.fill(true, last.index, index);
+    last = { index, ordinal };
+  }
+  return within;
 }
 
 export const isDesignation = (text: string): boolean => DESIGNATION.test(text) && isTitleLine(text);

@@ -13,7 +13,7 @@ import { type Note, note, notesOn, notesOnHeadings, notesOnOpenings, remarksOn }
 import { outlineOf, type PlacedBlock } from "./outline.rules.js";
 import { printedLabel } from "./printed-label.rules.js";
 import { withoutTypedNumber } from "./read-paragraphs.rules.js";
-import { withOwnNumber } from "./start-number.rules.js";
+import { selfNumbered, withOwnNumber } from "./start-number.rules.js";
 
 export type { Note };
 
@@ -156,12 +156,15 @@ function structureOf(
   const body = blocks.filter(({ isPageMark }) => !isPageMark);
   const neighbours = new Map(body.map((block, index) => [block, [body[index - 1], body[index + 1]] as const]));
   const leads = leadsOf(blocks, preamble);
+  const counted = selfNumbered(blocks.slice(preamble));
+  const isAuthorsCount = hasNumbers || counted.has(blocks[preamble]!);
   return fitLevels(
     blocks.map((block, index) => {
       if (index < preamble) return { kind: PREAMBULAR, level: levels[index] ?? ParagraphLevel.PARAGRAPH };
-      const untyped = leads.has(block)
-        ? ParagraphLevel.UNNUMBERED
-        : untypedLevel(block, neighbours.get(block) ?? [undefined, undefined], hasNumbers);
+      const untyped =
+        leads.has(block) || counted.has(block)
+          ? ParagraphLevel.UNNUMBERED
+          : untypedLevel(block, neighbours.get(block) ?? [undefined, undefined], isAuthorsCount);
       const isSubHeading = untyped === ParagraphLevel.HEADING && isInSection[index];
       return { kind: OPERATIVE, level: levels[index] ?? (isSubHeading ? ParagraphLevel.UNNUMBERED : untyped) };
     }),

@@ -21,12 +21,14 @@ export function listedPreambleLength(all: readonly Block[]): number {
   return beforeNewCount(blocks) || afterReasons(blocks);
 }
 
-/** Whatever their words are, numbered paragraphs are reasons if a line such as "RESOLVES" begins to count again. */
+/** Whatever their words are, numbered or announced paragraphs are reasons if a line such as "RESOLVES" begins to count from 1. */
 function beforeNewCount(blocks: readonly Block[]): number {
   const end = blocks.findIndex((block) => decides(block) || block.number?.ordinals.ANNEX !== undefined);
   const [lead, next] = [blocks[end], blocks[end + 1]];
   if (!lead || lead.number || !announcesDecisions(lead.text) || next?.number?.ordinals.PARAGRAPH !== 1) return 0;
-  return blocks.slice(0, end).some(({ number }) => number?.ordinals.PARAGRAPH !== undefined) ? end : 0;
+  const isListed = ({ number, text }: Block): boolean =>
+    number ? number.ordinals.PARAGRAPH !== undefined : announcesReasons(text);
+  return blocks.slice(0, end).some(isListed) ? end : 0;
 }
 
 function afterReasons(blocks: readonly Block[]): number {
@@ -93,6 +95,11 @@ function afterItems(blocks: readonly Block[], start: number): number {
     const block = blocks[end]!;
     const { number, text } = block;
     if (end > start && isSubItem(block)) continue;
+    // A numeral can stand on a line of its own above its reason.
+    if (number && text === "" && isClause(blocks[end + 1]?.text ?? "") && number.style === style) {
+      end += 1;
+      continue;
+    }
     if (number?.style !== style || decides(block) || (number?.ordinals.PARAGRAPH ?? Infinity) < last) break;
     const isOther = isClause(blocks[start]!.text) || (endingOf(text) ?? ":") === ":" || isFormula(text);
     if (!number && (announcesReasons(text) || (isOther && !isClause(text)))) break;

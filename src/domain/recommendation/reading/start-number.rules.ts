@@ -58,6 +58,11 @@ const LETTERED_TITLE = new RegExp(
   String.raw`^(?:(?:[IVX]{2,5}|[A-Z](?:\.\d{1,3}){1,4})(?:${SIGN})?|[A-Z]${SIGN})${BEFORE_CAPITAL}`,
   "u",
 );
+/** "Principle 1:", "R1.", "A.1" and "2.1" before a sentence, which can begin with a quotation mark. */
+const COUNTED = new RegExp(
+  String.raw`^(?:[\p{Lu}ء-ي]\p{L}{0,19}\.?\s?\d{1,3}(?:${SIGN}|(?=\t))|(?:[A-Z]|\d{1,3})(?:\.\d{1,3}){1,4}\.?)(?=\s+[\p{Lu}ء-ي“"«[])`,
+  "u",
+);
 const NAMED_ARTICLE = new RegExp(`^${NAME}\\s`, "u");
 
 /**
@@ -124,14 +129,35 @@ export function ownNumberOf(text: string, isHeading: boolean): Pick<TypedNumber,
   const [typed] = named ?? (isHeading ? LETTERED_TITLE.exec(line) : null) ?? [];
   if (typed) return { typed, rest: text.slice(typed.length).trimStart() };
   const number =
-    [...typedNumbersOf(line), ...numbersIn(line, LOOSE_FORMS)].find(({ typed: digits, rest, style }) => {
+    [...typedNumbersOf(line), ...numbersIn(line, LOOSE_FORMS)].find(({ typed: digits, prefix, rest, style }) => {
       if (style.startsWith("1.1")) return /^[\p{Lu}ء-ي]/u.test(rest) && (isHeading || endingOf(rest) !== null);
-      return style === "1." && rest !== "" && (/^\p{L}{3}/u.test(digits) || (isHeading && !startsWithMonth(rest)));
+      const isBeforeTitle = isHeading || (prefix.includes("\t") && isTitle(rest));
+      return style === "1." && rest !== "" && (/^\p{L}{3}/u.test(digits) || (isBeforeTitle && !startsWithMonth(rest)));
     }) ?? null;
   return number && { typed: number.typed, rest: number.rest + text.slice(line.length) };
 }
 
-/** Takes such a number off the words of a paragraph to which the author gives a level, so that a label can replace it. */
+/**
+ * Returns the blocks that count themselves in a way that no label can replace, such as "Principle 1:" or "A.1". One alone
+ * may be a name or an amount, so two of a shape must follow each other in their count.
+ */
+export function selfNumbered(blocks: readonly Block[]): Set<Block> {
+  const found = blocks.flatMap((block) => {
+    const [typed] = (block.number ? null : COUNTED.exec(block.text)) ?? [];
+    if (!typed) return [];
+    const shape = typed.replace(/^[A-Z](?=\.)/u, "A").replace(/\d+/gu, "1");
+    return { block, shape, value: Number(typed.match(/\d+/gu)!.at(-1)) };
+  });
+  const last = new Map<string, number>();
+  const counting = new Set<string>();
+  for (const { shape, value } of found) {
+    if (last.get(shape) === value - 1) counting.add(shape);
+    last.set(shape, value);
+  }
+  return new Set(found.flatMap(({ block, shape }) => (counting.has(shape) ? block : [])));
+}
+
+/** Takes its own number off the words of a paragraph to which the author gives a level, so that a label can replace it. */
 export function withOwnNumber<Found extends Block>(block: Found): Found {
   const own = block.number || block.isStored ? null : ownNumberOf(block.text, isLongTitle(block.text));
   if (!own || own.rest === "") return block;

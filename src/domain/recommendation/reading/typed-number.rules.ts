@@ -1,7 +1,7 @@
 import { withoutInvisible } from "../../../platform/kernel/text.js";
 import { ABJAD, ARABIC_HEADINGS, ARABIC_ORDINALS, LATIN, roman } from "../numbering.rules.js";
 import { ParagraphLevel } from "../paragraph.enums.js";
-import { isLongTitle, isTitle, withoutDirection } from "./phrases.rules.js";
+import { isLongTitle, isTitle, opensOperative, startsInLowerCase, withoutDirection } from "./phrases.rules.js";
 
 const { PARAGRAPH, SUBPARAGRAPH, SUB_SUBPARAGRAPH, HEADING, ANNEX } = ParagraphLevel;
 
@@ -22,6 +22,8 @@ export interface TypedNumber {
   readonly isClear: boolean;
   /** Whether only a draft has such a number, as "2 bis" and "[2.". In a stored paragraph, it is part of the words. */
   readonly isProvisional: boolean;
+  /** The open bracket that was typed before the number. It is at the start of `rest`, and not in `prefix`. */
+  readonly bracket?: string;
 }
 
 /** The style of "PP1", which numbers a preambular paragraph. */
@@ -161,7 +163,12 @@ function plainNumbersOf(line: string): TypedNumber[] {
   const [usual, [provisional]] = [numbersIn(line, FORMS), numbersIn(line, PROVISIONAL_FORMS)];
   // The longer one counts: "2. bis" is not "2." and a word.
   const isLonger = provisional && usual.every(({ typed }) => typed.length < provisional.typed.length);
-  return isLonger ? [{ ...provisional, isProvisional: true }] : usual;
+  return isLonger && !isFigureInSentence(provisional) ? [{ ...provisional, isProvisional: true }] : usual;
+}
+
+/** "12 bis rue de la Paix" and "2 (new) boats" have neither the sign, the tab nor the verb of a paragraph. */
+function isFigureInSentence({ prefix, rest }: TypedNumber): boolean {
+  return /^\p{Nd}+ (?:\p{L}+|\(\p{L}+\)) $/u.test(prefix) && startsInLowerCase(rest) && !opensOperative(rest);
 }
 
 /** A bracket stays with the words, unless it closes right after the number: "[2.] Decides". */
@@ -171,7 +178,7 @@ function numbersAfter(line: string, [before, bracket]: RegExpExecArray): TypedNu
     if (!one.isClear || one.rest === "") return [];
     const prefix = before + line.slice(0, line.length - one.rest.length);
     const isOpen = bracket !== undefined && !prefix.includes("]");
-    const parts = isOpen ? { prefix: one.prefix, rest: bracket + one.rest } : { prefix, typed: prefix.trim() };
+    const parts = isOpen ? { bracket, rest: bracket + one.rest } : { prefix, typed: prefix.trim() };
     return { ...one, ...parts, isProvisional: true };
   });
 }
