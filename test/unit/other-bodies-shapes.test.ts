@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { joinText } from "../../src/domain/recommendation/paragraphs.rules.js";
-import { readText } from "../../src/domain/recommendation/reading/read-text.rules.js";
+import { readText, readWording } from "../../src/domain/recommendation/reading/read-text.rules.js";
 import { docxOf, paragraph, run } from "../support/built-files.js";
 import { read, shown } from "./read-text-file.js";
 
@@ -75,6 +75,7 @@ describe.each([
     ["1. Urges care;|2. bis Ends.", "1. 2.", "2. bis"],
     ["1. Urges care.|Appendix A|Forms|1. They apply.", "1. Annex 1.", "Appendix A"],
     ["Article 1: Boats are listed.|Article 2: The list is shared.", "1. 2.", "Article 1: Article 2:"],
+    ["FIRST: Boats are listed.|SECOND: The list is shared.", "1. 2.", "FIRST: SECOND:"],
     ["Article 7: Boats are listed.|Article 9: The list is shared.", "- -", ""],
     ["1. Urges care.|Goal 2: Boats|2. Ends.", "1. - 2.", ""],
     ["1 Urges care;|2 Ends.", "1. 2.", ""],
@@ -100,6 +101,7 @@ describe.each([
     "Section 1. Boats are listed.|Section 2. The list is shared.",
     "The Meeting,|Action 1 – Boats are listed.|Action 2 – The list is shared.",
     "A.1 Boats are listed.|A.2 Engines are listed.|B.1 The list is shared.",
+    "[1] Boats are listed.|[2] The list is shared.",
     "R1. Boats are listed.|R2. The list is shared.",
     "2.1 “Boat” means a hull.|2.2 “List” means a register.",
   ])("keeps the figures and letters of %s", async (lines) => {
@@ -248,4 +250,10 @@ describe("a pasted text", () => {
       expect(revised).toMatchObject({ paragraphs: earlier, notes: [] });
     },
   );
+});
+
+it("takes a figure before a verb for a number, but not one before a noun of the same spelling", () => {
+  const wordsOf = (wording: string) => readWording(wording).map(({ text }) => text);
+  expect(wordsOf("20 Requests a report.")).toEqual(["Requests a report."]);
+  expect(wordsOf("20 Requests were received.")).toEqual(["20 Requests were received."]);
 });

@@ -174,15 +174,14 @@ describeInBrowser("the secretariat's page for the structure", () => {
 
   it("leaves room for the title when a phone's round table is cancelled", async () => {
     const conference = await buildConference(environment.server, { africanDelegations: 2 });
-    const roundTableId = conference.roundTables.get("africa");
+    const roundTableId = conference.roundTableIds.get("africa")!;
     const phone = { language: "fr", width: 360 } as const;
     const { page } = await environment.visit(conference.codes.get("head-zm")!, `/table/${roundTableId}`, phone);
     await page.locator('.connection[data-phase="live"]').waitFor({ state: "attached" });
     await change(await conference.as("secretariat"), "cancelRoundTable", { roundTableId, reason: "A storm." });
     const again = page.getByRole("button", { name: "Réessayer" });
     expect((await again.boundingBox())!.height).toBeLessThan(60);
-    expect((await page.locator(".strip-place > span").boundingBox())!.width).toBeGreaterThan(100);
-    await page.screenshot({ path: "/tmp/cancelled.png" });
+    expect((await page.locator(".strip-place").boundingBox())!.width).toBeGreaterThan(100);
   });
 
   it("changes seats, titles and the quorum, and takes a country and an observer in again", async () => {

@@ -23,6 +23,8 @@ import {
 } from "./typed-number.rules.js";
 
 const SPANISH_ORDINALS = "primero segundo tercero cuarto quinto sexto séptimo octavo noveno décimo".split(" ");
+const ENGLISH_ORDINALS = "first second third fourth fifth sixth seventh eighth ninth tenth".split(" ");
+const ORDINALS = [...SPANISH_ORDINALS, ...ENGLISH_ORDINALS];
 const eitherCase = (words: readonly string[]): string =>
   words.flatMap((word) => [word.toUpperCase(), word[0]!.toUpperCase() + word.slice(1)]).join("|");
 const NAMES = "article art\\. clause rule recommendation règle recommandation artículo cláusula regla recomendación";
@@ -35,7 +37,7 @@ const BEFORE_CAPITAL = String.raw`(?=\s+[\p{Lu}ء-ي])`;
 const paragraph = (value: string): Ordinals => ({
   [ParagraphLevel.PARAGRAPH]: /^(?:1er|premier|الأولى)$/u.test(value)
     ? 1
-    : SPANISH_ORDINALS.indexOf(value.toLowerCase()) + 1 || ordinalOf(value.replace(/ة$/u, "")),
+    : (ORDINALS.indexOf(value.toLowerCase()) % 10) + 1 || ordinalOf(value.replace(/ة$/u, "")),
 });
 
 /** What is as often a figure or a word as the number of a paragraph. */
@@ -45,7 +47,7 @@ const LOOSE_FORMS = (
     ["1.", String.raw`(${DIGITS}{1,3})(?: ?[:/](?=\s+\p{L})|\.(?=\p{L}{2}))`, paragraph, false],
     ["1.", String.raw`(?:§|Para\.?) ?(${DIGITS}{1,3})[.:]?${BEFORE_CAPITAL}`, paragraph, false],
     ["1.", String.raw`${NAME}\s(${VALUE})${SIGN}${BEFORE_CAPITAL}`, paragraph, false],
-    ["1.", String.raw`(${eitherCase(SPANISH_ORDINALS)})${SIGN}${BEFORE_CAPITAL}`, paragraph, false],
+    ["1.", String.raw`(${eitherCase(ORDINALS)})${SIGN}${BEFORE_CAPITAL}`, paragraph, false],
   ] satisfies Form[]
 ).map(compiled);
 /** "Article 4", and any other word with a number, alone or before a title. */
@@ -58,11 +60,13 @@ const LETTERED_TITLE = new RegExp(
   String.raw`^(?:(?:[IVX]{2,5}|[A-Z](?:\.\d{1,3}){1,4})(?:${SIGN})?|[A-Z]${SIGN})${BEFORE_CAPITAL}`,
   "u",
 );
-/** "Principle 1:", "R1.", "A.1" and "2.1" before a sentence, which can begin with a quotation mark. */
+/** "Principle 1:", "R1.", "[1]", "A.1" and "2.1" before a sentence, which can begin with a quotation mark. */
 const COUNTED = new RegExp(
-  String.raw`^(?:[\p{Lu}ء-ي]\p{L}{0,19}\.?\s?\d{1,3}(?:${SIGN}|(?=\t))|(?:[A-Z]|\d{1,3})(?:\.\d{1,3}){1,4}\.?)(?=\s+[\p{Lu}ء-ي“"«[])`,
+  String.raw`^(?:[\p{Lu}ء-ي]\p{L}{0,19}\.?\s?\d{1,3}(?:${SIGN}|(?=\t))|\[\d{1,3}\]|(?:[A-Z]|\d{1,3})(?:\.\d{1,3}){1,4}\.?)(?=\s+[\p{Lu}ء-ي“"«[])`,
   "u",
 );
+/** In "20 Requests were received", the word that could open a paragraph is a noun. */
+const COUNTED_NOUN = /^\p{L}+ (?:of|are|were|have|had|will|shall|must|should|can|may)\s/u;
 const NAMED_ARTICLE = new RegExp(`^${NAME}\\s`, "u");
 
 /**
@@ -75,7 +79,8 @@ export function startNumberOf(
 ): TypedNumber | null {
   const isEvident = ({ prefix, rest, style }: TypedNumber): boolean => {
     if (!/^\[?\p{L}[^\t]*$/u.test(rest)) return rest === "" && prefix.includes("\t");
-    if (prefix.includes("\t") || style === "(a)" || opensParagraph(rest)) return true;
+    if (prefix.includes("\t") || style === "(a)") return true;
+    if (opensParagraph(rest)) return !COUNTED_NOUN.test(rest);
     return style.startsWith("1.1") && /^(?:\p{Lu}[\p{Ll}\s’']|\p{Lu}{5})/u.test(rest);
   };
   return (
