@@ -4,11 +4,10 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { TranslationMark } from "../corrigenda/corrigendum.enums.js";
 import { Corrigendum } from "../corrigenda/corrigendum.types.js";
-import { loadCorrectedParagraphs, loadCorrectedTitle } from "../corrigenda/shown-text.loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById } from "../recommendation/recommendation.loaders.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
-import { loadAdoptedLanguage } from "./adopted-language.js";
+import { loadAdoptedLanguage, loadPrintedParagraphs, loadPrintedTitle } from "./adopted-language.js";
 import { Conclusion, paragraphsIn } from "./conclusions.fields.js";
 import { ConclusionsItem, ConclusionsParagraph } from "./conclusions.types.js";
 import { loadConformedCorrigenda } from "./corrigendum-readers.js";
@@ -118,7 +117,7 @@ const loadText = async (context: Context, id: string): Promise<Recommendation> =
 async function correctedTitle(context: Context, id: string, wanted: Locale | null): Promise<string> {
   const text = await loadText(context, id);
   const { locale, isPrinted } = await loadAdoptedLanguage(context, text, wanted);
-  return loadCorrectedTitle(context, text, isPrinted ? locale : null);
+  return loadPrintedTitle(context, text, isPrinted ? locale : null);
 }
 
 async function correctedParagraphs(
@@ -128,5 +127,5 @@ async function correctedParagraphs(
 ): Promise<ConclusionsParagraph[]> {
   const text = await loadText(context, id);
   const { version, locale, isPrinted } = await loadAdoptedLanguage(context, text, wanted);
-  return paragraphsIn(await loadCorrectedParagraphs(context, text, version.id), locale, isPrinted);
+  return paragraphsIn(await loadPrintedParagraphs(context, text, version.id), locale, isPrinted);
 }

@@ -1,7 +1,7 @@
 import type { Context } from "../../platform/graphql/context.js";
 import { participationIn } from "../conference/conference.loaders.js";
 import type { Corrigendum } from "../corrigenda/corrigendum.types.js";
-import { loadChangedText } from "../corrigenda/shown-text.loaders.js";
+import { loadPrintedText } from "../corrigenda/shown-text.loaders.js";
 import { lineageOf } from "../forwarding/lineage.loaders.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
@@ -10,7 +10,7 @@ import { conclusionsOf } from "./conclusions.loaders.js";
 
 /** Returns the corrigenda of a text that the conclusions show. Draft translations are not part of them. */
 export async function loadConformedCorrigenda(context: Context, text: Recommendation): Promise<Corrigendum[]> {
-  const shown = await loadChangedText(context, text);
+  const shown = await loadPrintedText(context, text);
   return shown?.stored.corrigenda.filter(({ locale }) => shown.language(locale).isPrinted) ?? [];
 }
 

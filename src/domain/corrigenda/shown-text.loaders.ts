@@ -19,12 +19,21 @@ import { LateTranslation } from "./late-translation.entity.js";
 import { ShownText } from "./shown-text.js";
 
 export async function shownTextOf(reader: Reader, recommendationIds: readonly string[]): Promise<ShownText[]> {
+  const texts = await printedTextOf(reader, recommendationIds);
+  const versionIds = texts.map(({ version }) => version.id);
+  const kept = await keptTranslationsOf(reader, versionIds);
+  return texts.map((text, index) =>
+    kept[index]!.length > 0 ? new ShownText({ ...text.stored, kept: kept[index]! }) : text,
+  );
+}
+
+/** Leaves out what editorial corrections have kept. A check confirms all of that, so no printed language has any. */
+async function printedTextOf(reader: Reader, recommendationIds: readonly string[]): Promise<ShownText[]> {
   const texts = await recommendationById(reader, recommendationIds);
   const versions = await currentVersionOf(reader, recommendationIds);
   const versionIds = versions.map((version) => version!.id);
   const paragraphs = await paragraphsOf(reader, versionIds);
   const languages = await textsOf(reader, versionIds);
-  const kept = await keptTranslationsOf(reader, versionIds);
   const corrigenda = await corrigendaOf(reader, recommendationIds);
   const late = await lateTranslationsOf(reader, versionIds);
   return versions.map(
@@ -34,7 +43,7 @@ export async function shownTextOf(reader: Reader, recommendationIds: readonly st
         titleTranslations: texts[index]!.titleTranslations,
         paragraphs: paragraphs[index]!,
         languages: languages[index]!,
-        kept: kept[index]!,
+        kept: [],
         corrigenda: inForce(corrigenda[index]!),
         late: late[index]!,
       }),
@@ -54,6 +63,11 @@ export async function readShownText(tx: EntityManager, { id }: Pick<Recommendati
 export async function loadChangedText(context: Context, text: Recommendation): Promise<ShownText | null> {
   if (!isAdopted(text) || !(await context.load(hasWordsBeside, text.id))) return null;
   return context.load(shownTextOf, text.id);
+}
+
+/** The same for conclusions and records. It reads only what the audit trail proves, which the state of a text is not. */
+export async function loadPrintedText(context: Context, { id }: Recommendation): Promise<ShownText | null> {
+  return (await context.load(hasWordsBeside, id)) ? context.load(printedTextOf, id) : null;
 }
 
 const WITH_WORDS_BESIDE = `
@@ -87,7 +101,10 @@ export async function loadCorrectedParagraphs(
     context.load(paragraphsOf, versionId),
     loadChangedText(context, text),
   ]);
-  if (shown?.version.id !== versionId) return paragraphs;
+  return shown?.version.id === versionId ? withWordsOf(shown, paragraphs) : paragraphs;
+}
+
+export function withWordsOf(shown: ShownText, paragraphs: readonly PlacedParagraph[]): PlacedParagraph[] {
   const locales = Object.values(Locale).sort();
   return paragraphs.map((paragraph) => ({
     ...paragraph,

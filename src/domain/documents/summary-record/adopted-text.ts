@@ -1,8 +1,7 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { type Locale, textIn } from "../../../platform/graphql/locale.js";
-import { loadAdoptedLanguage } from "../../conclusions/adopted-language.js";
+import { loadAdoptedLanguage, loadPrintedParagraphs, loadPrintedTitle } from "../../conclusions/adopted-language.js";
 import { loadCorrigenda } from "../../corrigenda/corrigendum.loaders.js";
-import { loadCorrectedParagraphs, loadCorrectedTitle } from "../../corrigenda/shown-text.loaders.js";
 import { printedLabel } from "../../recommendation/reading/printed-label.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { paragraphsOf, type PlacedParagraph } from "../../recommendation/recommendation.loaders.js";
@@ -22,8 +21,8 @@ export async function loadCorrectedText(context: Context, text: Recommendation, 
   const { version, isPrinted, marks } = await loadAdoptedLanguage(context, text, wanted);
   const locale = isPrinted ? wanted : version.originalLocale;
   const numbers = marksOf(await loadCorrigenda(context, text));
-  const title = await loadCorrectedTitle(context, text, locale);
-  const paragraphs = await loadCorrectedParagraphs(context, text, version.id);
+  const title = await loadPrintedTitle(context, text, locale);
+  const paragraphs = await loadPrintedParagraphs(context, text, version.id);
   return { ...adoptedText(locale, numbers.length > 0 ? `${title} (${numbers.join(", ")})` : title, paragraphs), marks };
 }
 
