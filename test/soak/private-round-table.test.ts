@@ -187,6 +187,7 @@ describe("a round table that does not admit the viewer", () => {
       ["recommendation", "{ negotiatingText { paragraphs { pieces { options { amendments { text } } } } } }"],
       ["amendment", "{ inLanguage(locale: FR) { originalLocale pieces { text } } }"],
       ["conference", "{ titleOfConclusions(locale: FR) }"],
+      ["roundTable", "{ priorityTable { rows { machineTitle(locale: FR) } } }"],
       ["readText", "{ problem { objects { id } } }"],
       ["conference", "{ setUpFile }"],
       ["conference", '{ participantByExternalId(externalId: "1") { id } }'],

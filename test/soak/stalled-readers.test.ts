@@ -1,5 +1,5 @@
 // Covers: event-log/
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -7,6 +7,8 @@ import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { WebSocket } from "ws";
 import { Client } from "../support/client.js";
 import { createTestDatabase, type TestDatabase } from "../support/database.mjs";
+import { eventually } from "../support/eventually.js";
+import { REPORT_MEMORY } from "../support/report-memory.mjs";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
 
 const FEED = `subscription F($id: ID!, $after: String) { roundTableEvents(roundTableId: $id, after: $after) { seq cursor ... on CommentPostedEvent { comment { body } } } }`;
@@ -23,6 +25,7 @@ describe("a client that stops reading", () => {
       DATABASE_URL: database.url,
       DATA_DIR: directory,
       DEMO: "on",
+      NODE_OPTIONS: REPORT_MEMORY,
       PORT: String(await freePort()),
     });
   });
@@ -33,8 +36,13 @@ describe("a client that stops reading", () => {
     rmSync(directory, { recursive: true, force: true });
   });
 
-  const residentMegabytes = (): number =>
-    Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${server.pid}/status`, "utf8"))![1]) / 1024;
+  async function megabytesInUse(): Promise<number> {
+    const reports = () => server.output().match(/(?<=^bytes in use: )\d+(?=\n)/gm) ?? [];
+    const { length } = reports();
+    server.signal("SIGUSR2");
+    await eventually(() => reports().length > length, 30_000, "the report");
+    return Number(reports()[length]) / 1e6;
+  }
   const signIn = async (code: string): Promise<Client> =>
     new Client(server.url, await new Client(server.url).accessToken(code));
 
@@ -53,24 +61,25 @@ describe("a client that stops reading", () => {
     const authors = await Promise.all(
       ["es", "it", "pt", "be", "nl", "at"].map((country) => signIn(`demo-delegate-${country}`)),
     );
-    let peak = 0;
-    let before = 0;
     let posted = 0;
-    await Promise.all(
-      authors.map(async (author) => {
-        while (posted < COMMENTS) {
-          posted += 1;
-          await author.execute("PostComment", { recommendationId, body: BODY });
-          // Memory grows during the first half, because of the heap and the JIT compiler. After that it must stay constant.
-          if (posted === COMMENTS / 2) before = residentMegabytes();
-          if (posted % 50 === 0) peak = Math.max(peak, residentMegabytes());
-        }
-      }),
-    );
-    await other.until(COMMENTS, 30_000);
+    const postUpTo = async (count: number): Promise<number> => {
+      await Promise.all(
+        authors.map(async (author) => {
+          while (posted < count) {
+            posted += 1;
+            await author.execute("PostComment", { recommendationId, body: BODY });
+          }
+        }),
+      );
+      await other.until(count, 30_000);
+      return megabytesInUse();
+    };
+    // Memory grows during the first half, because of caches and the JIT compiler. After that it must stay constant.
+    const before = await postUpTo(COMMENTS / 2);
+    const after = await postUpTo(COMMENTS);
     expect(other.messages.at(-1).data.roundTableEvents.seq).toBeGreaterThan(COMMENTS);
-    // The second half is 5 MB of text per client. If it were queued, the memory would grow.
-    expect(peak - before).toBeLessThan(60);
+    // The second half is 5 MB of text per client. If it were queued, the memory would grow by that.
+    expect(after - before).toBeLessThan(4);
     await sleep(36_000);
     const firstPart = await stalled.resumeReading();
     expect(firstPart.length).toBeLessThan(COMMENTS);
