@@ -31,8 +31,7 @@ function markdownOf(table: Table): string {
     ...rows.map((row) => fields.map((field) => format(row[field]))),
   ];
   const { at, machine } = readResults(table.scenario);
-  const commit = rows.map((row) => String(row["version"])).find((version) => /^[0-9a-f]{7,}$/.test(version));
-  const source = `\`npm run bench -- ${table.scenario}${commit ? ` --against ${commit}` : ""}\`, ${at.slice(0, 10)}: ${machineOf(table.scenario)}, ${machine.memoryGiB} GiB, Node ${machine.node}.`;
+  const source = `\`npm run bench -- ${table.scenario}\`, ${at.slice(0, 10)}: ${machineOf(table.scenario)}, ${machine.memoryGiB} GiB, Node ${machine.node}.`;
   return [...lines.map((cells) => `| ${cells.join(" | ")} |`), "", source].join("\n");
 }
 
@@ -44,7 +43,7 @@ function headline(): string {
     if (!found) throw new Error(`The results for "${name}" have no row with ${JSON.stringify(labels)}.`);
     return Object.fromEntries(Object.entries(found).map(([field, value]) => [field, format(value)]));
   };
-  const setup = { delay: 2, nodes: 1, version: "current" };
+  const setup = { delay: 2, nodes: 1 };
   const { seconds } = find("arrival", setup);
   const { busyP50, busyP99 } = find("taps", { ...setup, taps: "all" });
   const { cpu, rssMiB } = find("busy-minute", setup);
@@ -62,11 +61,12 @@ Sending an event to one of 1,000 subscribers costs **${delivery} µs** of CPU, $
 ${machineOf("fan-out")}.`;
 }
 
+/** Without the rows that `--against` adds: the manual describes the current code. */
 function rowsOf({ scenario, title = "", where = () => true }: Table): Row[] {
   const rows = Object.entries(readResults(scenario).tables).find(([name]) => name.startsWith(title))?.[1];
   if (!rows?.length)
     throw new Error(`bench/results/${scenario}.json lacks the table "${title}…". Run ${scenario} again.`);
-  return rows.filter(where);
+  return rows.filter((row) => (row["version"] ?? "current") === "current" && where(row));
 }
 
 function machineOf(scenario: string): string {

@@ -10,7 +10,7 @@ export interface Table {
   readonly where?: (row: Row) => boolean;
 }
 
-const SETUP = { delay: "delay, ms", nodes: "nodes", version: "version" };
+const SETUP = { delay: "delay, ms", nodes: "nodes" };
 const CPU = { cpu: "CPU, s", server: "of the server", postgres: "of PostgreSQL" };
 const VOTES = {
   quietVote: "quiet vote, ms",
@@ -20,13 +20,11 @@ const VOTES = {
 };
 const SITTING_CPU = { server: "CPU of the server, ms", postgres: "of PostgreSQL, ms" };
 const BESIDE_WS = {
-  version: "version",
   round: "round",
   ...SITTING_CPU,
   megabytes: "MB",
   baselineMegabytes: "MB of bare `ws`",
   ratio: "CPU ÷ bare `ws`",
-  ratioToCommit: "CPU ÷ other version",
   delayP95: "from commit to chair, p95, ms",
 };
 
