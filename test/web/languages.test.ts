@@ -189,7 +189,10 @@ describeInBrowser("a room that shares no language", () => {
     await translateAtDesk(desk, AMENDED.en, "fr", AMENDED.fr);
     await expectOnPhones(".brackets", { en: "three", fr: "trois", ar: "ثلاثة" });
     await chooseAction(chair, "Paragraph 1", "Quick poll on it …");
-    await expectCount(dialog.locator(".unreadable"), 0);
+    await dialog.getByLabel("Ask my own question").check();
+    await expectText(dialog.locator(".unreadable"), /Arabic \(1 delegation\) and French/);
+    await dialog.getByLabel("Ask my own question").uncheck();
+    await expectCount(dialog.locator(".unreadable"), 0); // although the Spanish is missing, which nobody reads
     await button(chair, "Ask now").click();
     await expectOnPhones(".straw-options", { en: "three", fr: "trois", ar: "ثلاثة" });
     await takeStep(chair, /^Close the quick poll/);

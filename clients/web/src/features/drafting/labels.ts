@@ -72,13 +72,13 @@ function describe({ kind, before, after }: Edit, isOneOfSeveral: boolean): reado
   return [shown, [note, instead].filter(Boolean).join(" · ") || (words && t("drafting.edit.inserted"))];
 }
 
-/** The limits of a straw poll. */
 export interface Bracket {
   /** Names the amendments behind each wording. The same bracket has the same key in another language. */
   readonly key: string;
   readonly wordings: readonly string[];
 }
 
+/** The limits of a straw poll. */
 const MAX_OPTIONS = 6;
 const FITS_OPTION = 90;
 

@@ -38,7 +38,7 @@ export function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) 
   const language = useWrittenLanguage(question.name, `${question.text}\n${options.text}`);
   const [isOwn, setOwn] = useState(question.text !== "" || options.text !== "");
   const [bracket, setBracket] = useState(paragraph?.brackets[0]);
-  const { translations, isComplete } = useBracketTranslations(paragraph, isOwn ? undefined : bracket);
+  const translations = useBracketTranslations(paragraph, isOwn ? undefined : bracket);
   const [replaces] = useState(roundTable.openStrawPoll !== null);
   const button = useRef<HTMLButtonElement>(null);
   // Enter asks at once. This effect runs after that of the dialog, which puts the focus on the first field.
@@ -88,7 +88,8 @@ export function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) 
         <Unreadable
           subjectIds={paragraph ? [paragraph.input.recommendationId] : []}
           paragraphId={paragraph?.input.paragraphId}
-          typedIn={isOwn ? language.locale : bracket && !isComplete ? locale() : undefined}
+          typedIn={isOwn ? language.locale : bracket && locale()}
+          alsoIn={translations.filter(({ options }) => options).map(({ locale }) => locale)}
         />
         {replaces && <p className="notice is-warning">{t("strawPoll.replaces")}</p>}
         <Problem message={open.problem} />

@@ -21,20 +21,19 @@ type Pieces = Parameters<typeof optionsOf>[0];
 export function useBracketTranslations(
   paragraph: Asked | undefined,
   bracket: Bracket | undefined,
-): { translations: StrawPollTranslationInput[]; isComplete: boolean } {
+): StrawPollTranslationInput[] {
   const others = useRoundTable().roundTable.conference.workingLanguages.filter((other) => other !== locale());
   const wanted = paragraph?.brackets.length ? others : [];
   const translators = useTranslators([locale(), ...wanted].map((one) => one.toLowerCase() as Language));
   const rows = useRows(paragraph?.input, wanted);
   const withKey = (brackets: readonly Bracket[]): Bracket[] => brackets.filter(({ key }) => key === bracket?.key);
-  const translations = (bracket ? wanted : []).flatMap((into) => {
+  return (bracket ? wanted : []).flatMap((into) => {
     const say = translators.find(({ language }) => language === into.toLowerCase())?.say;
     if (!say) return [];
     const same = withKey(optionsOf(rows[into] ?? { pieces: [] }, say));
     const isCertain = same.length === 1 && withKey(paragraph!.brackets).length === 1;
     return { locale: into, question: say("strawPoll.bracket"), options: isCertain ? [...same[0]!.wordings] : null };
   });
-  return { translations, isComplete: translations.filter(({ options }) => options).length === others.length };
 }
 
 /** Returns the paragraph with its brackets in those of the languages that have it. */

@@ -15,10 +15,12 @@ interface UnreadableProps {
   readonly paragraphId?: string | undefined;
   /** The language of words that the room gets only with this step, so that nobody has translated them. */
   readonly typedIn?: Locale | null | undefined;
+  /** The languages in which those words come along. */
+  readonly alsoIn?: readonly Locale[];
 }
 
 /** Returns the languages whose readers cannot read it; undefined until that is known. Only staff may ask this. */
-export function useUnreadable({ subjectIds = [], paragraphId, typedIn }: UnreadableProps) {
+export function useUnreadable({ subjectIds = [], paragraphId, typedIn, alsoIn = [] }: UnreadableProps) {
   const { api } = useApp();
   const { roundTableId: id } = useFeed();
   const ids = subjectIds.join(" ");
@@ -29,7 +31,7 @@ export function useUnreadable({ subjectIds = [], paragraphId, typedIn }: Unreada
   }, [api, id, ids, paragraphId]);
   return useStore(store).data?.liveTranslationDesk.languages.filter(
     ({ locale, readerCount, unreadableCount }) =>
-      readerCount > 0 && (unreadableCount > 0 || (typedIn && typedIn !== locale)),
+      readerCount > 0 && (unreadableCount > 0 || (typedIn && ![typedIn, ...alsoIn].includes(locale))),
   );
 }
 
