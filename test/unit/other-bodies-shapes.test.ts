@@ -75,6 +75,8 @@ describe.each([
     ["1. Urges care;|2. bis Ends.", "1. 2.", "2. bis"],
     ["1. Urges care.|Appendix A|Forms|1. They apply.", "1. Annex 1.", "Appendix A"],
     ["Article 1: Boats are listed.|Article 2: The list is shared.", "1. 2.", "Article 1: Article 2:"],
+    ["المادة (1): تسجل القوارب.|المادة (2): تنشر القائمة.", "1. 2.", "المادة (1): المادة (2):"],
+    ["Artículo N° 1: Se listan.|Artículo N° 2: Se publican.", "1. 2.", "Artículo N° 1: Artículo N° 2:"],
     ["FIRST: Boats are listed.|SECOND: The list is shared.", "1. 2.", "FIRST: SECOND:"],
     ["Article 7: Boats are listed.|Article 9: The list is shared.", "- -", ""],
     ["1. Urges care.|Goal 2: Boats|2. Ends.", "1. - 2.", ""],
@@ -102,6 +104,8 @@ describe.each([
     "The Meeting,|Action 1 – Boats are listed.|Action 2 – The list is shared.",
     "A.1 Boats are listed.|A.2 Engines are listed.|B.1 The list is shared.",
     "[1] Boats are listed.|[2] The list is shared.",
+    "Principle No. 1: Boats are listed.|Principle No. 2: The list is shared.",
+    "المبدأ (1): تسجل القوارب.|المبدأ (2): تنشر القائمة.",
     "R1. Boats are listed.|R2. The list is shared.",
     "2.1 “Boat” means a hull.|2.2 “List” means a register.",
   ])("keeps the figures and letters of %s", async (lines) => {
@@ -114,6 +118,20 @@ describe.each([
     const { paragraphs } = await reading(lines);
     expect(paragraphs.map(({ label, text }) => (label ? `${label} ${text}` : text)).join("|")).toBe(lines);
     expect([1, 3, 5].map((index) => paragraphs[index].level)).toEqual(["HEADING", "HEADING", "ANNEX"]);
+  });
+
+  it.each([
+    "المادة (1)",
+    "الجدول رقم (1): القوارب",
+    "الشكل 1-6 – الميناء",
+    "الجدول 1.A – القوارب",
+    "Article No. 1 – Scope",
+    "Table 1a – Boats",
+    "Tableau n° 1 : Bateaux",
+    "Cuadro N.º 1: Barcos",
+  ])("prints no numeral before %s", async (title) => {
+    const { paragraphs } = await reading(`1. Urges care.|${title}|2. Ends.`);
+    expect(paragraphs[1]).toMatchObject({ label: null, text: title });
   });
 
   it("says that a heading gets a numeral", async () => {

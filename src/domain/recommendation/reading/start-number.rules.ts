@@ -33,6 +33,8 @@ const VALUE = String.raw`${DIGITS}{1,3}|[IVXL]{1,7}|1er|premier|${eitherCase(SPA
 const CARDINALS = eitherCase("one two three four five six seven eight nine ten".split(" "));
 const SIGN = String.raw`[°ºᵒ]?\s?(?:[.:]\s?${DASH}?|${DASH})`;
 const BEFORE_CAPITAL = String.raw`(?=\s+[\p{Lu}ء-ي])`;
+/** What follows a word such as "Article": " 4", " (4)", " No. 4" or " n° 4". */
+const afterName = (value: string): string => String.raw`(?:\s(?:No\.?|[Nn]\.?[°ºᵒ]|núm\.|رقم)\s?|\s)\(?${value}\)?`;
 
 const paragraph = (value: string): Ordinals => ({
   [ParagraphLevel.PARAGRAPH]: /^(?:1er|premier|الأولى)$/u.test(value)
@@ -46,13 +48,15 @@ const LOOSE_FORMS = (
     ["1.", String.raw`(${DIGITS}{1,3})(?=\s+\[?\p{L}[^\t]*$)`, paragraph, false],
     ["1.", String.raw`(${DIGITS}{1,3})(?: ?[:/](?=\s+\p{L})|\.(?=\p{L}{2}))`, paragraph, false],
     ["1.", String.raw`(?:§|Para\.?) ?(${DIGITS}{1,3})[.:]?${BEFORE_CAPITAL}`, paragraph, false],
-    ["1.", String.raw`${NAME}\s(${VALUE})${SIGN}${BEFORE_CAPITAL}`, paragraph, false],
+    ["1.", String.raw`${NAME}${afterName(`(${VALUE})`)}${SIGN}${BEFORE_CAPITAL}`, paragraph, false],
     ["1.", String.raw`(${eitherCase(ORDINALS)})${SIGN}${BEFORE_CAPITAL}`, paragraph, false],
   ] satisfies Form[]
 ).map(compiled);
+/** "4", "Four", "A.1", "6-1", "1a" and "4 bis". */
+const TITLE_VALUE = String.raw`(?:${VALUE}|${CARDINALS}|[A-Z](?=[.-]\d|\s?[:–—]|$))(?:[.-](?:${DIGITS}{1,3}|[A-Z]|[IVX]{2,4})){0,4}(?: ?(?:bis|ter)|(?<=\d)[a-z])?`;
 /** "Article 4", and any other word with a number, alone or before a title. */
 const NAMED_TITLE = new RegExp(
-  String.raw`^[\p{Lu}ء-ي][\p{L}.]{2,20}\s(?:${VALUE}|${CARDINALS}|[A-Z](?=\.\d|\s?[:–—]|$))(?:\.\d{1,3}){0,4}(?: ?(?:bis|ter))?(?:${SIGN}(?=\s|$)|$|${BEFORE_CAPITAL})`,
+  String.raw`^[\p{Lu}ء-ي][\p{L}.]{2,20}${afterName(TITLE_VALUE)}(?:${SIGN}(?=\s|$)|$|${BEFORE_CAPITAL})`,
   "u",
 );
 /** "II Harbours", "C – Harbours" and "A.1 Harbours". Before a title, "A" and "I" may be its first word. */
@@ -62,7 +66,7 @@ const LETTERED_TITLE = new RegExp(
 );
 /** "Principle 1:", "R1.", "[1]", "A.1" and "2.1" before a sentence, which can begin with a quotation mark. */
 const COUNTED = new RegExp(
-  String.raw`^(?:[\p{Lu}ء-ي]\p{L}{0,19}\.?\s?\d{1,3}(?:${SIGN}|(?=\t))|\[\d{1,3}\]|(?:[A-Z]|\d{1,3})(?:\.\d{1,3}){1,4}\.?)(?=\s+[\p{Lu}ء-ي“"«[])`,
+  String.raw`^(?:[\p{Lu}ء-ي]\p{L}{0,19}\.?(?:\d{1,3}|${afterName("\\d{1,3}")})(?:${SIGN}|(?=\t))|\[\d{1,3}\]|(?:[A-Z]|\d{1,3})(?:\.\d{1,3}){1,4}\.?)(?=\s+[\p{Lu}ء-ي“"«[])`,
   "u",
 );
 /** In "20 Requests were received", the word that could open a paragraph is a noun. */
