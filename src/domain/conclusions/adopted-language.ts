@@ -1,10 +1,10 @@
 import type { Context } from "../../platform/graphql/context.js";
-import { type Locale, textIn } from "../../platform/graphql/locale.js";
+import type { Locale } from "../../platform/graphql/locale.js";
 import type { TranslationMark } from "../corrigenda/corrigendum.enums.js";
-import { loadPrintedText, withWordsOf } from "../corrigenda/shown-text.loaders.js";
+import { loadCorrectedParagraphs, loadCorrectedTitle, loadPrintedText } from "../corrigenda/shown-text.loaders.js";
 import { Conformity, type RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
-import { paragraphsOf, type PlacedParagraph, textsOf, versionsOf } from "../recommendation/recommendation.loaders.js";
+import { type PlacedParagraph, textsOf, versionsOf } from "../recommendation/recommendation.loaders.js";
 
 interface AdoptedLanguage {
   readonly version: RecommendationVersion;
@@ -32,20 +32,15 @@ export async function loadAdoptedLanguage(
 }
 
 /** Returns the corrected title of an adopted text in a language, or the original one if it is not translated. */
-export async function loadPrintedTitle(context: Context, text: Recommendation, locale: Locale | null): Promise<string> {
-  const { title, titleTranslations } = (await loadPrintedText(context, text)) ?? text;
-  return textIn(locale, title, titleTranslations);
+export function loadPrintedTitle(context: Context, text: Recommendation, locale: Locale | null): Promise<string> {
+  return loadCorrectedTitle(context, text, locale, loadPrintedText);
 }
 
 /** Returns the paragraphs of the adopted version with the corrected words, in all languages. */
-export async function loadPrintedParagraphs(
+export function loadPrintedParagraphs(
   context: Context,
   text: Recommendation,
   versionId: string,
 ): Promise<PlacedParagraph[]> {
-  const [paragraphs, shown] = await Promise.all([
-    context.load(paragraphsOf, versionId),
-    loadPrintedText(context, text),
-  ]);
-  return shown ? withWordsOf(shown, paragraphs) : paragraphs;
+  return loadCorrectedParagraphs(context, text, versionId, loadPrintedText);
 }

@@ -65,7 +65,7 @@ export async function loadChangedText(context: Context, text: Recommendation): P
   return context.load(shownTextOf, text.id);
 }
 
-/** The same for conclusions and records. It reads only what the audit trail proves, which the state of a text is not. */
+/** The same for conclusions and records. It ignores the state of the text, because the audit trail does not prove it. */
 export async function loadPrintedText(context: Context, { id }: Recommendation): Promise<ShownText | null> {
   return (await context.load(hasWordsBeside, id)) ? context.load(printedTextOf, id) : null;
 }
@@ -86,8 +86,9 @@ export async function loadCorrectedTitle(
   context: Context,
   text: Recommendation,
   locale: Locale | null,
+  loadText: typeof loadChangedText = loadChangedText,
 ): Promise<string> {
-  const { title, titleTranslations } = (await loadChangedText(context, text)) ?? text;
+  const { title, titleTranslations } = (await loadText(context, text)) ?? text;
   return textIn(locale, title, titleTranslations);
 }
 
@@ -96,15 +97,13 @@ export async function loadCorrectedParagraphs(
   context: Context,
   text: Recommendation,
   versionId: string,
+  loadText: typeof loadChangedText = loadChangedText,
 ): Promise<PlacedParagraph[]> {
-  const [paragraphs, shown] = await Promise.all([
-    context.load(paragraphsOf, versionId),
-    loadChangedText(context, text),
-  ]);
+  const [paragraphs, shown] = await Promise.all([context.load(paragraphsOf, versionId), loadText(context, text)]);
   return shown?.version.id === versionId ? withWordsOf(shown, paragraphs) : paragraphs;
 }
 
-export function withWordsOf(shown: ShownText, paragraphs: readonly PlacedParagraph[]): PlacedParagraph[] {
+function withWordsOf(shown: ShownText, paragraphs: readonly PlacedParagraph[]): PlacedParagraph[] {
   const locales = Object.values(Locale).sort();
   return paragraphs.map((paragraph) => ({
     ...paragraph,

@@ -15,7 +15,7 @@ interface UnreadableProps {
   readonly paragraphId?: string | undefined;
   /** The language of words that the room gets only with this step, so that nobody has translated them. */
   readonly typedIn?: Locale | null | undefined;
-  /** The languages in which those words come along. */
+  /** The languages into which those words are already translated. */
   readonly alsoIn?: readonly Locale[];
 }
 
