@@ -210,7 +210,7 @@ export default tseslint.config(
     files: ["src/main.ts", "src/cli/**", "scripts/**", "ormconfig.ts", "src/embedded-postgres/guard.ts"],
     rules: { "no-restricted-properties": "off" },
   },
-  { files: ["src/domain/**", "src/cli/**", "src/server/**"], rules: serverSyntax() },
+  { files: ["src/domain/**", "src/extensions/**", "src/cli/**", "src/server/**"], rules: serverSyntax() },
   ...Object.keys(OWNERS).map((owner) => ({ files: [owner], rules: serverSyntax(owner) })),
   // A migration is its SQL, in one piece.
   { files: ["migrations/**"], rules: { "max-lines-per-function": "off" } },

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { loadDemo } from "../src/domain/rehearsal/demo/demo-data.js";
+import { loadDemo } from "../src/extensions/rehearsal/demo/demo-data.js";
 import { ConferenceLoader } from "../src/domain/conference-import/conference-loader.service.js";
 import { packageRoot } from "../src/platform/package-root.js";
 import { makeDatabase } from "./database.js";

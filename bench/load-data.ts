@@ -1,9 +1,10 @@
 /** Fills a database with the code of any build. It is a process, because the entities of two builds would collide. */
 import "reflect-metadata";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type * as Loader from "../src/domain/conference-import/conference-loader.service.js";
-import type * as Demo from "../src/domain/rehearsal/demo/demo-data.js";
+import type * as Demo from "../src/extensions/rehearsal/demo/demo-data.js";
 import { serve } from "./bench-server.js";
 import type * as App from "./rotunda-app.js";
 
@@ -18,7 +19,9 @@ serve(async ({ root, location, files }: LoadOptions) => {
   const load = <Module>(path: string): Promise<Module> =>
     import(pathToFileURL(join(root, "dist", path)).href) as Promise<Module>;
   const app = await load<typeof App>("bench/rotunda-app.js");
-  const demo = await load<typeof Demo>("src/domain/rehearsal/demo/demo-data.js");
+  // Builds up to 0.5.0 have all modules in src/domain/.
+  const folder = existsSync(join(root, "dist/src/extensions")) ? "extensions" : "domain";
+  const demo = await load<typeof Demo>(`src/${folder}/rehearsal/demo/demo-data.js`);
   const { ConferenceLoader } = await load<typeof Loader>("src/domain/conference-import/conference-loader.service.js");
   const infrastructure = await app.openBenchInfrastructure(location);
   const loader = new ConferenceLoader(infrastructure.transactions, infrastructure.codes);

@@ -9,7 +9,7 @@ import { SAFE_TO_REPEAT } from "../src/platform/graphql/mutation.js";
 import { schemaText } from "../src/platform/http/schema-file.js";
 import { packageRoot } from "../src/platform/package-root.js";
 import { JSON_SCHEMA_FILE, jsonSchemaText } from "../src/domain/conference-import/file/json-schema.rules.js";
-import type { RehearsalRunner } from "../src/domain/rehearsal/rehearsal.service.js";
+import type { RehearsalRunner } from "../src/extensions/rehearsal/rehearsal.service.js";
 import type { Infrastructure } from "../src/server/infrastructure.js";
 import { buildRotundaSchema } from "../src/server/schema.js";
 import { createServices } from "../src/server/services.js";

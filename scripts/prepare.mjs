@@ -46,7 +46,14 @@ const PAGES = [
   {
     title: "the API reference",
     folder: "clients/reference",
-    sources: ["clients/reference", "clients/playground", "schema", "src/domain"],
+    sources: [
+      "clients/reference",
+      "clients/playground",
+      "schema",
+      "src/domain",
+      "src/extensions",
+      "src/server/modules.ts",
+    ],
   },
   { title: "the web app", folder: "clients/web", sources: ["clients/web", "clients/sdk", "common", ...TYPES.sources] },
   {

@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import { z } from "zod";
 import { dataFolder } from "./data-folder.js";
-import { type MailSettings, readSender, readSmtpUrl } from "./domain/mail/mail-settings.rules.js";
-import { checkMailVariables, mailSettings } from "./domain/mail/mail-variables.rules.js";
+import { type MailSettings, readSender, readSmtpUrl } from "./extensions/mail/mail-settings.rules.js";
+import { checkMailVariables, mailSettings } from "./extensions/mail/mail-variables.rules.js";
 import {
   checkEngineVariables,
   type EngineSettings,

@@ -18,7 +18,7 @@ const fill = (template, values) => template.replace(/\{\{([^}]+)\}\}/g, (_all, n
 const schema = buildSchema(read("../../schema/schema.graphql"), { assumeValidSDL: true });
 const { navigation, pages, names } = renderReference({
   schema,
-  modules: readModules(schema, at("../../src/domain")),
+  modules: readModules(schema, at("../../src")),
   examples: readExamples(),
   introduction: read("introduction.html"),
 });

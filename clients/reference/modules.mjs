@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 
-/** The title and summary of each folder of src/domain. */
+/** The title and summary of each folder of src/domain and src/extensions. */
 const TITLES = {
   identity: ["Sign-in and tokens", "Sessions, the signed-in person and API tokens for programs."],
   conference: ["Conferences", "Conferences with their participants and delegations."],
@@ -65,9 +65,9 @@ const DECLARATION = /^ {2}@(query|mutation|subscription)\((?:[^\n]*\n {4}name: "
  *
  * @returns {{ id: string, group: string, title: string, summary: string, operations: { kind: string, field: object }[] }[]}
  */
-export function readModules(schema, domainDirectory) {
-  const groups = readGroups(domainDirectory);
-  const folders = readFolders(domainDirectory);
+export function readModules(schema, sourceDirectory) {
+  const groups = readGroups(sourceDirectory);
+  const folders = new Map(["domain", "extensions"].flatMap((name) => [...readFolders(join(sourceDirectory, name))]));
   const operations = operationsOf(schema).filter(({ field }) => !field.deprecationReason);
   const moduleOf = ({ kind, field }) => {
     const folder = folders.get(`${kind} ${field.name}`);
@@ -88,13 +88,15 @@ export function operationsOf(schema) {
 }
 
 /**
- * Returns the heading under which modules.ts lists each folder, in the order of that list.
+ * Returns the heading under which server/modules.ts lists each folder, in the order of that list.
  *
- * @param {string} directory
+ * @param {string} sourceDirectory
  * @returns {Map<string, string>}
  */
-export function readGroups(directory) {
-  const groups = readFileSync(join(directory, "modules.ts"), "utf8").matchAll(/\/\/ (.+)((?:\s+\w+Module,)+)/g);
+export function readGroups(sourceDirectory) {
+  const groups = readFileSync(join(sourceDirectory, "server/modules.ts"), "utf8").matchAll(
+    /\/\/ (.+)((?:\s+\w+Module,)+)/g,
+  );
   return new Map(
     [...groups].flatMap(([, group, list]) =>
       list.match(/\w+(?=Module,)/g).map((name) => [name.replace(/[A-Z]/g, "-$&").toLowerCase(), group]),

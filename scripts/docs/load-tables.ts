@@ -2,7 +2,7 @@ import { readConfig } from "../../src/config.js";
 import { EMBLEM_UPLOAD_MS } from "../../src/domain/documents/masthead/masthead.service.js";
 import { JOINING_LIMITS } from "../../src/domain/joining/joining.rules.js";
 import { UPLOAD_MS } from "../../src/domain/presentations/slides.service.js";
-import { FILE_UPLOAD_MS } from "../../src/domain/text-files/file-limits.js";
+import { FILE_UPLOAD_MS } from "../../src/extensions/text-files/file-limits.js";
 import { LIVE_QUERY_LIMITS } from "../../src/event-log/live-queries/limits.js";
 import { WAITING_LIMITS } from "../../src/platform/database/connection-shares.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";

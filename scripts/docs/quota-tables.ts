@@ -1,18 +1,18 @@
 import { readConfig } from "../../src/config.js";
 import { MOST_DELEGATES } from "../../src/domain/accreditation/enrolment.rules.js";
-import { MAXIMUM_MUSTS, MAXIMUM_REQUESTS } from "../../src/domain/bilaterals/bilateral-request.service.js";
+import { MAXIMUM_MUSTS, MAXIMUM_REQUESTS } from "../../src/extensions/bilaterals/bilateral-request.service.js";
 import { MAXIMUM_VALID_TOKENS } from "../../src/domain/conference/api-tokens.service.js";
 import { MOST } from "../../src/domain/conference/structure.rules.js";
-import { MAX_CONSULTATIONS } from "../../src/domain/consultation/consultation.rules.js";
+import { MAX_CONSULTATIONS } from "../../src/extensions/consultation/consultation.rules.js";
 import { MAX_CORRIGENDA } from "../../src/domain/corrigenda/corrigendum.inputs.js";
 import type { ErrorReason } from "../../src/domain/error-reason.enums.js";
-import { MAXIMUM_ACTIONS, MAXIMUM_REPORTS } from "../../src/domain/follow-up/follow-up.service.js";
+import { MAXIMUM_ACTIONS, MAXIMUM_REPORTS } from "../../src/extensions/follow-up/follow-up.service.js";
 import { MAX_ASKED, MAX_OPEN } from "../../src/domain/presentations/audience-question.service.js";
 import { MAX_POLLS } from "../../src/domain/presentations/poll.service.js";
 import { AMENDMENT_QUOTAS, QUOTAS, RATES } from "../../src/domain/quotas.rules.js";
 import { MAX_VERSIONS } from "../../src/domain/recommendation/recommendation.service.js";
 import { MAX_EQUAL_VERSIONS } from "../../src/domain/translation-desk/translate-version.js";
-import { MAXIMUM_WEBHOOKS } from "../../src/domain/webhooks/webhook.service.js";
+import { MAXIMUM_WEBHOOKS } from "../../src/extensions/webhooks/webhook.service.js";
 import { code, markdownTable } from "./markdown.js";
 
 /** The tables of quotas and rates in docs/reference/limits.md. */

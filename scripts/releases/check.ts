@@ -3,7 +3,7 @@ import "reflect-metadata";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildSchema } from "graphql";
-import { EVENTS } from "../../src/domain/modules.js";
+import { EVENTS } from "../../src/server/modules.js";
 import { CLOSE } from "../../src/platform/http/limits.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { breakingChanges, type PublicInterface } from "./breaking-changes.js";

@@ -13,15 +13,15 @@ import type { TextMoveHook } from "./forwarding/move.service.js";
 import type { AccessCodeService } from "./identity/access-code.service.js";
 import type { ApiTokenService } from "./identity/api-token.service.js";
 import type { SignInService } from "./identity/sign-in.service.js";
-import type { MailSettings } from "./mail/mail-settings.rules.js";
+import type { MailSettings } from "../extensions/mail/mail-settings.rules.js";
 import type { ProgrammeService } from "./programme/programme.service.js";
-import type { RehearsalRunner } from "./rehearsal/rehearsal.service.js";
+import type { RehearsalRunner } from "../extensions/rehearsal/rehearsal.service.js";
 import type { AgendaItemHook } from "./round-table/agenda.service.js";
 import type { SittingEndHook } from "./round-table/sitting.service.js";
 import type { EngineSettings } from "./translation-desk/engine/engine-settings.rules.js";
-import type { Destinations } from "./webhooks/destinations.js";
+import type { Destinations } from "../extensions/webhooks/destinations.js";
 
-/** What a folder of the domain adds to the server. Its `module.ts` exports it, and modules.ts lists it. */
+/** What a folder of the domain adds to the server. Its `module.ts` exports it, and server/modules.ts lists it. */
 export interface DomainModule {
   readonly entities?: readonly (new () => object)[];
   /** Its `.events.ts` files, each imported as a whole. */

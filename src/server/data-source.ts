@@ -1,7 +1,7 @@
 import "reflect-metadata";
 import type { DataSourceOptions } from "typeorm";
 import { MIGRATIONS } from "../../migrations/index.js";
-import { ENTITIES } from "../domain/modules.js";
+import { ENTITIES } from "./modules.js";
 import { SnakeNamingStrategy } from "../platform/database/naming-strategy.js";
 import { poolOptions } from "../platform/database/pool-options.js";
 

@@ -1,5 +1,5 @@
 import { type Config, isLoopback } from "../config.js";
-import { hasDemo, isEmpty, loadDemo } from "../domain/rehearsal/demo/demo-data.js";
+import { hasDemo, isEmpty, loadDemo } from "../extensions/rehearsal/demo/demo-data.js";
 import { ConferenceExists, ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import type { Infrastructure } from "./infrastructure.js";
 import { isMeetingDatabase } from "./meeting/administrator.js";

@@ -2,8 +2,13 @@ import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
-import type { DemoLanguage } from "../domain/rehearsal/demo/live-demo-files.rules.js";
-import { hasLostCodes, isSplit, type LiveDemoConference, loadLiveDemo } from "../domain/rehearsal/demo/live-demo.js";
+import type { DemoLanguage } from "../extensions/rehearsal/demo/live-demo-files.rules.js";
+import {
+  hasLostCodes,
+  isSplit,
+  type LiveDemoConference,
+  loadLiveDemo,
+} from "../extensions/rehearsal/demo/live-demo.js";
 import type { Database } from "../platform/database/database.js";
 import { RequestError } from "../platform/graphql/errors.js";
 import { packageRoot } from "../platform/package-root.js";

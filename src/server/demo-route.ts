@@ -1,4 +1,4 @@
-import type { DemoLanguage } from "../domain/rehearsal/demo/live-demo-files.rules.js";
+import type { DemoLanguage } from "../extensions/rehearsal/demo/live-demo-files.rules.js";
 import { RequestError } from "../platform/graphql/errors.js";
 import type { OriginCheck } from "../platform/http/cors.js";
 import type { HttpRoute } from "../platform/http/routes.js";

@@ -5,7 +5,7 @@ import { dataSourceOptions } from "./data-source.js";
 import { type Config, DATABASE_DIRECTORY } from "../config.js";
 import { AccessCodeService } from "../domain/identity/access-code.service.js";
 import { SignInService } from "../domain/identity/sign-in.service.js";
-import { Destinations } from "../domain/webhooks/destinations.js";
+import { Destinations } from "../extensions/webhooks/destinations.js";
 import { Journal } from "../event-log/journal.js";
 import { Transactions } from "../event-log/transactions.js";
 import type { Transport } from "../event-log/transport.js";
@@ -22,7 +22,7 @@ import { requireDatabaseServer } from "./require-database-server.js";
 import { openTransport } from "./transports.js";
 import { addTokenToConference } from "../domain/conference/add-api-tokens.js";
 import { ApiTokenService } from "../domain/identity/api-token.service.js";
-import { deleteWebhooksOf } from "../domain/webhooks/webhook.service.js";
+import { deleteWebhooksOf } from "../extensions/webhooks/webhook.service.js";
 import { requireAllowedAfterTrail } from "../domain/audit-trail/closed-trail.policy.js";
 
 /** What the server and the commands need: the migrated database, the keys and the event log. */

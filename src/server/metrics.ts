@@ -1,5 +1,5 @@
 import { collectDefaultMetrics, Counter, Gauge, type Registry } from "prom-client";
-import type { QueueMetrics } from "../domain/mail/queue-state.js";
+import type { QueueMetrics } from "../extensions/mail/queue-state.js";
 import type { LiveCounters } from "../event-log/counters.js";
 import type { SharedReads } from "../platform/http/shared-reads.js";
 

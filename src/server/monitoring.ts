@@ -3,7 +3,7 @@ import type { Pool } from "pg";
 import type { Logger } from "pino";
 import { Registry } from "prom-client";
 import type { Config } from "../config.js";
-import { MailSender } from "../domain/mail/mail-sender.service.js";
+import { MailSender } from "../extensions/mail/mail-sender.service.js";
 import type { Services } from "../platform/graphql/context.js";
 import { mayReadMetrics } from "../platform/http/network.js";
 import { requestLog } from "../platform/monitoring/request-log.js";

@@ -1,9 +1,9 @@
 import { type ChildProcess, fork } from "node:child_process";
 import type { AddressInfo, Server } from "node:net";
 import { join } from "node:path";
-import type { RehearsalRunner } from "../domain/rehearsal/rehearsal.service.js";
-import type { Rehearsal, RehearsalAccess, RehearsalSettings } from "../domain/rehearsal/rehearsal.types.js";
-import { RehearsalState } from "../domain/rehearsal/rehearsal.enums.js";
+import type { RehearsalRunner } from "../extensions/rehearsal/rehearsal.service.js";
+import type { Rehearsal, RehearsalAccess, RehearsalSettings } from "../extensions/rehearsal/rehearsal.types.js";
+import { RehearsalState } from "../extensions/rehearsal/rehearsal.enums.js";
 import { packageRoot } from "../platform/package-root.js";
 import { uuidv7 } from "../platform/kernel/ids.js";
 

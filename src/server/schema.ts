@@ -1,7 +1,7 @@
 import type { GraphQLSchema } from "graphql";
 import { buildSchemaSync, type NonEmptyArray } from "type-graphql";
 import { explainNotFound } from "../domain/conference-import/explain-not-found.js";
-import { EVENTS } from "../domain/modules.js";
+import { EVENTS } from "./modules.js";
 import { addIdempotencyKeys } from "../domain/repeating/add-idempotency-keys.js";
 import { RoundTableEvent } from "../domain/round-table/round-table-event.js";
 import { acceptFormerInputFields } from "../former-names/inputs.js";

@@ -1,5 +1,5 @@
 import type { Dependencies, Hooks, ModuleParts, Resources } from "../domain/domain-module.js";
-import { EVENTS, MODULES } from "../domain/modules.js";
+import { EVENTS, MODULES } from "./modules.js";
 import type { Services } from "../platform/graphql/context.js";
 
 /** The parts of all modules. */

@@ -1,5 +1,5 @@
 import type { Config } from "../config.js";
-import { isEmpty } from "../domain/rehearsal/demo/demo-data.js";
+import { isEmpty } from "../extensions/rehearsal/demo/demo-data.js";
 import { PDF_FONTS, PDF_MISSING } from "../domain/documents/available-files.js";
 import { MANUAL_PATH } from "../platform/http/manual/contents.js";
 import { REFERENCE_PATH } from "../platform/http/reference.js";

@@ -1,4 +1,4 @@
-// Covers: data/ server/ domain/conference-import/ domain/rehearsal/demo/ clients/rehearsal/
+// Covers: data/ server/ domain/conference-import/ extensions/rehearsal/demo/ clients/rehearsal/
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { languageOf } from "../../clients/rehearsal/demo/languages.js";

@@ -1,10 +1,10 @@
-// Covers: docs/reference/limits.md platform/graphql/ platform/http/ domain/text-files/ domain/joining/
+// Covers: docs/reference/limits.md platform/graphql/ platform/http/ extensions/text-files/ domain/joining/
 // Covers: clients/playground/inputs.mjs
 // Covers: domain/quotas.rules.ts
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { MAX_CURSORS } from "../../src/domain/feed/conference-feed.service.js";
 import { MAX_FILTER_IDS } from "../../src/platform/graphql/filter-ids.js";
-import { MAX_UNPACKED_BYTES, READING_MEGABYTES, READING_SECONDS } from "../../src/domain/text-files/file-limits.js";
+import { MAX_UNPACKED_BYTES, READING_MEGABYTES, READING_SECONDS } from "../../src/extensions/text-files/file-limits.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
 import { CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
 import { useServer } from "../support/server.js";

@@ -1,4 +1,4 @@
-// Covers: domain/mail/ cli/doctor/mail.ts
+// Covers: extensions/mail/ cli/doctor/mail.ts
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";

@@ -1,4 +1,4 @@
-// Covers: domain/mail/
+// Covers: extensions/mail/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import { eventually } from "../support/eventually.js";
 import { MailDesk, redeem, requestLink, resetQueue, waitForPause } from "../support/mail.js";

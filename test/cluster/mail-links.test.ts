@@ -1,4 +1,4 @@
-// Covers: domain/mail/
+// Covers: extensions/mail/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import { openConsultation, submitAnswer } from "../support/consultation.js";
 import { faultsLogged } from "../support/faults.js";

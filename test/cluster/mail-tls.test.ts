@@ -1,4 +1,4 @@
-// Covers: domain/mail/ cli/doctor/mail.ts
+// Covers: extensions/mail/ cli/doctor/mail.ts
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

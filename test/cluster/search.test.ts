@@ -1,9 +1,9 @@
-// Covers: domain/search/
+// Covers: extensions/search/
 import { expect, it } from "@jest/globals";
 import pg from "pg";
-import { findMatches } from "../../src/domain/search/find-matches.js";
-import { readSearch } from "../../src/domain/search/search-words.rules.js";
-import { termsOf } from "../../src/domain/search/terms.js";
+import { findMatches } from "../../src/extensions/search/find-matches.js";
+import { readSearch } from "../../src/extensions/search/search-words.rules.js";
+import { termsOf } from "../../src/extensions/search/terms.js";
 import { buildConference } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { copiedId, copyRows } from "../support/quotas.js";

@@ -1,4 +1,4 @@
-// Covers: domain/rehearsal/ clients/rehearsal/
+// Covers: extensions/rehearsal/ clients/rehearsal/
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { useServer } from "../support/server.js";

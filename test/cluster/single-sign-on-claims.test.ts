@@ -1,4 +1,4 @@
-// Covers: domain/single-sign-on/
+// Covers: extensions/single-sign-on/
 import { randomUUID } from "node:crypto";
 import type { ServerResponse } from "node:http";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";

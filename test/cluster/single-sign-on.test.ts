@@ -1,4 +1,4 @@
-// Covers: domain/single-sign-on/
+// Covers: extensions/single-sign-on/
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { ServerResponse } from "node:http";

@@ -1,4 +1,4 @@
-// Covers: domain/text-files/ domain/recommendation/ pages/secretariat/texts/
+// Covers: extensions/text-files/ domain/recommendation/ pages/secretariat/texts/
 import { expect, it } from "@jest/globals";
 import { docxOf, longFile, swellingPdf } from "../support/built-files.js";
 import { buildConference } from "../support/conference.js";

@@ -1,4 +1,4 @@
-// Covers: data/ cli/ domain/rehearsal/demo/
+// Covers: data/ cli/ extensions/rehearsal/demo/
 import { describe, expect, it } from "@jest/globals";
 import { spawn } from "node:child_process";
 import { createServer } from "node:http";

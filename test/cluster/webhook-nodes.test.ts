@@ -1,4 +1,4 @@
-// Covers: domain/webhooks/
+// Covers: extensions/webhooks/
 import { afterEach, beforeEach, expect, it } from "@jest/globals";
 import { buildRelease } from "../../releases/build.mjs";
 import { Client } from "../support/client.js";

@@ -1,4 +1,4 @@
-// Covers: docs/api/webhooks.md domain/webhooks/
+// Covers: docs/api/webhooks.md extensions/webhooks/
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -55,13 +55,11 @@ describe("the type checker", () => {
 
 describe("the declarations of events", () => {
   it("are all listed in the module.ts of their folder", () => {
-    const domain = join(root, "src/domain");
-    const files = readdirSync(domain, { recursive: true, encoding: "utf8" }).filter((one) =>
-      one.endsWith(".events.ts"),
-    );
+    const src = join(root, "src");
+    const files = readdirSync(src, { recursive: true, encoding: "utf8" }).filter((one) => one.endsWith(".events.ts"));
     const unlisted = files.filter((file) => {
-      const [module, ...path] = file.replace(/\.ts$/, ".js").split("/");
-      const source = readFileSync(join(domain, module!, "module.ts"), "utf8");
+      const [layer, module, ...path] = file.replace(/\.ts$/, ".js").split("/");
+      const source = readFileSync(join(src, layer!, module!, "module.ts"), "utf8");
       const name = new RegExp(`import \\* as (\\w+) from "./${path.join("/")}"`).exec(source)?.[1];
       return !/events: \[([^\]]*)\]/.exec(source)?.[1]!.match(/\w+/g)!.includes(name!);
     });

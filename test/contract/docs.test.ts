@@ -166,11 +166,11 @@ describe("docs/api/playground.md", () => {
 });
 
 describe("ARCHITECTURE.md", () => {
-  it("has the groups and the order of src/domain/modules.ts", () => {
+  it("has the groups and the order of src/server/modules.ts", () => {
     const groups = [...read("ARCHITECTURE.md").matchAll(/^### (.+)\n([^#]+)/gm)];
     const listed = groups.flatMap(([, group, list]) => list!.match(/(?<=^- `)[\w-]+/gm)!.map((id) => [id, group]));
     expect(groups).toHaveLength(6);
-    expect(listed).toEqual([...readGroups(join(root, "src/domain"))]);
+    expect(listed).toEqual([...readGroups(join(root, "src"))]);
   });
 
   it("describes every module", () => {

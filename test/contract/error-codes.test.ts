@@ -9,7 +9,7 @@ import * as joining from "../../src/domain/joining/joining.errors.js";
 import * as programme from "../../src/domain/programme/programme.errors.js";
 import * as recommendation from "../../src/domain/recommendation/recommendation.errors.js";
 import * as writing from "../../src/domain/recommendation/concurrent-edit.errors.js";
-import * as rehearsal from "../../src/domain/rehearsal/rehearsal.errors.js";
+import * as rehearsal from "../../src/extensions/rehearsal/rehearsal.errors.js";
 import * as roundTable from "../../src/domain/round-table/round-table.errors.js";
 import * as speaking from "../../src/domain/speakers-list/speakers-list.errors.js";
 import * as general from "../../src/platform/graphql/domain-errors.js";

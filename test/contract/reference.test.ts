@@ -10,7 +10,7 @@ const introduction = readFileSync("clients/reference/introduction.html", "utf8")
 const examples = readExamples();
 
 function render(schema: GraphQLSchema) {
-  const modules = readModules(schema, "src/domain");
+  const modules = readModules(schema, "src");
   return { modules, ...renderReference({ schema, modules, examples, introduction }) };
 }
 
@@ -26,7 +26,7 @@ describe("the API reference", () => {
     expect(namesIn("comments")).toContain("postComment");
   });
 
-  it("shows the six groups of src/domain/modules.ts in its menu and its introduction", () => {
+  it("shows the six groups of src/server/modules.ts in its menu and its introduction", () => {
     const groups = ["People and rooms", "Preparation", "Texts", "The sitting", "Results", "Ways in and out"];
     expect(navigation.match(/(?<=<strong>)[^<]+/g)).toEqual(groups);
     expect(pages[""]!.split("Operations by topic")[1]!.match(/(?<=<h3>)[^<]+/g)).toEqual(groups);

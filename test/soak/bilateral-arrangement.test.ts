@@ -1,7 +1,7 @@
-// Covers: domain/bilaterals/
+// Covers: extensions/bilaterals/
 import { expect, it } from "@jest/globals";
-import type { AcceptedRequest, ArrangementProblem } from "../../src/domain/bilaterals/arrangement.rules.js";
-import { solveArrangement } from "../../src/domain/bilaterals/solve-arrangement.js";
+import type { AcceptedRequest, ArrangementProblem } from "../../src/extensions/bilaterals/arrangement.rules.js";
+import { solveArrangement } from "../../src/extensions/bilaterals/solve-arrangement.js";
 import { random } from "../support/seed.js";
 
 const DELEGATIONS = 150;

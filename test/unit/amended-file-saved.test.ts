@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { adoptAll, compare, contentsOf, TEXT_ID, textOf } from "./amended-file.js";
-import { requireDownloadedVersion } from "../../src/domain/text-files/amendments/downloaded-version.js";
-import { readDocx } from "../../src/domain/text-files/docx/read-docx.js";
+import { requireDownloadedVersion } from "../../src/extensions/text-files/amendments/downloaded-version.js";
+import { readDocx } from "../../src/extensions/text-files/docx/read-docx.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { LOCALES } from "../support/edited-texts.js";
 

@@ -2,8 +2,8 @@ import { describe, expect, it } from "@jest/globals";
 import { adoptAll, compare, fileOf, propose, textOf } from "./amended-file.js";
 import { requestFor } from "../../src/domain/drafting/request-for.rules.js";
 import { outcomesOfRevision } from "../../src/domain/recommendation/amendments/outcomes.rules.js";
-import type { FileChange } from "../../src/domain/text-files/amendments/comparison.js";
-import { changesFor } from "../../src/domain/text-files/amendments/steps.js";
+import type { FileChange } from "../../src/extensions/text-files/amendments/comparison.js";
+import { changesFor } from "../../src/extensions/text-files/amendments/steps.js";
 
 const operative = (text: string, level = "PARAGRAPH") => ({ kind: "OPERATIVE", level, text });
 const TEXT = textOf([

@@ -13,9 +13,9 @@ import {
   type Paragraph,
   type ParagraphContent,
 } from "../../src/domain/recommendation/paragraphs.rules.js";
-import { compareFile } from "../../src/domain/text-files/amendments/compare-file.js";
-import type { FileChange } from "../../src/domain/text-files/amendments/comparison.js";
-import type { FileParagraph } from "../../src/domain/text-files/file-content.js";
+import { compareFile } from "../../src/extensions/text-files/amendments/compare-file.js";
+import type { FileChange } from "../../src/extensions/text-files/amendments/comparison.js";
+import type { FileParagraph } from "../../src/extensions/text-files/file-content.js";
 import { Locale } from "../../src/platform/graphql/locale.js";
 import { uuidv4 } from "../../src/platform/kernel/ids.js";
 import type { TextRow } from "../support/edited-texts.js";

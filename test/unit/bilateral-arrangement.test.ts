@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, jest } from "@jest/globals";
-import type { AcceptedRequest, ArrangementProblem, Slot } from "../../src/domain/bilaterals/arrangement.rules.js";
-import { roundTablesInUse, roundTotals } from "../../src/domain/bilaterals/rounded-totals.rules.js";
-import { type Arrangement, solveArrangement } from "../../src/domain/bilaterals/solve-arrangement.js";
+import type { AcceptedRequest, ArrangementProblem, Slot } from "../../src/extensions/bilaterals/arrangement.rules.js";
+import { roundTablesInUse, roundTotals } from "../../src/extensions/bilaterals/rounded-totals.rules.js";
+import { type Arrangement, solveArrangement } from "../../src/extensions/bilaterals/solve-arrangement.js";
 import fc from "../support/fast-check.js";
 
 const DELEGATIONS = ["ar", "br", "ca", "dk", "eg"];

@@ -13,7 +13,7 @@ const select = (...paths: string[]) => selectTests(paths, testFiles);
 
 describe("the tests of changed paths", () => {
   it("are those that cover the folder or one above it", () => {
-    expect(select("src/domain/search/new.ts").files).toEqual([
+    expect(select("src/extensions/search/new.ts").files).toEqual([
       "test/cluster/search.test.ts",
       "test/web/search.test.ts",
     ]);
@@ -49,6 +49,7 @@ describe("the lines `// Covers: …` at the top of long files", () => {
     const folders = [
       "src",
       "src/domain",
+      "src/extensions",
       "src/platform",
       "clients",
       "clients/web/src/pages",

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { failureOf } from "../../src/domain/mail/send-failure.rules.js";
+import { failureOf } from "../../src/extensions/mail/send-failure.rules.js";
 
 it.each([
   ["DATA", "454 Throttling failure: Maximum sending rate exceeded.", "LIMIT_REACHED"],

@@ -1,6 +1,6 @@
 import { expect, it } from "@jest/globals";
 import { checkConfig, readConfig } from "../../src/config.js";
-import { greetingName } from "../../src/domain/mail/mail-settings.rules.js";
+import { greetingName } from "../../src/extensions/mail/mail-settings.rules.js";
 
 const VALID = {
   SMTP_URL: "smtp://rotunda:p%40ss@mail.example.org",

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import { readText } from "../../src/domain/recommendation/reading/read-text.rules.js";
-import { readDocx } from "../../src/domain/text-files/docx/read-docx.js";
-import { fileText } from "../../src/domain/text-files/file-text.rules.js";
+import { readDocx } from "../../src/extensions/text-files/docx/read-docx.js";
+import { fileText } from "../../src/extensions/text-files/file-text.rules.js";
 import { compare, textOf } from "./amended-file.js";
 import { read, shown } from "./read-text-file.js";
 

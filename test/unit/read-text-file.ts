@@ -1,5 +1,5 @@
-import { fileText } from "../../src/domain/text-files/file-text.rules.js";
-import { readFile } from "../../src/domain/text-files/process/read-file.js";
+import { fileText } from "../../src/extensions/text-files/file-text.rules.js";
+import { readFile } from "../../src/extensions/text-files/process/read-file.js";
 
 /** Reads a file as the route does. `lines` are its paragraphs with their labels. */
 export async function read(file: Buffer) {

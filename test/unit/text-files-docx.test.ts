@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { readDocx } from "../../src/domain/text-files/docx/read-docx.js";
+import { readDocx } from "../../src/extensions/text-files/docx/read-docx.js";
 import { docxOf, paragraph, run } from "../support/built-files.js";
 import { read } from "./read-text-file.js";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "@jest/globals";
-import { LineJoiner } from "../../src/domain/text-files/pdf/line-joiner.js";
-import { pageOf } from "../../src/domain/text-files/pdf/page-lines.rules.js";
-import { pdfContent } from "../../src/domain/text-files/pdf/pdf-content.js";
+import { LineJoiner } from "../../src/extensions/text-files/pdf/line-joiner.js";
+import { pageOf } from "../../src/extensions/text-files/pdf/page-lines.rules.js";
+import { pdfContent } from "../../src/extensions/text-files/pdf/pdf-content.js";
 import { line, longFile, pdfOf } from "../support/built-files.js";
 import { read } from "./read-text-file.js";
 

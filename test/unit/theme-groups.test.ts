@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { optionGroups, type RegionCount, themeGroups } from "../../src/domain/consultation/theme-groups.rules.js";
+import { optionGroups, type RegionCount, themeGroups } from "../../src/extensions/consultation/theme-groups.rules.js";
 
 const region = (regionId: string | null, bureaus: number, mentions: number): RegionCount => ({
   regionId,

@@ -4,9 +4,9 @@ import { once } from "node:events";
 import type { ServerResponse } from "node:http";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
 import { readConfig } from "../../src/config.js";
-import { Destinations } from "../../src/domain/webhooks/destinations.js";
-import { postJson } from "../../src/domain/webhooks/post-json.js";
-import { afterAttempt } from "../../src/domain/webhooks/retry.rules.js";
+import { Destinations } from "../../src/extensions/webhooks/destinations.js";
+import { postJson } from "../../src/extensions/webhooks/post-json.js";
+import { afterAttempt } from "../../src/extensions/webhooks/retry.rules.js";
 import { Receiver } from "../support/webhooks.js";
 
 describe("the destinations of webhooks", () => {

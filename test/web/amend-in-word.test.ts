@@ -1,4 +1,4 @@
-// Covers: domain/text-files/ features/amend-in-word/
+// Covers: extensions/text-files/ features/amend-in-word/
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";

@@ -1,4 +1,4 @@
-// Covers: domain/bilaterals/ features/bilaterals/
+// Covers: extensions/bilaterals/ features/bilaterals/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { DemoProgramme } from "./demo-programme.js";
 import {

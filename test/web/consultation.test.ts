@@ -1,4 +1,4 @@
-// Covers: domain/consultation/ features/consultation/ pages/consultation/ pages/secretariat/consultation/
+// Covers: extensions/consultation/ features/consultation/ pages/consultation/ pages/secretariat/consultation/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { step } from "../support/step.js";

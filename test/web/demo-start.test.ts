@@ -1,4 +1,4 @@
-// Covers: data/ domain/rehearsal/demo/ clients/rehearsal/ parts/demo-visit.ts features/chair/ pages/demo/
+// Covers: data/ extensions/rehearsal/demo/ clients/rehearsal/ parts/demo-visit.ts features/chair/ pages/demo/
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// Covers: domain/conclusions/ domain/follow-up/ features/follow-up/ pages/follow-up/ pages/secretariat/follow-up/
+// Covers: domain/conclusions/ extensions/follow-up/ features/follow-up/ pages/follow-up/ pages/secretariat/follow-up/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { step } from "../support/step.js";

@@ -1,4 +1,4 @@
-// Covers: domain/mail/ pages/secretariat/mail/ pages/sign-in/
+// Covers: extensions/mail/ pages/secretariat/mail/ pages/sign-in/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { MailDesk } from "../support/mail.js";
 import { TestSmtpServer } from "../support/smtp-server.js";

@@ -1,4 +1,4 @@
-// Covers: domain/search/ pages/search/
+// Covers: extensions/search/ pages/search/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { agendaItemIds, createTopic, openBreakout, postIdea } from "../support/breakout.js";
 import { expectSuccess } from "../support/presentation.js";

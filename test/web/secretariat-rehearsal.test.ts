@@ -1,4 +1,4 @@
-// Covers: domain/rehearsal/ pages/secretariat/
+// Covers: extensions/rehearsal/ pages/secretariat/
 import { afterAll, beforeAll, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { describeInBrowser, eventually, openEnvironment, type TestEnvironment } from "./environment.js";

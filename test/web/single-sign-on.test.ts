@@ -1,4 +1,4 @@
-// Covers: domain/single-sign-on/ pages/secretariat/identity-links/ pages/sign-in/
+// Covers: extensions/single-sign-on/ pages/secretariat/identity-links/ pages/sign-in/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { buildConference } from "../support/conference.js";

@@ -1,4 +1,4 @@
-// Covers: domain/webhooks/ pages/secretariat/webhooks/
+// Covers: extensions/webhooks/ pages/secretariat/webhooks/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { assertEnumType } from "graphql";
 import { buildConference } from "../support/conference.js";

@@ -1,9 +1,9 @@
 import { type Config, isLoopback } from "../../config.js";
-import { TokenError } from "../../domain/mail/fetch-access-token.js";
-import { greetingName, type MailSettings } from "../../domain/mail/mail-settings.rules.js";
-import { MailPauseReason } from "../../domain/mail/mail.enums.js";
-import { failureOf, type SmtpError } from "../../domain/mail/send-failure.rules.js";
-import { type SmtpTrial, trySmtp } from "../../domain/mail/try-smtp.js";
+import { TokenError } from "../../extensions/mail/fetch-access-token.js";
+import { greetingName, type MailSettings } from "../../extensions/mail/mail-settings.rules.js";
+import { MailPauseReason } from "../../extensions/mail/mail.enums.js";
+import { failureOf, type SmtpError } from "../../extensions/mail/send-failure.rules.js";
+import { type SmtpTrial, trySmtp } from "../../extensions/mail/try-smtp.js";
 import { loggableError } from "../../platform/monitoring/loggable-error.js";
 import { packageFile } from "../../platform/package-root.js";
 import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.js";

@@ -6,7 +6,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { Participation } from "../conference/participation.entity.js";
-import { AnswerPart } from "../consultation/bureau-answer.entity.js";
+import { AnswerPart } from "../../extensions/consultation/bureau-answer.entity.js";
 import { Breakout } from "./breakout.entity.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 

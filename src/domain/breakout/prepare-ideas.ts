@@ -3,7 +3,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { findAllIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { answerById, partById } from "../consultation/consultation.loaders.js";
+import { answerById, partById } from "../../extensions/consultation/consultation.loaders.js";
 import { type KeyedRequest, readKeys } from "../identity/idempotency.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState } from "../refusals.js";

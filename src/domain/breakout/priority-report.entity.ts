@@ -5,7 +5,7 @@ import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { Theme } from "../consultation/theme.entity.js";
+import { Theme } from "../../extensions/consultation/theme.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { Breakout } from "./breakout.entity.js";
 import { IdeaTopic } from "./idea-topic.entity.js";

@@ -9,7 +9,7 @@ import { reportsTo } from "../breakout/priority-table.loaders.js";
 import { commentCounts, publicCommentCounts } from "../comments/comment.loaders.js";
 import { Conference } from "../conference/conference.entity.js";
 import { participationIn } from "../conference/conference.loaders.js";
-import { Consultation } from "../consultation/consultation.entity.js";
+import { Consultation } from "../../extensions/consultation/consultation.entity.js";
 import { maySeeConclusions } from "../conclusions/conclusions.fields.js";
 import { documentOf } from "../conclusions/conclusions.loaders.js";
 import { provisionalConclusionsFor } from "../conclusions/provisional.fields.js";

@@ -3,7 +3,7 @@ import { Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Ballot } from "../ballot/ballot.entity.js";
-import { BilateralRequest } from "../bilaterals/bilateral-request.entity.js";
+import { BilateralRequest } from "../../extensions/bilaterals/bilateral-request.entity.js";
 import { Breakout } from "../breakout/breakout.entity.js";
 import { Idea } from "../breakout/idea.entity.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";

@@ -3,7 +3,7 @@ import { connectionOf, type Page, PageArgs, pageOf, pageRequest } from "../../pl
 import type { Context } from "../../platform/graphql/context.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { Ballot } from "../ballot/ballot.entity.js";
-import { BilateralRequest } from "../bilaterals/bilateral-request.entity.js";
+import { BilateralRequest } from "../../extensions/bilaterals/bilateral-request.entity.js";
 import { Breakout } from "../breakout/breakout.entity.js";
 import { Idea } from "../breakout/idea.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";

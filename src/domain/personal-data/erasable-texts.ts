@@ -1,8 +1,8 @@
 import { Field, ID, ObjectType, registerEnumType } from "type-graphql";
 import type { EntityManager } from "typeorm";
 import { guard, inherited } from "../../platform/graphql/policy.js";
-import { readSearch } from "../search/search-words.rules.js";
-import { termsOf } from "../search/terms.js";
+import { readSearch } from "../../extensions/search/search-words.rules.js";
+import { termsOf } from "../../extensions/search/terms.js";
 
 export const MAX_ERASABLE_TEXTS = 100;
 

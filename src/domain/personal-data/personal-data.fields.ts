@@ -10,7 +10,7 @@ import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
-import { requireSearch } from "../search/search.fields.js";
+import { requireSearch } from "../../extensions/search/search.fields.js";
 import { ErasableText, findErasableTexts, MAX_ERASABLE_TEXTS } from "./erasable-texts.js";
 import { PersonalDataRecord } from "./personal-data.entity.js";
 

@@ -1,5 +1,5 @@
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
-import { BilateralAttendee } from "../bilaterals/bilateral-request.entity.js";
+import { BilateralAttendee } from "../../extensions/bilaterals/bilateral-request.entity.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { CalendarFeed } from "./calendar-feed.entity.js";
 import { Sitting } from "./sitting.entity.js";

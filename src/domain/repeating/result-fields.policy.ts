@@ -12,7 +12,7 @@ import { delegateById } from "../conference/delegations/delegation.loaders.js";
 import { EditorialCorrection } from "../drafting/corrections/editorial-correction.entity.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { ViewerObject } from "../identity/viewer.types.js";
-import { recipientById } from "../mail/mail.loaders.js";
+import { recipientById } from "../../extensions/mail/mail.loaders.js";
 import { findNode } from "../nodes/node.policy.js";
 import { answerOf } from "../presentations/poll-answer.service.js";
 import type { AnswerPollInput } from "../presentations/poll.inputs.js";
@@ -21,7 +21,7 @@ import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { Consequences } from "../structure/consequences.types.js";
-import { Webhook, WebhookDelivery } from "../webhooks/webhook.entity.js";
+import { Webhook, WebhookDelivery } from "../../extensions/webhooks/webhook.entity.js";
 
 /** Returns null if the object is gone, or if the viewer may not read it now. */
 export type Find = (context: Context, id: string) => Promise<object | null>;

@@ -10,7 +10,7 @@ import { Delegation, DelegationKind, TAKING_PART } from "../conference/delegatio
 import { Region } from "../conference/region.entity.js";
 import { MOST } from "../conference/structure.rules.js";
 import { SUGGESTED_REGIONS, suggestedRegionCode } from "../conference/suggested-regions.rules.js";
-import { recordBureaus } from "../consultation/record-bureaus.js";
+import { recordBureaus } from "../../extensions/consultation/record-bureaus.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { isOver } from "../round-table/access.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";

@@ -14,7 +14,7 @@ import { insertDelegations } from "../conference/delegations/insert-delegations.
 import { findCountries } from "../conference/find-countries.rules.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, MOST, organisationKey } from "../conference/structure.rules.js";
-import { recordBureaus } from "../consultation/record-bureaus.js";
+import { recordBureaus } from "../../extensions/consultation/record-bureaus.js";
 import { refuseInput, requireRoom } from "../refusals.js";
 import { RoundTableKind } from "../round-table/round-table.enums.js";
 import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";

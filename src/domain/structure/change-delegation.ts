@@ -6,8 +6,8 @@ import { CHAIR_POSITION, Delegation, DelegationKind } from "../conference/delega
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, organisationKey } from "../conference/structure.rules.js";
-import { recordBureaus } from "../consultation/record-bureaus.js";
-import { keepRegions } from "../follow-up/kept-regions.js";
+import { recordBureaus } from "../../extensions/consultation/record-bureaus.js";
+import { keepRegions } from "../../extensions/follow-up/kept-regions.js";
 import { asJson } from "../identity/idempotency.js";
 import { refuseInput } from "../refusals.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";

@@ -1,6 +1,6 @@
 import { type EntityManager, In } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
-import { BilateralRequest } from "../bilaterals/bilateral-request.entity.js";
+import { BilateralRequest } from "../../extensions/bilaterals/bilateral-request.entity.js";
 import { withdrawOpenPriorities } from "../breakout/ranking.service.js";
 import { PositionTakenEvent } from "../recommendation/amendments/positions/position.events.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";

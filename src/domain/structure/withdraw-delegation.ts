@@ -5,8 +5,8 @@ import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegation
 import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation.entity.js";
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
 import { Participation } from "../conference/participation.entity.js";
-import { recordBureaus } from "../consultation/record-bureaus.js";
-import { keepRegions } from "../follow-up/kept-regions.js";
+import { recordBureaus } from "../../extensions/consultation/record-bureaus.js";
+import { keepRegions } from "../../extensions/follow-up/kept-regions.js";
 import { withdrawDelegates } from "../round-table/withdraw-delegates.js";
 import { beginAndEndSeats } from "./change-seats.js";
 import type { WithdrawDelegationInput } from "./delegations.inputs.js";

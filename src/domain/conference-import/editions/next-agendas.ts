@@ -1,9 +1,9 @@
 import { type EntityManager, In, IsNull, Not } from "typeorm";
 import type { Conference } from "../../conference/conference.entity.js";
-import { Consultation } from "../../consultation/consultation.entity.js";
-import { AgendaSource, Theme } from "../../consultation/theme.entity.js";
-import { AgendaConclusion } from "../../follow-up/agenda-conclusion.entity.js";
-import { unfinishedConclusions } from "../../follow-up/unfinished-conclusions.js";
+import { Consultation } from "../../../extensions/consultation/consultation.entity.js";
+import { AgendaSource, Theme } from "../../../extensions/consultation/theme.entity.js";
+import { AgendaConclusion } from "../../../extensions/follow-up/agenda-conclusion.entity.js";
+import { unfinishedConclusions } from "../../../extensions/follow-up/unfinished-conclusions.js";
 import { Presentation } from "../../presentations/presentation.entity.js";
 import { lineageOf } from "../../forwarding/lineage.loaders.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";

@@ -1,14 +1,14 @@
 import type { EntityManager } from "typeorm";
 import { insertInBatches } from "../../../platform/database/batch-insert.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
-import { AnswerPart, BureauAnswer } from "../../consultation/bureau-answer.entity.js";
+import { AnswerPart, BureauAnswer } from "../../../extensions/consultation/bureau-answer.entity.js";
 import {
   Consultation,
   ConsultationQuestion,
   ConsultationQuestionKind,
-} from "../../consultation/consultation.entity.js";
-import { countByRegion, themeGroups } from "../../consultation/theme-groups.rules.js";
-import { Theme, ThemeMention } from "../../consultation/theme.entity.js";
+} from "../../../extensions/consultation/consultation.entity.js";
+import { countByRegion, themeGroups } from "../../../extensions/consultation/theme-groups.rules.js";
+import { Theme, ThemeMention } from "../../../extensions/consultation/theme.entity.js";
 import type { ConferenceFile } from "../file/conference-file.rules.js";
 import type { ImportedConference } from "./import-conference.js";
 import type { ImportedParticipants } from "./import-participants.js";

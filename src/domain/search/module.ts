@@ -1,7 +1,0 @@
-import type { DomainModule } from "../domain-module.js";
-import { SearchHitResolver, SearchResolver } from "./search.fields.js";
-
-/** Results and counts contain only what the viewer may read. */
-export const searchModule: DomainModule = {
-  create: () => ({ resolvers: [new SearchResolver(), new SearchHitResolver()] }),
-};

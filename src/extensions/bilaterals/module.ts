@@ -1,0 +1,23 @@
+import type { DomainModule } from "../../domain/domain-module.js";
+import { ArrangementService } from "./arrangement.service.js";
+import { cancelImpossibleMeetings } from "./availability.js";
+import { BilateralArrangement } from "./bilateral-arrangement.entity.js";
+import { BilateralAttendee, BilateralRequest } from "./bilateral-request.entity.js";
+import { BilateralRequestService } from "./bilateral-request.service.js";
+import { ConferenceBilateralsResolver, SittingBilateralsResolver } from "./bilaterals.fields.js";
+import { BilateralMutations } from "./bilaterals.mutations.js";
+import { deleteOldRequests } from "./delete-old-requests.js";
+
+/** Only the heads and alternates of two delegations learn that they meet. */
+export const bilateralsModule: DomainModule = {
+  entities: [BilateralRequest, BilateralAttendee, BilateralArrangement],
+  hooks: { onProgrammeChange: cancelImpossibleMeetings },
+  create: ({ database, transactions }) => ({
+    resolvers: [
+      new BilateralMutations(new BilateralRequestService(transactions), new ArrangementService(transactions)),
+      new ConferenceBilateralsResolver(),
+      new SittingBilateralsResolver(),
+    ],
+    jobs: [{ name: "deleteBilateralRequests", interval: 3_600_000, run: () => deleteOldRequests(database) }],
+  }),
+};

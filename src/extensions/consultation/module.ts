@@ -1,0 +1,55 @@
+import type { DomainModule } from "../../domain/domain-module.js";
+import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
+import { AnswerPartResolver, BureauAnswerResolver } from "./bureau-answer.fields.js";
+import { BureauAnswerMutations } from "./bureau-answer.mutations.js";
+import { BureauAnswerService } from "./bureau-answer.service.js";
+import { Consultation, ConsultationQuestion } from "./consultation.entity.js";
+import {
+  ConferenceConsultationsResolver,
+  ConsultationQuestionResolver,
+  ConsultationResolver,
+  ThemeGroupResolver,
+  ThemeResolver,
+} from "./consultation.fields.js";
+import { ConsultationTotalsResolver, OptionTotalResolver } from "./consultation-totals.fields.js";
+import { ConsultationMutations } from "./consultation.mutations.js";
+import { ConsultationService } from "./consultation.service.js";
+import { ConsultedBureau } from "./consulted-bureau.entity.js";
+import { AgendaSource, Theme, ThemeMention } from "./theme.entity.js";
+import { ThemeMutations } from "./theme.mutations.js";
+import { ThemeService } from "./theme.service.js";
+import * as consultationEvents from "./consultation.events.js";
+
+/**
+ * A submitted answer counts until a newer one is submitted. Only the own delegation and, after the close, the
+ * secretariat see it. Nothing shown to others is about fewer than 5 bureaus.
+ */
+export const consultationModule: DomainModule = {
+  entities: [
+    Consultation,
+    ConsultationQuestion,
+    BureauAnswer,
+    AnswerPart,
+    Theme,
+    ThemeMention,
+    AgendaSource,
+    ConsultedBureau,
+  ],
+  events: [consultationEvents],
+  create: ({ transactions }) => ({
+    resolvers: [
+      new ConsultationMutations(new ConsultationService(transactions)),
+      new BureauAnswerMutations(new BureauAnswerService(transactions)),
+      new ThemeMutations(new ThemeService(transactions)),
+      new ConferenceConsultationsResolver(),
+      new ConsultationResolver(),
+      new ConsultationQuestionResolver(),
+      new ConsultationTotalsResolver(),
+      new OptionTotalResolver(),
+      new BureauAnswerResolver(),
+      new AnswerPartResolver(),
+      new ThemeResolver(),
+      new ThemeGroupResolver(),
+    ],
+  }),
+};

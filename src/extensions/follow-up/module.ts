@@ -1,0 +1,31 @@
+import type { DomainModule } from "../../domain/domain-module.js";
+import { Action, ProgressReport } from "./action.entity.js";
+import { AgendaConclusion } from "./agenda-conclusion.entity.js";
+import { AgendaItemSourcesResolver, EarlierConclusionsResolver } from "./agenda-sources.fields.js";
+import { AgendaSourcesMutations } from "./agenda-sources.mutations.js";
+import { AgendaSourcesService } from "./agenda-sources.service.js";
+import {
+  ActionResolver,
+  ConclusionActionsResolver,
+  ConferenceFollowUpResolver,
+  FollowUpEditionResolver,
+} from "./follow-up.fields.js";
+import { FollowUpMutations } from "./follow-up.mutations.js";
+import { FollowUpService } from "./follow-up.service.js";
+
+/** Lists and numbers contain only actions that the viewer may read. */
+export const followUpModule: DomainModule = {
+  entities: [Action, AgendaConclusion, ProgressReport],
+  create: ({ transactions }) => ({
+    resolvers: [
+      new FollowUpMutations(new FollowUpService(transactions)),
+      new AgendaSourcesMutations(new AgendaSourcesService(transactions)),
+      new AgendaItemSourcesResolver(),
+      new EarlierConclusionsResolver(),
+      new ConferenceFollowUpResolver(),
+      new FollowUpEditionResolver(),
+      new ConclusionActionsResolver(),
+      new ActionResolver(),
+    ],
+  }),
+};

@@ -1,0 +1,18 @@
+import { DeclaredEvent, eventKind } from "../../event-log/declared-event.js";
+import type { AccountPayload } from "../../domain/conference/conference.events.js";
+
+// These events are published in the topic of the conference. They name the account, and never the address.
+
+/** The person has got an address, or another one. */
+@eventKind("MAIL_ADDRESS_SET")
+export class MailAddressSetEvent extends DeclaredEvent<AccountPayload> {}
+
+@eventKind("MAIL_ADDRESS_REMOVED")
+export class MailAddressRemovedEvent extends DeclaredEvent<AccountPayload> {}
+
+/** From now on, whoever reads the mails to the person's address can sign in. */
+@eventKind("INVITATION_QUEUED")
+export class InvitationQueuedEvent extends DeclaredEvent<AccountPayload> {}
+
+@eventKind("REMINDERS_QUEUED")
+export class RemindersQueuedEvent extends DeclaredEvent<{ people: number }> {}

@@ -1,0 +1,38 @@
+import type { DomainModule } from "../../domain/domain-module.js";
+import { Contact } from "./contact.entity.js";
+import { DemoMailbox } from "./demo-mailbox.service.js";
+import { InvitationResolver } from "./invitation.fields.js";
+import { MailQueue } from "./mail-queue.entity.js";
+import { MailSender } from "./mail-sender.service.js";
+import { Mail, MailLink } from "./mail.entity.js";
+import * as mailEvents from "./mail.events.js";
+import { ConferenceMailResolver, MailRecipientResolver } from "./mail.fields.js";
+import { MailMutations } from "./mail.mutations.js";
+import { MailService } from "./mail.service.js";
+import { ATTEMPT_SECONDS } from "./queue-state.js";
+
+/**
+ * The links of a person belong to one row of `access_code`. The secretariat cannot see whether a person has used a link
+ * or asked for a new one. A fault of the sending account pauses the queue, and gives up no mail.
+ */
+export const mailModule: DomainModule = {
+  entities: [Contact, Mail, MailLink, MailQueue],
+  events: [mailEvents],
+  create({ database, transactions, codes, keys, mailSettings, rehearsals, intervals, log }) {
+    const hasDemoData = rehearsals !== null;
+    const isOn = mailSettings !== null || hasDemoData;
+    const demoMailbox = new DemoMailbox();
+    const timeout = intervals["mailTimeout"] ?? ATTEMPT_SECONDS * 1_000;
+    const sender = new MailSender(database, keys, mailSettings, demoMailbox, timeout, log);
+    return {
+      resolvers: [
+        new MailMutations(new MailService(transactions, codes, keys, isOn)),
+        new ConferenceMailResolver(mailSettings !== null, hasDemoData ? demoMailbox : null),
+        new MailRecipientResolver(),
+        new InvitationResolver(keys, isOn),
+      ],
+      services: [sender],
+      jobs: isOn ? [{ name: "pollMails", interval: 1_000, run: () => sender.poll(), stop: () => sender.stop() }] : [],
+    };
+  },
+};

@@ -1,0 +1,38 @@
+import type { Dependencies, DomainModule, Job } from "../../domain/domain-module.js";
+import { CHANGES } from "./changes.js";
+import { pruneDeliveries } from "./prune-deliveries.js";
+import { WebhookSender } from "./webhook-sender.service.js";
+import { Webhook, WebhookDelivery } from "./webhook.entity.js";
+import { declareEventTypes } from "./webhook.enums.js";
+import { ConferenceWebhooksResolver, WebhookResolver } from "./webhook.fields.js";
+import { WebhookMutations } from "./webhook.mutations.js";
+import { WebhookService } from "./webhook.service.js";
+import * as webhookEvents from "./webhook.events.js";
+
+/** A committed event has one delivery per webhook. No result is sent before it is announced. */
+export const webhooksModule: DomainModule = {
+  entities: [Webhook, WebhookDelivery],
+  events: [webhookEvents],
+  create(dependencies) {
+    declareEventTypes(CHANGES);
+    const { transactions, keys, webhookDestinations } = dependencies;
+    return {
+      resolvers: [
+        new WebhookMutations(new WebhookService(transactions, keys, webhookDestinations)),
+        new ConferenceWebhooksResolver(webhookDestinations !== null),
+        new WebhookResolver(),
+      ],
+      jobs: jobsOf(dependencies),
+    };
+  },
+};
+
+/** There are no jobs if webhooks are switched off. */
+function jobsOf({ database, keys, webhookDestinations, intervals, log }: Dependencies): Job[] {
+  if (!webhookDestinations) return [];
+  const sender = new WebhookSender(database, keys, webhookDestinations, intervals["webhookTimeout"] ?? 15_000, log);
+  return [
+    { name: "pollWebhooks", interval: 1_000, run: () => sender.poll(), stop: () => sender.stop() },
+    { name: "pruneDeliveries", interval: 600_000, run: () => pruneDeliveries(database, log) },
+  ];
+}
