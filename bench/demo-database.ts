@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { loadDemo } from "../src/extensions/rehearsal/demo/demo-data.js";
 import { ConferenceLoader } from "../src/domain/conference-import/conference-loader.service.js";
 import { packageRoot } from "../src/platform/package-root.js";
+import { HOOKS } from "../src/server/hooks.js";
 import { makeDatabase } from "./database.js";
 import { onInterrupt } from "./interrupt.js";
 import { type DataLocation, openBenchInfrastructure } from "./rotunda-app.js";
@@ -32,7 +33,7 @@ async function withDemo<T>(location: DataLocation, work: (location: DataLocation
   const infrastructure = await openBenchInfrastructure(location);
   try {
     const { transactions, codes } = infrastructure;
-    await loadDemo(new ConferenceLoader(transactions, codes), packageRoot());
+    await loadDemo(new ConferenceLoader(transactions, codes, HOOKS), packageRoot());
     return await work({ ...location, databaseUrl: infrastructure.databaseUrl });
   } finally {
     await infrastructure.close();

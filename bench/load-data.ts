@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type * as Loader from "../src/domain/conference-import/conference-loader.service.js";
 import type * as Demo from "../src/extensions/rehearsal/demo/demo-data.js";
+import type * as Hooks from "../src/server/hooks.js";
 import { serve } from "./bench-server.js";
 import type * as App from "./rotunda-app.js";
 
@@ -19,12 +20,14 @@ serve(async ({ root, location, files }: LoadOptions) => {
   const load = <Module>(path: string): Promise<Module> =>
     import(pathToFileURL(join(root, "dist", path)).href) as Promise<Module>;
   const app = await load<typeof App>("bench/rotunda-app.js");
-  // Builds up to 0.5.0 have all modules in src/domain/.
-  const folder = existsSync(join(root, "dist/src/extensions")) ? "extensions" : "domain";
+  // Builds up to 0.5.0 have all modules in src/domain/, and their loader takes no hooks.
+  const hasExtensions = existsSync(join(root, "dist/src/extensions"));
+  const folder = hasExtensions ? "extensions" : "domain";
+  const hooks = hasExtensions ? (await load<typeof Hooks>("src/server/hooks.js")).HOOKS : undefined;
   const demo = await load<typeof Demo>(`src/${folder}/rehearsal/demo/demo-data.js`);
   const { ConferenceLoader } = await load<typeof Loader>("src/domain/conference-import/conference-loader.service.js");
   const infrastructure = await app.openBenchInfrastructure(location);
-  const loader = new ConferenceLoader(infrastructure.transactions, infrastructure.codes);
+  const loader = new ConferenceLoader(infrastructure.transactions, infrastructure.codes, hooks!);
   if (files.length === 0) await demo.loadDemo(loader, root);
   for (const file of files)
     await loader.load(await demo.readDemoFile(file), {

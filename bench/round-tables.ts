@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type pg from "pg";
 import { readConferenceFile } from "../src/domain/conference-import/file/conference-file.rules.js";
 import { ConferenceLoader } from "../src/domain/conference-import/conference-loader.service.js";
+import { HOOKS } from "../src/server/hooks.js";
 import type { Infrastructure } from "../src/server/infrastructure.js";
 import { packageRoot } from "../src/platform/package-root.js";
 
@@ -60,7 +61,7 @@ export async function createDraftingGroups(
     return result.file;
   });
   const expiresAt = new Date("2100-01-01T00:00:00Z");
-  await new ConferenceLoader(transactions, codes).loadTogether(async ({ load }) => {
+  await new ConferenceLoader(transactions, codes, HOOKS).loadTogether(async ({ load }) => {
     for (const file of files)
       await load(file, {
         expiresAt,

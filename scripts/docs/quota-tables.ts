@@ -3,7 +3,7 @@ import { MOST_DELEGATES } from "../../src/domain/accreditation/enrolment.rules.j
 import { MAXIMUM_MUSTS, MAXIMUM_REQUESTS } from "../../src/extensions/bilaterals/bilateral-request.service.js";
 import { MAXIMUM_VALID_TOKENS } from "../../src/domain/conference/api-tokens.service.js";
 import { MOST } from "../../src/domain/conference/structure.rules.js";
-import { MAX_CONSULTATIONS } from "../../src/extensions/consultation/consultation.rules.js";
+import { MAX_CONSULTATIONS } from "../../src/domain/conference/checks/consultation.rules.js";
 import { MAX_CORRIGENDA } from "../../src/domain/corrigenda/corrigendum.inputs.js";
 import type { ErrorReason } from "../../src/domain/error-reason.enums.js";
 import { MAXIMUM_ACTIONS, MAXIMUM_REPORTS } from "../../src/extensions/follow-up/follow-up.service.js";

@@ -56,8 +56,9 @@ async function withLoader<T>(
   work: (loader: ConferenceLoader) => Promise<T>,
 ): Promise<T> {
   const { ConferenceLoader } = await import("../domain/conference-import/conference-loader.service.js");
+  const { HOOKS } = await import("../server/hooks.js");
   try {
-    return await work(new ConferenceLoader(transactions, codes));
+    return await work(new ConferenceLoader(transactions, codes, HOOKS));
   } catch (error) {
     if (!(error instanceof DataRejected)) throw error;
     return refuseFile(path, [{ pointer: pointerTo(error.path), sentence: error.sentence, kind: "CONFLICT" }]);

@@ -7,28 +7,27 @@ import type { Database } from "../platform/database/database.js";
 import type { Context, Principal } from "../platform/graphql/context.js";
 import type { HttpRoute } from "../platform/http/routes.js";
 import type { KeyStore } from "../platform/sealing/key-store.js";
+import type { ImportedConference } from "./conference-import/loading/import-conference.js";
+import type { ImportedParticipants } from "./conference-import/loading/import-participants.js";
 import type { AppointmentHook } from "./round-table/appointment.service.js";
 import type { ConferenceChangeHook } from "./conference/conference.service.js";
 import type { TextMoveHook } from "./forwarding/move.service.js";
 import type { AccessCodeService } from "./identity/access-code.service.js";
 import type { ApiTokenService } from "./identity/api-token.service.js";
 import type { SignInService } from "./identity/sign-in.service.js";
-import type { MailSettings } from "../extensions/mail/mail-settings.rules.js";
 import type { ProgrammeService } from "./programme/programme.service.js";
-import type { RehearsalRunner } from "../extensions/rehearsal/rehearsal.service.js";
 import type { AgendaItemHook } from "./round-table/agenda.service.js";
 import type { SittingEndHook } from "./round-table/sitting.service.js";
 import type { EngineSettings } from "./translation-desk/engine/engine-settings.rules.js";
-import type { Destinations } from "../extensions/webhooks/destinations.js";
 
-/** What a folder of the domain adds to the server. Its `module.ts` exports it, and server/modules.ts lists it. */
-export interface DomainModule {
+/** What a folder of src/domain/ or src/extensions/ adds to the server. Its `module.ts` exports it, and server/modules.ts lists it. */
+export interface DomainModule<Needed extends Dependencies = Dependencies> {
   readonly entities?: readonly (new () => object)[];
   /** Its `.events.ts` files, each imported as a whole. */
   readonly events?: readonly object[];
   readonly hooks?: Partial<Hooks>;
   /** Must not use the dependencies yet, because the schema is also built without a database. */
-  create(dependencies: Dependencies): ModuleParts;
+  readonly create: (dependencies: Needed) => ModuleParts;
 }
 
 /** What later modules do in the transaction of an earlier one, which may not import them. The last module runs first. */
@@ -41,7 +40,16 @@ export interface Hooks {
   readonly onItemReopen: AgendaItemHook;
   readonly onTextMove: TextMoveHook;
   readonly onAppointment: AppointmentHook;
+  /** Adapts what depends on when and where people are expected. */
   readonly onProgrammeChange: ConstructorParameters<typeof ProgrammeService>[1];
+  /** Runs before delegations join, move to another region or leave. The conference and its round tables are locked. */
+  readonly onDelegationsChange: (tx: Transaction, conferenceId: string) => Promise<void>;
+  /** Stores a module's part of a conference file, after the people, the round tables and their texts. */
+  readonly onConferenceImport: (
+    tx: Transaction,
+    imported: ImportedConference,
+    participants: ImportedParticipants,
+  ) => Promise<void>;
 }
 
 export interface ModuleParts {
@@ -89,10 +97,6 @@ export interface Resources {
   readonly commentRate: number;
   /** How many texts a delegation can write at a round table. */
   readonly textQuota: number;
-  /** Where webhooks may be sent; null if they are switched off. */
-  readonly webhookDestinations: Destinations | null;
-  /** Null unless SMTP_URL is set. */
-  readonly mailSettings: MailSettings | null;
   /** Null unless TRANSLATION_URL is set. */
   readonly translationEngine: EngineSettings | null;
   /** Returns the origin at which phones reach the web app, without a final slash; null if the server does not know it. */
@@ -112,8 +116,6 @@ export interface Dependencies extends Resources {
   readonly hooks: Hooks;
   /** The events of all modules, by their stored name. */
   readonly events: ReadonlyMap<string, EventDeclaration>;
-  /** Null on servers without demo data, which refuse simulated conferences. */
-  readonly rehearsals: RehearsalRunner | null;
   /** Intervals and timeouts in milliseconds that replace those of the modules. Tests set shorter ones. */
   readonly intervals: Readonly<Record<string, number>>;
 }

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { GraphQLFormattedError, GraphQLSchema } from "graphql";
 import type { Logger } from "pino";
 import { type Config, isLoopback } from "../config.js";
+import { HOOKS } from "./hooks.js";
 import type { Infrastructure } from "./infrastructure.js";
 import { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import { hasDemo } from "../extensions/rehearsal/demo/demo-data.js";
@@ -193,7 +194,7 @@ function makeDemoMeeting(
 ): DemoMeeting {
   return new DemoMeeting({
     database,
-    loader: new ConferenceLoader(transactions, codes),
+    loader: new ConferenceLoader(transactions, codes, HOOKS),
     subscribersOf: (topicIds) => hub.subscribersOf(topicIds),
     url: () => urlOf(server),
     intervals,

@@ -1,6 +1,7 @@
 import { type Config, isLoopback } from "../config.js";
 import { hasDemo, isEmpty, loadDemo } from "../extensions/rehearsal/demo/demo-data.js";
 import { ConferenceExists, ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
+import { HOOKS } from "./hooks.js";
 import type { Infrastructure } from "./infrastructure.js";
 import { isMeetingDatabase } from "./meeting/administrator.js";
 import { DEMO_IN_MEETING } from "./meeting/hints.js";
@@ -33,7 +34,7 @@ export async function loadDemoIfWanted(config: Config, infrastructure: Infrastru
   const wanted = config.demo === "on" || (config.demo === "auto" && config.databaseUrl === null);
   if (!wanted || !allowed || !(await isEmpty(database)) || (await isMeetingDatabase(database))) return false;
   try {
-    await loadDemo(new ConferenceLoader(transactions, codes), packageRoot());
+    await loadDemo(new ConferenceLoader(transactions, codes, HOOKS), packageRoot());
   } catch (error) {
     // Another server has started at the same time and loaded them.
     if (!(error instanceof ConferenceExists)) throw error;

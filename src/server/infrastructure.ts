@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { DataSource } from "typeorm";
 import type { Resources } from "../domain/domain-module.js";
+import type { ExtensionResources } from "../extensions/extension-dependencies.js";
 import { dataSourceOptions } from "./data-source.js";
 import { type Config, DATABASE_DIRECTORY } from "../config.js";
 import { AccessCodeService } from "../domain/identity/access-code.service.js";
@@ -26,7 +27,7 @@ import { deleteWebhooksOf } from "../extensions/webhooks/webhook.service.js";
 import { requireAllowedAfterTrail } from "../domain/audit-trail/closed-trail.policy.js";
 
 /** What the server and the commands need: the migrated database, the keys and the event log. */
-export interface Infrastructure extends Resources {
+export interface Infrastructure extends ExtensionResources {
   readonly databaseUrl: string;
   /** Null if DATABASE_URL is set, or if another process runs the embedded server. */
   readonly embedded: EmbeddedServer | null;
@@ -118,7 +119,7 @@ type Setting =
   | "isMeeting"
   | "isUnencrypted";
 
-function settingsOf(config: Config, options: InfrastructureOptions): Pick<Resources, Setting> {
+function settingsOf(config: Config, options: InfrastructureOptions): Pick<Infrastructure, Setting> {
   return {
     isDurable: config.isDurable,
     commentRate: config.commentRate,

@@ -1,15 +1,17 @@
-import type { Dependencies, Hooks, ModuleParts, Resources } from "../domain/domain-module.js";
+import type { Dependencies, ModuleParts } from "../domain/domain-module.js";
+import type { ExtensionDependencies, ExtensionResources } from "../extensions/extension-dependencies.js";
+import { HOOKS } from "./hooks.js";
 import { EVENTS, MODULES } from "./modules.js";
 import type { Services } from "../platform/graphql/context.js";
 
 /** The parts of all modules. */
 export type ServerServices = Services & Required<Omit<ModuleParts, "services">>;
 
-/** Creates the parts of all modules, without starting anything. `Dependencies` describes the arguments. */
+/** Creates the parts of all modules, without starting anything. `ExtensionDependencies` describes the arguments. */
 export function createServices(
-  resources: Resources,
+  resources: ExtensionResources,
   log: Dependencies["log"],
-  rehearsals: Dependencies["rehearsals"],
+  rehearsals: ExtensionDependencies["rehearsals"],
   intervals: Dependencies["intervals"] = {},
 ): ServerServices {
   const dependencies = { ...resources, log, rehearsals, intervals, hooks: HOOKS, events: EVENTS };
@@ -27,24 +29,5 @@ export function createServices(
       for (const service of services) if (service instanceof type) return service;
       throw new Error(`${type.name} is not available in the context of operations.`);
     },
-  };
-}
-
-const HOOKS: Hooks = {
-  onConferenceChange: runAll((hooks) => hooks.onConferenceChange),
-  onConferenceClose: runAll((hooks) => hooks.onConferenceClose),
-  onSittingEnd: runAll((hooks) => hooks.onSittingEnd),
-  onItemEnd: runAll((hooks) => hooks.onItemEnd),
-  onItemReopen: runAll((hooks) => hooks.onItemReopen),
-  onTextMove: runAll((hooks) => hooks.onTextMove),
-  onAppointment: runAll((hooks) => hooks.onAppointment),
-  onProgrammeChange: runAll((hooks) => hooks.onProgrammeChange),
-};
-
-function runAll<Args extends unknown[]>(
-  select: (hooks: Partial<Hooks>) => ((...args: Args) => Promise<void>) | undefined,
-): (...args: Args) => Promise<void> {
-  return async (...args) => {
-    for (const { hooks = {} } of MODULES.toReversed()) await select(hooks)?.(...args);
   };
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { readAddress } from "../../src/extensions/mail/address.rules.js";
+import { readAddress } from "../../src/domain/conference/contacts/address.rules.js";
 
 it.each([
   ["ana@example.org", "ana@example.org"],

@@ -1,4 +1,4 @@
-import { readAddress } from "../../extensions/mail/address.rules.js";
+import { readAddress } from "../conference/contacts/address.rules.js";
 import type { Contact, ListedRow, PlannedRow } from "./enrolment-rows.rules.js";
 import { lineOf, problemOf, type ProblemKind } from "./enrolment-problems.rules.js";
 

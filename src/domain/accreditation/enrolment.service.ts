@@ -9,9 +9,9 @@ import { holdStructure, lockConference } from "../conference/lock-conference.js"
 import { Participation } from "../conference/participation.entity.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { readAddress } from "../../extensions/mail/address.rules.js";
-import { lockContacts } from "../../extensions/mail/lock-contacts.js";
-import { storeContacts } from "../../extensions/mail/store-contacts.js";
+import { readAddress } from "../conference/contacts/address.rules.js";
+import { lockContacts } from "../conference/contacts/lock-contacts.js";
+import { storeContacts } from "../conference/contacts/store-contacts.js";
 import { refuseInput } from "../refusals.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import { requireNoStaff } from "../round-table/require-no-staff.js";

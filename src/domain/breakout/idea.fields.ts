@@ -4,10 +4,6 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
-import { AnswerPart } from "../../extensions/consultation/bureau-answer.entity.js";
-import { answerById, partById } from "../../extensions/consultation/consultation.loaders.js";
-import { mayReadAnswer } from "../../extensions/consultation/consultation.policy.js";
-import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { Breakout } from "./breakout.entity.js";
 import * as load from "./breakout.loaders.js";
 import { maySeeNames, ownDelegationAt } from "./breakout.policy.js";
@@ -114,27 +110,5 @@ export class IdeaResolver {
   async isSupportedByUs(@Root() idea: Idea, @Ctx() context: Context): Promise<boolean> {
     const ownId = await ownDelegationAt(context, idea.roundTableId);
     return ownId !== null && (await context.load(load.supportBy, joinKey(idea.id, ownId))) !== null;
-  }
-
-  @FieldResolver(() => AnswerPart, {
-    nullable: true,
-    description:
-      "The part of an answer to a consultation from which the idea comes; null if there is none or if the viewer may not read the answer.",
-  })
-  async answerPart(@Root() idea: Idea, @Ctx() context: Context): Promise<AnswerPart | null> {
-    const part = idea.answerPartId === null ? null : await context.load(partById, idea.answerPartId);
-    return part && (await mayReadAnswer(context, (await context.load(answerById, part.answerId))!)) ? part : null;
-  }
-}
-
-@Resolver(() => AnswerPart)
-export class AnswerPartIdeasResolver {
-  @FieldResolver(() => [Idea], {
-    description: "The ideas that the delegation has posted from this part of its answer, oldest first.",
-  })
-  async ideas(@Root() part: AnswerPart, @Ctx() context: Context): Promise<Idea[]> {
-    const ideas = await context.load(load.ideasFromAnswer, part.id);
-    const roles = await Promise.all(ideas.map(({ roundTableId }) => viewerRoleIn(context, roundTableId)));
-    return ideas.filter((_idea, index) => roles[index] !== null);
   }
 }

@@ -19,7 +19,7 @@ import { IdeaTopic } from "./idea-topic.entity.js";
 import { IdeaTopicMutations } from "./idea-topic.mutations.js";
 import { IdeaTopicService } from "./idea-topic.service.js";
 import { Idea, IdeaSupport, IdeaWording } from "./idea.entity.js";
-import { AnswerPartIdeasResolver, IdeaResolver } from "./idea.fields.js";
+import { IdeaResolver } from "./idea.fields.js";
 import { IdeaMutations } from "./idea.mutations.js";
 import { IdeaService } from "./idea.service.js";
 import { OwnIdeasResolver } from "./own-ideas.fields.js";
@@ -80,7 +80,6 @@ export const breakoutModule: DomainModule = {
       new AgendaItemBreakoutResolver(),
       new BreakoutResolver(),
       new IdeaResolver(),
-      new AnswerPartIdeasResolver(),
       new IdeaTopicResolver(),
       new RecommendationTopicResolver(),
       new RankingResolver(),

@@ -1,9 +1,9 @@
 import type { Transaction } from "../../event-log/transactions.js";
+import { AnswerPart, BureauAnswer } from "../../extensions/consultation/bureau-answer.entity.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { findAllIn } from "../../platform/graphql/row-loaders.js";
+import { findAllIn, rowBy } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { answerById, partById } from "../../extensions/consultation/consultation.loaders.js";
 import { type KeyedRequest, readKeys } from "../identity/idempotency.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState } from "../refusals.js";
@@ -108,6 +108,9 @@ function requireNamesAsShown(breakout: Breakout, namesHidden: boolean | null): v
   const message = `Names are ${state} now. Send the idea again if you still want to post it.`;
   refuseState("NAMES_SETTING_CHANGED", state.toUpperCase(), message, [breakout]);
 }
+
+const partById = rowBy(AnswerPart, "id");
+const answerById = rowBy(BureauAnswer, "id");
 
 /** Returns the delegation of each part that the ideas name, if it exists. */
 async function ownersOfAnswerParts(

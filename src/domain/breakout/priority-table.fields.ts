@@ -2,9 +2,6 @@ import { Arg, Ctx, FieldResolver, ID, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { languageTag, Locale, textIn } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { consultationById, themeById } from "../../extensions/consultation/consultation.loaders.js";
-import { visibleThemes } from "../../extensions/consultation/consultation.policy.js";
-import { Theme } from "../../extensions/consultation/theme.entity.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { agendaItemById, agendaOf } from "../round-table/round-table.loaders.js";
@@ -137,17 +134,5 @@ export class PriorityRowResolver {
     const tag = languageTag(locale);
     if (titleTranslations[tag] !== undefined) return null;
     return cells.find((topic) => topic?.title === title && topic.machineTitles[tag])?.machineTitles[tag] ?? null;
-  }
-
-  @FieldResolver(() => Theme, {
-    nullable: true,
-    description:
-      "The theme of a consultation for which the row stands; null if there is none or if the viewer may not see it.",
-  })
-  async theme(@Root() { themeId }: PriorityRow, @Ctx() context: Context): Promise<Theme | null> {
-    if (themeId === null) return null;
-    const { consultationId } = (await context.load(themeById, themeId))!;
-    const themes = await visibleThemes(context, (await context.load(consultationById, consultationId))!);
-    return themes.find(({ id }) => id === themeId) ?? null;
   }
 }

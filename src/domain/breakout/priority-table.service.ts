@@ -1,13 +1,13 @@
-import { type FindOptionsWhere, In } from "typeorm";
+import { type FindOptionsWhere, In, IsNull, Not } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { Theme } from "../../extensions/consultation/theme.entity.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { findIn, loadsIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { ConsultationState } from "../../extensions/consultation/consultation.entity.js";
-import { consultationById, stateOf, themeById } from "../../extensions/consultation/consultation.loaders.js";
+import { Consultation } from "../../extensions/consultation/consultation.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS } from "../quotas.rules.js";
@@ -157,15 +157,7 @@ async function readHeading(
   { conferenceId }: RoundTable,
   { title, locale, themeId }: CreatePriorityRowInput,
 ): Promise<Omit<ArrangedRow, "id" | "roundTableId">> {
-  const theme = themeId == null ? null : await findIn(tx, themeById, requireId(themeId));
-  if (themeId != null) {
-    const consultation = theme && (await findIn(tx, consultationById, theme.consultationId));
-    if (
-      consultation?.conferenceId !== conferenceId ||
-      (await stateOf(tx, consultation.id)) !== ConsultationState.PUBLISHED
-    )
-      refuseInput("VALUE_UNKNOWN", "themeId", "This is not a published theme of a consultation of this conference.");
-  }
+  const theme = themeId == null ? null : await requirePublishedTheme(tx, conferenceId, requireId(themeId));
   if (title != null)
     return {
       title: requireText("title", title, MAX_TITLE_LENGTH),
@@ -175,6 +167,14 @@ async function readHeading(
     };
   if (!theme) return refuseInput("VALUE_MISSING", "title", "Send a title or a theme.");
   return { title: theme.title, locale: null, titleTranslations: theme.titleTranslations, themeId: theme.id };
+}
+
+async function requirePublishedTheme(tx: Transaction, conferenceId: string, id: string): Promise<Theme> {
+  const theme = await tx.findOneBy(Theme, { id });
+  const published = { conferenceId, publishedAt: Not(IsNull()) };
+  return theme && (await tx.existsBy(Consultation, { ...published, id: theme.consultationId }))
+    ? theme
+    : refuseInput("VALUE_UNKNOWN", "themeId", "This is not a published theme of a consultation of this conference.");
 }
 
 /** Returns a topic that the table of this plenary shows. */

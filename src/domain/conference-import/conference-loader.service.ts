@@ -1,12 +1,12 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { ConferenceLoadedEvent } from "../conference/conference.events.js";
+import type { Hooks } from "../domain-module.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import { Account } from "../identity/account.entity.js";
 import { linkEarlierCopies, linkToOriginal } from "../personal-data/practice-copies.js";
 import type { ConferenceFile } from "./file/conference-file.rules.js";
 import { importConference } from "./loading/import-conference.js";
-import { importConsultations } from "./loading/import-consultations.js";
 import { importParticipants, type Participant, type Person } from "./loading/import-participants.js";
 import { importProgramme } from "./loading/import-programme.js";
 import { practiceCopyOf } from "./loading/practice-copy.rules.js";
@@ -68,6 +68,7 @@ export class ConferenceLoader {
   constructor(
     private readonly transactions: Transactions,
     private readonly codes: AccessCodeService,
+    private readonly hooks: Hooks,
   ) {}
 
   /**
@@ -111,7 +112,7 @@ export class ConferenceLoader {
     if (options.asPracticeCopy) await linkToOriginal(tx, imported.conferenceId, edition);
     else await linkEarlierCopies(tx, imported.conferenceId, edition);
     await importProgramme(tx, imported, participants);
-    await importConsultations(tx, imported, participants);
+    await this.hooks.onConferenceImport(tx, imported, participants);
     const access = await this.issueAccess(tx, participants.people, options);
     const payload = { people: participants.people.length, roundTables: file.roundTables.length, isDemo };
     const record = await readImportedContent(tx, imported.conferenceId);

@@ -13,7 +13,7 @@ import { SetUpFileResolver } from "./writing/set-up-file.fields.js";
 
 /** A file is imported completely or not at all. */
 export const conferenceImportModule: DomainModule = {
-  create: ({ transactions, codes, keys }) => ({
+  create: ({ transactions, codes, keys, hooks }) => ({
     resolvers: [
       new AdministrationResolver(new AdministrationService(transactions, keys)),
       new HandoverResolver(new HandoverService(transactions, codes)),
@@ -21,7 +21,7 @@ export const conferenceImportModule: DomainModule = {
       new EditionsResolver(transactions),
       new SetUpFileResolver(transactions),
       new ConferenceImportMutations(
-        new ConferenceImportService(transactions, new ConferenceLoader(transactions, codes)),
+        new ConferenceImportService(transactions, new ConferenceLoader(transactions, codes, hooks)),
       ),
     ],
     routes: () => [jsonSchemaRoute()],

@@ -4,6 +4,8 @@ import { Conference } from "./conference.entity.js";
 import { ConferenceMutations } from "./conference.mutations.js";
 import { ConferenceResolver } from "./conference.fields.js";
 import { ConferenceService } from "./conference.service.js";
+import { Contact } from "./contacts/contact.entity.js";
+import * as contactEvents from "./contacts/contact.events.js";
 import { CredentialDecision } from "./delegations/credential-decision.entity.js";
 import { Delegate } from "./delegations/delegate.entity.js";
 import { Delegation } from "./delegations/delegation.entity.js";
@@ -40,12 +42,13 @@ export const conferenceModule: DomainModule = {
     Conference,
     Region,
     Participation,
+    Contact,
     Delegation,
     Delegate,
     CredentialDecision,
     VotingRightRecord,
   ],
-  events: [conferenceEvents],
+  events: [conferenceEvents, contactEvents],
   create: ({ transactions, codes, apiTokens, hooks }) => ({
     resolvers: [
       new ConferenceResolver(),

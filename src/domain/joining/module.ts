@@ -27,19 +27,14 @@ export const joiningModule: DomainModule = {
   events: [joiningEvents],
   create({ database, transactions, keys, codes, signIns, hooks, publicOrigin, isMeeting }) {
     const asking = new AskingService(database, keys);
-    const loader = new ConferenceLoader(transactions, codes);
+    const loader = new ConferenceLoader(transactions, codes, hooks);
     const administration = new AdministrationService(transactions, keys);
     const starters = new StarterService(database, transactions, keys, isMeeting);
     const starting = new StartRoundTableService(transactions, loader, administration, signIns, starters);
     const deleteExpired = (): Promise<unknown> => database.transaction((tx) => tx.query(DELETE_EXPIRED));
     return {
       resolvers: [
-        new JoiningMutations(
-          starting,
-          starters,
-          asking,
-          new StructureService(transactions, codes, hooks.onProgrammeChange),
-        ),
+        new JoiningMutations(starting, starters, asking, new StructureService(transactions, codes, hooks)),
         new ConferenceJoiningResolver(publicOrigin),
         new JoinRequestResolver(),
         new JoiningInvitationResolver(asking),

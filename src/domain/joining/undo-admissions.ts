@@ -5,7 +5,7 @@ import { Participation } from "../conference/participation.entity.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
 import { REASONS } from "../error-reason.enums.js";
 import { releaseSecrets } from "../identity/write-access-codes.js";
-import { lockContacts } from "../../extensions/mail/lock-contacts.js";
+import { lockContacts } from "../conference/contacts/lock-contacts.js";
 import { forgetPeople } from "../personal-data/forget-people.js";
 import { refuseState } from "../refusals.js";
 import { withdrawDelegates } from "../round-table/withdraw-delegates.js";

@@ -1,8 +1,6 @@
 import { Field, ID, ObjectType, registerEnumType } from "type-graphql";
 import type { EntityManager } from "typeorm";
 import { guard, inherited } from "../../platform/graphql/policy.js";
-import { readSearch } from "../../extensions/search/search-words.rules.js";
-import { termsOf } from "../../extensions/search/terms.js";
 
 export const MAX_ERASABLE_TEXTS = 100;
 
@@ -50,17 +48,15 @@ export class ErasableText {
   roundTableId!: string;
 }
 
-/** Returns the newest texts that have all the words in one of their wordings, and that the author has written. */
-export async function findErasableTexts(
+/** Returns the newest texts that match `tsquery` in one of their wordings, and that the author has written. */
+export function findErasableTexts(
   tx: EntityManager,
   conferenceId: string,
-  search: string | null,
+  tsquery: string | null,
   authorId: string | null,
   withAmendments: boolean,
 ): Promise<ErasableText[]> {
-  const terms = search === null ? null : await termsOf(tx, readSearch(search));
-  if (terms?.length === 0) return [];
-  return tx.query(FIND, [conferenceId, terms?.map(({ query }) => query).join(" & ") ?? null, authorId, withAmendments]);
+  return tx.query(FIND, [conferenceId, tsquery, authorId, withAmendments]);
 }
 
 // The expressions of `search_vector` are those of the indexes of the search. Without words, PostgreSQL drops these conditions.

@@ -6,7 +6,7 @@ import { changeParticipations, storeNames } from "../conference/write-participat
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import { Account } from "../identity/account.entity.js";
 import { anonymiseCodes } from "../identity/write-access-codes.js";
-import { storeLockedContacts } from "../../extensions/mail/store-contacts.js";
+import { storeLockedContacts } from "../conference/contacts/store-contacts.js";
 import { PersonalDataRecordKind } from "./personal-data.entity.js";
 import { recordSteps } from "./record-step.js";
 

@@ -13,7 +13,7 @@ import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import { changeParticipations } from "../conference/write-participations.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { holdContacts, lockContacts } from "../../extensions/mail/lock-contacts.js";
+import { holdContacts, lockContacts } from "../conference/contacts/lock-contacts.js";
 import { refuseInput, refuseViewer } from "../refusals.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import { Appointment } from "../round-table/appointment.entity.js";

@@ -18,7 +18,7 @@ export const splitModule: DomainModule = {
   hooks: { onConferenceClose: closeRegionsOfSplits, onSittingEnd: leaveSplit },
   create: ({ transactions, codes, hooks }) => ({
     resolvers: [
-      new SplitMutations(new StructureService(transactions, codes, hooks.onProgrammeChange), hooks),
+      new SplitMutations(new StructureService(transactions, codes, hooks)),
       new SuggestedRegionsResolver(),
       new ConferenceSplitResolver(),
       new RegionSplitResolver(),

@@ -10,7 +10,6 @@ import { Delegation, DelegationKind, TAKING_PART } from "../conference/delegatio
 import { Region } from "../conference/region.entity.js";
 import { MOST } from "../conference/structure.rules.js";
 import { SUGGESTED_REGIONS, suggestedRegionCode } from "../conference/suggested-regions.rules.js";
-import { recordBureaus } from "../../extensions/consultation/record-bureaus.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { isOver } from "../round-table/access.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
@@ -89,7 +88,7 @@ async function addRegions(change: StructureChange, inputs: readonly SplitRegionI
   const named = inputs.flatMap(({ delegationIds }) => delegationIds.map((id) => id.toLowerCase()));
   requireDistinct("regions", named, "A delegation can belong to only one region.");
   await requireDelegations(change, "regions", named);
-  await recordBureaus(tx, conference.id);
+  await change.hooks.onDelegationsChange(tx, conference.id);
   for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, named);
   const regions: Region[] = [];
   for (const [index, input] of inputs.entries()) {

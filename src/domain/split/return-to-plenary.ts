@@ -23,12 +23,8 @@ import { namingRoundTable } from "./naming-round-table.js";
 import { SplitChangedEvent } from "./split.events.js";
 import type { ReturnToPlenaryInput } from "./split.inputs.js";
 
-export async function returnToPlenary(
-  change: StructureChange,
-  input: ReturnToPlenaryInput,
-  hooks: Hooks,
-): Promise<AgendaItem> {
-  const { tx, roundTables, conference, actor } = change;
+export async function returnToPlenary(change: StructureChange, input: ReturnToPlenaryInput): Promise<AgendaItem> {
+  const { tx, hooks, roundTables, conference, actor } = change;
   const { item, plenary } = await findPlenaryItem(change, input.agendaItemId);
   if (plenary.splitItemId !== item.id) return item;
   const regions = roundTables.filter(({ splitItemId, regionId }) => splitItemId !== null && regionId !== null);

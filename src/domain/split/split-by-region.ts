@@ -23,12 +23,8 @@ import { prepareRegions } from "./prepare-regions.js";
 import { SplitChangedEvent } from "./split.events.js";
 import { MAX_MINUTES, type SplitByRegionInput } from "./split.inputs.js";
 
-export async function splitByRegion(
-  change: StructureChange,
-  input: SplitByRegionInput,
-  hooks: Hooks,
-): Promise<AgendaItem> {
-  const { tx } = change;
+export async function splitByRegion(change: StructureChange, input: SplitByRegionInput): Promise<AgendaItem> {
+  const { tx, hooks } = change;
   const { item, plenary } = await findPlenaryItem(change, input.agendaItemId);
   const resumesAt = await timeAfter(tx, input.minutes);
   const payload = { isSplit: true, plenaryItemId: item.id };

@@ -1,6 +1,5 @@
 import { Resolver } from "type-graphql";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
-import type { Hooks } from "../domain-module.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTableNotOpen } from "../round-table/round-table.errors.js";
@@ -27,10 +26,7 @@ const ReturnToPlenary = mutationResult(
 /** Sending the plenary into its regions, and bringing everybody back. */
 @Resolver()
 export class SplitMutations {
-  constructor(
-    private readonly structure: StructureService,
-    private readonly hooks: Hooks,
-  ) {}
+  constructor(private readonly structure: StructureService) {}
 
   @mutation(
     SplitByRegion,
@@ -38,7 +34,7 @@ export class SplitMutations {
   )
   async splitByRegion(@input(SplitByRegionInput) input: SplitByRegionInput, @currentViewer viewer: Viewer) {
     const agendaItem = await this.structure.change(viewer, [AgendaItem, input.agendaItemId], (change) =>
-      splitByRegion(change, input, this.hooks),
+      splitByRegion(change, input),
     );
     return SplitByRegion.success({ agendaItem });
   }
@@ -49,7 +45,7 @@ export class SplitMutations {
   )
   async returnToPlenary(@input(ReturnToPlenaryInput) input: ReturnToPlenaryInput, @currentViewer viewer: Viewer) {
     const agendaItem = await this.structure.change(viewer, [AgendaItem, input.agendaItemId], (change) =>
-      returnToPlenary(change, input, this.hooks),
+      returnToPlenary(change, input),
     );
     return ReturnToPlenary.success({ agendaItem });
   }

@@ -14,7 +14,6 @@ import { insertDelegations } from "../conference/delegations/insert-delegations.
 import { findCountries } from "../conference/find-countries.rules.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, MOST, organisationKey } from "../conference/structure.rules.js";
-import { recordBureaus } from "../../extensions/consultation/record-bureaus.js";
 import { refuseInput, requireRoom } from "../refusals.js";
 import { RoundTableKind } from "../round-table/round-table.enums.js";
 import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
@@ -67,7 +66,7 @@ export async function addDelegations(
     requests.push(
       ...(await seatRequestsOf(change, delegation, input.delegations[index]!, `delegations.${index}.roundTableIds`)),
     );
-  await recordBureaus(tx, conferenceId);
+  await change.hooks.onDelegationsChange(tx, conferenceId);
   await saveDelegations(change, delegations, added);
   await beginAndEndSeats(change, { begin: requests });
   publishToAll(change, DelegationsAddedEvent, { delegationIds: delegations.map(({ id }) => id) });

@@ -6,8 +6,6 @@ import { CHAIR_POSITION, Delegation, DelegationKind } from "../conference/delega
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, organisationKey } from "../conference/structure.rules.js";
-import { recordBureaus } from "../../extensions/consultation/record-bureaus.js";
-import { keepRegions } from "../../extensions/follow-up/kept-regions.js";
 import { asJson } from "../identity/idempotency.js";
 import { refuseInput } from "../refusals.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
@@ -15,6 +13,7 @@ import { checkedInAt, checkInDelegates } from "../round-table/set-presence.js";
 import { requireCountryValues } from "./add-delegations.js";
 import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
 import type { ChangeDelegationInput } from "./delegations.inputs.js";
+import { keepRegions } from "./keep-regions.js";
 import { requireRegion } from "./require-seatable.js";
 import { roundTableDuringSplit } from "./round-table-during-split.js";
 import { requireLine } from "./require-values.js";
@@ -48,7 +47,7 @@ export async function changeDelegation(change: StructureChange, input: ChangeDel
     requireConferenceNotClosed(change);
     if (before.withdrawnAt)
       refuseInput("VALUES_CONFLICT", "regionId", "The delegation has left. Add it again with its new region.");
-    await recordBureaus(tx, conference.id);
+    await change.hooks.onDelegationsChange(tx, conference.id);
     await keepRegions(tx, [id]);
   }
   for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, id);

@@ -61,7 +61,7 @@ export async function beginAndEndSeats(change: StructureChange, wanted: WantedSe
     publishSeatSteps(tx, id, steps, admittedBefore.get(id)!, admitted.get(id)!);
     await endWithSeats(tx, entry.roundTable, unseatedIds, wanted.inTurn);
   }
-  await change.onProgrammeChange(tx, conference.id);
+  await change.hooks.onProgrammeChange(tx, conference.id);
   return true;
 }
 

@@ -7,8 +7,8 @@ import { changeParticipations, insertPeople } from "../conference/write-particip
 import { Participation } from "../conference/participation.entity.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import { LENGTHS, MOST } from "../conference/structure.rules.js";
-import { Contact } from "../../extensions/mail/contact.entity.js";
-import { storeContacts } from "../../extensions/mail/store-contacts.js";
+import { Contact } from "../conference/contacts/contact.entity.js";
+import { storeContacts } from "../conference/contacts/store-contacts.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { refuseInput, refuseViewer, requireRoom } from "../refusals.js";
 import { lockRoundTable } from "../round-table/access.js";

@@ -19,10 +19,10 @@ export const structureModule: DomainModule = {
   events: [structureEvents],
   hooks: { onConferenceChange: publishConferenceChange, onAppointment: notifySecondPeople },
   create({ transactions, keys, codes, signIns, hooks }) {
-    const structure = new StructureService(transactions, codes, hooks.onProgrammeChange);
+    const structure = new StructureService(transactions, codes, hooks);
     const conferences = new CreateConferenceService(
       transactions,
-      new ConferenceLoader(transactions, codes),
+      new ConferenceLoader(transactions, codes, hooks),
       new AdministrationService(transactions, keys),
       signIns,
     );

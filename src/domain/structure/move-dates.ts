@@ -33,7 +33,7 @@ export async function moveDates(change: StructureChange, after: Dates, requested
   consequences.movedSittingCount = await moveSittings(tx, id, move);
   consequences.movedDayCount = consequences.movedSittingCount > 0 ? days : 0;
   consequences.outlyingSittingCount = planned.filter((day) => !isDuring(after, addDays(day, days))).length;
-  await change.onProgrammeChange(tx, id);
+  await change.hooks.onProgrammeChange(tx, id);
   if (after.endsOn !== before.endsOn) consequences.changedAccessCodeCount = await moveAccessCodes(tx, before, after);
   if (hasNewDays) await tx.update(Conference, { id }, { datesChangedAt: () => "now()" });
   return consequences.movedSittingCount > 0;

@@ -30,8 +30,7 @@ export interface StructureChange {
   /** The steps of the change add to it. */
   readonly consequences: Consequences;
   readonly codes: AccessCodeService;
-  /** Adapts what depends on when and where people are expected. */
-  readonly onProgrammeChange: Hooks["onProgrammeChange"];
+  readonly hooks: Hooks;
 }
 
 /** A drafting group that a chair has formed, with the round table whose text it has. */

@@ -39,7 +39,7 @@ export class StructureService {
   constructor(
     private readonly transactions: Transactions,
     private readonly codes: AccessCodeService,
-    private readonly onProgrammeChange: Hooks["onProgrammeChange"],
+    private readonly hooks: Hooks,
   ) {}
 
   /** `work` must find its subject with `findOwn()`, because a retry can name one that was removed. */
@@ -49,7 +49,7 @@ export class StructureService {
     work: (change: StructureChange) => Promise<Result>,
     dryRun = false,
   ): Promise<Result> {
-    const { codes, onProgrammeChange } = this;
+    const { codes, hooks } = this;
     return afterCountdowns((giveWay) =>
       this.transactions[dryRun ? "dryRun" : "run"](viewer, async (tx) => {
         const { conferenceId } = await requireSecretariatFor(tx, viewer, subject);
@@ -62,7 +62,7 @@ export class StructureService {
         const actor = await tx.findOneByOrFail(Participation, { accountId: viewer.accountId });
         const groups = await groupsOf(tx, conferenceId);
         const consequences = new Consequences();
-        return work({ tx, viewer, actor, conference, roundTables, groups, consequences, codes, onProgrammeChange });
+        return work({ tx, viewer, actor, conference, roundTables, groups, consequences, codes, hooks });
       }),
     );
   }

@@ -5,13 +5,12 @@ import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegation
 import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation.entity.js";
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
 import { Participation } from "../conference/participation.entity.js";
-import { recordBureaus } from "../../extensions/consultation/record-bureaus.js";
-import { keepRegions } from "../../extensions/follow-up/kept-regions.js";
 import { withdrawDelegates } from "../round-table/withdraw-delegates.js";
 import { beginAndEndSeats } from "./change-seats.js";
 import type { WithdrawDelegationInput } from "./delegations.inputs.js";
 import { endAccess, endFunctions } from "./end-access.js";
 import { endWithDelegations } from "./end-with-seats.js";
+import { keepRegions } from "./keep-regions.js";
 import {
   claimKey,
   deleteIfUnused,
@@ -43,7 +42,7 @@ export async function withdrawDelegations(change: StructureChange, delegations: 
   if (delegations.length === 0) return;
   const { tx, conference, roundTables } = change;
   const ids = delegations.map(({ id }) => id);
-  await recordBureaus(tx, conference.id);
+  await change.hooks.onDelegationsChange(tx, conference.id);
   await keepRegions(tx, ids);
   for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, ids);
   const people = await peopleOf(tx, ids);

@@ -13,7 +13,7 @@ import { AnswerPart, type AnswerValue, BureauAnswer } from "./bureau-answer.enti
 import type { SaveAnswerPartInput } from "./bureau-answer.inputs.js";
 import { isEmpty, isEqual, isReopened, newestValue } from "./bureau-answer.rules.js";
 import { type Consultation, ConsultationQuestion, ConsultationState } from "./consultation.entity.js";
-import { answerProblem } from "./consultation.rules.js";
+import { answerProblem } from "../../domain/conference/checks/consultation.rules.js";
 import { lockConsultation, requireState } from "./lock-consultation.js";
 
 /**

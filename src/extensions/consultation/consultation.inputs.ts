@@ -2,7 +2,7 @@ import { Field, ID, InputType, Int } from "type-graphql";
 import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
 import { ConsultationQuestionKind } from "./consultation.entity.js";
-import { MAX_QUESTIONS } from "./consultation.rules.js";
+import { MAX_QUESTIONS } from "../../domain/conference/checks/consultation.rules.js";
 
 const SEEN_VERSION =
   "`Consultation.version` as the user has seen it. If it has changed since, the mutation returns `StaleVersion`.";

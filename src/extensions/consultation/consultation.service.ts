@@ -22,7 +22,7 @@ import {
   ThemesPublishedEvent,
 } from "./consultation.events.js";
 import type { ConsultationQuestionInput, PrepareConsultationInput } from "./consultation.inputs.js";
-import { MAX_CONSULTATIONS, MAX_QUESTIONS, optionsProblem } from "./consultation.rules.js";
+import { MAX_CONSULTATIONS, MAX_QUESTIONS, optionsProblem } from "../../domain/conference/checks/consultation.rules.js";
 import { ConsultedBureau } from "./consulted-bureau.entity.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
 

@@ -1,4 +1,5 @@
 import type { DomainModule } from "../../domain/domain-module.js";
+import { AnswerPartIdeasResolver, IdeaAnswerResolver, PriorityRowThemeResolver } from "./breakout.fields.js";
 import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
 import { AnswerPartResolver, BureauAnswerResolver } from "./bureau-answer.fields.js";
 import { BureauAnswerMutations } from "./bureau-answer.mutations.js";
@@ -15,6 +16,8 @@ import { ConsultationTotalsResolver, OptionTotalResolver } from "./consultation-
 import { ConsultationMutations } from "./consultation.mutations.js";
 import { ConsultationService } from "./consultation.service.js";
 import { ConsultedBureau } from "./consulted-bureau.entity.js";
+import { importConsultations } from "./import-consultations.js";
+import { recordBureaus } from "./record-bureaus.js";
 import { AgendaSource, Theme, ThemeMention } from "./theme.entity.js";
 import { ThemeMutations } from "./theme.mutations.js";
 import { ThemeService } from "./theme.service.js";
@@ -36,6 +39,7 @@ export const consultationModule: DomainModule = {
     ConsultedBureau,
   ],
   events: [consultationEvents],
+  hooks: { onDelegationsChange: recordBureaus, onConferenceImport: importConsultations },
   create: ({ transactions }) => ({
     resolvers: [
       new ConsultationMutations(new ConsultationService(transactions)),
@@ -50,6 +54,9 @@ export const consultationModule: DomainModule = {
       new AnswerPartResolver(),
       new ThemeResolver(),
       new ThemeGroupResolver(),
+      new IdeaAnswerResolver(),
+      new AnswerPartIdeasResolver(),
+      new PriorityRowThemeResolver(),
     ],
   }),
 };

@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 
 /**
- * Call it before a delegation joins, moves or leaves. It stores the bureaus of closed consultations with their regions, because
+ * Before a delegation joins, moves or leaves, this stores the bureaus of closed consultations with their regions, because
  * totals from before and after the change would differ by the answer of one bureau. A consultation closes by the clock,
  * which can happen before the commit. So this includes those that close within half a minute.
  */

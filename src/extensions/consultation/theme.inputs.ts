@@ -1,6 +1,6 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { TranslationInput } from "../../platform/graphql/translations.js";
-import { MAX_THEMES } from "./consultation.rules.js";
+import { MAX_THEMES } from "../../domain/conference/checks/consultation.rules.js";
 
 @InputType({ description: "A theme with the bureaus that mentioned it." })
 export class ThemeInput {

@@ -9,7 +9,7 @@ import type { Viewer } from "../../domain/identity/viewer.policy.js";
 import { refuseInput } from "../../domain/refusals.js";
 import { Consultation, ConsultationState } from "./consultation.entity.js";
 import { ThemesFiledEvent } from "./consultation.events.js";
-import { MAX_THEMES } from "./consultation.rules.js";
+import { MAX_THEMES } from "../../domain/conference/checks/consultation.rules.js";
 import { publishStep, requireVersion } from "./consultation.service.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
 import { BUREAUS } from "./record-bureaus.js";

@@ -10,7 +10,7 @@ import type { Recommendation } from "../../domain/recommendation/recommendation.
 import { recommendationById } from "../../domain/recommendation/recommendation.loaders.js";
 import { AgendaItem } from "../../domain/round-table/agenda-item.entity.js";
 import { AgendaConclusion } from "./agenda-conclusion.entity.js";
-import { earlierConclusionsOf } from "./earlier-conclusions.js";
+import { earlierConclusionsOf } from "../../domain/conclusions/earlier-conclusions.js";
 
 const conclusionsNamedBy = rowsBy(AgendaConclusion, "agendaItemId", { orderBy: "recommendation_id" });
 

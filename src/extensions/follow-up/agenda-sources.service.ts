@@ -12,7 +12,7 @@ import { AgendaItem } from "../../domain/round-table/agenda-item.entity.js";
 import { RoundTable } from "../../domain/round-table/round-table.entity.js";
 import { AgendaConclusion } from "./agenda-conclusion.entity.js";
 import type { SetAgendaItemSourcesInput } from "./agenda-sources.inputs.js";
-import { earlierConclusionsOf } from "./earlier-conclusions.js";
+import { earlierConclusionsOf } from "../../domain/conclusions/earlier-conclusions.js";
 
 /** The themes and earlier conclusions from which agenda items originate. */
 export class AgendaSourcesService {

@@ -1,3 +1,4 @@
+import { editionsUpTo } from "../../domain/conclusions/earlier-conclusions.js";
 import type { Reader } from "../../platform/database/database.js";
 import { columnsOf, toEntity } from "../../platform/database/prepared-statements.js";
 import { type Context, groupByKey, joinKey, splitKeys } from "../../platform/graphql/context.js";
@@ -86,18 +87,6 @@ export async function editionsWithConclusions(context: Context, conferenceId: st
   const conclusions = await Promise.all(ids.map((id) => context.load(conclusionsOf, id)));
   const published = ids.filter((_, index) => conclusions[index]!.length > 0);
   return Promise.all(published.map(async (id) => (await context.load(conferenceById, id))!));
-}
-
-/** The ids of the conferences of a series up to this one, the newest first. */
-export async function editionsUpTo(reader: Reader, conferenceIds: readonly string[]): Promise<string[][]> {
-  const rows: { newest: string; id: string }[] = await reader.read((tx) =>
-    tx.query(
-      `SELECT c.id AS newest, e.id FROM conference c JOIN conference e ON e.series_id = c.series_id AND e.number <= c.number
-       WHERE c.id = ANY($1) ORDER BY e.number DESC`,
-      [conferenceIds],
-    ),
-  );
-  return groupByKey(conferenceIds, rows, ({ newest }) => newest).map((group) => group.map(({ id }) => id));
 }
 
 /**

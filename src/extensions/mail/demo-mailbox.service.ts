@@ -2,7 +2,7 @@ import { In } from "typeorm";
 import type { Reader } from "../../platform/database/database.js";
 import type { Attempt } from "./attempts.js";
 import type { Message } from "./compose-mail.rules.js";
-import { Contact } from "./contact.entity.js";
+import { Contact } from "../../domain/conference/contacts/contact.entity.js";
 import type { DemoMail } from "./mail.types.js";
 
 export const KEPT_DEMO_MAILS = 100;

@@ -6,7 +6,7 @@ import { anyone, guard, inherited } from "../../platform/graphql/policy.js";
 import { Conference } from "../../domain/conference/conference.entity.js";
 import { Participation } from "../../domain/conference/participation.entity.js";
 import { findMailLink } from "../../domain/identity/mail-links.js";
-import { Contact } from "./contact.entity.js";
+import { Contact } from "../../domain/conference/contacts/contact.entity.js";
 
 @ObjectType({ description: "For whom the link in a mail is, and whether it still signs in." })
 @guard(inherited)

@@ -1,4 +1,4 @@
-import { readAddress } from "./address.rules.js";
+import { readAddress } from "../../domain/conference/contacts/address.rules.js";
 
 export interface MailSettings {
   readonly server: SmtpAddress;

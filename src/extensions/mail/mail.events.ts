@@ -3,13 +3,6 @@ import type { AccountPayload } from "../../domain/conference/conference.events.j
 
 // These events are published in the topic of the conference. They name the account, and never the address.
 
-/** The person has got an address, or another one. */
-@eventKind("MAIL_ADDRESS_SET")
-export class MailAddressSetEvent extends DeclaredEvent<AccountPayload> {}
-
-@eventKind("MAIL_ADDRESS_REMOVED")
-export class MailAddressRemovedEvent extends DeclaredEvent<AccountPayload> {}
-
 /** From now on, whoever reads the mails to the person's address can sign in. */
 @eventKind("INVITATION_QUEUED")
 export class InvitationQueuedEvent extends DeclaredEvent<AccountPayload> {}

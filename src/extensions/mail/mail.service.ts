@@ -13,9 +13,9 @@ import { AccessCodeRejected } from "../../domain/identity/identity.errors.js";
 import { lockLinkOwner } from "../../domain/identity/mail-links.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../../domain/refusals.js";
-import { ADDRESS_PROBLEM, readAddress } from "./address.rules.js";
+import { ADDRESS_PROBLEM, readAddress } from "../../domain/conference/contacts/address.rules.js";
 import { lockAccounts } from "../../domain/identity/lock-accounts.js";
-import { lockContacts } from "./lock-contacts.js";
+import { lockContacts } from "../../domain/conference/contacts/lock-contacts.js";
 import { MailKind, RecipientStatus } from "./mail.enums.js";
 import { InvitationQueuedEvent, RemindersQueuedEvent } from "./mail.events.js";
 import { DUE_FOR_REMINDER, recipientById, RECIPIENTS } from "./mail.loaders.js";
@@ -27,7 +27,7 @@ import {
 } from "./mail.inputs.js";
 import type { MailRecipient } from "./mail.types.js";
 import { grantAccess, queueMails } from "./queue-mails.js";
-import { storeContacts } from "./store-contacts.js";
+import { storeContacts } from "../../domain/conference/contacts/store-contacts.js";
 
 /** Of one person, in 24 hours. It limits what somebody who has an old link can send to its owner. */
 export const MAXIMUM_LINKS_PER_DAY = 20;

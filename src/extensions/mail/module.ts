@@ -1,5 +1,5 @@
 import type { DomainModule } from "../../domain/domain-module.js";
-import { Contact } from "./contact.entity.js";
+import type { ExtensionDependencies } from "../extension-dependencies.js";
 import { DemoMailbox } from "./demo-mailbox.service.js";
 import { InvitationResolver } from "./invitation.fields.js";
 import { MailQueue } from "./mail-queue.entity.js";
@@ -15,8 +15,8 @@ import { ATTEMPT_SECONDS } from "./queue-state.js";
  * The links of a person belong to one row of `access_code`. The secretariat cannot see whether a person has used a link
  * or asked for a new one. A fault of the sending account pauses the queue, and gives up no mail.
  */
-export const mailModule: DomainModule = {
-  entities: [Contact, Mail, MailLink, MailQueue],
+export const mailModule: DomainModule<ExtensionDependencies> = {
+  entities: [Mail, MailLink, MailQueue],
   events: [mailEvents],
   create({ database, transactions, codes, keys, mailSettings, rehearsals, intervals, log }) {
     const hasDemoData = rehearsals !== null;

@@ -13,7 +13,7 @@ import { IdeaTopic } from "../../domain/breakout/idea-topic.entity.js";
 import { participationIn } from "../../domain/conference/conference.loaders.js";
 import { delegationsOfConference } from "../../domain/conference/delegations/delegation.loaders.js";
 import { mayRead } from "../../domain/conference/conference.policy.js";
-import { earlierConclusionsOf } from "../follow-up/earlier-conclusions.js";
+import { earlierConclusionsOf } from "../../domain/conclusions/earlier-conclusions.js";
 import { Amendment } from "../../domain/recommendation/amendments/amendment.entity.js";
 import { amendmentById } from "../../domain/recommendation/amendments/amendment.loaders.js";
 import { Comment } from "../../domain/comments/comment.entity.js";

@@ -1,4 +1,5 @@
-import type { Dependencies, DomainModule, Job } from "../../domain/domain-module.js";
+import type { DomainModule, Job } from "../../domain/domain-module.js";
+import type { ExtensionDependencies } from "../extension-dependencies.js";
 import { CHANGES } from "./changes.js";
 import { pruneDeliveries } from "./prune-deliveries.js";
 import { WebhookSender } from "./webhook-sender.service.js";
@@ -10,7 +11,7 @@ import { WebhookService } from "./webhook.service.js";
 import * as webhookEvents from "./webhook.events.js";
 
 /** A committed event has one delivery per webhook. No result is sent before it is announced. */
-export const webhooksModule: DomainModule = {
+export const webhooksModule: DomainModule<ExtensionDependencies> = {
   entities: [Webhook, WebhookDelivery],
   events: [webhookEvents],
   create(dependencies) {
@@ -28,7 +29,7 @@ export const webhooksModule: DomainModule = {
 };
 
 /** There are no jobs if webhooks are switched off. */
-function jobsOf({ database, keys, webhookDestinations, intervals, log }: Dependencies): Job[] {
+function jobsOf({ database, keys, webhookDestinations, intervals, log }: ExtensionDependencies): Job[] {
   if (!webhookDestinations) return [];
   const sender = new WebhookSender(database, keys, webhookDestinations, intervals["webhookTimeout"] ?? 15_000, log);
   return [

@@ -24,6 +24,7 @@ import { SecretVotingService } from "../../../src/domain/ballot/secret/secret-vo
 import { BallotSeal } from "../../../src/domain/ballot/secret/secret.entity.js";
 import { SealingService } from "../../../src/domain/ballot/secret/sealing.service.js";
 import { SittingService } from "../../../src/domain/round-table/sitting.service.js";
+import { HOOKS } from "../../../src/server/hooks.js";
 import type { Infrastructure } from "../../../src/server/infrastructure.js";
 import { Recommendation } from "../../../src/domain/recommendation/recommendation.entity.js";
 import { readCurrentText } from "../../../src/domain/recommendation/text-versions.js";
@@ -154,7 +155,7 @@ export async function openRandomConference(
   const reading = readConferenceFile(JSON.stringify(fileOf(random, countries, rules, number)));
   if (!reading.ok) throw new Error(JSON.stringify(reading.problems));
   const { database, transactions, codes } = infrastructure;
-  const loaded = await new ConferenceLoader(transactions, codes).load(reading.file, {
+  const loaded = await new ConferenceLoader(transactions, codes, HOOKS).load(reading.file, {
     expiresAt: new Date(Date.now() + 86_400_000),
   });
   const people: { name: string; account: string }[] = await database.read((tx) =>

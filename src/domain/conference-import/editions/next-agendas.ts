@@ -3,7 +3,7 @@ import type { Conference } from "../../conference/conference.entity.js";
 import { Consultation } from "../../../extensions/consultation/consultation.entity.js";
 import { AgendaSource, Theme } from "../../../extensions/consultation/theme.entity.js";
 import { AgendaConclusion } from "../../../extensions/follow-up/agenda-conclusion.entity.js";
-import { unfinishedConclusions } from "../../../extensions/follow-up/unfinished-conclusions.js";
+import { unfinishedConclusions } from "./unfinished-conclusions.js";
 import { Presentation } from "../../presentations/presentation.entity.js";
 import { lineageOf } from "../../forwarding/lineage.loaders.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";

@@ -1,4 +1,4 @@
-import { answerProblem, optionsProblem } from "../../../extensions/consultation/consultation.rules.js";
+import { answerProblem, optionsProblem } from "../../conference/checks/consultation.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { checkLanguages } from "./references.rules.js";
 import { isObserver } from "./seats.rules.js";

@@ -10,7 +10,7 @@ import {
   ROUND_TABLE_CODE,
   SERIES_CODE,
 } from "../../conference/structure.rules.js";
-import { MAX_CONSULTATIONS, MAX_QUESTIONS, MAX_THEMES } from "../../../extensions/consultation/consultation.rules.js";
+import { MAX_CONSULTATIONS, MAX_QUESTIONS, MAX_THEMES } from "../../conference/checks/consultation.rules.js";
 import { QUOTAS } from "../../quotas.rules.js";
 import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { MAX_PARAGRAPHS, MAX_TEXT_LENGTH } from "../../recommendation/paragraphs.rules.js";

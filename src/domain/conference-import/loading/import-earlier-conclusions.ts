@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { DataRejected, insertInBatches } from "../../../platform/database/batch-insert.js";
 import { AgendaConclusion } from "../../../extensions/follow-up/agenda-conclusion.entity.js";
-import { earlierConclusionsOf } from "../../../extensions/follow-up/earlier-conclusions.js";
+import { earlierConclusionsOf } from "../../conclusions/earlier-conclusions.js";
 import type { Path } from "../../conference/checks/problem.rules.js";
 import { AGENDA } from "../file/sentences/programme.rules.js";
 

@@ -1,5 +1,5 @@
 import { QUESTION } from "./question-sentences.rules.js";
-import type { Sentence } from "../../platform/kernel/sentence.js";
+import type { Sentence } from "../../../platform/kernel/sentence.js";
 
 /** Maximum number of consultations of a conference. */
 export const MAX_CONSULTATIONS = 20;

@@ -1,5 +1,5 @@
 import { domainToASCII } from "node:url";
-import { withoutInvisible } from "../../platform/kernel/text.js";
+import { withoutInvisible } from "../../../platform/kernel/text.js";
 
 /** What to tell somebody whose text `readAddress` does not accept. */
 export const ADDRESS_PROBLEM =

@@ -1,7 +1,7 @@
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
-import type { Locale } from "../../platform/graphql/locale.js";
-import { Participation } from "../../domain/conference/participation.entity.js";
-import { AccessCode } from "../../domain/identity/access-code.entity.js";
+import type { Locale } from "../../../platform/graphql/locale.js";
+import { Participation } from "../participation.entity.js";
+import { AccessCode } from "../../identity/access-code.entity.js";
 
 /** The e-mail address of a participant. Only `storeContacts` changes it. No event, trail entry or log contains it. */
 @Entity("contact")

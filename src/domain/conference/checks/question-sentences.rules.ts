@@ -1,4 +1,4 @@
-import { withValues } from "../../platform/kernel/sentence.js";
+import { withValues } from "../../../platform/kernel/sentence.js";
 
 /** Why the options of a question, or an answer to it, do not fit its kind. */
 export const QUESTION = {

@@ -1,12 +1,12 @@
 import type { EntityManager } from "typeorm";
-import type { Transaction } from "../../event-log/transactions.js";
-import type { Locale } from "../../platform/graphql/locale.js";
-import { requireNotAnonymised } from "../../domain/conference/require-not-anonymised.js";
-import type { AccessCodeService } from "../../domain/identity/access-code.service.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import type { Locale } from "../../../platform/graphql/locale.js";
+import { requireNotAnonymised } from "../require-not-anonymised.js";
+import type { AccessCodeService } from "../../identity/access-code.service.js";
 import { isSameAddress } from "./address.rules.js";
-import { lockAccounts } from "../../domain/identity/lock-accounts.js";
+import { lockAccounts } from "../../identity/lock-accounts.js";
+import { MailAddressRemovedEvent, MailAddressSetEvent } from "./contact.events.js";
 import { lockContacts } from "./lock-contacts.js";
-import { MailAddressRemovedEvent, MailAddressSetEvent } from "./mail.events.js";
 
 /** A value that is left out stays as it is. */
 export interface ContactChange {

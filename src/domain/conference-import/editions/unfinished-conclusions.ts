@@ -1,8 +1,8 @@
 import { type EntityManager, In } from "typeorm";
-import { conclusionsOf } from "../../domain/conclusions/conclusions.loaders.js";
-import { readShownText } from "../../domain/corrigenda/shown-text.loaders.js";
-import type { Recommendation } from "../../domain/recommendation/recommendation.entity.js";
-import { Action, ActionStatus } from "./action.entity.js";
+import { conclusionsOf } from "../../conclusions/conclusions.loaders.js";
+import { readShownText } from "../../corrigenda/shown-text.loaders.js";
+import type { Recommendation } from "../../recommendation/recommendation.entity.js";
+import { Action, ActionStatus } from "../../../extensions/follow-up/action.entity.js";
 
 /**
  * Returns the published conclusions of a conference for which at least one country has an action that is neither DONE nor DROPPED,

@@ -1,8 +1,8 @@
-import type { Transaction } from "../../event-log/transactions.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { refuse } from "../../platform/kernel/refusal.js";
-import { Participation } from "../../domain/conference/participation.entity.js";
-import { refuseViewer } from "../../domain/refusals.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
+import { Participation } from "../participation.entity.js";
+import { refuseViewer } from "../../refusals.js";
 
 /**
  * Until the transaction ends, nobody else changes addresses of this conference or queues invitations and reminders. Refuses

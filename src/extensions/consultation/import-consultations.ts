@@ -1,19 +1,15 @@
 import type { EntityManager } from "typeorm";
-import { insertInBatches } from "../../../platform/database/batch-insert.js";
-import { uuidv7 } from "../../../platform/kernel/ids.js";
-import { AnswerPart, BureauAnswer } from "../../../extensions/consultation/bureau-answer.entity.js";
-import {
-  Consultation,
-  ConsultationQuestion,
-  ConsultationQuestionKind,
-} from "../../../extensions/consultation/consultation.entity.js";
-import { countByRegion, themeGroups } from "../../../extensions/consultation/theme-groups.rules.js";
-import { Theme, ThemeMention } from "../../../extensions/consultation/theme.entity.js";
-import type { ConferenceFile } from "../file/conference-file.rules.js";
-import type { ImportedConference } from "./import-conference.js";
-import type { ImportedParticipants } from "./import-participants.js";
-import { originalOf } from "./import-presentations.js";
-import type { Path } from "../../conference/checks/problem.rules.js";
+import { insertInBatches } from "../../platform/database/batch-insert.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
+import { Consultation, ConsultationQuestion, ConsultationQuestionKind } from "./consultation.entity.js";
+import { countByRegion, themeGroups } from "./theme-groups.rules.js";
+import { Theme, ThemeMention } from "./theme.entity.js";
+import type { ConferenceFile } from "../../domain/conference-import/file/conference-file.rules.js";
+import type { ImportedConference } from "../../domain/conference-import/loading/import-conference.js";
+import type { ImportedParticipants } from "../../domain/conference-import/loading/import-participants.js";
+import { originalOf } from "../../domain/conference-import/loading/import-presentations.js";
+import type { Path } from "../../domain/conference/checks/problem.rules.js";
 
 /** Creates the consultations with their questions, the submitted answers and the themes. */
 export async function importConsultations(

@@ -1,0 +1,51 @@
+/** The links between a consultation and the ideas and priorities of breakouts. */
+import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
+import { ideasFromAnswer } from "../../domain/breakout/breakout.loaders.js";
+import { Idea } from "../../domain/breakout/idea.entity.js";
+import { PriorityRow } from "../../domain/breakout/priority-table.types.js";
+import { viewerRoleIn } from "../../domain/round-table/admission.policy.js";
+import { AnswerPart } from "./bureau-answer.entity.js";
+import { answerById, consultationById, partById, themeById } from "./consultation.loaders.js";
+import { mayReadAnswer, visibleThemes } from "./consultation.policy.js";
+import { Theme } from "./theme.entity.js";
+
+@Resolver(() => Idea)
+export class IdeaAnswerResolver {
+  @FieldResolver(() => AnswerPart, {
+    nullable: true,
+    description:
+      "The part of an answer to a consultation from which the idea comes; null if there is none or if the viewer may not read the answer.",
+  })
+  async answerPart(@Root() idea: Idea, @Ctx() context: Context): Promise<AnswerPart | null> {
+    const part = idea.answerPartId === null ? null : await context.load(partById, idea.answerPartId);
+    return part && (await mayReadAnswer(context, (await context.load(answerById, part.answerId))!)) ? part : null;
+  }
+}
+
+@Resolver(() => AnswerPart)
+export class AnswerPartIdeasResolver {
+  @FieldResolver(() => [Idea], {
+    description: "The ideas that the delegation has posted from this part of its answer, oldest first.",
+  })
+  async ideas(@Root() part: AnswerPart, @Ctx() context: Context): Promise<Idea[]> {
+    const ideas = await context.load(ideasFromAnswer, part.id);
+    const roles = await Promise.all(ideas.map(({ roundTableId }) => viewerRoleIn(context, roundTableId)));
+    return ideas.filter((_idea, index) => roles[index] !== null);
+  }
+}
+
+@Resolver(() => PriorityRow)
+export class PriorityRowThemeResolver {
+  @FieldResolver(() => Theme, {
+    nullable: true,
+    description:
+      "The theme of a consultation for which the row stands; null if there is none or if the viewer may not see it.",
+  })
+  async theme(@Root() { themeId }: PriorityRow, @Ctx() context: Context): Promise<Theme | null> {
+    if (themeId === null) return null;
+    const { consultationId } = (await context.load(themeById, themeId))!;
+    const themes = await visibleThemes(context, (await context.load(consultationById, consultationId))!);
+    return themes.find(({ id }) => id === themeId) ?? null;
+  }
+}
