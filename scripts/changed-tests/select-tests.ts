@@ -28,8 +28,7 @@ export interface Selection {
 
 /** Selects the long files that have changed, that import a changed helper, or that cover a changed path. */
 export function selectTests(changed: readonly string[], testFiles: TestFiles): Selection {
-  const isChanged = (start: string): boolean =>
-    ROOTS.some((root) => changed.some((path) => path.startsWith(root + start)));
+  const isChanged = (start: string): boolean => changed.some((path) => isCovered(path, start));
   const files = [...testFiles].flatMap(([file, { covers }]) => (covers.some(isChanged) ? file : []));
   const sharedPaths: string[] = [];
   for (const path of changed.filter((one) => one.startsWith("test/"))) {
@@ -38,6 +37,15 @@ export function selectTests(changed: readonly string[], testFiles: TestFiles): S
     else files.push(...users);
   }
   return { files: [...new Set(files)].sort(), sharedPaths };
+}
+
+/** Whether a path begins with an entry of a line "Covers:", in which `*` stands for any one folder. */
+function isCovered(path: string, start: string): boolean {
+  return ROOTS.some((root) => {
+    const parts = (root + start).split("/");
+    const folders = path.split("/");
+    return path.startsWith(parts.map((part, index) => (part === "*" ? folders[index] : part)).join("/"));
+  });
 }
 
 /** Returns the suite of a long test file; null for any other path. */

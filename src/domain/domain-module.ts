@@ -5,6 +5,7 @@ import type { IdentityProvider } from "../platform/auth/identity-provider.js";
 import type { Keys } from "../platform/auth/keys.js";
 import type { Database } from "../platform/database/database.js";
 import type { Context, Principal } from "../platform/graphql/context.js";
+import type { Find } from "../platform/graphql/node.js";
 import type { HttpRoute } from "../platform/http/routes.js";
 import type { KeyStore } from "../platform/sealing/key-store.js";
 import type { ImportedConference } from "./conference-import/loading/import-conference.js";
@@ -21,14 +22,30 @@ import type { SittingEndHook } from "./round-table/sitting.service.js";
 import type { EngineSettings } from "./translation-desk/engine/engine-settings.rules.js";
 
 /** What a folder of src/domain/ or src/extensions/ adds to the server. Its `module.ts` exports it, and server/modules.ts lists it. */
-export interface DomainModule<Needed extends Dependencies = Dependencies> {
+export interface DomainModule<Needed extends Dependencies = Dependencies> extends ModuleDeclarations {
+  /** Must not use the dependencies yet, because the schema is also built without a database. */
+  readonly create: (dependencies: Needed) => ModuleParts;
+}
+
+/** What a module declares without dependencies. */
+export interface ModuleDeclarations {
   readonly entities?: readonly (new () => object)[];
   /** Its `.events.ts` files, each imported as a whole. */
   readonly events?: readonly object[];
   readonly hooks?: Partial<Hooks>;
-  /** Must not use the dependencies yet, because the schema is also built without a database. */
-  readonly create: (dependencies: Needed) => ModuleParts;
+  /** How `node` finds objects, by their table, or by `table.column` if their id is not in the column `id`. */
+  readonly nodes?: Readonly<Record<string, Find>>;
+  /** For repeated requests: the types in results that `node` does not find, or no longer finds after a mutation. */
+  readonly resultTypes?: Readonly<Record<string, Find>>;
+  /**
+   * For repeated requests: the fields of results that are not stored, by `Type.field`. A report on the work of a request
+   * is empty, because a repeat does no work, and the report could quote names and texts.
+   */
+  readonly resultFields?: Readonly<Record<string, Derive>>;
 }
+
+/** Runs after the stored fields were found. Returns null if the object is gone, or if the viewer may not read it now. */
+export type Derive = (context: Context, input: never) => unknown;
 
 /** What later modules do in the transaction of an earlier one, which may not import them. The last module runs first. */
 export interface Hooks {
@@ -114,6 +131,8 @@ export interface Dependencies extends Resources {
   readonly log: (message: string, error?: unknown) => void;
   /** Runs the hooks of all modules. */
   readonly hooks: Hooks;
+  /** All modules, in their order. */
+  readonly modules: readonly ModuleDeclarations[];
   /** The events of all modules, by their stored name. */
   readonly events: ReadonlyMap<string, EventDeclaration>;
   /** Intervals and timeouts in milliseconds that replace those of the modules. Tests set shorter ones. */

@@ -1,7 +1,7 @@
 import type { GraphQLSchema } from "graphql";
 import { buildSchemaSync, type NonEmptyArray } from "type-graphql";
 import { explainNotFound } from "../domain/conference-import/explain-not-found.js";
-import { EVENTS } from "./modules.js";
+import { EVENTS, MODULES } from "./modules.js";
 import { addIdempotencyKeys } from "../domain/repeating/add-idempotency-keys.js";
 import { RoundTableEvent } from "../domain/round-table/round-table-event.js";
 import { acceptFormerInputFields } from "../former-names/inputs.js";
@@ -40,7 +40,7 @@ export function buildRotundaSchema(resolvers: readonly object[]): GraphQLSchema 
     skipCheck: true, // Apollo validates the finished schema
   });
   hideNewDirectiveLocation(schema);
-  addIdempotencyKeys(schema);
+  addIdempotencyKeys(schema, MODULES);
   acceptFormerInputFields(schema);
   enforcePolicies(schema);
   enforceScopes(schema, MUTATIONS_BY_SCOPE);

@@ -14,7 +14,7 @@ export function createServices(
   rehearsals: ExtensionDependencies["rehearsals"],
   intervals: Dependencies["intervals"] = {},
 ): ServerServices {
-  const dependencies = { ...resources, log, rehearsals, intervals, hooks: HOOKS, events: EVENTS };
+  const dependencies = { ...resources, log, rehearsals, intervals, hooks: HOOKS, events: EVENTS, modules: MODULES };
   const parts = MODULES.map((module) => module.create(dependencies));
   const services = parts.flatMap((part) => part.services ?? []);
   return {

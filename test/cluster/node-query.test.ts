@@ -1,4 +1,4 @@
-// Covers: domain/nodes/
+// Covers: domain/nodes/ domain/*/module.ts extensions/*/module.ts
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { type GraphQLInterfaceType, type GraphQLObjectType } from "graphql";
 import { createTopic, openBreakout, postIdea, rankAndReport } from "../support/breakout.js";

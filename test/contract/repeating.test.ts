@@ -33,5 +33,5 @@ it("the server does not start if a key would have to store a text", () => {
     type IdempotencyConflict { code: String }
     union MakeResult = MakeSuccess
     type Mutation { make(input: MakeInput!): MakeResult! }`);
-  expect(() => addIdempotencyKeys(schema)).toThrow("cannot return MakeSuccess.secret");
+  expect(() => addIdempotencyKeys(schema, [])).toThrow("cannot return MakeSuccess.secret");
 });

@@ -22,6 +22,11 @@ describe("the tests of changed paths", () => {
     );
   });
 
+  it("take a star for any one folder", () => {
+    expect(select("src/domain/comments/module.ts").files).toContain("test/cluster/node-query.test.ts");
+    expect(select("src/domain/comments/other/module.ts").files).not.toContain("test/cluster/node-query.test.ts");
+  });
+
   it("include a changed long file, but no deleted one and none of npm test", () => {
     const changed = ["test/web/hall.test.ts", "test/web/gone.test.ts", "test/api/example.test.ts", "LICENSE"];
     expect(select(...changed).files).toEqual(["test/web/hall.test.ts"]);
@@ -35,7 +40,7 @@ describe("the tests of changed paths", () => {
 
 describe("the lines `// Covers: …` at the top of long files", () => {
   const starts = [...testFiles.values()].flatMap(({ covers }) => covers);
-  const pathsOf = (start: string) => ROOTS.map((folder) => folder + start);
+  const pathsOf = (start: string) => ROOTS.map((folder) => folder + start.replace(/\*.*/, ""));
 
   it("name only paths that exist", () => {
     const exists = (path: string) =>

@@ -14,6 +14,7 @@ import * as accreditationEvents from "./accreditation.events.js";
 /** A change never affects who may vote in an open ballot. */
 export const accreditationModule: DomainModule = {
   events: [accreditationEvents],
+  resultFields: { "EnrolDelegatesSuccess.rows": () => [] },
   create: ({ database, transactions, codes }) => ({
     resolvers: [
       new AcceptCredentialsMutations(new CredentialsService(transactions)),

@@ -1,9 +1,15 @@
+import { reachable } from "../../platform/graphql/node.js";
 import { Congestion } from "../../platform/kernel/congestion.js";
 import type { DomainModule } from "../domain-module.js";
+import { isAdmitted, viewerRoleIn } from "../round-table/admission.policy.js";
 import { BallotClosingService } from "./ballot-closing.service.js";
 import { BallotOpeningService } from "./ballot-opening.service.js";
 import { Ballot } from "./ballot.entity.js";
 import { BallotResolver, DecisionResolver, VoteResolver } from "./ballot.fields.js";
+import { ballotById, ballotByMotion } from "./ballot.loaders.js";
+import { maySeeProposals } from "./ballot.policy.js";
+import { Motion } from "./motion.types.js";
+import { readInById } from "./procedure/procedure.loaders.js";
 import { AmendmentBallotsResolver, RecommendationBallotsResolver } from "./text-ballots.fields.js";
 import { ConferenceBallotsResolver, RoundTableBallotsResolver } from "./ballot-list.fields.js";
 import { BallotScheduleMutations } from "./ballot-schedule.mutations.js";
@@ -71,6 +77,17 @@ export const ballotModule: DomainModule = {
     Annulment,
   ],
   events: [ballotEvents, procedureEvents, secretEvents, motionEvents],
+  nodes: {
+    ballot: reachable(ballotById, isAdmitted),
+    "ballot.motion_id": async (context, id) => {
+      const ballot = await context.load(ballotByMotion, id);
+      return ballot && (await isAdmitted(context, ballot)) ? new Motion(ballot) : null;
+    },
+    read_in: reachable(readInById, async (context, { ballotId }) => {
+      const ballot = await context.load(ballotById, ballotId);
+      return maySeeProposals(await viewerRoleIn(context, ballot!.roundTableId));
+    }),
+  },
   create({ transactions, keys, keyStore, isDurable, isUnencrypted, log }) {
     const sealing = new SealingService(transactions, keyStore, log, isDurable, isUnencrypted);
     const opening = new BallotOpeningService(transactions, sealing);

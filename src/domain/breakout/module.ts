@@ -1,5 +1,9 @@
+import { reachable } from "../../platform/graphql/node.js";
+import { manages } from "../conference/conference.policy.js";
 import type { DomainModule } from "../domain-module.js";
+import { isAdmitted } from "../round-table/admission.policy.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
+import { roundTableById } from "../round-table/round-table.loaders.js";
 import { Breakout } from "./breakout.entity.js";
 import * as breakoutEvents from "./breakout.events.js";
 import {
@@ -8,7 +12,16 @@ import {
   IdeaTopicResolver,
   RecommendationTopicResolver,
 } from "./breakout.fields.js";
+import {
+  breakoutById,
+  rankingById,
+  reportById,
+  reportedTopicById,
+  shownIdeaById,
+  topicById,
+} from "./breakout.loaders.js";
 import { BreakoutMutations } from "./breakout.mutations.js";
+import { mayReadReport } from "./breakout.policy.js";
 import { BreakoutService, closeBreakoutsOf, pauseBreakoutOf, resumeBreakoutOf } from "./breakout.service.js";
 import { DiscussionMutations } from "./discussion.mutations.js";
 import { DiscussionService } from "./discussion.service.js";
@@ -34,6 +47,7 @@ import {
   ReportedTopicResolver,
   RoundTablePrioritiesResolver,
 } from "./priority-table.fields.js";
+import { loadTableWith } from "./priority-table.loaders.js";
 import { PriorityTableMutations } from "./priority-table.mutations.js";
 import { PriorityTableService } from "./priority-table.service.js";
 import { Ranking, RankingAnswer } from "./ranking.entity.js";
@@ -63,6 +77,23 @@ export const breakoutModule: DomainModule = {
     onItemReopen: resumeBreakoutOf,
     onSittingEnd: async (tx, roundTableId, state) => {
       if (state !== RoundTableState.SUSPENDED) await closeBreakoutsOf(tx, roundTableId);
+    },
+  },
+  nodes: {
+    breakout: reachable(breakoutById, isAdmitted),
+    idea: reachable(shownIdeaById, isAdmitted),
+    idea_topic: reachable(topicById, isAdmitted),
+    priority_report: reachable(reportById, mayReadReport),
+    ranking: reachable(rankingById, isAdmitted),
+    reported_topic: reachable(reportedTopicById, async (context, { reportId }) =>
+      mayReadReport(context, (await context.load(reportById, reportId))!),
+    ),
+  },
+  resultTypes: {
+    async PriorityTable(context, id) {
+      const report = await context.load(reportById, id);
+      const plenary = await context.load(roundTableById, report?.plenaryId ?? id);
+      return (await manages(context, plenary)) ? loadTableWith(context, id) : null;
     },
   },
   create: ({ transactions }) => ({

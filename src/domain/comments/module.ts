@@ -1,11 +1,16 @@
+import { reachable } from "../../platform/graphql/node.js";
 import type { DomainModule } from "../domain-module.js";
+import { mayReadTextOf } from "../recommendation/recommendation.policy.js";
+import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { CommentEdit } from "./comment-edit.entity.js";
 import { CommentReactionMutations } from "./comment-reaction.mutations.js";
 import { CommentReactionService } from "./comment-reaction.service.js";
 import { Comment } from "./comment.entity.js";
 import * as commentEvents from "./comment.events.js";
 import { CommentResolver, RecommendationCommentsResolver } from "./comment.fields.js";
+import { commentById } from "./comment.loaders.js";
 import { CommentMutations } from "./comment.mutations.js";
+import { mayReadComment } from "./comment.policy.js";
 import { CommentService } from "./comment.service.js";
 import { UnreadCommentsResolver } from "./unread-comments.fields.js";
 
@@ -13,6 +18,13 @@ import { UnreadCommentsResolver } from "./unread-comments.fields.js";
 export const commentsModule: DomainModule = {
   entities: [Comment, CommentEdit],
   events: [commentEvents],
+  nodes: {
+    comment: reachable(
+      commentById,
+      async (context, comment) =>
+        mayReadComment(await viewerRoleIn(context, comment.roundTableId), comment) && mayReadTextOf(context, comment),
+    ),
+  },
   create: ({ transactions, commentRate }) => ({
     resolvers: [
       new CommentMutations(new CommentService(transactions, commentRate)),

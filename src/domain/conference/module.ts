@@ -1,8 +1,12 @@
+import { reachable } from "../../platform/graphql/node.js";
+import { rowBy } from "../../platform/graphql/row-loaders.js";
 import type { DomainModule } from "../domain-module.js";
 import { ConferenceAccessCodeService } from "./access-codes.service.js";
 import { Conference } from "./conference.entity.js";
+import { conferenceById, regionById } from "./conference.loaders.js";
 import { ConferenceMutations } from "./conference.mutations.js";
 import { ConferenceResolver } from "./conference.fields.js";
+import { manages, takesPart } from "./conference.policy.js";
 import { ConferenceService } from "./conference.service.js";
 import { Contact } from "./contacts/contact.entity.js";
 import * as contactEvents from "./contacts/contact.events.js";
@@ -17,6 +21,8 @@ import {
   ParticipationDelegationResolver,
   VotingRightRecordResolver,
 } from "./delegations/delegation.fields.js";
+import { delegateById, delegationById } from "./delegations/delegation.loaders.js";
+import { mayReadReasonsOf } from "./delegations/delegation.policy.js";
 import { VotingRightRecord } from "./delegations/voting-right-record.entity.js";
 import { Participation } from "./participation.entity.js";
 import { Region } from "./region.entity.js";
@@ -49,6 +55,14 @@ export const conferenceModule: DomainModule = {
     VotingRightRecord,
   ],
   events: [conferenceEvents, contactEvents],
+  nodes: {
+    conference: reachable(conferenceById, (context, { id }) => takesPart(context, { conferenceId: id })),
+    credential_decision: reachable(rowBy(CredentialDecision, "id"), mayReadReasonsOf),
+    delegation: reachable(delegationById, takesPart),
+    region: reachable(regionById, takesPart),
+    voting_right_record: reachable(rowBy(VotingRightRecord, "id"), mayReadReasonsOf),
+  },
+  resultTypes: { Delegate: reachable(delegateById, manages) },
   create: ({ transactions, codes, apiTokens, hooks }) => ({
     resolvers: [
       new ConferenceResolver(),

@@ -1,4 +1,9 @@
+import { requireId } from "../../platform/graphql/input.js";
+import { reachable } from "../../platform/graphql/node.js";
+import { ballotById } from "../ballot/ballot.loaders.js";
 import type { DomainModule } from "../domain-module.js";
+import { shownAmendmentById } from "../recommendation/amendments/amendment.loaders.js";
+import { isAdmitted } from "../round-table/admission.policy.js";
 import { Agreement } from "./agreement.entity.js";
 import {
   AmendmentAgreementResolver,
@@ -33,6 +38,14 @@ export const draftingModule: DomainModule = {
     onTextMove: async (tx, { id: recommendationId, roundTableId }) => {
       if (await tx.existsBy(ParagraphFocus, { roundTableId, recommendationId })) await endFocusAt(tx, roundTableId);
     },
+  },
+  resultFields: {
+    "UndoAgreementSuccess.amendment": async (context, { ballotId }: { ballotId: string }) => {
+      const ballot = await context.load(ballotById, requireId(ballotId));
+      return ballot && reachable(shownAmendmentById, isAdmitted)(context, ballot.amendmentId!);
+    },
+    "UndoTextCorrectionSuccess.correction": (context, { recommendationId, version }: EditorialCorrection) =>
+      context.reader.read((tx) => tx.findOneBy(EditorialCorrection, { recommendationId, version })),
   },
   create: ({ transactions, hooks }) => ({
     resolvers: [

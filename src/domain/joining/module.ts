@@ -1,5 +1,7 @@
+import { reachable } from "../../platform/graphql/node.js";
 import { AdministrationService } from "../conference-import/administration.service.js";
 import { ConferenceLoader } from "../conference-import/conference-loader.service.js";
+import { manages } from "../conference/conference.policy.js";
 import type { DomainModule } from "../domain-module.js";
 import { StructureService } from "../structure/structure.service.js";
 import { AskingService } from "./asking.service.js";
@@ -14,6 +16,7 @@ import {
   OwnJoinRequestResolver,
   StartedMeetingResolver,
 } from "./joining.fields.js";
+import { joinRequestById } from "./joining.loaders.js";
 import { JoiningMutations } from "./joining.mutations.js";
 import { StartRoundTableService } from "./start-round-table.service.js";
 import { StarterService } from "./starter.service.js";
@@ -25,6 +28,7 @@ const DELETE_EXPIRED =
 export const joiningModule: DomainModule = {
   entities: [Joining, JoinRequest, JoinAdmission],
   events: [joiningEvents],
+  nodes: { join_request: reachable(joinRequestById, manages) },
   create({ database, transactions, keys, codes, signIns, hooks, publicOrigin, isMeeting }) {
     const asking = new AskingService(database, keys);
     const loader = new ConferenceLoader(transactions, codes, hooks);

@@ -6,7 +6,7 @@ import { LIMITS } from "../../platform/graphql/limits.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { ErrorReason } from "../error-reason.enums.js";
-import { findNode } from "./node.policy.js";
+import { findNode } from "./node.service.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { Motion } from "../ballot/motion.types.js";
 

@@ -1,66 +1,6 @@
 import type { Reader } from "../../platform/database/database.js";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
-import { groupByKey, orderByKey } from "../../platform/graphql/context.js";
+import { groupByKey } from "../../platform/graphql/context.js";
 import type { ViewerRole } from "../round-table/admission.policy.js";
-
-/** The tables whose rows `node` finds. */
-const TABLES = [
-  "action",
-  "agenda_item",
-  "amendment",
-  "announcement",
-  "answer_part",
-  "appointment",
-  "audience_question",
-  "ballot",
-  "breakout",
-  "comment",
-  "conference",
-  "consultation",
-  "corrigendum",
-  "credential_decision",
-  "delegate",
-  "delegation",
-  "idea",
-  "idea_topic",
-  "intervention",
-  "join_request",
-  "notice",
-  "participation",
-  "poll",
-  "presentation",
-  "priority_report",
-  "private_draft",
-  "proposal",
-  "ranking",
-  "read_in",
-  "recommendation",
-  "recommendation_version",
-  "region",
-  "reported_topic",
-  "roll_call",
-  "round_table",
-  "rule_set",
-  "seat",
-  "series",
-  "sitting",
-  "straw_poll",
-  "voting_right_record",
-] as const;
-export type NodeTable = (typeof TABLES)[number] | "motion";
-
-const FIND_TABLES = [
-  ...TABLES.map((table) => `SELECT id, '${table}' AS "table" FROM ${table} WHERE id = ANY($1)`),
-  "SELECT motion_id, 'motion' FROM ballot WHERE motion_id = ANY($1)",
-].join(" UNION ALL ");
-
-/** The table in which each id is a primary key; null if there is none. */
-export async function tableOf(reader: Reader, ids: readonly string[]): Promise<(NodeTable | null)[]> {
-  const rows = await reader.read((tx) =>
-    queryPrepared<{ id: string; table: NodeTable }>(tx, "tables of nodes", FIND_TABLES, [ids]),
-  );
-  return orderByKey(ids, rows, (row) => row.id).map((row) => row && row.table);
-}
 
 /** A place where the API names a person: for everybody with this role or more at a round table, or in a decision on a delegation. */
 export type Mention =

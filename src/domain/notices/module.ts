@@ -1,3 +1,4 @@
+import { reachable } from "../../platform/graphql/node.js";
 import type { DomainModule } from "../domain-module.js";
 import { Announcement } from "./announcement.entity.js";
 import * as announcementEvents from "./announcement.events.js";
@@ -7,6 +8,7 @@ import { AnnouncementService } from "./announcement.service.js";
 import { NoticeFeed } from "./notice-feed.service.js";
 import { Notice } from "./notice.entity.js";
 import { NoticeResolver, ViewerNoticesResolver } from "./notice.fields.js";
+import { announcementById, mayReadAnnouncement, mayReadNotice, noticeById } from "./notice.loaders.js";
 import { MyNoticesResolver } from "./notice.resolver.js";
 import { NoticeService } from "./notice.service.js";
 
@@ -17,6 +19,10 @@ import { NoticeService } from "./notice.service.js";
 export const noticesModule: DomainModule = {
   entities: [Notice, Announcement],
   events: [announcementEvents],
+  nodes: {
+    announcement: reachable(announcementById, mayReadAnnouncement),
+    notice: reachable(noticeById, mayReadNotice),
+  },
   create({ database, transactions, intervals }) {
     const feed = new NoticeFeed(database, intervals["noticeRefresh"]);
     return {

@@ -1,4 +1,6 @@
+import { reachable } from "../../platform/graphql/node.js";
 import type { DomainModule } from "../domain-module.js";
+import { isAdmitted } from "../round-table/admission.policy.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { AnswerCountsResolver } from "./answer-counts.resolver.js";
 import { AudienceQuestion, QuestionSupport } from "./audience-question.entity.js";
@@ -6,12 +8,14 @@ import { AudienceQuestionResolver, PresentationQuestionsResolver } from "./audie
 import { AudienceQuestionMutations } from "./audience-question.mutations.js";
 import { AudienceQuestionService } from "./audience-question.service.js";
 import { CountPublisher } from "./count-publisher.service.js";
-import { PollAnswerService } from "./poll-answer.service.js";
+import { answerOf, PollAnswerService } from "./poll-answer.service.js";
 import { PollFeed } from "./poll-feed.service.js";
 import { Poll, PollAnswer } from "./poll.entity.js";
 import { PollResolver, PresentationPollsResolver } from "./poll.fields.js";
+import type { AnswerPollInput } from "./poll.inputs.js";
 import { PollMutations } from "./poll.mutations.js";
 import { closePollsOf, PollService } from "./poll.service.js";
+import { PollAnswerObject } from "./poll.types.js";
 import { ChangedCount, PresentationFeed } from "./presentation-feed.entity.js";
 import { Presentation, PresentationSpeaker, Slides } from "./presentation.entity.js";
 import {
@@ -20,7 +24,9 @@ import {
   PresentationSpeakerResolver,
   SlidesResolver,
 } from "./presentation.fields.js";
+import { pollById, presentationById, questionById } from "./presentation.loaders.js";
 import { PresentationMutations } from "./presentation.mutations.js";
+import { mayReadPoll, mayReadQuestion } from "./presentation.policy.js";
 import { PresentationService } from "./presentation.service.js";
 import { PresenterFeedResolver } from "./presenter-feed.resolver.js";
 import { QuestionListMutations } from "./question-list.mutations.js";
@@ -47,6 +53,12 @@ export const presentationsModule: DomainModule = {
       if (state !== RoundTableState.SUSPENDED) await closePollsOf(tx, roundTableId);
     },
   },
+  nodes: {
+    audience_question: reachable(questionById, mayReadQuestion),
+    poll: reachable(pollById, mayReadPoll),
+    presentation: reachable(presentationById, isAdmitted),
+  },
+  resultFields: { "AnswerPollSuccess.answer": (_, input: AnswerPollInput) => new PollAnswerObject(answerOf(input)) },
   create({ transactions, log }) {
     const counts = new CountPublisher(transactions, log);
     return {

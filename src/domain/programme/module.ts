@@ -1,4 +1,9 @@
+import { reachable } from "../../platform/graphql/node.js";
+import { takesPart } from "../conference/conference.policy.js";
 import type { DomainModule } from "../domain-module.js";
+import { viewerOf } from "../identity/viewer.policy.js";
+import { ViewerObject } from "../identity/viewer.types.js";
+import { isAdmitted } from "../round-table/admission.policy.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { AgendaChangeService } from "./agenda-change.service.js";
 import { CalendarFeed } from "./calendar-feed.entity.js";
@@ -11,6 +16,7 @@ import {
   RoundTableProgrammeResolver,
   SittingResolver,
 } from "./programme.fields.js";
+import { sittingById } from "./programme.loaders.js";
 import { ProgrammeMutations } from "./programme.mutations.js";
 import { cancelSittingsOf, ProgrammeService } from "./programme.service.js";
 import * as programmeEvents from "./programme.events.js";
@@ -24,6 +30,15 @@ export const programmeModule: DomainModule = {
     onSittingEnd: async (tx, roundTableId, state) => {
       if (state === RoundTableState.CANCELLED) await cancelSittingsOf(tx, roundTableId);
     },
+  },
+  nodes: {
+    sitting: reachable(sittingById, (context, { conferenceId, roundTableId }) =>
+      roundTableId === null ? takesPart(context, { conferenceId }) : isAdmitted(context, { roundTableId }),
+    ),
+  },
+  resultFields: {
+    "ChangeProgrammeSuccess.clashes": () => [],
+    "DeleteCalendarSuccess.viewer": (context) => new ViewerObject(viewerOf(context)),
   },
   create({ transactions, keys, hooks: { onProgrammeChange } }) {
     const calendars = new CalendarService(transactions, keys);

@@ -1,4 +1,6 @@
+import { reachable } from "../../platform/graphql/node.js";
 import type { DomainModule } from "../domain-module.js";
+import { isAdmitted } from "../round-table/admission.policy.js";
 import { AmendmentProposalService } from "./amendments/amendment-proposal.service.js";
 import { AmendmentWithdrawal } from "./amendments/amendment-withdrawal.entity.js";
 import { AmendmentText } from "./amendments/amendment-text.entity.js";
@@ -9,6 +11,7 @@ import {
   AmendmentResolver,
   RecommendationAmendmentsResolver,
 } from "./amendments/amendment.fields.js";
+import { shownAmendmentById } from "./amendments/amendment.loaders.js";
 import { AmendmentMutations } from "./amendments/amendment.mutations.js";
 import { AmendmentService } from "./amendments/amendment.service.js";
 import { AmendmentChangesResolver } from "./amendments/change.fields.js";
@@ -31,6 +34,7 @@ import {
   VersionLanguageResolver,
   VersionParagraphsResolver,
 } from "./paragraph.fields.js";
+import { shownProposalById } from "./proposal.loaders.js";
 import { ProposalService } from "./proposal.service.js";
 import { ReadingResolver } from "./reading/reading.fields.js";
 import { ConferenceRecommendationsResolver } from "./recommendation-list.fields.js";
@@ -42,7 +46,9 @@ import {
   RecommendationVersionResolver,
   RoundTableRecommendationsResolver,
 } from "./recommendation.fields.js";
+import { shownRecommendationById, versionById } from "./recommendation.loaders.js";
 import { RecommendationMutations } from "./recommendation.mutations.js";
+import { mayReadTextOf } from "./recommendation.policy.js";
 import { RecommendationService } from "./recommendation.service.js";
 import { ReferenceResolver } from "./reference.resolver.js";
 import { ReferenceService } from "./reference.service.js";
@@ -51,6 +57,7 @@ import { SponsorshipService } from "./sponsorship.service.js";
 import { AuthorshipResolver } from "./writing/authorship.resolver.js";
 import { PrivateDraft, PrivateDraftVersion } from "./writing/private-draft.entity.js";
 import { PrivateDraftResolver } from "./writing/private-draft.fields.js";
+import { loadOwnDraft } from "./writing/private-draft.loaders.js";
 import { PrivateDraftMutations } from "./writing/private-draft.mutations.js";
 import { PrivateDraftService } from "./writing/private-draft.service.js";
 import * as amendmentEvents from "./amendments/amendment.events.js";
@@ -100,6 +107,14 @@ export const recommendationModule: DomainModule = {
         await lapseProposals(tx, { roundTableId }, ProposalLapseCause.ROUND_TABLE_CLOSED);
     },
   },
+  nodes: {
+    amendment: reachable(shownAmendmentById, isAdmitted),
+    private_draft: loadOwnDraft,
+    proposal: reachable(shownProposalById, isAdmitted),
+    recommendation: reachable(shownRecommendationById, isAdmitted),
+    recommendation_version: reachable(versionById, mayReadTextOf),
+  },
+  resultFields: { "ReviseRecommendationSuccess.notes": () => [] },
   create: ({ transactions, textQuota }) => ({
     resolvers: [
       new RecommendationMutations(

@@ -13,6 +13,7 @@ import type { Context } from "../../platform/graphql/context.js";
 import { DomainError, IdempotencyConflict, InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { KEY_DESCRIPTION, type RetryableInput, returnDomainErrors } from "../../platform/graphql/mutation.js";
+import type { ModuleDeclarations } from "../domain-module.js";
 import { sentInput } from "../identity/sent-input.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { RepeatedSuccess, ResultFormat } from "./result-format.js";
@@ -25,7 +26,7 @@ type Mutation = GraphQLField<unknown, Context, { readonly input: RetryableInput 
  * Throws if the result of such a mutation cannot be repeated. Call it before the policies are added, so that they also
  * guard a repeated request.
  */
-export function addIdempotencyKeys(schema: GraphQLSchema): void {
+export function addIdempotencyKeys(schema: GraphQLSchema, modules: readonly ModuleDeclarations[]): void {
   for (const mutation of Object.values<Mutation>(schema.getMutationType()!.getFields())) {
     const mark = mutation.extensions["repeating"] as string | undefined;
     if (mark) {
@@ -43,7 +44,7 @@ export function addIdempotencyKeys(schema: GraphQLSchema): void {
       extensions: {},
       astNode: undefined,
     };
-    resolveOnce(mutation, input, new ResultFormat(extendResult(schema, mutation), input));
+    resolveOnce(mutation, input, new ResultFormat(extendResult(schema, mutation), input, modules));
   }
 }
 

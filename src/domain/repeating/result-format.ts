@@ -1,11 +1,19 @@
-import { getNamedType, type GraphQLInputObjectType, type GraphQLObjectType, isLeafType, isObjectType } from "graphql";
+import {
+  getNamedType,
+  type GraphQLInputObjectType,
+  type GraphQLNamedType,
+  type GraphQLObjectType,
+  isLeafType,
+  isObjectType,
+} from "graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
+import type { Find } from "../../platform/graphql/node.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import type { Derive, ModuleDeclarations } from "../domain-module.js";
 import type { StoredResult } from "../identity/used-key.entity.js";
-import { findNode } from "../nodes/node.policy.js";
-import { type Derive, DERIVED_FIELDS, type Find, FIND_BY_TYPE } from "./result-fields.policy.js";
+import { findNode } from "../nodes/node.service.js";
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -22,18 +30,18 @@ export class ResultFormat {
   constructor(
     private readonly success: GraphQLObjectType,
     input: GraphQLInputObjectType,
+    modules: readonly ModuleDeclarations[],
   ) {
     for (const { name, type: wrapped } of Object.values(success.getFields())) {
       const type = getNamedType(wrapped);
-      const isNode = isObjectType(type) && type.getInterfaces().some((parent) => parent.name === "Node");
-      const find = FIND_BY_TYPE[type.name] ?? (isNode ? findNode : null);
-      const derive = DERIVED_FIELDS[`${success.name}.${name}`];
+      const find = finderOf(type, modules);
+      const derive = modules.map(({ resultFields }) => resultFields?.[`${success.name}.${name}`]).find(Boolean);
       if (derive) this.derived.set(name, derive);
       else if (isLeafType(type) && name in input.getFields()) this.derived.set(name, (_, sent: Fields) => sent[name]);
       else if (find || ["Int", "Boolean"].includes(type.name)) this.stored.set(name, find);
       else
         throw new Error(
-          `A repeated request cannot return ${success.name}.${name}. Add it to result-fields.policy.ts, or mark the mutation with @safeToRepeat or @notRepeatable(…).`,
+          `A repeated request cannot return ${success.name}.${name}. Add it to the resultFields of its module.ts, or mark the mutation with @safeToRepeat or @notRepeatable(…).`,
         );
     }
   }
@@ -68,4 +76,12 @@ export class ResultFormat {
       fields[name] = (await derive(context, input as never)) ?? refuse(new NotFound());
     return Object.assign(new RepeatedSuccess(), fields);
   }
+}
+
+/** Asks the module of a type first, and then `node`. Returns null if neither finds this type. */
+function finderOf(type: GraphQLNamedType, modules: readonly ModuleDeclarations[]): Find | null {
+  const own = modules.map(({ resultTypes }) => resultTypes?.[type.name]).find(Boolean);
+  const isNode = isObjectType(type) && type.getInterfaces().some((parent) => parent.name === "Node");
+  if (!isNode) return own ?? null;
+  return async (context, id) => (await own?.(context, id)) ?? findNode(context, id);
 }

@@ -134,6 +134,11 @@ export async function viewerRoleIn(context: Context, roundTableId: string): Prom
   return (await attributesIn(context, roundTableId))?.viewerRole ?? null;
 }
 
+/** Whether the viewer is admitted to the round table of a row. */
+export async function isAdmitted(context: Context, row: { readonly roundTableId: string }): Promise<boolean> {
+  return (await viewerRoleIn(context, row.roundTableId)) !== null;
+}
+
 /** Whether the viewer is a hall screen of the round table. */
 export async function isHallScreenIn(context: Context, roundTableId: string): Promise<boolean> {
   return (await attributesIn(context, roundTableId))?.device === "HALL_SCREEN";

@@ -1,10 +1,13 @@
+import { reachable } from "../../platform/graphql/node.js";
 import type { DomainModule } from "../domain-module.js";
+import { isAdmitted, viewerRoleIn } from "./admission.policy.js";
 import { AgendaItem } from "./agenda-item.entity.js";
 import { AgendaMutations } from "./agenda.mutations.js";
 import { AgendaService } from "./agenda.service.js";
-import { Appointment } from "./appointment.entity.js";
+import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { AppointmentService } from "./appointment.service.js";
 import { AttendanceCall, AttendanceEntry } from "./attendance-call.entity.js";
+import { attendanceCallById } from "./attendance-call.loaders.js";
 import { ChairRecord } from "./chair-record.entity.js";
 import { ChairMutations } from "./chair.mutations.js";
 import { ChairService } from "./chair.service.js";
@@ -20,6 +23,7 @@ import { RateCounter } from "./rate-counter.entity.js";
 import { ReadMark } from "./read-mark.entity.js";
 import { RoundTable } from "./round-table.entity.js";
 import { RoundTableResolver } from "./round-table.fields.js";
+import { agendaItemById, appointmentById, roundTableById, seatById } from "./round-table.loaders.js";
 import { RoundTableMutations } from "./round-table.mutations.js";
 import { Seat } from "./seat.entity.js";
 import {
@@ -48,6 +52,23 @@ export const roundTableModule: DomainModule = {
     ReadMark,
   ],
   events: [roundTableEvents],
+  nodes: {
+    agenda_item: reachable(agendaItemById, isAdmitted),
+    appointment: reachable(
+      appointmentById,
+      async (context, row) =>
+        (row.endedAt === null || (row.isInRecord && row.role !== AppointmentRole.OBSERVER)) && isAdmitted(context, row),
+    ),
+    roll_call: reachable(attendanceCallById, isAdmitted),
+    round_table: reachable(roundTableById, (context, { id }) => isAdmitted(context, { roundTableId: id })),
+    seat: reachable(seatById, isAdmitted),
+  },
+  resultTypes: {
+    Appointment: reachable(
+      appointmentById,
+      async (context, { roundTableId }) => (await viewerRoleIn(context, roundTableId)) === "STAFF",
+    ),
+  },
   create: ({ transactions, codes, hooks: { onSittingEnd, onItemEnd, onItemReopen, onAppointment } }) => ({
     resolvers: [
       new RoundTableResolver(),

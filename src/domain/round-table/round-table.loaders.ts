@@ -62,6 +62,7 @@ export const seatsOf = rowsBy(Seat, "roundTableId", {
 /** The same with the seats that have ended. */
 export const allSeatsOf = rowsBy(Seat, "roundTableId", { orderBy: `${byDelegation("seat")}, id` });
 
+export const appointmentById = rowBy(Appointment, "id");
 export const seatById = rowBy(Seat, "id");
 
 /** The earliest check-in at each seat. Of several rows, the last one counts. */

@@ -1,4 +1,6 @@
+import { reachable } from "../../platform/graphql/node.js";
 import type { DomainModule } from "../domain-module.js";
+import { isAdmitted } from "../round-table/admission.policy.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { clearFloorOfItem, clearFloorOfSitting, restoreFloorOfItem } from "./clear-floor.js";
 import { FloorRequestService } from "./floor-request.service.js";
@@ -10,6 +12,7 @@ import {
   RoundTableSpeakerResolver,
   SpeakersListResolver,
 } from "./speakers-list.fields.js";
+import { interventionById } from "./speakers-list.loaders.js";
 import { SpeakersListMutations } from "./speakers-list.mutations.js";
 import { SpeakersListService } from "./speakers-list.service.js";
 import { SpeakingTurnMutations } from "./speaking-turn.mutations.js";
@@ -26,6 +29,7 @@ export const speakersListModule: DomainModule = {
     onItemEnd: clearFloorOfItem,
     onItemReopen: restoreFloorOfItem,
   },
+  nodes: { intervention: reachable(interventionById, isAdmitted) },
   create: ({ transactions }) => ({
     resolvers: [
       new SpeakersListMutations(new SpeakersListService(transactions), new FloorRequestService(transactions)),

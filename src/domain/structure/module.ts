@@ -2,6 +2,7 @@ import { AdministrationService } from "../conference-import/administration.servi
 import { ConferenceLoader } from "../conference-import/conference-loader.service.js";
 import type { DomainModule } from "../domain-module.js";
 import { ConferenceDetailsMutations } from "./conference-details.mutations.js";
+import { Consequences } from "./consequences.types.js";
 import { CreateConferenceService } from "./create-conference.service.js";
 import { DelegationMutations } from "./delegations.mutations.js";
 import { notifySecondPeople } from "./notify-second-people.js";
@@ -18,6 +19,7 @@ import { StructureService } from "./structure.service.js";
 export const structureModule: DomainModule = {
   events: [structureEvents],
   hooks: { onConferenceChange: publishConferenceChange, onAppointment: notifySecondPeople },
+  resultFields: { "RemoveStaffSuccess.consequences": () => new Consequences() },
   create({ transactions, keys, codes, signIns, hooks }) {
     const structure = new StructureService(transactions, codes, hooks);
     const conferences = new CreateConferenceService(

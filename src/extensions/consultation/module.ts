@@ -1,4 +1,5 @@
 import type { DomainModule } from "../../domain/domain-module.js";
+import { reachable } from "../../platform/graphql/node.js";
 import { AnswerPartIdeasResolver, IdeaAnswerResolver, PriorityRowThemeResolver } from "./breakout.fields.js";
 import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
 import { AnswerPartResolver, BureauAnswerResolver } from "./bureau-answer.fields.js";
@@ -13,7 +14,9 @@ import {
   ThemeResolver,
 } from "./consultation.fields.js";
 import { ConsultationTotalsResolver, OptionTotalResolver } from "./consultation-totals.fields.js";
+import { answerById, consultationById, partById } from "./consultation.loaders.js";
 import { ConsultationMutations } from "./consultation.mutations.js";
+import { mayReadAnswer, mayReadConsultation } from "./consultation.policy.js";
 import { ConsultationService } from "./consultation.service.js";
 import { ConsultedBureau } from "./consulted-bureau.entity.js";
 import { importConsultations } from "./import-consultations.js";
@@ -40,6 +43,12 @@ export const consultationModule: DomainModule = {
   ],
   events: [consultationEvents],
   hooks: { onDelegationsChange: recordBureaus, onConferenceImport: importConsultations },
+  nodes: {
+    answer_part: reachable(partById, async (context, { answerId }) =>
+      mayReadAnswer(context, (await context.load(answerById, answerId))!),
+    ),
+    consultation: reachable(consultationById, mayReadConsultation),
+  },
   create: ({ transactions }) => ({
     resolvers: [
       new ConsultationMutations(new ConsultationService(transactions)),

@@ -1,4 +1,5 @@
 import type { DomainModule } from "../../domain/domain-module.js";
+import { reachable } from "../../platform/graphql/node.js";
 import { Action, ProgressReport } from "./action.entity.js";
 import { AgendaConclusion } from "./agenda-conclusion.entity.js";
 import { AgendaItemSourcesResolver, EarlierConclusionsResolver } from "./agenda-sources.fields.js";
@@ -10,12 +11,15 @@ import {
   ConferenceFollowUpResolver,
   FollowUpEditionResolver,
 } from "./follow-up.fields.js";
+import { actionById } from "./follow-up.loaders.js";
 import { FollowUpMutations } from "./follow-up.mutations.js";
+import { mayReadAction } from "./follow-up.policy.js";
 import { FollowUpService } from "./follow-up.service.js";
 
 /** Lists and numbers contain only actions that the viewer may read. */
 export const followUpModule: DomainModule = {
   entities: [Action, AgendaConclusion, ProgressReport],
+  nodes: { action: reachable(actionById, mayReadAction) },
   create: ({ transactions }) => ({
     resolvers: [
       new FollowUpMutations(new FollowUpService(transactions)),

@@ -1,3 +1,5 @@
+import { participationById } from "../../domain/conference/conference.loaders.js";
+import { manages } from "../../domain/conference/conference.policy.js";
 import type { DomainModule } from "../../domain/domain-module.js";
 import type { ExtensionDependencies } from "../extension-dependencies.js";
 import { DemoMailbox } from "./demo-mailbox.service.js";
@@ -7,6 +9,7 @@ import { MailSender } from "./mail-sender.service.js";
 import { Mail, MailLink } from "./mail.entity.js";
 import * as mailEvents from "./mail.events.js";
 import { ConferenceMailResolver, MailRecipientResolver } from "./mail.fields.js";
+import { recipientById } from "./mail.loaders.js";
 import { MailMutations } from "./mail.mutations.js";
 import { MailService } from "./mail.service.js";
 import { ATTEMPT_SECONDS } from "./queue-state.js";
@@ -18,6 +21,12 @@ import { ATTEMPT_SECONDS } from "./queue-state.js";
 export const mailModule: DomainModule<ExtensionDependencies> = {
   entities: [Mail, MailLink, MailQueue],
   events: [mailEvents],
+  resultTypes: {
+    async MailRecipient(context, id) {
+      const person = await context.load(participationById, id);
+      return (await manages(context, person)) ? context.load(recipientById, id) : null;
+    },
+  },
   create({ database, transactions, codes, keys, mailSettings, rehearsals, intervals, log }) {
     const hasDemoData = rehearsals !== null;
     const isOn = mailSettings !== null || hasDemoData;

@@ -1,4 +1,6 @@
+import { manages } from "../../domain/conference/conference.policy.js";
 import type { DomainModule, Job } from "../../domain/domain-module.js";
+import { reachable } from "../../platform/graphql/node.js";
 import type { ExtensionDependencies } from "../extension-dependencies.js";
 import { CHANGES } from "./changes.js";
 import { pruneDeliveries } from "./prune-deliveries.js";
@@ -6,6 +8,7 @@ import { WebhookSender } from "./webhook-sender.service.js";
 import { Webhook, WebhookDelivery } from "./webhook.entity.js";
 import { declareEventTypes } from "./webhook.enums.js";
 import { ConferenceWebhooksResolver, WebhookResolver } from "./webhook.fields.js";
+import { deliveryById, webhookById } from "./webhook.loaders.js";
 import { WebhookMutations } from "./webhook.mutations.js";
 import { WebhookService } from "./webhook.service.js";
 import * as webhookEvents from "./webhook.events.js";
@@ -14,6 +17,11 @@ import * as webhookEvents from "./webhook.events.js";
 export const webhooksModule: DomainModule<ExtensionDependencies> = {
   entities: [Webhook, WebhookDelivery],
   events: [webhookEvents],
+  resultTypes: {
+    WebhookDelivery: reachable(deliveryById, async (context, { webhookId }) =>
+      manages(context, await context.load(webhookById, webhookId)),
+    ),
+  },
   create(dependencies) {
     declareEventTypes(CHANGES);
     const { transactions, keys, webhookDestinations } = dependencies;

@@ -1,9 +1,11 @@
 import { And, LessThan, MoreThan } from "typeorm";
 import type { Reader } from "../../platform/database/database.js";
 import { type Page, type PageArgs, pageOf, pageRequest } from "../../platform/graphql/connection.js";
-import { rowsBy } from "../../platform/graphql/row-loaders.js";
+import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { Webhook, WebhookDelivery } from "./webhook.entity.js";
 
+export const webhookById = rowBy(Webhook, "id");
+export const deliveryById = rowBy(WebhookDelivery, "id");
 export const webhooksOf = rowsBy(Webhook, "conferenceId", { orderBy: "id" });
 
 /** Loads a page of deliveries, newest first. Unlike `loadPage()` it uses one statement, because rows can be deleted at any time. */

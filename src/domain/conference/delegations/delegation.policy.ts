@@ -4,7 +4,7 @@ import { participationIn } from "../conference.loaders.js";
 import { Credentials, type Delegation, DelegationKind } from "./delegation.entity.js";
 import type { Delegate } from "./delegate.entity.js";
 import { DelegateFunction } from "./delegate.enums.js";
-import { delegateByParticipation } from "./delegation.loaders.js";
+import { delegateByParticipation, delegationById } from "./delegation.loaders.js";
 
 /** SQL condition: a member delegation with accepted or provisional credentials. `d` is the delegation. */
 export const ACCREDITED_DELEGATION = "(d.kind = 'MEMBER' AND d.credentials IN ('ACCEPTED', 'PROVISIONAL'))";
@@ -38,6 +38,11 @@ export const mayReadReasons: Policy<Delegation> = {
     return (await context.load(delegateByParticipation, participation.id))?.delegationId === id;
   },
 };
+
+/** The same for a decision on a delegation. */
+export async function mayReadReasonsOf(context: Context, row: { readonly delegationId: string }): Promise<boolean> {
+  return mayReadReasons.check!(context, (await context.load(delegationById, row.delegationId))!);
+}
 
 /** The functions whose holders represent their delegation towards other delegations. */
 export const REPRESENTATIVES: readonly DelegateFunction[] = [DelegateFunction.HEAD, DelegateFunction.ALTERNATE];
