@@ -1,4 +1,4 @@
-// Covers: extensions/mail/
+// Covers: extensions/mail/ domain/conference/contacts/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import { openConsultation, submitAnswer } from "../support/consultation.js";
 import { faultsLogged } from "../support/faults.js";

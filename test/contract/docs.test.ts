@@ -169,17 +169,22 @@ describe("ARCHITECTURE.md", () => {
   it("has the groups and the order of src/server/modules.ts", () => {
     const groups = [...read("ARCHITECTURE.md").matchAll(/^### (.+)\n([^#]+)/gm)];
     const listed = groups.flatMap(([, group, list]) => list!.match(/(?<=^- `)[\w-]+/gm)!.map((id) => [id, group]));
-    expect(groups).toHaveLength(6);
+    expect(groups).toHaveLength(7);
     expect(listed).toEqual([...readGroups(join(root, "src"))]);
+  });
+
+  it("lists as extensions exactly the folders of src/extensions/", () => {
+    const listed = [...readGroups(join(root, "src"))].flatMap(([id, group]) => (group === "Extensions" ? id : []));
+    const folders = FILES.filter((path) => path.endsWith("/") && dirname(path) === "src/extensions");
+    expect(listed.sort()).toEqual(folders.map((path) => basename(path)).sort());
   });
 
   it("describes every module", () => {
     const foldersIn = (folder: string): string[] =>
       FILES.filter((path) => path.endsWith("/") && dirname(path) === folder);
     const modules = [
-      ...foldersIn("src").filter((path) => path !== "src/domain/"),
-      ...foldersIn("src/domain").map((path) => `${basename(path)}/`),
-      ...foldersIn("src/platform").map((path) => `${basename(path)}/`),
+      ...foldersIn("src"),
+      ...["src/domain", "src/extensions", "src/platform"].flatMap(foldersIn).map((path) => `${basename(path)}/`),
     ];
     expect(modules.length).toBeGreaterThan(20);
     const text = read("ARCHITECTURE.md");

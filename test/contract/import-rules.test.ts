@@ -13,6 +13,10 @@ const SERVER = {
   "no-cycles": ["ballot/a.service > ballot/a.inputs", "ballot/a.inputs > ballot/a.service"],
   "only-modules-import-mutations": ["ballot/b.service > ballot/b.mutations"],
   "recommendation-imports-only-earlier-modules": ["recommendation/a > comments/a"],
+  "core-imports-only-tables-of-extensions": ["split/a > ../extensions/mail/a"],
+  "mail-imports-only-earlier-modules": ["../extensions/mail/b > ../extensions/search/a"],
+  "modules-do-not-import-the-server": ["../extensions/mail/d > ../server/a"],
+  "platform-imports-only-platform": ["../platform/a > ../extensions/mail/e"],
 };
 const WEB = {
   "web-folders-do-not-import-the-entry": ["live/a > app"],
@@ -26,10 +30,15 @@ const WEB = {
   "parts-do-not-import-their-sub-folders": ["parts/a > parts/text/a"],
 };
 const COMMON = { "common-imports-nothing": ["common/a > src/domain/ballot/c"] };
+const ALLOWED = [
+  "split/allowed-1 > ../extensions/mail/a.entity",
+  "split/allowed-2 > ../extensions/mail/a.enums",
+  "../extensions/mail/allowed-3 > repeating/a",
+];
 
 it("the import check refuses cycles and imports against the layers", () => {
   writeFileSync(join(folder, "tsconfig.json"), "{}");
-  for (const line of Object.values(SERVER).flat()) addImport("src/domain", line);
+  for (const line of [...Object.values(SERVER).flat(), ...ALLOWED]) addImport("src/domain", line);
   for (const line of Object.values(WEB).flat()) addImport("clients/web/src", line);
   for (const line of Object.values(COMMON).flat()) addImport(".", line);
   const { stdout, stderr } = spawnSync(
@@ -38,7 +47,8 @@ it("the import check refuses cycles and imports against the layers", () => {
     { cwd: folder, encoding: "utf8" },
   );
   expect(stderr).toBe("");
-  const { summary } = JSON.parse(stdout) as { summary: { violations: { rule: { name: string } }[] } };
+  const { summary } = JSON.parse(stdout) as { summary: { violations: { from: string; rule: { name: string } }[] } };
+  expect(summary.violations.filter(({ from }) => from.includes("allowed"))).toEqual([]);
   expect(new Set(summary.violations.map(({ rule }) => rule.name))).toEqual(
     new Set(Object.keys({ ...SERVER, ...WEB, ...COMMON })),
   );

@@ -26,8 +26,16 @@ describe("the API reference", () => {
     expect(namesIn("comments")).toContain("postComment");
   });
 
-  it("shows the six groups of src/server/modules.ts in its menu and its introduction", () => {
-    const groups = ["People and rooms", "Preparation", "Texts", "The sitting", "Results", "Ways in and out"];
+  it("shows the groups of src/server/modules.ts in its menu and its introduction", () => {
+    const groups = [
+      "People and rooms",
+      "Preparation",
+      "Texts",
+      "The sitting",
+      "Results",
+      "Ways in and out",
+      "Extensions",
+    ];
     expect(navigation.match(/(?<=<strong>)[^<]+/g)).toEqual(groups);
     expect(pages[""]!.split("Operations by topic")[1]!.match(/(?<=<h3>)[^<]+/g)).toEqual(groups);
     const texts = navigation.split("<strong>")[3]!.match(/(?<=module\/)[\w-]+/g);

@@ -1,4 +1,5 @@
-// Covers: extensions/consultation/ features/consultation/ pages/consultation/ pages/secretariat/consultation/
+// Covers: extensions/consultation/ domain/conference/checks/consultation
+// Covers: features/consultation/ pages/consultation/ pages/secretariat/consultation/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { step } from "../support/step.js";
