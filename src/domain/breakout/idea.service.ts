@@ -115,6 +115,8 @@ export async function idsOfIdea(tx: Transaction, { id, originalId }: Idea): Prom
   return rows.map((row) => row.id);
 }
 
+type NotCopied = "roundTableId" | "breakoutId" | "answerPartId" | "correctedLocale" | "postedAt" | "withdrawnAt";
+
 /** The audit trail proves the delegation of a row, so another delegation needs a new one. The caller writes its wording. */
 async function replaceIdea(tx: Transaction, breakout: Breakout, idea: Idea, delegationId: string): Promise<Idea> {
   const { roundTableId, topicId } = idea;
@@ -122,7 +124,8 @@ async function replaceIdea(tx: Transaction, breakout: Breakout, idea: Idea, dele
   (await IdeaAuthors.read(tx, breakout, [delegationId])).requireRoom(delegationId);
   await copyTranslationsTo(tx, { ...idea, agendaItemId: breakout.agendaItemId }, id);
   await withdrawIdea(tx, breakout, idea.id);
-  await insertIdeas(tx, breakout, [{ id, delegationId, isEnteredByStaff: true, topicId, originalId }]);
+  const copy: Omit<Idea, NotCopied> = { id, delegationId, isEnteredByStaff: true, topicId, originalId };
+  await insertIdeas(tx, breakout, [copy]);
   await tx.audit(IDEA_ROWS, { id });
   const supports = (await findIn(tx, supportsOf, idea.id))!
     .filter((support) => support.delegationId !== delegationId)

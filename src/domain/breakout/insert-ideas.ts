@@ -1,14 +1,18 @@
 import type { EntityManager } from "typeorm";
 import { type AuditRow, auditRowOf, toAuditRow } from "../../event-log/audit-rows.js";
 import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
+import type { Written } from "../../platform/database/written.js";
 import { IDEA_ROWS, IDEA_WORDING_ROWS } from "./breakout.audit.js";
 import type { Breakout } from "./breakout.entity.js";
 import { Idea, type IdeaWording } from "./idea.entity.js";
 
 export type Wording = Pick<IdeaWording, "kind" | "body" | "locale">;
-export type NewWording = Omit<IdeaWording, "writtenAt">;
-export type NewIdea = Pick<Idea, "id" | "delegationId" | "isEnteredByStaff"> &
-  Partial<Pick<Idea, "answerPartId" | "topicId" | "originalId">>;
+export type NewWording = Written<IdeaWording, "id" | "ideaId" | "number" | "kind" | "body" | "locale" | "authorId">;
+export type NewIdea = Written<
+  Idea,
+  "id" | "delegationId" | "isEnteredByStaff",
+  "answerPartId" | "topicId" | "originalId"
+>;
 
 /** Returns the ideas by id, each with its row for the audit trail. Check the quotas first, with `IdeaAuthors`. */
 export async function insertIdeas(

@@ -2,6 +2,7 @@ import type { EntityManager } from "typeorm";
 import { type AuditRow, auditRowOf, toAuditRow } from "../../event-log/audit-rows.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
+import type { Written } from "../../platform/database/written.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
@@ -163,9 +164,15 @@ function notify(
   return notifyAboutComment(tx, { roundTableId, commentId, audience, authorId, mentionedDelegationIds, repliedToIds });
 }
 
+type NewComment = Written<
+  Comment,
+  "id" | "roundTableId" | "recommendationId" | "parentId" | "authorId" | "body" | "audience" | "locale" | "mentions",
+  "paragraphId" | "quote" | "quoteLocale" | "quoteStart"
+>;
+
 async function insertComment(
   tx: EntityManager,
-  comment: Partial<Comment> & Pick<Comment, "mentions">,
+  comment: NewComment,
 ): Promise<{ comment: Comment; auditRow: AuditRow }> {
   const [row] = await queryPrepared<{ audit_row: AuditRow }>(
     tx,

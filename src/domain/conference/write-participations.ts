@@ -1,5 +1,6 @@
 import { type EntityManager, In } from "typeorm";
 import { insertInBatches, type SourcedRow } from "../../platform/database/batch-insert.js";
+import type { Written } from "../../platform/database/written.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { Account } from "../identity/account.entity.js";
 import { Participation } from "./participation.entity.js";
@@ -56,7 +57,7 @@ export async function storeNames(tx: EntityManager, names: ReadonlyMap<string, s
 
 export async function storeExternalIds(
   tx: EntityManager,
-  people: readonly Pick<Participation, "id" | "externalId">[],
+  people: readonly Written<Participation, "id" | "externalId">[],
 ): Promise<void> {
   if (people.length === 0) return;
   await tx.query(

@@ -25,10 +25,10 @@ export async function settleProposal(
   { id: corrigendumId, recommendationId, roundTableId }: Pick<Corrigendum, "id" | "recommendationId" | "roundTableId">,
   outcome: Pick<CorrigendumOutcome, "state" | "settledById"> & { readonly isLeftBehind?: boolean },
 ): Promise<void> {
-  const { state, settledById, isLeftBehind = false } = outcome;
+  const { state } = outcome;
   const isIssued = state === CorrigendumState.ISSUED;
   const number = isIssued ? 1 + (await tx.countBy(CorrigendumOutcome, { recommendationId, state })) : null;
-  await tx.insert(CorrigendumOutcome, { corrigendumId, recommendationId, state, number, isLeftBehind, settledById });
+  await tx.insert(CorrigendumOutcome, { isLeftBehind: false, ...outcome, corrigendumId, recommendationId, number });
   await tx.audit(CORRIGENDUM_OUTCOME_ROWS, { corrigendum_id: corrigendumId });
   const payload = { recommendationId, corrigendumId };
   if (isIssued) tx.publish(CorrigendumIssuedEvent, roundTableId, payload);

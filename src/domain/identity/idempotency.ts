@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { EntityManager } from "typeorm";
 import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
+import type { Written } from "../../platform/database/written.js";
 import { IdempotencyConflict } from "../../platform/graphql/domain-errors.js";
 import { canonicalJson, type Json } from "../../platform/kernel/json.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -70,7 +71,7 @@ export async function readKeys(
     tx,
     requests.filter(({ key }) => key !== null),
   );
-  const used = new Map<string, KeyRow>(stored.map((row) => [row.accountId + row.key, row]));
+  const used = new Map<string, ClientMutation | KeyRow>(stored.map((row) => [row.accountId + row.key, row]));
   const claimed: KeyRow[] = [];
   return {
     resultIds: stored.map(({ resultId }) => resultId),
@@ -91,7 +92,7 @@ export async function readKeys(
   };
 }
 
-type KeyRow = Omit<ClientMutation, "createdAt">;
+type KeyRow = Written<ClientMutation, "accountId" | "key" | "deed" | "inputHash" | "sentHash" | "resultId">;
 
 function keyRowOf(viewer: Viewer, deed: string, key: string, values: Json, resultId: string): KeyRow {
   const sentHash = viewer.sentInput ? hashOf(viewer.sentInput()) : null;
@@ -124,7 +125,7 @@ async function insertKeys(tx: EntityManager, keys: readonly KeyRow[]): Promise<b
   return inserted.length === keys.length;
 }
 
-function isRepeat(used: KeyRow, viewer: Viewer, mutation: string, values: Json): boolean {
+function isRepeat(used: ClientMutation | KeyRow, viewer: Viewer, mutation: string, values: Json): boolean {
   if (currentMutation(used.deed) !== mutation) return false;
   if (used.inputHash.equals(hashOf(values))) return true;
   if (!viewer.sentInput) return false;

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
+import type { Written } from "../../platform/database/written.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Conference } from "../conference/conference.entity.js";
 import { AccessCode } from "./access-code.entity.js";
@@ -27,7 +28,7 @@ export async function releaseSecrets(tx: EntityManager, codeHashes: readonly Buf
 
 export async function insertIdentityLinks(
   tx: EntityManager,
-  links: readonly Pick<AccessCode, "accountId" | "issuer" | "subject" | "email">[],
+  links: readonly Written<AccessCode, "accountId" | "issuer" | "subject" | "email">[],
   expiresAt: Date,
   createdBy: string,
 ): Promise<void> {

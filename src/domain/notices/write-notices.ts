@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import type { Written } from "../../platform/database/written.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { QUOTAS } from "../quotas.rules.js";
 import type { Notice } from "./notice.entity.js";
@@ -18,7 +19,24 @@ export function findPeople(
   return tx.query(`SELECT ${columns} FROM ${PEOPLE} WHERE ${IS_PERSON} AND ${condition}`, values);
 }
 
-export type NewNotice = Pick<Notice, "participationId" | "kind"> & Partial<Notice>;
+export type NewNotice = Written<
+  Notice,
+  "participationId" | "kind",
+  | "roundTableId"
+  | "delegationId"
+  | "commentId"
+  | "amendmentId"
+  | "bilateralRequestId"
+  | "announcementId"
+  | "sittingIds"
+  | "recommendationId"
+  | "editedCommentId"
+  | "breakoutId"
+  | "ideaId"
+  | "ballotId"
+  | "proposalId"
+  | "spokenEntryId"
+>;
 
 /** Adds notices, and deletes the oldest ones of the same person and kind above the quota. So mentions displace no announcement. */
 export async function addNotices(tx: EntityManager, notices: readonly NewNotice[]): Promise<void> {

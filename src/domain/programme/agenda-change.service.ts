@@ -223,7 +223,7 @@ function toItem(roundTableId: string, request: ItemValues, earlier: AgendaItem |
     sittingId: sittingId == null ? null : requireId(sittingId),
     showsPriorityTable: earlier?.showsPriorityTable ?? false,
     plenaryItemId: earlier?.plenaryItemId ?? null,
-  });
+  } satisfies Omit<AgendaItem, "position">);
 }
 
 /** Throws `NotFound` if an item is planned for a sitting of another round table. */

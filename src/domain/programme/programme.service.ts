@@ -173,7 +173,7 @@ function toSitting(conferenceId: string, request: SittingInput, earlier: Sitting
     isCancelled: request.isCancelled,
     bilateralTables: request.bilateralTables,
     changes: earlier ? earlier.changes + 1 : 0,
-  });
+  } satisfies Sitting);
 }
 
 /** Throws `InvalidInput` if values of a sitting exclude each other. */

@@ -2,6 +2,7 @@ import type { EntityManager } from "typeorm";
 import type { EventOptions } from "../../event-log/journal.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
+import type { Written } from "../../platform/database/written.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import type { Outcome } from "../../platform/kernel/batch-queue.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
@@ -12,7 +13,7 @@ import { RATE_MINUTES, RATES } from "../quotas.rules.js";
 import { refuseViewer, requireRoom } from "../refusals.js";
 import { acquireRoundTableLock, requireNotOver } from "./access.js";
 import { admissionsOf } from "./admission.policy.js";
-import type { PresenceSource } from "./presence-record.entity.js";
+import type { PresenceRecord, PresenceSource } from "./presence-record.entity.js";
 import { type QuorumStatus, quorumStatusOf, withDelegation } from "./quorum-status.js";
 import type { RoundTable, RoundTableState } from "./round-table.entity.js";
 import { DelegateCheckedInEvent, DelegateCheckedOutEvent, publishQuorumChange } from "./round-table.events.js";
@@ -181,15 +182,10 @@ async function lockAndReadPeople(
   );
 }
 
-export interface NewPresenceRecord {
-  readonly seatId: string;
-  readonly delegationId: string;
-  readonly delegateId: string;
-  readonly number: number;
-  readonly note: string | null;
-  /** The account that recorded it. */
-  readonly recordedBy: string;
-}
+export type NewPresenceRecord = Written<
+  PresenceRecord,
+  "seatId" | "delegationId" | "delegateId" | "number" | "note" | "recordedBy"
+>;
 
 function recordOf({
   accountId: recordedBy,

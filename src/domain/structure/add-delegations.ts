@@ -1,4 +1,5 @@
 import { Not } from "typeorm";
+import type { Written } from "../../platform/database/written.js";
 import { requireDistinct, requireOneOf } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Conference } from "../conference/conference.entity.js";
@@ -182,12 +183,20 @@ async function seatRequestsOf(
   return requests;
 }
 
+/** The columns that a delegation keeps when it returns. */
+type Kept =
+  "conferenceId" | "countryCode" | "kind" | "position" | "conclusionsRegionId" | "credentials" | "votingSuspended";
+type Returning = Written<
+  Omit<Delegation, Kept>,
+  "id" | "regionId" | "countryNames" | "organisation" | "bureau" | "withdrawnAt"
+>;
+
 async function saveDelegations(
   { tx, conference }: StructureChange,
   all: readonly Delegation[],
   added: readonly Delegation[],
 ): Promise<void> {
-  const returning = all.filter((one) => !added.includes(one));
+  const returning: Returning[] = all.filter((one) => !added.includes(one));
   for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) {
     await tx.auditChange(
       content,

@@ -1,5 +1,6 @@
 import type { FindOperator } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
+import type { Written } from "../../platform/database/written.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { TranslationClaim, Translator } from "./desk.entity.js";
@@ -9,7 +10,7 @@ import { TranslatorAssignedEvent, TranslatorDismissedEvent } from "./desk.events
 export async function assignTranslator(
   tx: Transaction,
   conferenceId: string,
-  { roundTableId, participationId }: Translator,
+  { roundTableId, participationId }: Written<Translator, "roundTableId" | "participationId">,
 ): Promise<void> {
   const added: unknown[] = await tx.query(
     "INSERT INTO translator (round_table_id, participation_id) VALUES ($1, $2) ON CONFLICT DO NOTHING RETURNING 1",

@@ -1,6 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import type { Written } from "../../platform/database/written.js";
 import type { Locale, Translations } from "../../platform/graphql/locale.js";
 import type { StoredTranslation } from "./translation.entity.js";
 import { publishTranslations } from "./translation.events.js";
@@ -14,6 +15,20 @@ export async function lockTranslations(tx: EntityManager, roundTableId: string):
   await queryPrepared(tx, "lock_translations", sql, [roundTableId]);
 }
 
+type NewTranslation = Written<
+  StoredTranslation,
+  | "subjectId"
+  | "part"
+  | "locale"
+  | "isByMachine"
+  | "roundTableId"
+  | "text"
+  | "original"
+  | "originalLocale"
+  | "wordingHash"
+  | "savedById"
+>;
+
 const STORE = `
   INSERT INTO translation (subject_id, part, locale, is_by_machine, round_table_id, text, original, original_locale, wording_hash, saved_by_id)
   SELECT * FROM json_to_recordset($1::json) AS t("subjectId" uuid, part text, locale text, "isByMachine" boolean, "roundTableId" uuid,
@@ -22,10 +37,7 @@ const STORE = `
     original_locale = excluded.original_locale, wording_hash = excluded.wording_hash, saved_by_id = excluded.saved_by_id,
     saved_at = excluded.saved_at`;
 
-export async function storeTranslations(
-  tx: EntityManager,
-  rows: readonly Omit<StoredTranslation, "savedAt">[],
-): Promise<void> {
+export async function storeTranslations(tx: EntityManager, rows: readonly NewTranslation[]): Promise<void> {
   if (rows.length > 0) await queryPrepared(tx, "store_translations", STORE, [JSON.stringify(rows)]);
 }
 

@@ -44,7 +44,10 @@ export async function copyText(
     state: RecommendationState.PROPOSED,
     proposedById,
     submittedById: by,
-  });
+  } satisfies Omit<
+    Recommendation,
+    "enteredForId" | "disownedAt" | "topicId" | "currentVersion" | "proposedAt" | "removedAt"
+  >);
   const { version, paragraphs } = await versions.readCurrentText(tx, origin);
   const versionId = await versions.writeVersion(tx, {
     recommendationId: id,

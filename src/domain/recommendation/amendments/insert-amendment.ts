@@ -4,11 +4,11 @@ import type { Recommendation } from "../recommendation.entity.js";
 import { AMENDMENT_CONTENT, AMENDMENT_ROWS } from "./amendment.audit.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentProposedEvent, idsOf } from "./amendment.events.js";
-import type { checkAgainstText } from "./check-against-text.js";
 
-type Columns = ReturnType<typeof checkAgainstText>["columns"] &
-  Pick<Amendment, "number" | "state" | "proposedById" | "submittedById" | "isEnteredByStaff"> &
-  Partial<Pick<Amendment, "alternatives">>;
+/** All others are required, so that a copy of an amendment cannot lose a new column. */
+type Filled =
+  "roundTableId" | "baseVersion" | "beforeAdoption" | "alternatives" | "reason" | "proposedAt" | "settledAt";
+type Columns = Omit<Amendment, Filled> & Partial<Pick<Amendment, "alternatives">>;
 
 /** Stores an amendment to the current version of a locked text, and records it in the audit trail. */
 export async function insertAmendment(tx: Transaction, text: Recommendation, columns: Columns): Promise<Amendment> {

@@ -1,5 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
+import type { Written } from "../../../platform/database/written.js";
 import { languageTag, type Locale } from "../../../platform/graphql/locale.js";
 import { groupBy } from "../../../platform/kernel/group-by.js";
 import { outdateTitles } from "../outdated-titles.rules.js";
@@ -25,7 +26,7 @@ interface Replacement {
   /** The participation. */
   readonly by: string;
   /** Languages that do not keep their conformity. */
-  readonly languages?: readonly Pick<RecommendationText, "locale" | "conformity" | "filedById">[];
+  readonly languages?: readonly Written<RecommendationText, "locale" | "conformity" | "filedById">[];
 }
 
 /**

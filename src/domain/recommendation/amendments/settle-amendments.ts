@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
+import type { Written } from "../../../platform/database/written.js";
 import type { Paragraph } from "../paragraphs.rules.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { RecommendationRevisedEvent } from "../recommendation.events.js";
@@ -103,7 +104,7 @@ export async function applyOutcomes(
   pending: readonly Amendment[],
   outcomes: Outcomes,
 ): Promise<void> {
-  const rows = [];
+  const rows: Written<Amendment, "id" | "edits" | "amendedText" | "place" | "changes">[] = [];
   const lapsing = [];
   for (const amendment of pending) {
     const { changes, reason } = outcomes.get(amendment.number) ?? { changes: undefined, reason: "" };

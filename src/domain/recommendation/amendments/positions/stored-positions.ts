@@ -1,5 +1,6 @@
 import { type EntityManager, In } from "typeorm";
 import { columnsOf, queryPrepared, toEntity } from "../../../../platform/database/prepared-statements.js";
+import type { Written } from "../../../../platform/database/written.js";
 import { refuseState } from "../../../refusals.js";
 import type { ActingDelegation } from "../../../round-table/acting-delegation.js";
 import { Amendment } from "../amendment.entity.js";
@@ -97,14 +98,14 @@ export async function copyPositions(
 ): Promise<void> {
   const wordingHash = hashIn(await readSharedWordings(tx, amendmentId), amendmentId);
   const rows = positions.map((position) => ({ ...position, amendmentId, wordingHash }));
-  if (rows.length > 0) await tx.query(COPY, [JSON.stringify(rows)]);
+  await insertCopies(tx, rows);
 }
 
 /** Returns the delegations that oppose. */
 async function copyOpposition(tx: EntityManager, from: readonly Wording[], to: readonly Wording[]): Promise<string[]> {
   const opposition = (await readPositions(tx, from)).filter(({ stance }) => stance === Stance.OPPOSE);
   const rows = to.flatMap((wording) => opposition.map((position) => ({ ...position, ...wording })));
-  if (rows.length > 0) await tx.query(COPY, [JSON.stringify(rows)]);
+  await insertCopies(tx, rows);
   return opposition.map(({ delegationId }) => delegationId);
 }
 
@@ -121,6 +122,15 @@ export async function dropPositionsWithoutSeat(tx: EntityManager, recommendation
 const hasSeat = (amendmentId: string, delegationId: string): string => `EXISTS (
   SELECT FROM amendment a JOIN seat s ON s.round_table_id = a.round_table_id AND s.ended_at IS NULL
   WHERE a.id = ${amendmentId} AND s.delegation_id = ${delegationId})`;
+
+type PositionCopy = Written<
+  AmendmentPosition,
+  "amendmentId" | "wordingHash" | "delegationId" | "stance" | "isNotedByStaff" | "takenAt"
+>;
+
+async function insertCopies(tx: EntityManager, copies: readonly PositionCopy[]): Promise<void> {
+  if (copies.length > 0) await tx.query(COPY, [JSON.stringify(copies)]);
+}
 
 const COPY = `
   INSERT INTO amendment_position AS p (amendment_id, wording_hash, delegation_id, stance, is_noted_by_staff, taken_at)
