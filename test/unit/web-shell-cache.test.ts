@@ -98,7 +98,7 @@ function createTestClient({ roundTableDelay = 0 } = {}) {
         enableAllOperations: true,
         forwardSubscription: ({ query }) => ({
           subscribe: (sink) => {
-            if (query?.startsWith("subscription")) feed = (result) => sink.next(result);
+            if (/^subscription /m.test(query!)) feed = (result) => sink.next(result);
             else
               setTimeout(
                 () => (sink.next({ data: responseTo(query!) }), sink.complete()),
