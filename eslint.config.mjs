@@ -160,7 +160,7 @@ export default tseslint.config(
     files: ["**/*.ts"],
     ignores: ["clients/web/**"],
     extends: [...tseslint.configs.recommendedTypeChecked],
-    languageOptions: { parserOptions: { project: "./tsconfig.source.json", tsconfigRootDir: import.meta.dirname } },
+    languageOptions: { parserOptions: { project: "./tsconfig.json", tsconfigRootDir: import.meta.dirname } },
     rules: {
       "@typescript-eslint/no-floating-promises": "error",
       "@typescript-eslint/no-misused-promises": "error",
@@ -214,7 +214,7 @@ export default tseslint.config(
   ...Object.keys(OWNERS).map((owner) => ({ files: [owner], rules: serverSyntax(owner) })),
   // A migration is its SQL, in one piece.
   { files: ["migrations/**"], rules: { "max-lines-per-function": "off" } },
-  { files: ["test/**/*.ts"], languageOptions: { parserOptions: { project: "./tsconfig.json" } } },
+  { files: ["test/**/*.ts"], languageOptions: { parserOptions: { project: "./test/tsconfig.json" } } },
   {
     // These tests import modules of the web app, so they need the types of browsers and of Node.
     files: ["test/unit/web-shell-*.test.ts"],

@@ -26,7 +26,7 @@ const CHECKS = [
   ["format", "prettier --experimental-cli --check --log-level warn ."], // with its cache, it is much faster than --cache
   ["lint of the web app", lint("web", "clients/web")],
   ["imports", `depcruise ${SOURCE} --output-type err --cache ${CACHE}/depcruise --cache-strategy content`],
-  ["types", `node ${TSC} -p tsconfig.source.json`],
+  ["types", `node ${TSC}`],
   ["migrations", "node dist/scripts/check-migrations.js"],
   ["releases", "node dist/scripts/releases/check.js"],
   ["schema.graphql", "node dist/scripts/emit-schema.js --check"],

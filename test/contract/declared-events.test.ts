@@ -39,7 +39,12 @@ describe("the type checker", () => {
 
   it("accepts events as they are declared, and refuses each mistake", () => {
     writeFileSync(join(folder, "events.mts"), [...RIGHT, ...Object.values(WRONG)].join("\n"));
-    const compilerOptions = { noUnusedLocals: false, typeRoots: [join(root, "node_modules/@types")] };
+    const compilerOptions = {
+      incremental: false,
+      tsBuildInfoFile: null,
+      noUnusedLocals: false,
+      typeRoots: [join(root, "node_modules/@types")],
+    };
     const config = { extends: join(root, "tsconfig.json"), compilerOptions, include: ["events.mts"] };
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
     const tsc = join(root, "node_modules/typescript-7/bin/tsc");
