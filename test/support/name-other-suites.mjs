@@ -1,7 +1,7 @@
 import { isWholeRun } from "./short-suite.mjs";
 
 const OTHER_SUITES = `
-These were the unit and contract tests, and one round table from start to end. The others (docs/testing.md):
+These were the unit and contract tests, and the main job from start to end. The others (docs/testing.md):
   npm run test:api       the rest of the API, the SDK and the event log
   npm run test:web       the pages in a browser
   npm run test:cluster   several servers, commands and earlier releases

@@ -1,8 +1,19 @@
 import { join, relative } from "node:path";
 import Sequencer from "@jest/test-sequencer";
 
-/** The main job through the real server: a region meets, comments and votes live, and the plenary endorses the result. */
-const MAIN_JOB = ["story/story", "api/regional-decision", "api/comments", "api/ballots", "api/resuming"];
+/**
+ * The main job through the real server: a meeting splits into regions, a region comments and votes while screens follow
+ * live, and the plenary endorses the result.
+ */
+const MAIN_JOB = [
+  "story/story",
+  "api/split",
+  "api/regional-decision",
+  "api/comments",
+  "api/ballots",
+  "api/live-round-table",
+  "api/resuming",
+];
 
 /** `npm run test:api` repeats the main job, because it requires that every type of event has occurred in its own run. */
 function belongsToRun({ path, context: { config } }) {
