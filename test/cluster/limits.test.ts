@@ -7,6 +7,7 @@ import { MAX_FILTER_IDS } from "../../src/platform/graphql/filter-ids.js";
 import { MAX_UNPACKED_BYTES, READING_MEGABYTES, READING_SECONDS } from "../../src/extensions/text-files/file-limits.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
 import { CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
+import { itForAll } from "../support/for-all.js";
 import { useServer } from "../support/server.js";
 import { WEBHOOKS_ON } from "../support/webhooks.js";
 import { COSTLY_FILES, COSTLY_LISTS, FILE_CASES, fileListCase, problemsOf } from "./limits/file-cases.js";
@@ -45,11 +46,23 @@ let scene: Scene;
 beforeAll(async () => {
   scene = await openScene(server);
 });
-// This also renews their tokens, which some cases send without the client.
-afterEach(async () => {
+afterEach(expectServerToAnswer);
+
+/** This also renews the tokens, which some cases send without the client. */
+async function expectServerToAnswer(): Promise<void> {
   for (const client of [scene.head, scene.secretariat, scene.administrator])
     expect((await client.send("{ viewer { __typename } }")).data).toEqual({ viewer: { __typename: "Viewer" } });
-});
+}
+
+/** Like `itForAll`, and the server must still answer after each row. */
+function itSurvivesAll<Row>(
+  title: string,
+  rows: Row[],
+  nameOf: (row: Row) => string,
+  check: (row: Row) => Promise<void>,
+) {
+  itForAll(title, rows, nameOf, (row) => check(row).finally(expectServerToAnswer), 180_000);
+}
 
 function caseOf({ section, what }: Limit): Case | undefined {
   if (what.startsWith("/")) return fileListCase(what);
@@ -69,14 +82,19 @@ describe("docs/reference/limits.md", () => {
   });
 
   const tried = DOCUMENTED.filter(({ what }) => !(what in IN_THE_CODE));
-  it.each(tried)("has the value and the refusal of the server: $section, $what", async (limit) => {
-    const found = caseOf(limit);
-    if (!found) throw new Error("This row has no case.");
-    expect(await found.attempt(scene, limit.value + 1)).toBe(limit.refusal);
-    if (found.farPast) expect(await found.farPast(scene)).toBe(limit.refusal);
-    // Input at the limit may fail a later check, for example because its ids are those of nothing.
-    expect(await found.attempt(scene, limit.value)).not.toMatch(new RegExp(`^${limit.refusal}$|INTERNAL|^status 5`));
-  });
+  itSurvivesAll(
+    "has the values and the refusals of the server",
+    tried,
+    ({ section, what }) => `${section}, ${what}`,
+    async (limit) => {
+      const found = caseOf(limit);
+      if (!found) throw new Error("This row has no case.");
+      expect(await found.attempt(scene, limit.value + 1)).toBe(limit.refusal);
+      if (found.farPast) expect(await found.farPast(scene)).toBe(limit.refusal);
+      // Input at the limit may fail a later check, for example because its ids are those of nothing.
+      expect(await found.attempt(scene, limit.value)).not.toMatch(new RegExp(`^${limit.refusal}$|INTERNAL|^status 5`));
+    },
+  );
 
   it("has the refusals of too many rows and too many messages", async () => {
     expect(await loadTooManyRows(scene)).toBe(documented("rows that it loads")!.refusal);
@@ -96,9 +114,14 @@ describe("input that is as costly as the limits allow", () => {
   );
 
   const others = textsAndLists().filter(([, field]) => !documented(field));
-  it.each(others)("is answered: the other %s, %s", async (section, field) => {
-    expect(await inputCase(section, field).farPast!(scene)).not.toMatch(/INTERNAL|UNAVAILABLE|^status/);
-  });
+  itSurvivesAll(
+    "is answered: the other texts and lists",
+    others,
+    (row) => row.join(", "),
+    async ([section, field]) => {
+      expect(await inputCase(section, field).farPast!(scene)).not.toMatch(/INTERNAL|UNAVAILABLE|^status/);
+    },
+  );
 
   it.each(Object.entries(COSTLY_LISTS))("is answered: a list of delegates with %s", async (_, read) => {
     expect(await read(scene)).toMatch(new RegExp(`^(${ACCEPTED}|INVALID_INPUT)`));

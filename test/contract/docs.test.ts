@@ -7,6 +7,7 @@ import type { Infrastructure } from "../../src/server/infrastructure.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { startupBanner } from "../../src/server/startup-banner.js";
 import { hintsOf, linksOf } from "../support/doc-links.js";
+import { itForAll } from "../support/for-all.js";
 import { exampleOperations } from "../support/operations.js";
 
 const root = packageRoot();
@@ -59,12 +60,12 @@ const PACKAGED = [...(JSON.parse(read("package.json")) as { files: string[] }).f
 const isPackaged = (path: string): boolean =>
   existsSync(join(root, path)) && PACKAGED.some((entry) => `${path}/`.startsWith(`${entry}/`));
 
-describe.each(PAGES)("%s", (doc) => {
-  it("links only to files that exist, also in the npm package", () => {
+describe("each page", () => {
+  itForAll("links only to files that exist, also in the npm package", PAGES, String, (doc) => {
     expect(linksOf(root, doc).filter((path) => !isPackaged(path))).toEqual([]);
   });
 
-  it("links only to existing headings", () => {
+  itForAll("links only to existing headings", PAGES, String, (doc) => {
     const links = [...proseOf(doc).matchAll(/\]\((?!https?:)([^)#\s]*)#([^)\s]+)\)/g)];
     const broken = links.filter(
       ([, file, anchor]) => !anchorsOf(file ? join(dirname(doc), file) : doc).includes(anchor!),
@@ -105,8 +106,8 @@ const source = FILES.filter((path) => /^(src|scripts|schema|clients\/sdk)\/.*\.(
   .join("\n");
 const wordsOfSource = new Set(source.match(/\b[A-Z][A-Z_]{2,}\b/g));
 
-describe.each(DOCS)("%s", (doc) => {
-  it("mentions only existing npm commands", () => {
+describe("each document", () => {
+  itForAll("mentions only existing npm commands", DOCS, String, (doc) => {
     const { scripts } = JSON.parse(read("package.json")) as { scripts: Record<string, string> };
     const commands = [...codeOf(doc).matchAll(/\bnpm (?:run (?:--silent )?)?([a-z][\w:-]*)/g)].map(([, name]) => name!);
     expect(commands.filter((name) => !(name in scripts) && !["run", "ci", "pack", "install"].includes(name))).toEqual(
@@ -114,7 +115,7 @@ describe.each(DOCS)("%s", (doc) => {
     );
   });
 
-  it("mentions only existing files and folders", () => {
+  itForAll("mentions only existing files and folders", DOCS, String, (doc) => {
     const names = spansOf(doc).filter((span) =>
       /^[\w-]?[\w./-]*(\/|\.(ts|mjs|cjs|js|md|json|graphql|css))$/.test(span),
     );
@@ -122,7 +123,7 @@ describe.each(DOCS)("%s", (doc) => {
     expect(wrong.filter((name) => !NOT_IN_THE_TREE.test(name))).toEqual([]);
   });
 
-  it("mentions only existing environment variables, codes and states", () => {
+  itForAll("mentions only existing environment variables, codes and states", DOCS, String, (doc) => {
     const assigned = [...codeOf(doc).matchAll(/(?<![\w.-])([A-Z][A-Z_]{2,})=/g)].map(([, name]) => name!);
     expect(assigned.filter((name) => !known.has(name))).toEqual([]);
     // Other words in capitals are states or codes. They must exist in the source.
@@ -130,7 +131,7 @@ describe.each(DOCS)("%s", (doc) => {
     expect(words.filter((word) => !wordsOfSource.has(word))).toEqual([]);
   });
 
-  it("contains no local paths or registries", () => {
+  itForAll("contains no local paths or registries", DOCS, String, (doc) => {
     expect(read(doc)).not.toMatch(/\/(work|root|tmp|var\/tmp)\/|registry\.|localhost:(?!4040)\d/);
   });
 });

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { packageRoot } from "../../src/platform/package-root.js";
+import { itForAll } from "../support/for-all.js";
 
 const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
 
@@ -67,7 +68,7 @@ it.each(WITH_PICTURES)("%s has pictures", (guide) => {
 
 const TRANSLATIONS = readdirSync(join(packageRoot(), "docs/using")).filter((name) => /\.(ar|es|fr)\.md$/.test(name));
 
-it.each(TRANSLATIONS)("%s has only labels of the web app in bold, in its language", (name) => {
+itForAll("translations have only labels of the web app in bold, in their language", TRANSLATIONS, String, (name) => {
   const plain = (words: string): string => words.replace(/\s+/g, " ").replace(/\{\w+\}|Angola|أنغولا|\d+/g, "{}");
   const messages = Object.values<string>(JSON.parse(read(`clients/web/messages/${name.split(".")[1]}.json`)));
   const known = new Set(messages.map(plain));

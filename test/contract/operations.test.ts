@@ -7,6 +7,7 @@ import { INPUTS } from "../../clients/playground/inputs.mjs";
 import { SOURCE_OF } from "../../clients/playground/known-ids.js";
 import { VARIABLES } from "../../clients/playground/variables.mjs";
 import { limitRules, LIMITS } from "../../src/platform/graphql/limits.js";
+import { itForAll } from "../support/for-all.js";
 import { exampleOperations, exampleVariables } from "../support/operations.js";
 import { builtSchema } from "../support/built-schema.js";
 
@@ -48,13 +49,18 @@ describe("the operations in schema/operations", () => {
     expect(bare.map(({ name, lineAbove }) => [name, lineAbove])).toEqual([]);
   });
 
-  it.each(examples)("$name in $file is valid and within the limits of the server", ({ text }) => {
-    for (const sent of [text, withTypenames(text)]) {
-      const document = parse(sent, { maxTokens: LIMITS.tokens });
-      const errors = [...validate(builtSchema, document), ...validate(builtSchema, document, limitRules(false))];
-      expect(errors.map(({ message }) => message)).toEqual([]);
-    }
-  });
+  itForAll(
+    "are valid and within the limits of the server",
+    examples,
+    ({ name, file }) => `${name} in ${file}`,
+    ({ text }) => {
+      for (const sent of [text, withTypenames(text)]) {
+        const document = parse(sent, { maxTokens: LIMITS.tokens });
+        const errors = [...validate(builtSchema, document), ...validate(builtSchema, document, limitRules(false))];
+        expect(errors.map(({ message }) => message)).toEqual([]);
+      }
+    },
+  );
 });
 
 describe("the tabs of the playground", () => {
@@ -92,16 +98,21 @@ describe("the example variables of the playground", () => {
     expect(Object.keys(INPUTS).filter((name) => !(name in builtSchema.getMutationType()!.getFields()))).toEqual([]);
   });
 
-  it.each(examples)("are valid for $name after ids are filled in", ({ name, definition }) => {
-    const { coerced, errors } = getVariableValues(
-      builtSchema,
-      definition.variableDefinitions ?? [],
-      withIds(variables[name] ?? {}),
-    );
-    expect(errors?.map(({ message }) => message) ?? []).toEqual([]);
-    expect(Object.keys(coerced!)).toEqual(expect.arrayContaining(Object.keys(variables[name]!)));
-    expect(JSON.stringify(coerced)).not.toMatch(/"<\w+>"/);
-  });
+  itForAll(
+    "are valid after ids are filled in",
+    examples,
+    ({ name }) => name,
+    ({ name, definition }) => {
+      const { coerced, errors } = getVariableValues(
+        builtSchema,
+        definition.variableDefinitions ?? [],
+        withIds(variables[name] ?? {}),
+      );
+      expect(errors?.map(({ message }) => message) ?? []).toEqual([]);
+      expect(Object.keys(coerced!)).toEqual(expect.arrayContaining(Object.keys(variables[name]!)));
+      expect(JSON.stringify(coerced)).not.toMatch(/"<\w+>"/);
+    },
+  );
 
   it("contain only placeholders for which the page can name a source", () => {
     const wanted = new Set([...JSON.stringify(variables).matchAll(/"<(\w+)>"/g)].map(([, name]) => name!));

@@ -4,10 +4,11 @@ import { join } from "node:path";
 import { PAGES, withFigures } from "../../bench/figures/pages.js";
 import { TABLES } from "../../bench/figures/tables.js";
 import { packageRoot } from "../../src/platform/package-root.js";
+import { itForAll } from "../support/for-all.js";
 
 const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
 
-it.each(PAGES)("an edited figure in %s is replaced", (path) => {
+itForAll("an edited figure is replaced", PAGES, String, (path) => {
   const edited = read(path).replace(/\*\*\d/, "$&0");
   expect(withFigures(edited)).not.toBe(edited);
 });

@@ -23,6 +23,7 @@ import { limitRules } from "../../src/platform/graphql/limits.js";
 import { contractDocument, contractOperation, contractOperations } from "../support/contract.js";
 import { builtSchema, rootFields } from "../support/built-schema.js";
 import { parse } from "graphql";
+import { itForAll } from "../support/for-all.js";
 
 const types = Object.values(builtSchema.getTypeMap()).filter(
   (type) => !isIntrospectionType(type) && !isSpecifiedScalarType(type),
@@ -104,24 +105,38 @@ describe("mutations", () => {
   const mutations = rootFields().filter(({ kind }) => kind === "mutation");
   const withoutInput = ["signOut"]; // ends the current session, so it needs no input
 
-  it.each(mutations)("$name has exactly one argument, a non-null input of its own type", ({ name, field }) => {
-    const expected = withoutInput.includes(name) ? [] : [`input: ${capital(name)}Input!`];
-    expect(field.args.map((one) => `${one.name}: ${String(one.type)}`)).toEqual(expected);
-  });
+  itForAll(
+    "have exactly one argument, a non-null input of their own type",
+    mutations,
+    ({ name }) => name,
+    ({ name, field }) => {
+      const expected = withoutInput.includes(name) ? [] : [`input: ${capital(name)}Input!`];
+      expect(field.args.map((one) => `${one.name}: ${String(one.type)}`)).toEqual(expected);
+    },
+  );
 
-  it.each(mutations.filter(({ name }) => !withoutInput.includes(name)))(
-    "$name returns a non-null union of its own",
+  itForAll(
+    "return a non-null union of their own",
+    mutations.filter(({ name }) => !withoutInput.includes(name)),
+    ({ name }) => name,
     ({ name, field }) => {
       expect(String(field.type)).toBe(`${capital(name)}Result!`);
       expect(isUnionType(getNamedType(field.type))).toBe(true);
     },
   );
 
-  it.each(unions)("$name contains one success type with the same name, and domain errors", (union) => {
-    const members = union.getTypes().map((type) => type.name);
-    expect(members.filter((name) => !domainErrors.includes(name))).toEqual([union.name.replace(/Result$/, "Success")]);
-    expect(members.length).toBeGreaterThan(1);
-  });
+  itForAll(
+    "have unions of one success type with the same name, and domain errors",
+    unions,
+    ({ name }) => name,
+    (union) => {
+      const members = union.getTypes().map((type) => type.name);
+      expect(members.filter((name) => !domainErrors.includes(name))).toEqual([
+        union.name.replace(/Result$/, "Success"),
+      ]);
+      expect(members.length).toBeGreaterThan(1);
+    },
+  );
 });
 
 describe("domain errors", () => {
@@ -163,8 +178,10 @@ describe("the operations of the contract", () => {
     expect(validate(builtSchema, contractDocument)).toEqual([]);
   });
 
-  it.each(contractOperations.map((one) => one.name!.value))(
-    "%s is within the limits of the server, also with the __typename fields that Apollo Client adds",
+  itForAll(
+    "are within the limits of the server, also with the __typename fields that Apollo Client adds",
+    contractOperations.map((one) => one.name!.value),
+    String,
     (name) => {
       const plain = contractOperation(name);
       const withTypenames = plain

@@ -2,6 +2,7 @@ import { describe, expect, it } from "@jest/globals";
 import { buildSchema, type GraphQLSchema, validate, parse } from "graphql";
 import { enforcePolicies, inherited, signedIn } from "../../src/platform/graphql/policy.js";
 import { type GraphQLResponse } from "../support/client.js";
+import { itForAll } from "../support/for-all.js";
 import { useServer } from "../support/server.js";
 import { builtSchema, minimalOperation, rootFields } from "../support/built-schema.js";
 
@@ -26,6 +27,7 @@ const fields = rootFields().map((root) => ({
   ...minimalOperation(root),
 }));
 const restricted = fields.filter(({ title }) => !PUBLIC_OPERATIONS.includes(title));
+const titleOf = ({ title }) => title;
 const overHttp = restricted.filter(({ kind }) => kind !== "subscription");
 
 /** Expects exactly one error, UNAUTHENTICATED, and no data. */
@@ -50,16 +52,18 @@ describe("a client without a token", () => {
     for (const { query } of fields) expect(validate(builtSchema, parse(query))).toEqual([]);
   });
 
-  it.each(overHttp)("cannot use $title over HTTP", async ({ query, variables }) => {
+  itForAll("cannot use restricted operations over HTTP", overHttp, titleOf, async ({ query, variables }) => {
     expectUnauthenticated(await server.client().send(query, variables));
   });
 
-  it.each(restricted)("cannot use $title over a WebSocket", async ({ query, variables }) => {
+  itForAll("cannot use restricted operations over a WebSocket", restricted, titleOf, async ({ query, variables }) => {
     expectUnauthenticated(await overSocket(query, variables));
   });
 
-  it.each(fields.filter(({ title }) => PUBLIC_OPERATIONS.includes(title)))(
-    "can use $title over HTTP and WebSocket",
+  itForAll(
+    "can use the public operations over HTTP and WebSocket",
+    fields.filter(({ title }) => PUBLIC_OPERATIONS.includes(title)),
+    titleOf,
     async ({ title, name, query, variables }) => {
       const result = RESULTS_WITHOUT_SECRET[title];
       const error = { [name]: typeof result === "string" ? { __typename: result } : result };

@@ -20,6 +20,7 @@ import {
 import { leanText } from "../../clients/web/src/live/lean-document.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { limitRules, LIMITS } from "../../src/platform/graphql/limits.js";
+import { itForAll } from "../support/for-all.js";
 import { messagesOf } from "../support/web-catalogues.js";
 import { exampleOperations } from "../support/operations.js";
 import { builtSchema, sharingOf } from "../support/built-schema.js";
@@ -50,6 +51,7 @@ const operations = files.flatMap(({ file, text, document }) =>
       };
     }),
 );
+const nameOf = ({ name, file }) => `${name} in ${file}`;
 
 /**
  * Returns an operation as Graphcache sends it, with `__typename` in every selection set. For subscriptions, lean-
@@ -104,7 +106,7 @@ describe("the GraphQL operations of the web app", () => {
     expect(unused.map((one) => one.kind === Kind.FRAGMENT_DEFINITION && one.name.value)).toEqual([]);
   });
 
-  it.each(operations)("$name in $file is valid and within the limits of the server", ({ sent }) => {
+  itForAll("are valid and within the limits of the server", operations, nameOf, ({ sent }) => {
     for (const text of [sent, asGraphcacheSends(sent)]) {
       const document = parse(text, { maxTokens: LIMITS.tokens });
       const errors = [...validate(builtSchema, document), ...validate(builtSchema, document, limitRules(false))];
@@ -125,7 +127,7 @@ describe("the GraphQL operations of the web app", () => {
         "PresentationPolls",
       ].includes(name),
   );
-  it.each(shared)("$name is executed once for all subscribers with the same access", ({ name, sent }) => {
+  itForAll("are executed once for all subscribers with the same access", shared, nameOf, ({ name, sent }) => {
     expect(sharingOf(builtSchema, parse(asGraphcacheSends(sent)), name)).toMatchObject({
       isShareable: true,
       cursorVariable: /^(OpenPolls|Live)/.test(name) ? null : "after", // these send states, not events
@@ -138,7 +140,7 @@ describe("the GraphQL operations of the web app", () => {
   });
 
   const mutations = operations.filter(({ definition }) => definition.operation === OperationTypeNode.MUTATION);
-  it.each(mutations)("$name selects the fields that its error messages need", ({ definition, sent }) => {
+  itForAll("select the fields that their error messages need", mutations, nameOf, ({ definition, sent }) => {
     const fields = fieldsOf(parse(sent));
     const codes = errorTypes();
     const messages = messagesOf("pages", "en");

@@ -3,6 +3,7 @@ import { rulingsAfter } from "../../src/domain/accreditation/credentials.rules.j
 import { Credentials, DelegationKind } from "../../src/domain/conference/delegations/delegation.entity.js";
 import { mayVote } from "../../src/domain/conference/delegations/delegation.policy.js";
 import { presenceChanges } from "../../src/domain/round-table/attendance-call.rules.js";
+import { itForAll } from "../support/for-all.js";
 
 describe("credentials", () => {
   it.each([
@@ -21,10 +22,11 @@ describe("a delegation may vote", () => {
       [true, false].map((votingSuspended) => ({ kind, credentials, votingSuspended })),
     ),
   );
+  const nameOf = ({ kind, credentials, votingSuspended }) => `${kind} ${credentials} ${votingSuspended}`;
   const yes = ["MEMBER ACCEPTED false", "MEMBER PROVISIONAL false"];
 
-  it.each(cases)("$kind, $credentials, suspended $votingSuspended", (one) => {
-    expect(mayVote(one)).toBe(yes.includes(`${one.kind} ${one.credentials} ${one.votingSuspended}`));
+  itForAll("only as a member with credentials that is not suspended", cases, nameOf, (one) => {
+    expect(mayVote(one)).toBe(yes.includes(nameOf(one)));
   });
 });
 

@@ -1,5 +1,6 @@
 import { expect, it } from "@jest/globals";
 import { AMENDMENT_QUOTAS, QUOTAS as IN_CODE } from "../../src/domain/quotas.rules.js";
+import { itForAll } from "../support/for-all.js";
 import { QUOTAS } from "../support/quotas.js";
 
 /** The quotas that delegations fill together, each with the share of one delegation. A person's quota is no share. */
@@ -58,9 +59,11 @@ it.each(Object.entries(SHARES))("two delegations leave a whole share of: %s", (t
   expect(limits.get(total)).toBeGreaterThanOrEqual(3 * limits.get(share)!);
 });
 
-it.each(Object.entries(AMENDMENT_QUOTAS))(
-  "two delegations leave a whole share of a text's %s",
-  (_, { own, open, stored }) => {
+itForAll(
+  "two delegations leave a whole share of each quota of a text",
+  Object.entries(AMENDMENT_QUOTAS),
+  ([name]) => name,
+  ([, { own, open, stored }]) => {
     expect(Math.min(open, stored)).toBeGreaterThanOrEqual(3 * own);
   },
 );

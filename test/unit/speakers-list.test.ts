@@ -14,6 +14,7 @@ import {
   SpeakingPolicy,
 } from "../../src/domain/speakers-list/speakers-list.enums.js";
 import fc from "../support/fast-check.js";
+import { itForAll } from "../support/for-all.js";
 
 const { STATEMENT, QUESTION, RIGHT_OF_REPLY, EXPLANATION_OF_VOTE_BEFORE } = InterventionKind;
 const FIRST: QueueRules = { policy: SpeakingPolicy.FIRST_COME, observersLast: true };
@@ -181,10 +182,15 @@ describe("the transitions of an intervention", () => {
     Object.values(InterventionState).map((state) => [move, state, TABLE[move][state] ?? "refused"] as const),
   );
 
-  it.each(cases)("%s of one that is %s: %s", (move, state, expected) => {
-    const step = applyTransition(state, move);
-    expect("to" in step ? step.to : "stays" in step ? "=" : "refused").toBe(expected);
-  });
+  itForAll(
+    "lead from each state where the table says",
+    cases,
+    ([move, state]) => `${move} of one that is ${state}`,
+    ([move, state, expected]) => {
+      const step = applyTransition(state, move);
+      expect("to" in step ? step.to : "stays" in step ? "=" : "refused").toBe(expected);
+    },
+  );
 });
 
 describe("the right of reply", () => {

@@ -5,6 +5,7 @@ import { setupI18n } from "@lingui/core";
 import { type CompiledMessage, compileMessageOrThrow } from "@lingui/message-utils/compileMessage";
 import { type GraphQLEnumType, isEnumType, isInputObjectType } from "graphql";
 import { packageRoot } from "../../src/platform/package-root.js";
+import { itForAll } from "../support/for-all.js";
 import { compiled, messagesOf, PARTS, sourceOf } from "../support/web-catalogues.js";
 import { builtSchema } from "../support/built-schema.js";
 import { keysNamedIn } from "../../clients/web/split-messages.mjs";
@@ -85,6 +86,7 @@ const all = PARTS.flatMap((part) => TRANSLATIONS.map((language) => ({ part, lang
 const keysWhere = (part: string, language: string, isWrong: (icu: string, key: string) => boolean): string[] =>
   Object.entries(messagesOf(part, language)).flatMap(([key, icu]) => (isWrong(icu, key) ? key : []));
 const everything = PARTS.flatMap((part) => (["en", ...TRANSLATIONS] as const).map((language) => ({ part, language })));
+const nameOf = ({ part, language }) => `${part} in ${language}`;
 
 describe("the messages of the web app", () => {
   it("are named in a way that the build finds", () => {
@@ -132,12 +134,12 @@ describe("the messages of the web app", () => {
     expect(keys.filter((key) => !quoted.has(key) && !isBuilt(key) && !fields.includes(key))).toEqual([]);
   });
 
-  it.each(everything)("$part in $language has each key once", ({ part, language }) => {
+  itForAll("have each key once", everything, nameOf, ({ part, language }) => {
     const keys = [...sourceOf(part, language).matchAll(/^\s*"([^"]+)":/gm)].map(([, key]) => key!);
     expect(keys.length).toBe(Object.keys(messagesOf(part, language)).length);
   });
 
-  it.each(all)("$part in $language has the same keys and arguments as the English messages", ({ part, language }) => {
+  itForAll("have the same keys and arguments as in English", all, nameOf, ({ part, language }) => {
     const [english, messages] = [messagesOf(part, "en"), messagesOf(part, language)];
     expect(Object.keys(messages).sort()).toEqual(Object.keys(english).sort());
     const takes = (icu: string): string[] => [...shapeOf(compileMessageOrThrow(icu)).takes].sort();
@@ -145,7 +147,7 @@ describe("the messages of the web app", () => {
     expect(differ).toEqual([]);
   });
 
-  it.each(everything)("$part in $language compiles and has all plural forms of the language", ({ part, language }) => {
+  itForAll("compile and have all plural forms of their language", everything, nameOf, ({ part, language }) => {
     const wanted = new Intl.PluralRules(language).resolvedOptions().pluralCategories;
     for (const [key, icu] of Object.entries(messagesOf(part, language))) {
       for (const { kind, branches } of shapeOf(compileMessageOrThrow(icu)).plurals) {
@@ -156,7 +158,7 @@ describe("the messages of the web app", () => {
     }
   });
 
-  it.each(all)("$part is translated into $language", ({ part, language }) => {
+  itForAll("are translated", all, nameOf, ({ part, language }) => {
     const english = messagesOf(part, "en");
     const isUntranslated = (icu: string, key: string): boolean => {
       if (english[key]!.replaceAll(/\{[^{}]*\}|[^\p{L}]/gu, "") === "" || SHARED.has(icu)) return false;
@@ -165,7 +167,7 @@ describe("the messages of the web app", () => {
     expect(keysWhere(part, language, isUntranslated)).toEqual([]);
   });
 
-  it.each(everything)("$part in $language follows the typographic rules", ({ part, language }) => {
+  itForAll("follow the typographic rules", everything, nameOf, ({ part, language }) => {
     expect(keysWhere(part, language, (icu) => /^\s|\s$| {2}|[\u0660-\u0669]/.test(icu))).toEqual([]);
     // In ICU messages, a straight apostrophe can start quoted text. A typographic one cannot.
     if (language === "fr") expect(keysWhere(part, language, (icu) => /'|\p{L} [:;!?]/u.test(icu))).toEqual([]);

@@ -3,6 +3,7 @@ import { join, relative } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import type TypeScript from "typescript";
 import { packageRoot } from "../../src/platform/package-root.js";
+import { itForAll } from "../support/for-all.js";
 
 declare const requireOnce: NodeJS.Require; // see test-environment.mjs
 const ts = requireOnce("typescript") as typeof TypeScript;
@@ -97,9 +98,14 @@ describe("the stylesheets of the web app", () => {
 
   it("is found", () => expect(sheets.map(({ file }) => file)).toContain("style/base.css"));
 
-  it.each(sheets)("$file uses logical properties only, because the layout is mirrored in Arabic", ({ text }) => {
-    expect(physicalSides(text)).toEqual([]);
-  });
+  itForAll(
+    "use logical properties only, because the layout is mirrored in Arabic",
+    sheets,
+    ({ file }) => file,
+    ({ text }) => {
+      expect(physicalSides(text)).toEqual([]);
+    },
+  );
 
   it("are checked correctly", () => {
     const css = "a { margin-left: 1px; color: red; padding-inline: 2px; text-align: right; inset-inline-end: 0 }";
@@ -184,7 +190,12 @@ describe("the delegate page, open on 200 phones", () => {
     expect(delegates.filter(({ text }) => text.includes("changedBy")).length).toBeGreaterThan(1);
   });
 
-  it.each(delegates)("$file spreads its queries after an event", ({ text }) => {
-    expect(queriesWithoutSpread(text)).toEqual([]);
-  });
+  itForAll(
+    "spreads its queries after an event",
+    delegates,
+    ({ file }) => file,
+    ({ text }) => {
+      expect(queriesWithoutSpread(text)).toEqual([]);
+    },
+  );
 });

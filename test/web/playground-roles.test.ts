@@ -2,6 +2,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { readRoles } from "../../clients/playground/roles.mjs";
+import { itForAll } from "../support/for-all.js";
 import { exampleOperations } from "../support/operations.js";
 import { eventually, PlaygroundPage } from "./playground-page.js";
 import { type PlaygroundServer, startPlaygroundServer } from "../support/playground-server.js";
@@ -104,14 +105,17 @@ describeInBrowser("choosing a role in a browser", () => {
     PATIENCE,
   );
 
-  it.each(ROLES.map(({ id, code }) => [id, code]))(
-    "opens the page in the role of the link #role=%s",
-    async (id, code) => {
+  itForAll(
+    "opens the page in the role of a link with #role=",
+    ROLES,
+    ({ id }) => id,
+    async ({ id, code }) => {
       await ide.visit(`#role=${id}`);
       await eventually(async () => (await notice()).startsWith("You are Ms Example."));
       expect(await ide.tabs()).toEqual(tabsOf(id));
       expect(await ide.token().inputValue()).toBe(`token-of-${code}`);
       expect(page.url()).toBe(`${server.origin}/graphql`);
+      expect(errors.splice(0)).toEqual([]);
     },
     PATIENCE,
   );

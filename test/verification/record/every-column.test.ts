@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { eventually } from "../../support/eventually.js";
 import { docxParagraphs } from "../../support/file-contents.js";
 import { download, downloadRows } from "../../support/files.js";
+import { itForAll } from "../../support/for-all.js";
 import { LOG_STATEMENTS } from "../../support/log-statements.mjs";
 import { volume } from "../../support/quick.mjs";
 import { useServer } from "../../support/server.js";
@@ -35,7 +36,7 @@ it("knows every table that the files read", async () => {
   expect(tablesRead().sort()).toEqual([...TABLES, ...ACCESS_TABLES].sort());
 });
 
-it.each(TABLES)("knows every column of %s", async (table) => {
+itForAll("knows every column of each table", TABLES, String, async (table) => {
   const rows = await owner.sql("SELECT column_name FROM information_schema.columns WHERE table_name = $1", [table]);
   const { proved, unread } = COLUMNS[table]!;
   const known = [...namesIn(proved), ...namesIn(unread), ...(PRESENTATION[table] ?? [])];
@@ -43,8 +44,10 @@ it.each(TABLES)("knows every column of %s", async (table) => {
 });
 
 describe("without triggers and checks", () => {
-  it.each(TABLES.filter((table) => COLUMNS[table]!.proved))(
-    "each change of %s is reported",
+  itForAll(
+    "each change of a table is reported",
+    TABLES.filter((table) => COLUMNS[table]!.proved),
+    String,
     async (table) => {
       const rows = await owner.rowsOf(table);
       const changes: Record<string, (row: string) => Promise<string[]> | string[]> = {
