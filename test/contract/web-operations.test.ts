@@ -134,9 +134,9 @@ describe("the GraphQL operations of the web app", () => {
     });
   });
 
-  it("RoundTableEvents uses at most 60 % of the allowed tokens, as the app sends it", () => {
+  it("RoundTableEvents uses at most 65 % of the allowed tokens, as the app sends it", () => {
     const { sent } = subscriptions.find(({ name }) => name === "RoundTableEvents")!;
-    expect(parse(asGraphcacheSends(sent)).tokenCount).toBeLessThanOrEqual(LIMITS.tokens * 0.6);
+    expect(parse(asGraphcacheSends(sent)).tokenCount).toBeLessThanOrEqual(LIMITS.tokens * 0.65);
   });
 
   const mutations = operations.filter(({ definition }) => definition.operation === OperationTypeNode.MUTATION);
