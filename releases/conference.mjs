@@ -1,6 +1,7 @@
 import { signIn } from "./client.mjs";
 import { eraseComment, holdBreakout, publishConclusions } from "./proceedings.mjs";
 import { holdSecondItem } from "./second-item.mjs";
+import { addOtherConferences, holdSplit, translateAfterAdoption } from "./split.mjs";
 
 const COUNTRIES = ["AT", "BG", "CH", "CZ", "DE", "HR", "HU", "RO", "SI", "SK"];
 const HEADS = COUNTRIES.map((country) => `Head of ${country}`);
@@ -64,8 +65,9 @@ export const FILE = {
  * @param {string} adminCode
  * @param {boolean} isExtended adds a breakout, an agreed amendment, a rejected motion, an erasure and published conclusions
  * @param {{ hold(): void } | null} engine the translation engine of the server, if it has one; adds `holdSecondItem`
+ * @param {boolean} hasSplit adds a split and the other steps of split.mjs
  */
-export async function holdConference(url, adminCode, isExtended, engine) {
+export async function holdConference(url, adminCode, isExtended, engine, hasSplit) {
   const accessCodes = await importConference(url, adminCode);
   const chair = await signIn(url, accessCodes.Chair);
   const heads = await Promise.all(HEADS.map((name) => signIn(url, accessCodes[name])));
@@ -94,9 +96,14 @@ export async function holdConference(url, adminCode, isExtended, engine) {
   const amendmentId = await amend(heads[2], ladders, TEXTS["Fish ladders"].replace("salmon", "eel, salmon"));
   await chair.mutate("agreeAmendment", { amendmentId });
   await eraseComment(secretariat, heads[3], ladders);
-  await publishConclusions(secretariat, id, [seat, gauges]);
   const meeting = { secretariat, chair, heads, conferenceId: id, roundTableId };
+  if (hasSplit) await translateAfterAdoption(meeting, seat);
+  await publishConclusions(secretariat, id, [seat, gauges]);
   if (engine) await holdSecondItem(meeting, agendaItemId, gauges, engine);
+  if (!hasSplit) return accessCodes;
+
+  await holdSplit(meeting, agendaItemId);
+  await addOtherConferences(await signIn(url, adminCode), JSON.stringify(FILE));
   return accessCodes;
 }
 

@@ -51,21 +51,42 @@ const SECOND_ITEM = `query ($id: ID!, $adoptedId: ID!) {
     title correctedTitle corrigenda { symbol state locale reason issuedAt changes { before after } }
   }
 }`;
+const SPLIT = `query ($id: ID!, $translatedId: ID!) {
+  node(id: $id) { ... on AgendaItem {
+    title titleLocale roundTable { state splitItem { id } conference { city venueOfConclusions { city } } }
+    priorityTable { answerCount rows { id title total } }
+    recommendations { id symbol state title french: title(locale: FR) }
+  } }
+  translated: recommendation(id: $translatedId) {
+    correctedText(locale: FR) { locale title paragraphs { text } } ballots { venue { city startsOn endsOn timeZone } }
+  }
+}`;
+const REGION = `query ($id: ID!) {
+  node(id: $id) { ... on AgendaItem { regionalItems {
+    id title state roundTable { id state meetsOnlyInSplits region { code } }
+    breakout { question answeredRanking { answerCount enteredDelegationIds } }
+    recommendations { id state versions { number hash } ballots {
+      id mode decision { outcome reservationCount } reservations { statement enteredBy recordedAt delegation { id } }
+    } }
+  } } }
+}`;
 
 /**
  * Returns queries for the conference and for each text with its comments, amendments and votes, and the chair's responses.
+ * A query that somebody else has sent names this person in `by`.
  * @param {string} url
- * @param {string} chairCode
+ * @param {Record<string, string>} accessCodes by name
  * @param {boolean} isExtended also reads what `holdConference` adds with this argument
- * @returns {Promise<{ query: string, variables: object, data: object }[]>}
+ * @returns {Promise<{ by?: string, query: string, variables: object, data: object }[]>}
  */
-export async function readContents(url, chairCode, isExtended) {
-  const chair = await signIn(url, chairCode);
-  /** @type {(query: string, variables: object) => Promise<{ query: string, variables: object, data: any }>} */
-  const read = async (query, variables) => ({
+export async function readContents(url, accessCodes, isExtended) {
+  const chair = await signIn(url, accessCodes.Chair);
+  /** @type {(query: string, variables: object, by?: string) => Promise<{ query: string, variables: object, data: any }>} */
+  const read = async (query, variables, by) => ({
+    by,
     query: query.replace(/\s+/g, " "),
     variables,
-    data: await chair.query(query, variables),
+    data: await (by ? await signIn(url, accessCodes[by]) : chair).query(query, variables),
   });
   const conference = await read(CONFERENCE, {});
   const { id: conferenceId, roundTables } = conference.data.conferences.edges[0].node;
@@ -74,6 +95,11 @@ export async function readContents(url, chairCode, isExtended) {
   if (!isExtended) return [conference, ...texts];
   const moved = roundTables[0].agendaItems[1]?.recommendations[0];
   if (moved) texts.push(await read(SECOND_ITEM, { id: moved.id, adoptedId: recommendations[0].id }));
+  const split = roundTables[0].agendaItems[2];
+  if (split) {
+    texts.push(await read(SPLIT, { id: split.id, translatedId: recommendations[2].id }));
+    texts.push(await read(REGION, { id: split.id }, "Secretariat")); // the region does not admit the plenary's chair
+  }
   return [
     conference,
     ...texts,

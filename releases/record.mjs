@@ -6,7 +6,8 @@ import "reflect-metadata";
 import { execFileSync, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, createWriteStream, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -31,7 +32,10 @@ if (!/^\d+\.\d+\.\d+$/.test(version)) throw new Error(`${version} is not a versi
 const isFirstRelease = version === "0.0.1";
 const isAtLeast030 = version.localeCompare("0.3.0", "en", { numeric: true }) >= 0;
 const isAtLeast040 = version.localeCompare("0.4.0", "en", { numeric: true }) >= 0;
+const isAtLeast050 = version.localeCompare("0.5.0", "en", { numeric: true }) >= 0;
 const engine = isAtLeast040 ? await TranslationEngine.start() : null;
+const numbers = isFirstRelease ? ["1", "2"] : ["1"];
+const conferences = isAtLeast050 ? ["RIVERS/1", "RIVERSP1/1", "FERRIE/1"] : numbers;
 const target = fileURLToPath(new URL(version, import.meta.url));
 const keyDir = mkdtempSync(join(tmpdir(), "rotunda-release-"));
 const env = { PATH, DATABASE_URL, KEY_DIR: keyDir, NODE_ENV: "production", PORT: "0", DRAIN_SECONDS: "0" };
@@ -40,14 +44,14 @@ try {
   rotunda("admin", "make-keys");
   const adminCode = rotunda("admin", "create-admin", "--name", "Administrator").trim();
   const accessCodes = await withServer(
-    (url) => holdConference(url, adminCode, isAtLeast030, engine),
+    (url) => holdConference(url, adminCode, isAtLeast030, engine, isAtLeast050),
     engine?.environment,
   );
   if (isFirstRelease) node(fileURLToPath(new URL("shared-secretariat.mjs", import.meta.url)), release);
   // Otherwise the tests would change after 90 days.
-  for (const number of isFirstRelease ? ["1", "2"] : ["1"])
-    rotunda("admin", "keep-events", "--conference", number, "--days", "36500");
-  const contents = await withServer((url) => readContents(url, accessCodes.Chair, isAtLeast030));
+  for (const conference of conferences)
+    rotunda("admin", "keep-events", "--conference", conference, "--days", "36500");
+  const contents = await withServer((url) => readContents(url, accessCodes, isAtLeast030));
   // With INSERT statements and without the commands of psql, every client can load the dump.
   const dump = run("pg_dump", "--no-owner", "--no-privileges", "--rows-per-insert=100", DATABASE_URL);
   mkdirSync(target); // fails if this version is recorded already
@@ -62,7 +66,8 @@ try {
       recursive: true,
       filter: (path) => /(examples|\.ts)$/.test(path),
     });
-  if (isAtLeast030) writeJson("free-text.json", freeTextKeysOf((await load("domain/modules.js")).EVENTS));
+  const modules = existsSync(join(release, "src/server/modules.ts")) ? "server/modules.js" : "domain/modules.js"; // up to 0.5.0
+  if (isAtLeast030) writeJson("free-text.json", freeTextKeysOf((await load(modules)).EVENTS));
   if (!isFirstRelease) writeFileSync(join(target, "migrations.sha256"), checksums());
   writeFileSync(join(target, "database.sql"), dump.replace(/^\\(un)?restrict .*\n/gm, ""));
   cpSync(keyDir, join(target, "public-test-keys"), { recursive: true, filter: (path) => !path.endsWith("/ballots") });
@@ -71,6 +76,7 @@ try {
   writeFileSync(join(target, "trail.jsonl"), rotunda("audit", "export", "RIVERS/1"));
   const hasBackup = ["src/cli", "scripts"].some((folder) => existsSync(join(release, folder, "backup.ts")));
   if (hasBackup) rotunda("backup", join(target, "backup.dump"));
+  if (isAtLeast050) await writeRowCopy(join(target, "row-copy.dump"));
   console.log(`Recorded release ${version} in ${target}.`);
 } finally {
   await engine?.close();
@@ -91,6 +97,16 @@ function writeJson(name, value) {
  */
 function load(path) {
   return import(pathToFileURL(join(release, "dist/src", path)).href);
+}
+
+/**
+ * Writes the backup of a laptop without pg_dump. `rotunda backup` would find the pg_dump that this program needs.
+ * @param {string} file
+ */
+async function writeRowCopy(file) {
+  const { withConnection } = await load("cli/command.js");
+  const { copyRows } = await load("cli/row-copy/copy-rows.js");
+  await withConnection(DATABASE_URL, (client) => copyRows(client, createWriteStream(file)));
 }
 
 function run(program, ...args) {

@@ -26,8 +26,8 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     const environment = { DATABASE_URL: database.url, KEY_DIR: release.keyDir, PORT: String(await freePort()) };
     const server = await startServer({ NODE_ENV: "production", ...environment });
     cleanups.push(() => (server.signal("SIGKILL"), server.exited));
-    const sql =
-      "SELECT p.id FROM participation p JOIN conference c ON c.id = conference_id WHERE is_secretariat AND number = 1";
+    const sql = `SELECT p.id FROM participation p JOIN conference c ON c.id = conference_id JOIN series s ON s.id = series_id
+      WHERE is_secretariat AND s.code = 'RIVERS' AND number = 1`;
     const [{ id }]: any[] = await query(database.url, sql);
     const { out: accessCode } = await runCommand(release, "admin", ["issue-code", "--participation", id]);
     const secretariat = new Client(server.url, await new Client(server.url).accessToken(accessCode.trim()));

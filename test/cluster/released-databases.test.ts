@@ -45,6 +45,24 @@ describe.each(RELEASES.filter(isExtended))("the recorded responses of release %s
   });
 });
 
+describe.each(RELEASES.filter((version) => isAtLeast(version, "0.5.0")))(
+  "the recorded split of release %s",
+  (version) => {
+    it("has returned with priorities and a text, which the region has adopted with a reservation", () => {
+      const contents: { data: any }[] = JSON.parse(readReleaseFile(version, "contents.json"));
+      const [plenary, region] = contents.slice(-5, -3).map(({ data }) => data.node);
+      expect(plenary).toMatchObject({
+        roundTable: { state: "OPEN", splitItem: null },
+        priorityTable: { answerCount: 2 },
+        recommendations: [{ french: "Réservoirs partagés" }],
+      });
+      expect(region.regionalItems).toMatchObject([
+        { recommendations: [{ state: "FORWARDED", ballots: [{ reservations: [{ enteredBy: "Secretariat" }] }] }] },
+      ]);
+    });
+  },
+);
+
 describe.each(RELEASES.filter((version) => isAtLeast(version, "0.4.0")))("the dump of release %s", (version) => {
   it("has rows in each table that the release has added", () => {
     const tables = (release: string, statement: string): string[] =>

@@ -1,4 +1,4 @@
-// Covers: migrations/ releases/ former-names/ verification/ domain/structure/
+// Covers: migrations/ releases/ cli/backup.ts cli/row-copy/ former-names/ verification/ domain/structure/
 import { rmSync } from "node:fs";
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { runCommand } from "../support/command.js";
@@ -30,14 +30,18 @@ describe.each(RELEASES)("the database of release %s", (version) => {
   });
 });
 
-describe.each(releasesSince("backup.dump"))("the backup of release %s", (version) => {
+const BACKUPS = ["backup.dump", "row-copy.dump"].flatMap((file) =>
+  releasesSince(file).map((version) => [file, version]),
+);
+
+describe.each(BACKUPS)("the %s of release %s", (file, version) => {
   it("is restored by the current code and opens whole", async () => {
     const database = await databaseOnServer();
     if (!database) return;
     cleanups.push(() => database.drop());
     const release = { databaseUrl: database.url, ...copyKeysOfRelease(version) };
     cleanups.push(() => rmSync(release.keyDir, { recursive: true }));
-    expect(await runCommand(release, "restore", [releasePath(version, "backup.dump")])).toMatchObject({
+    expect(await runCommand(release, "restore", [releasePath(version, file)])).toMatchObject({
       code: 0,
       out: expect.stringMatching(`RIVERS/1 +${ballotCountOf(version)} `),
     });

@@ -3,15 +3,15 @@ import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { type ObjectTypeDefinitionNode, parse } from "graphql";
 import { packageRoot } from "../../src/platform/package-root.js";
-import { readReleaseFile } from "../support/releases.js";
+import { readReleaseFile, RELEASES } from "../support/releases.js";
 
 /** Plain data has `create`, `add`, `change` and `remove`. Released names with these synonyms stay; new names do not use them. */
 const SYNONYMS = ["delete", "discard", "edit", "make", "rename", "revise", "save", "set"];
 
 /** Add a verb here only for a step of the procedure that no released verb describes. */
-const NEW_VERBS: readonly string[] = ["split"];
+const NEW_VERBS: readonly string[] = [];
 
-const released = mutationsIn(readReleaseFile("0.4.0", "schema.graphql"));
+const released = mutationsIn(readReleaseFile(RELEASES.at(-1)!, "schema.graphql"));
 const verbs = [...released.map(verbOf).filter((verb) => !SYNONYMS.includes(verb)), ...NEW_VERBS];
 
 it("begins each new mutation with create, add, change, remove or a known verb of the procedure", () => {

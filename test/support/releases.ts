@@ -36,8 +36,9 @@ export function isExtended(version: string): boolean {
   return isAtLeast(version, "0.3.0");
 }
 
-/** Returns the number of decided ballots in the dump. The agreement and the motion have one each. */
+/** Returns the number of decided ballots in the dump. The agreement, the motion and the split have one each. */
 export function ballotCountOf(version: string): number {
+  if (isAtLeast(version, "0.5.0")) return 6;
   return isExtended(version) ? 5 : 3;
 }
 

@@ -12,7 +12,7 @@ const CURSOR = "query C($id: ID!) { roundTable(id: $id) { liveCursor } }";
 
 /** The current code gives the responses that the release gave, delivers its events, and confirms its results and its audit trail. */
 export async function expectWhole(version: string, release: RestoredRelease): Promise<void> {
-  const contents: { query: string; variables: Record<string, unknown>; data: any }[] = JSON.parse(
+  const contents: { by?: string; query: string; variables: Record<string, unknown>; data: any }[] = JSON.parse(
     readReleaseFile(version, "contents.json"),
   );
   const roundTableId: string = contents[0]!.data.conferences.edges[0].node.roundTables[0].id;
@@ -28,8 +28,9 @@ export async function expectWhole(version: string, release: RestoredRelease): Pr
   });
   try {
     const token = await new Client(server.url).accessToken(release.accessCodes["Chair"]!);
-    for (const { query, variables, data } of contents) {
-      const response = await new Client(server.url, token).send(query, variables);
+    for (const { by, query, variables, data } of contents) {
+      const sender = by ? await new Client(server.url).accessToken(release.accessCodes[by]!) : token;
+      const response = await new Client(server.url, sender).send(query, variables);
       expect(response.errors).toBeUndefined();
       expect(withSortedDelegations(response.data)).toEqual(withSortedDelegations(data));
     }
