@@ -1,14 +1,19 @@
-// Covers: releases/ platform/kernel/text.ts domain/identity/ domain/recommendation/ clients/playground/inputs.mjs
+// Covers: releases/ platform/kernel/text.ts domain/identity/ domain/repeating/ domain/recommendation/ clients/playground/inputs.mjs
 import { rmSync } from "node:fs";
 import { afterEach, expect, it } from "@jest/globals";
 import { assertInputObjectType, buildSchema, getNamedType } from "graphql";
 import { buildRelease } from "../../releases/build.mjs";
 import { query } from "../support/chaos-database.js";
 import { Client } from "../support/client.js";
+import { buildConference } from "../support/conference.js";
 import { emptyDatabase } from "../support/database.mjs";
-import { hasCommit, isExtended, readReleaseFile, RELEASES, restoreRelease } from "../support/releases.js";
+import { STEPS } from "../support/live-round-table/every-mutation.js";
+import { Player } from "../support/live-round-table/player.js";
+import { hasCommit, isAtLeast, isExtended, readReleaseFile, RELEASES, restoreRelease } from "../support/releases.js";
 import { type Send, sendRetryableRequests } from "../support/retryable-requests.js";
+import { rulesWith } from "../support/rules.js";
 import { freePort, startServer } from "../support/server-process.js";
+import { databaseOnServer } from "../support/services.js";
 import { validInput, type Values } from "../support/valid-input.js";
 
 /** These store no hash of their input. */
@@ -33,7 +38,7 @@ it.each(RELEASES)(
   async (version) => {
     const commit = readReleaseFile(version, "commit").trim();
     if (!hasCommit(commit)) return;
-    const { start, databaseUrl, adminCode } = await install(version);
+    const { start, databaseUrl, adminCode } = await install(version, await emptyDatabase());
     const inputFields = inputFieldsOf(version);
     const keyOf = (mutation: string): string | undefined =>
       KEYS.find((key) => inputFields.get(mutation)!.includes(key));
@@ -68,8 +73,9 @@ it.each(RELEASES)(
     const lines = { agendaItemId, title: "Lines", text: "Acts.\n".repeat(1_001) };
     if (!isExtended(version)) await send(head, "proposeRecommendation", lines, "recommendation { id }");
     const tried = [...WITHOUT_HASH, ...[...results.keys()].map(({ mutation }) => mutation)];
-    for (const mutation of inputFields.keys())
-      if (keyOf(mutation) && !tried.includes(mutation)) await send(chair, mutation);
+    // 0.5.0 gave a key to nearly all other mutations, which the next test plays.
+    for (const [mutation, fields] of inputFieldsOf(isAtLeast(version, "0.5.0") ? "0.4.0" : version))
+      if (KEYS.some((key) => fields.includes(key)) && !tried.includes(mutation)) await send(chair, mutation);
     await old.stop();
 
     await start();
@@ -88,9 +94,57 @@ it.each(RELEASES)(
   600_000,
 );
 
+it.each(RELEASES.filter((version) => isAtLeast(version, "0.5.0")))(
+  "each step of a whole conference on release %s is repeated after the upgrade as it was before",
+  async (version) => {
+    const commit = readReleaseFile(version, "commit").trim();
+    // Secret ballots need fsync, which the embedded PostgreSQL of the tests lacks.
+    const database = hasCommit(commit) ? await databaseOnServer() : null;
+    if (!database) return;
+    const { start, databaseUrl, adminCode } = await install(version, database);
+    const old = await start(await buildRelease(commit, { withPages: false }));
+    const inputFields = inputFieldsOf(version);
+    const executed = new Map<unknown, () => Promise<[string, any]>>();
+    class RecordingClient extends Client {
+      override async mutate(name: string, values: object, fields?: string): Promise<any> {
+        const input = Object.fromEntries(
+          Object.entries(values).filter(([key]) => inputFields.get(name)!.includes(key)),
+        );
+        const send = (): Promise<any> => super.mutate(name, input, fields);
+        const result = await send();
+        if (input.idempotencyKey && !result.code) executed.set(input.idempotencyKey, async () => [name, await send()]);
+        return result;
+      }
+    }
+    const signIn = (accessCode: string): Promise<Client> => new RecordingClient(old.url).signIn(accessCode);
+    const sql = (text: string, values?: any): Promise<any[]> => query(databaseUrl, text, values);
+    const rules = rulesWith({ code: "RETRIES", languageGate: false, lateAdmission: true });
+    const options = { rules, africanDelegations: 3, credentialsOfficer: true, state: "PLANNED" } as const;
+    const player = await Player.at(
+      await buildConference({ signIn, sql, administrator: () => signIn(adminCode) }, options),
+    );
+    for (const step of STEPS) if (inputFields.has(step.name)) await player.play(step);
+
+    // A repeat shows the objects as they are now, and later steps have changed or removed many.
+    const repeatAll = async (): Promise<[string, any][]> => {
+      const results: [string, any][] = [];
+      for (const repeat of executed.values()) results.push(await repeat());
+      return results.map(([name, result]) => [name, result.code ?? result]);
+    };
+    const countKeys = (): Promise<unknown> =>
+      sql("SELECT (SELECT count(*) FROM used_key) + (SELECT count(*) FROM client_mutation) AS keys");
+    const [keys, before] = [await countKeys(), await repeatAll()];
+    expect(new Set(before.flatMap(([name, result]) => (result.__typename ? name : []))).size).toBeGreaterThan(150);
+    await old.stop();
+    await start();
+    expect(await repeatAll()).toEqual(before);
+    expect(await countKeys()).toEqual(keys);
+  },
+  600_000,
+);
+
 /** Loads the database of a release. Its servers have the same address, one after the other. */
-async function install(version: string) {
-  const database = await emptyDatabase();
+async function install(version: string, database: { url: string; drop(): Promise<unknown> }) {
   cleanups.push(() => database.drop());
   const { keyDir, accessCodes } = await restoreRelease(version, database.url);
   cleanups.push(() => rmSync(keyDir, { recursive: true }));
