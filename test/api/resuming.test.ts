@@ -226,8 +226,13 @@ class Resumer {
     this.isBreaking = false;
   }
 
+  /** `dispose()` waits for the handshake in progress, and throws if the last break has hit it. */
   async close(): Promise<void> {
-    await this.client.dispose();
+    try {
+      await this.client.dispose();
+    } catch (error: any) {
+      if (error.code !== 1006) throw error;
+    }
   }
 
   /**
