@@ -69,7 +69,7 @@ describe("a function that lists its columns by hand", () => {
  */
 const ADDED_TO_THE_VALUES: string[] = [];
 
-it("each field that a RetryableInput has gained since 0.5.0 is among the values of its key", () => {
+it("each field that a RetryableInput has gained since 0.5.0 is listed as added to the values of its key", () => {
   const classes = sources.flatMap(({ text }) => [...text.matchAll(/class (\w+) extends (\w+)/g)]);
   const heirsOf = (parent: string): string[] =>
     classes.flatMap(([, name, extended]) => (extended === parent ? [name!, ...heirsOf(name!)] : []));

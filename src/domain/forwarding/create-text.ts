@@ -87,7 +87,7 @@ export async function createText(tx: Transaction, newText: TextFromSources): Pro
     proposedById,
     submittedById: by,
     currentVersion: 1,
-  });
+  } satisfies Omit<Recommendation, "enteredForId" | "disownedAt" | "topicId" | "proposedAt" | "removedAt">);
   const paragraphs = text.paragraphs.map((one, index) => ({ ...one, id: uuidv4(), place: [index + 1] }));
   const originals = paragraphs.map((one) => ({ ...one, text: one.texts.get(locale)! }));
   const versionId = await writeVersion(tx, {
