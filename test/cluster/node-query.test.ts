@@ -1,4 +1,6 @@
 // Covers: domain/nodes/ domain/*/module.ts extensions/*/module.ts
+// Covers: platform/graphql/node.ts domain/conference/conference.policy domain/conference/delegations/delegation.policy
+// Covers: domain/round-table/admission.policy domain/recommendation/recommendation.policy
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { type GraphQLInterfaceType, type GraphQLObjectType } from "graphql";
 import { createTopic, openBreakout, postIdea, rankAndReport } from "../support/breakout.js";

@@ -1,4 +1,5 @@
 // Covers: releases/ verification/ domain/conference-import/
+// Covers: extensions/consultation/import-consultations
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

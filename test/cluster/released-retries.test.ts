@@ -1,4 +1,5 @@
 // Covers: releases/ platform/kernel/text.ts domain/identity/ domain/repeating/ domain/recommendation/ clients/playground/inputs.mjs
+// Covers: domain/*/module.ts extensions/*/module.ts
 import { rmSync } from "node:fs";
 import { afterEach, expect, it } from "@jest/globals";
 import { assertInputObjectType, buildSchema, getNamedType } from "graphql";

@@ -1,5 +1,6 @@
 // Covers: releases/
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect } from "@jest/globals";
+import { itForAll } from "../support/for-all.js";
 import { readReleaseFile, RELEASES } from "../support/releases.js";
 import { useServer } from "../support/server.js";
 
@@ -13,7 +14,7 @@ describe("the routes of all releases", () => {
   // These exist only with an identity provider. test/cluster/single-sign-on.test.ts sends requests to them.
   const served = [...routes].filter((route) => !route.startsWith("POST /single-sign-on/"));
 
-  it.each(served)("%s has a handler", async (route) => {
+  itForAll("have a handler", served, String, async (route) => {
     const [path, method = "GET"] = route.split(" ").reverse();
     const url = new URL(
       path!.replaceAll(/\{(\w+)\}/g, (_, name: string) => VALUES[name] ?? "x"),

@@ -1,4 +1,5 @@
 // Covers: extensions/mail/ pages/secretariat/mail/ pages/sign-in/
+// Covers: domain/conference/contacts/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { MailDesk } from "../support/mail.js";
 import { TestSmtpServer } from "../support/smtp-server.js";

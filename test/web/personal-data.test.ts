@@ -1,4 +1,5 @@
 // Covers: domain/personal-data/ pages/own-data/ pages/secretariat/personal-data/
+// Covers: extensions/search/erasable-texts
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { expectSuccess } from "../support/presentation.js";
