@@ -65,6 +65,8 @@ function textOf(source: DataSource, node: TS.Node | undefined, bound: ReadonlyMa
   const name = node.expression.getText();
   if (name === "forEachKey" && ts.isArrayLiteralExpression(first!))
     return forEachKey(first.elements.map(text), text(second));
+  // Its columns do not change the parameters or the result's names, so the rest of the statement can be checked without them.
+  if (name === "auditRowOf") return "jsonb_build_object()";
   const entity = name === "columnsOf" && source.entityMetadatas.find((meta) => meta.name === second!.getText());
   if (entity) return columnsOf(source.manager, entity.target as new () => object, text(table), prefix && text(prefix));
   const callee = definitionOf(node.expression);
