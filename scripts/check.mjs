@@ -25,7 +25,7 @@ const CHECKS = [
   ["lint of the source", lint("source", ". --ignore-pattern test/ --ignore-pattern clients/web/")],
   ["format", "prettier --experimental-cli --check --log-level warn ."], // with its cache, it is much faster than --cache
   ["lint of the web app", lint("web", "clients/web")],
-  ["imports", `depcruise ${SOURCE} --output-type err --cache ${CACHE}/depcruise --cache-strategy content`],
+  ["imports", `depcruise ${SOURCE} --output-type err-long --cache ${CACHE}/depcruise --cache-strategy content`],
   ["types", `node ${TSC}`],
   ["migrations", "node dist/scripts/check-migrations.js"],
   ["releases", "node dist/scripts/releases/check.js"],
