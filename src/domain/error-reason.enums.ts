@@ -101,6 +101,8 @@ export const REASONS = {
   NO_CONSENSUS: "Nothing was adopted by consensus in this ballot, so it takes no reservation.",
   RESERVATION_RECORDED: "The delegation has already recorded its reservation.",
   ANSWERED_BY_DELEGATION: "The delegation has answered itself, and staff cannot change that.",
+  DELEGATION_TOOK_PART:
+    "Since its check-in, the delegation has acted itself or was eligible in a ballot at this round table.",
   NOBODY_SPEAKS_FOR_DELEGATION: "The delegation has no person to whom staff can attribute this.",
   INTENTION_RECORDED: "The delegation has already recorded its intention.",
   MODE_MISMATCH: "The ballot has another mode than the voter was shown.",
@@ -184,6 +186,7 @@ export const REASONS = {
   NAMES_SETTING_CHANGED: "The chair has hidden or shown the names since the author saw the form.",
   NO_TIMER: "The breakout has no timer.",
   OWN_IDEA: "A delegation cannot support its own idea.",
+  COUNTED_IN_OTHER_REGION: "The delegation counts in the closed ranking of another region on the same item.",
   RANKING_CLOSED: "The ranking is closed.",
   RANKING_OPEN: "A ranking is open. It must be closed first.",
   ROW_HAS_REGION: "The row has another topic of the same report.",

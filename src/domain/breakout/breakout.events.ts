@@ -36,7 +36,7 @@ export class BreakoutOpenedEvent extends BreakoutEvent<Settings> {}
 @roundTableEvent(
   "BREAKOUT_CHANGED",
   actorForEveryone,
-  "The chair has changed the question, or whether names are hidden.",
+  "The chair has changed the question or whether names are hidden, or `Ranking.countedElsewhereIds` may have changed.",
   {
     freeText: ["question"],
   },

@@ -6,6 +6,7 @@ import { type Loads, rowBy, rowsBy } from "../../platform/graphql/row-loaders.js
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { presentDelegationIds } from "../round-table/quorum-status.js";
 import { Breakout } from "./breakout.entity.js";
+import { countedElsewhereIds } from "./counted-elsewhere.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { Idea, IdeaSupport, IdeaWording } from "./idea.entity.js";
 import { PriorityReport, ReportedTopic } from "./priority-report.entity.js";
@@ -64,11 +65,12 @@ export const answerCounts = countBy(
   "ranking_answer WHERE ranking_id = k.id AND topic_ids <> '{}'",
 );
 
-/** For each ranking, the number of member delegations that are present or have answered. */
+/** For each ranking, the number of member delegations that have answered, or are present and count nowhere else. */
 export const expectedCounts = countBy(
   "ranking_expected_counts",
   `delegation WHERE kind = 'MEMBER' AND id = ANY(
-     ${presentDelegationIds("(SELECT round_table_id FROM ranking WHERE id = k.id)")}
+     ARRAY(SELECT unnest(${presentDelegationIds("(SELECT round_table_id FROM ranking WHERE id = k.id)")})
+       EXCEPT SELECT unnest(${countedElsewhereIds("k.id")}))
      || ARRAY(SELECT delegation_id FROM ranking_answer WHERE ranking_id = k.id))`,
 );
 

@@ -8,6 +8,7 @@ import { SpokenEntryKind } from "../spoken-entries/spoken-entry.entity.js";
 import { addEntry, requireEntry, takeBackEntry } from "../spoken-entries/write-entries.js";
 import { RankingAnsweredEvent } from "./breakout.events.js";
 import { rankingById, topicsWithRemoved } from "./breakout.loaders.js";
+import { countedElsewhere, requireNotCounted } from "./counted-elsewhere.js";
 import { keysOf, lockPart } from "./lock-breakout.js";
 import { preparePriorities, requireOpenRanking, requirePriorities } from "./prepare-priorities.js";
 import type { Ranking } from "./ranking.entity.js";
@@ -36,6 +37,7 @@ export async function enterPriorities(tx: Transaction, viewer: Viewer, input: Na
     await tx.delete(RankingAnswer, { rankingId, delegationId });
     await takeBackEntry(tx, entry);
   } else {
+    requireNotCounted((await findIn(tx, countedElsewhere, rankingId))!, delegationId);
     requirePriorities(ranking, (await findIn(tx, topicsWithRemoved, breakout.id))!, topicIds);
     await tx.upsert(RankingAnswer, { rankingId, delegationId, topicIds }, ["rankingId", "delegationId"]);
     await addEntry(tx, admission, SpokenEntryKind.PRIORITIES, key);

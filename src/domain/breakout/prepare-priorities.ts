@@ -11,10 +11,11 @@ import { isEntered, replaceEntries } from "../spoken-entries/write-entries.js";
 import type { Breakout } from "./breakout.entity.js";
 import { RankingAnsweredEvent } from "./breakout.events.js";
 import { rankingById, topicsWithRemoved } from "./breakout.loaders.js";
+import { countedElsewhere, requireNotCounted } from "./counted-elsewhere.js";
 import type { IdeaTopic } from "./idea-topic.entity.js";
 import { keysOf, lockBreakoutRow, requireOpenBreakout } from "./lock-breakout.js";
 import type { Ranking } from "./ranking.entity.js";
-import { currentTopicIds } from "./ranking.rules.js";
+import { isDeleted } from "./ranking.rules.js";
 
 /** Prepares a batch of answers to a ranking. An item has the ids of topics, as they were sent. */
 export async function preparePriorities(
@@ -25,6 +26,7 @@ export async function preparePriorities(
   const breakout = await lockBreakoutRow(tx, breakoutId);
   const ranking = (await findIn(tx, rankingById, rankingId))!; // it may have been closed during the wait
   const topics = (await findIn(tx, topicsWithRemoved, breakoutId))!;
+  const countedIds = (await findIn(tx, countedElsewhere, rankingId))!;
   const rates = await lockRates(tx, requests, "ideas", RATES.ideas);
   const rows = await queryPrepared<{ delegation_id: string; topic_ids: string[]; is_entered: boolean }>(
     tx,
@@ -44,6 +46,7 @@ export async function preparePriorities(
       const earlier = changed.get(delegationId) ?? stored.get(delegationId);
       if (topicIds.length > 0 && earlier?.join() === topicIds.join()) return ranking;
       requireOpenRanking(breakout, ranking);
+      requireNotCounted(countedIds, delegationId);
       requirePriorities(ranking, topics, topicIds);
       rates.count(admission);
 
@@ -89,7 +92,7 @@ export function requirePriorities(ranking: Ranking, topics: readonly IdeaTopic[]
   for (const id of ids) {
     if (!topics.some((topic) => topic.id === id))
       refuseInput("VALUE_UNKNOWN", "topicIds", "One of these is not a topic of this breakout.");
-    if (currentTopicIds(topics, [id]).length === 0)
+    if (isDeleted(topics, id))
       refuseState("TOPIC_REMOVED", "REMOVED", "One of the topics was deleted meanwhile. Choose again.", [{ id }]);
   }
 }

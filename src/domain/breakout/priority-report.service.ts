@@ -11,17 +11,17 @@ import { findAdmission, requireChair, requireNotOver } from "../round-table/acce
 import { limitRate } from "../round-table/limit-rate.js";
 import { findPlenaryId, lockWithPlenary } from "../round-table/lock-with-plenary.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import { REPORTED_TOPIC_ROWS } from "./breakout.audit.js";
+import { announceAfterResult } from "./announce-counted.js";
 import type { Breakout } from "./breakout.entity.js";
 import { PrioritiesReportedEvent } from "./breakout.events.js";
 import * as load from "./breakout.loaders.js";
+import { copyTopics } from "./copy-topics.js";
 import { keysOf, lockBreakoutRow } from "./lock-breakout.js";
-import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.entity.js";
+import { PriorityReport } from "./priority-report.entity.js";
 import { PriorityTableChangedEvent } from "./priority-table.events.js";
 import type { Ranking } from "./ranking.entity.js";
 import type { ReportPrioritiesInput } from "./ranking.inputs.js";
-import { countLimitedReports, headingsOf, machineTitlesOf, isOutdated } from "./report-contents.js";
-import { followingTitles } from "./row-titles.js";
+import { countLimitedReports, headingsOf, isOutdated } from "./report-contents.js";
 
 /** Reports the result of a ranking to the plenary, as a copy. */
 export class PriorityReportService {
@@ -95,6 +95,7 @@ async function writeReport(
   await copyTopics(tx, ranking, reportId, earlier);
   tx.publish(PrioritiesReportedEvent, roundTableId, { ...keysOf(breakout), rankingId, reportId, answerCount });
   tx.publish(PriorityTableChangedEvent, plenaryId, { change: "REPORT", reportId });
+  if (earlier) await announceAfterResult(tx, breakout);
   return tx.findOneByOrFail(PriorityReport, { id: reportId });
 }
 
@@ -106,42 +107,4 @@ async function requireReportable(tx: Transaction, breakout: Breakout, rankingId:
     ]);
   if (!ranking.result) refuseState("RANKING_OPEN", "OPEN", "Close the ranking first.", [ranking]);
   return ranking;
-}
-
-/** A topic that the earlier report had stays in the row into which the secretariat has put it. */
-async function copyTopics(
-  tx: Transaction,
-  ranking: Ranking,
-  reportId: string,
-  earlier: PriorityReport | null,
-): Promise<void> {
-  const topics = (await findIn(tx, load.topicsWithRemoved, ranking.breakoutId))!;
-  const placed = earlier ? (await findIn(tx, load.reportedTopicsOf, earlier.id))! : [];
-  const machineTitles = await machineTitlesOf(
-    loadsIn(tx),
-    ranking.result!.map(({ topicId }) => topicId),
-  );
-  const copies = ranking.result!.map(({ topicId, rank, count }, index) => {
-    const { title, titleTranslations } = topics.find(({ id }) => id === topicId)!;
-    const rowId = placed.find((topic) => topic.topicId === topicId)?.rowId ?? null;
-    const titles = { title, titleTranslations, machineTitles: machineTitles[index]! };
-    return { id: uuidv7(), reportId, position: index + 1, topicId, ...titles, rank, count, rowId };
-  });
-  await tx.insert(ReportedTopic, copies);
-  await tx.audit(REPORTED_TOPIC_ROWS, { report_id: reportId });
-  for (const copy of copies) {
-    const before = placed.find(({ topicId }) => topicId === copy.topicId);
-    if (before?.rowId) await retitleRow(tx, before, copy);
-  }
-}
-
-/** The plenary reads the title of the row, so a mistake that was copied into it must go too. */
-async function retitleRow(tx: Transaction, before: ReportedTopic, after: ReportedTopic): Promise<void> {
-  const row = await tx.findOneByOrFail(ArrangedRow, { id: before.rowId! });
-  const others: Pick<ReportedTopic, "title" | "titleTranslations">[] = await tx.query(
-    `SELECT title, title_translations AS "titleTranslations" FROM reported_topic t JOIN priority_report r ON r.id = t.report_id
-     WHERE t.row_id = $1 AND t.id <> $2 AND r.is_current`,
-    [row.id, after.id],
-  );
-  await tx.update(ArrangedRow, { id: row.id }, followingTitles(row, before, after, others));
 }

@@ -65,8 +65,7 @@ export class PriorityTableService {
       const { row, ...access } = await lockRow(tx, viewer, ArrangedRow, rowId, "write");
       requireArranging(access);
       const tableId = await tableOfTopics(tx, row.roundTableId, { rowId });
-      await tx.delete(ArrangedRow, { id: rowId });
-      tx.publish(PriorityTableChangedEvent, row.roundTableId, { change: "ROW_DELETED", rowId });
+      await removeRow(tx, row);
       return tableId;
     });
   }
@@ -99,13 +98,18 @@ export class PriorityTableService {
   }
 }
 
-// The caller of the next three must have locked the plenary.
+// The caller of the next four must have locked the plenary.
 
 export async function addRow(tx: Transaction, row: ArrangedRow, topicIds: string[]): Promise<void> {
   const { id: rowId, roundTableId: plenaryId, title } = row;
   await tx.insert(ArrangedRow, row);
   for (const topicId of new Set(topicIds)) await place(tx, await findTopic(tx, topicId, plenaryId), rowId);
   tx.publish(PriorityTableChangedEvent, plenaryId, { change: "ROW_CREATED", rowId, topicIds, title });
+}
+
+export async function removeRow(tx: Transaction, { id: rowId, roundTableId }: ArrangedRow): Promise<void> {
+  await tx.delete(ArrangedRow, { id: rowId });
+  tx.publish(PriorityTableChangedEvent, roundTableId, { change: "ROW_DELETED", rowId });
 }
 
 export async function moveTopic(

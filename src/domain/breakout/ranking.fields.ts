@@ -6,6 +6,7 @@ import { spokenEntriesOn } from "../spoken-entries/spoken-entry.loaders.js";
 import { Breakout } from "./breakout.entity.js";
 import * as load from "./breakout.loaders.js";
 import { ownDelegationAt } from "./breakout.policy.js";
+import { countedElsewhere } from "./counted-elsewhere.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { RankedTopic, Ranking, type RankingAnswer } from "./ranking.entity.js";
 import { currentTopicIds, hasLostTopic } from "./ranking.rules.js";
@@ -37,7 +38,7 @@ export class RankingResolver {
   @shareable
   @FieldResolver(() => Boolean, {
     description:
-      "Whether the plenary has a report of this ranking in which a title, the question or the name of the region is no longer current. `reportPriorities` with `replacesOutdated` sends it again.",
+      "Whether the plenary has a report of this ranking in which a title, the question or the name of the region is no longer current, or which has a deleted topic. `reportPriorities` with `replacesOutdated` sends it again.",
   })
   async isReportOutdated(@Root() ranking: Ranking, @Ctx() context: Context): Promise<boolean> {
     const report = ranking.result && (await context.load(load.currentReportOf, ranking.breakoutId));
@@ -66,10 +67,20 @@ export class RankingResolver {
 
   @shareable
   @FieldResolver(() => Int, {
-    description: "The number of member delegations that are present or have answered. It is fixed at the close.",
+    description:
+      "The number of member delegations that are present or have answered, without `countedElsewhereIds`. It is fixed at the close.",
   })
   expectedCount(@Root() ranking: Ranking, @Ctx() context: Context): Promise<number> | number {
     return ranking.expectedAtClose ?? context.load(load.expectedCounts, ranking.id);
+  }
+
+  @shareable
+  @FieldResolver(() => [ID], {
+    description:
+      "The seated delegations that count in the closed ranking of another region on the same item. They are not awaited, and cannot answer. Empty after the close.",
+  })
+  countedElsewhereIds(@Root() ranking: Ranking, @Ctx() context: Context): Promise<string[]> | string[] {
+    return ranking.result ? [] : context.load(countedElsewhere, ranking.id);
   }
 
   @FieldResolver(() => [IdeaTopic], {

@@ -19,7 +19,12 @@ export function rankTopics(topics: readonly Topic[], answers: readonly (readonly
 
 /** Whether a topic of this answer was deleted, also after a merge. An empty answer has lost all its topics. */
 export function hasLostTopic(topics: readonly Topic[], ids: readonly string[]): boolean {
-  return ids.length === 0 || ids.some((id) => currentTopicIds(topics, [id]).length === 0);
+  return ids.length === 0 || ids.some((id) => isDeleted(topics, id));
+}
+
+/** Whether a topic was deleted, or merged into one that was. */
+export function isDeleted(topics: readonly Topic[], id: string): boolean {
+  return currentTopicIds(topics, [id]).length === 0;
 }
 
 /** Returns the topics that these ids stand for now, each once: a merged topic has become another, a deleted one nothing. */

@@ -9,6 +9,7 @@ import { breakoutById, reportedTopicsOf, topicsWithRemoved } from "./breakout.lo
 import type { Breakout } from "./breakout.entity.js";
 import { reportsOutsideSplits } from "./priority-table.loaders.js";
 import type { PriorityReport } from "./priority-report.entity.js";
+import { isDeleted } from "./ranking.rules.js";
 
 type Headings = Pick<PriorityReport, "name" | "nameTranslations" | "question" | "questionTranslations">;
 
@@ -20,7 +21,11 @@ export async function isOutdated(loads: Loads, report: PriorityReport): Promise<
   const topics = await loads.load(topicsWithRemoved, breakoutId);
   return (await loads.load(reportedTopicsOf, report.id)).some((copy) => {
     const { title, titleTranslations } = topics.find(({ id }) => id === copy.topicId)!;
-    return title !== copy.title || !isDeepStrictEqual(titleTranslations, copy.titleTranslations);
+    return (
+      isDeleted(topics, copy.topicId) ||
+      title !== copy.title ||
+      !isDeepStrictEqual(titleTranslations, copy.titleTranslations)
+    );
   });
 }
 

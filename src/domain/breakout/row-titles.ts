@@ -1,7 +1,7 @@
 import { languageTag, Locale, textIn } from "../../platform/graphql/locale.js";
 import type { ArrangedRow, ReportedTopic } from "./priority-report.entity.js";
 
-type Titles = Pick<ReportedTopic, "title" | "titleTranslations">;
+export type Titles = Pick<ReportedTopic, "title" | "titleTranslations">;
 
 /**
  * Returns the titles of a row after one of its topics was reported with other titles. It follows in each language in which it

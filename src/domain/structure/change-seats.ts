@@ -17,6 +17,7 @@ import { endWithSeats } from "./end-with-seats.js";
 import { publishSeatSteps, stepsOfLeaving } from "./seat-steps.js";
 import type { StructureChange } from "./structure-change.js";
 import { requireTokenAdmitsNobody, requireTokenRemovesNoStaff } from "./token-limits.js";
+import { announceAfterSeating } from "../breakout/announce-counted.js";
 
 /** A seat that is to begin or to end. */
 export interface SeatRequest {
@@ -61,6 +62,7 @@ export async function beginAndEndSeats(change: StructureChange, wanted: WantedSe
     publishSeatSteps(tx, id, steps, admittedBefore.get(id)!, admitted.get(id)!);
     await endWithSeats(tx, entry.roundTable, unseatedIds, wanted.inTurn);
   }
+  await announceAfterSeating(tx, [...new Set(begin.map(({ roundTableId }) => roundTableId))]);
   await change.hooks.onProgrammeChange(tx, conference.id);
   return true;
 }
