@@ -1,6 +1,7 @@
 import { createTopic, openRanking, readNode } from "./breakout.js";
 import type { Client } from "./client.js";
 import { startRoundTable } from "./joining.js";
+import type { TestServer } from "./server.js";
 import { change, read } from "./structure.js";
 
 /** A region's copy of an item that was split. */
@@ -92,4 +93,24 @@ export async function voteFor(chair: Client, heads: readonly Client[], recommend
 
 export async function declare(chair: Client, ballotId: string): Promise<void> {
   for (const step of ["closeBallot", "declareDecision"]) await change(chair, step, { ballotId });
+}
+
+/** Moves the check-ins so far at a round table into the past. */
+export async function backdateCheckIns(
+  server: Pick<TestServer, "sql">,
+  roundTableId: string,
+  days = 90,
+): Promise<void> {
+  await server.sql(`DO $$ BEGIN
+    SET LOCAL session_replication_role = replica;
+    UPDATE presence_record SET at = at - interval '${days} days'
+    WHERE seat_id IN (SELECT id FROM seat WHERE round_table_id = '${roundTableId}'); END $$`);
+}
+
+/** Returns the codes of the countries that the attendance has, sorted and separated by spaces. */
+export async function attendedAt(client: Client, { roundTableId }: { roundTableId: string }): Promise<string> {
+  const fields = "attendanceRecord { seats { firstCheckedInAt delegation { country { code } } } }";
+  const { seats } = (await read(client, "roundTable", roundTableId, fields)).attendanceRecord;
+  const codes = seats.flatMap((seat: any) => (seat.firstCheckedInAt ? seat.delegation.country.code : []));
+  return [...new Set(codes)].sort().join(" ");
 }

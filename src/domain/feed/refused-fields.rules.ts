@@ -32,7 +32,7 @@ export const REFUSED_FIELDS: readonly { readonly advice: string; readonly fields
       ...fieldsOf("Presentation", "myQuestions supportedQuestionIds preparedPolls mayRun"),
       ...fieldsOf("Ranking", "ourPriorities ourEarlierPriorities hasOurChoiceLostTopic"),
       ...fieldsOf("Recommendation", "unreadCommentCount unreadCommentIds mayProposeCorrigendum lacksSecondPerson"),
-      ...fieldsOf("RoundTable", "myAdmission translators summaryRecord lastReopening"),
+      ...fieldsOf("RoundTable", "myAdmission earlyCheckIns translators summaryRecord lastReopening"),
       ...fieldsOf("Sitting", "isMine myBilateralTable"),
       ...fieldsOf("StrawPoll", "ourAnswer"),
     ],

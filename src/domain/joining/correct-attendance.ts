@@ -1,6 +1,7 @@
 import type { Delegate } from "../conference/delegations/delegate.entity.js";
+import { countsAsCheckIn } from "../round-table/read-check-ins.js";
+import { AttendanceCorrectedEvent } from "../round-table/round-table.events.js";
 import type { StructureChange } from "../structure/structure-change.js";
-import { AttendanceCorrectedEvent } from "./joining.events.js";
 
 /**
  * Runs `leave`, which withdraws these delegates. Then takes those out of the attendance whose delegation has neither
@@ -49,7 +50,7 @@ const IDLE_DELEGATES = `
     UNION ALL SELECT FROM seat s JOIN comment c USING (round_table_id)
       WHERE s.delegation_id = d.delegation_id AND s.delegation_id = ANY(c.supporter_ids)
     UNION ALL SELECT FROM presence_record p JOIN seat s ON s.id = p.seat_id JOIN round_table t ON t.id = s.round_table_id
-      WHERE s.delegation_id = d.delegation_id AND p.delegate_id = d.id AND t.state = 'CLOSED')
+      WHERE s.delegation_id = d.delegation_id AND p.delegate_id = d.id AND t.state = 'CLOSED' AND ${countsAsCheckIn("p")})
   ORDER BY d.id`;
 
 const MARK_AS_VOID = `

@@ -25,9 +25,5 @@ export class TranslatorAdmittedEvent extends DeclaredEvent<AccountPayload> {}
 @eventKind("NEW_DEVICE_ADMITTED")
 export class NewDeviceAdmittedEvent extends DeclaredEvent<AccountPayload> {}
 
-/** The attendance leaves out that this delegate was there for this delegation. */
-@eventKind("ATTENDANCE_CORRECTED")
-export class AttendanceCorrectedEvent extends DeclaredEvent<{ delegationId: string; delegateId: string }> {}
-
 @eventKind("JOIN_ADMISSION_UNDONE")
 export class JoinAdmissionUndoneEvent extends DeclaredEvent<AccountPayload> {}

@@ -1,5 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Json } from "../../platform/kernel/json.js";
+import { isCorrected } from "../round-table/read-check-ins.js";
 
 /** Returns everything that is stored about an account, in the format that docs/trust/personal-data.md describes. */
 export async function readOwnData(tx: EntityManager, accountId: string): Promise<Json> {
@@ -65,7 +66,11 @@ export const SECTIONS: readonly Section[] = [
     ["auditTrailEntries", "trail_entry.by", "number, kind, at"],
   ]),
   ...sections(DELEGATE, [
-    ["attendance", "presence_record.delegate_id", "at, number % 2 = 1 AS is_check_in, source, note"],
+    [
+      "attendance",
+      "presence_record.delegate_id",
+      `at, number % 2 = 1 AS is_check_in, source, note, ${isCorrected("x")} AS is_corrected`,
+    ],
     ["admissions", "join_admission.delegate_id", "has_added_delegation, is_void AS is_left_out_of_attendance"],
     ["votes", "vote.delegate_id", `ballot_id, ${QUESTION}, choice, cast_at, source`],
     ["votesReadIn", "read_in.delegate_id", "ballot_id, choice, proposed_at, confirmed_at, rejected_at"],

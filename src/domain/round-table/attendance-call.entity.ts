@@ -74,4 +74,8 @@ export class AttendanceEntry {
   @Field(() => String, { nullable: true, description: "A remark, for example “excused”; null if there is none." })
   @Column({ type: "text", nullable: true })
   note!: string | null;
+
+  /** The presence records of the check-ins that were a mistake. */
+  @Column({ type: "uuid", array: true, default: () => "'{}'" })
+  correctedIds!: string[];
 }

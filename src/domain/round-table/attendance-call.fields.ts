@@ -1,4 +1,4 @@
-import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
+import { Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { participationById } from "../conference/conference.loaders.js";
@@ -7,9 +7,12 @@ import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { QuorumState } from "./quorum.types.js";
 import { AttendanceCall, AttendanceEntry } from "./attendance-call.entity.js";
-import { attendanceCallsOf, entriesOf } from "./attendance-call.loaders.js";
+import { attendanceCallsOf, entriesOf, mistakenCounts } from "./attendance-call.loaders.js";
 import { RoundTable } from "./round-table.entity.js";
 import { quorumStatusByRoundTable } from "./round-table.loaders.js";
+import { viewerRoleIn } from "./admission.policy.js";
+import { EarlyCheckIn } from "./early-check-in.types.js";
+import { earlyCheckInsOf } from "./early-check-ins.js";
 
 @Resolver(() => AttendanceCall)
 export class AttendanceCallResolver {
@@ -26,6 +29,15 @@ export class AttendanceCallResolver {
   entries(@Root() attendanceCall: AttendanceCall, @Ctx() context: Context): Promise<AttendanceEntry[]> {
     return context.load(entriesOf, attendanceCall.id);
   }
+
+  @shareable
+  @FieldResolver(() => Int, {
+    description:
+      "`presentCount` without the delegations whose check-in was corrected later. The attendance list prints it.",
+  })
+  async correctedPresentCount(@Root() { id, present }: AttendanceCall, @Ctx() context: Context): Promise<number> {
+    return Math.max(0, present - (await context.load(mistakenCounts, id)));
+  }
 }
 
 @Resolver(() => AttendanceEntry)
@@ -34,6 +46,20 @@ export class AttendanceEntryResolver {
   @FieldResolver(() => Delegation, { description: "The delegation." })
   async delegation(@Root() entry: AttendanceEntry, @Ctx() context: Context): Promise<Delegation> {
     return (await context.load(delegationById, entry.delegationId))!;
+  }
+
+  @shareable
+  @FieldResolver(() => Boolean, { description: "Whether it has taken a check-in out of the attendance." })
+  correctsAttendance(@Root() entry: AttendanceEntry): boolean {
+    return entry.correctedIds.length > 0;
+  }
+}
+
+@Resolver(() => EarlyCheckIn)
+export class EarlyCheckInResolver {
+  @FieldResolver(() => Delegation, { description: "The delegation." })
+  async delegation(@Root() { delegationId }: EarlyCheckIn, @Ctx() context: Context): Promise<Delegation> {
+    return (await context.load(delegationById, delegationId))!;
   }
 }
 
@@ -49,5 +75,14 @@ export class RoundTableQuorumResolver {
   @FieldResolver(() => [AttendanceCall], { description: "The last 20 attendance calls, newest first." })
   attendanceCalls(@Root() roundTable: RoundTable, @Ctx() context: Context): Promise<AttendanceCall[]> {
     return context.load(attendanceCallsOf, roundTable.id);
+  }
+
+  @FieldResolver(() => [EarlyCheckIn], {
+    nullable: true,
+    description:
+      "What `callAttendance` with `clearsEarlyCheckIns` would clear, in the order of the delegations. Days are those of the conference's time zone. Empty unless the round table is SCHEDULED; null except for staff.",
+  })
+  async earlyCheckIns(@Root() { id }: RoundTable, @Ctx() context: Context): Promise<EarlyCheckIn[] | null> {
+    return (await viewerRoleIn(context, id)) === "STAFF" ? context.load(earlyCheckInsOf, id) : null;
   }
 }

@@ -2,25 +2,31 @@ import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { groupBy } from "../../platform/kernel/group-by.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS } from "../quotas.rules.js";
-import { refuseInput, requireRoom } from "../refusals.js";
-import type { Admission } from "./admission.policy.js";
+import { refuseInput, refuseState, requireRoom } from "../refusals.js";
 import { lockRoundTable, requireChair, requireNotOver } from "./access.js";
 import type { CallAttendanceInput } from "./chair.inputs.js";
-import { type QuorumStatus, quorumStatusOf } from "./quorum-status.js";
-import { insertPresenceRecords } from "./record-presence.js";
 import { presenceChanges, type RosteredDelegate } from "./attendance-call.rules.js";
 import { AttendanceCall } from "./attendance-call.entity.js";
-import type { RoundTable } from "./round-table.entity.js";
-import { AttendanceCalledEvent, publishQuorumChange } from "./round-table.events.js";
+import { type CheckIn, lastStayToCorrect } from "./check-ins.rules.js";
+import { earlyEntriesOf } from "./early-check-ins.js";
+import { readCheckIns, readLastTakingPart } from "./read-check-ins.js";
+import { type CallEntry, recordAttendanceCall } from "./record-attendance-call.js";
+import { type RoundTable, RoundTableState } from "./round-table.entity.js";
 
 const MAXIMUM_ENTRIES = 400;
 
-type EntryRequest = { readonly delegationId: string; readonly isPresent: boolean; readonly note: string | null };
+type EntryRequest = {
+  readonly delegationId: string;
+  readonly isPresent: boolean;
+  readonly note: string | null;
+  readonly correctsAttendance?: true;
+};
 type SeatedDelegate = RosteredDelegate & { readonly seatId: string };
 
 /** Attendance calls: the chair calls delegations by name and records all results in one mutation. */
@@ -31,36 +37,34 @@ export class AttendanceCallService {
   async call(viewer: Viewer, input: CallAttendanceInput): Promise<AttendanceCall> {
     const roundTableId = requireId(input.roundTableId);
     const key = requireIdempotencyKey(input.idempotencyKey);
-    const entries = readEntries(input);
+    const requests = readEntries(input);
+    const { clearsEarlyCheckIns } = input;
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, roundTableId, "write");
       const id = uuidv7();
-      const keyedInput = { roundTableId, entries: entries.map((one) => ({ ...one })) };
+      const keyedInput = { roundTableId, entries: requests, ...(clearsEarlyCheckIns && { clearsEarlyCheckIns }) };
       const earlier = await claimIdempotencyKey(tx, viewer, "callAttendance", key, keyedInput, id);
       if (earlier) return tx.findOneByOrFail(AttendanceCall, { id: earlier });
       requireChair(admission, "Calling attendance");
       requireNotOver(roundTable);
-      requireValidEntries(entries);
+      if (clearsEarlyCheckIns) requireClearing(roundTable, requests);
+      else requireValidEntries(requests);
       const count = await tx.countBy(AttendanceCall, { roundTableId });
       requireRoom("QUOTA_REACHED", count, QUOTAS.attendanceCalls, "A round table can have {quota} attendance calls.");
-      const before = await quorumStatusOf(tx, roundTableId);
-      await updatePresence(tx, viewer, roundTableId, entries);
-      const after = await quorumStatusOf(tx, roundTableId);
-      const attendanceCall = await insertAttendanceCall(tx, { id, roundTable, admission, entries, after });
-      const { number, members, present } = attendanceCall;
-      const payload = { rollCallId: id, number, members, present, quorum: after.quorum };
-      tx.publish(AttendanceCalledEvent, roundTableId, payload);
-      publishQuorumChange(tx, roundTableId, before.quorum, after.quorum);
-      return attendanceCall;
+      const entries = await (clearsEarlyCheckIns
+        ? earlyEntriesOf(tx, roundTable)
+        : entriesOf(tx, roundTableId, requests));
+      return recordAttendanceCall(tx, { id, roundTable, calledById: admission.participationId, entries });
     });
   }
 }
 
 function readEntries({ entries }: CallAttendanceInput): EntryRequest[] {
-  return entries.map(({ delegationId, isPresent, note }) => ({
+  return entries.map(({ delegationId, isPresent, note, correctsAttendance }) => ({
     delegationId: requireId(delegationId),
     isPresent,
     note: note == null ? null : requireText("note", note, 200),
+    ...(correctsAttendance && { correctsAttendance }),
   }));
 }
 
@@ -69,14 +73,50 @@ function requireValidEntries(entries: readonly EntryRequest[]): void {
     refuseInput("VALUE_OUT_OF_RANGE", "entries", `List 1 to ${MAXIMUM_ENTRIES} delegations.`);
   const delegationIds = entries.map((one) => one.delegationId);
   requireDistinct("entries", delegationIds, "List each delegation only once.");
+  if (entries.some(({ isPresent, correctsAttendance }) => isPresent && correctsAttendance))
+    refuseInput(
+      "VALUES_CONFLICT",
+      "entries",
+      "`correctsAttendance` takes back a check-in. Send it with `isPresent: false`.",
+    );
 }
 
-async function updatePresence(
+function requireClearing(roundTable: RoundTable, entries: readonly EntryRequest[]): void {
+  if (entries.length > 0)
+    refuseInput("VALUES_CONFLICT", "entries", "`clearsEarlyCheckIns` makes its own entries. Send an empty list.");
+  if (roundTable.state !== RoundTableState.SCHEDULED)
+    refuseState("ROUND_TABLE_STATE", roundTable, "The round table has opened. Use `correctsAttendance` on an entry.");
+}
+
+async function entriesOf(
   tx: EntityManager,
-  viewer: Viewer,
+  roundTableId: string,
+  requests: readonly EntryRequest[],
+): Promise<CallEntry[]> {
+  const roster = await requireRoster(tx, roundTableId, requests);
+  const changed = groupBy(presenceChanges(requests, roster) as SeatedDelegate[], ({ delegationId }) => delegationId);
+  const mistakenIds = requests.flatMap(({ delegationId, correctsAttendance }) =>
+    correctsAttendance ? delegationId : [],
+  );
+  const corrected = await requireCorrectable(tx, roundTableId, mistakenIds);
+  return requests.map(({ delegationId, isPresent, note }) => ({
+    delegationId,
+    isPresent,
+    note,
+    changes: (changed.get(delegationId) ?? []).map(({ seatId, delegateId, newest }) => ({
+      seatId,
+      delegateId,
+      number: newest + 1,
+    })),
+    corrected: corrected.get(delegationId) ?? [],
+  }));
+}
+
+async function requireRoster(
+  tx: EntityManager,
   roundTableId: string,
   entries: readonly EntryRequest[],
-): Promise<void> {
+): Promise<SeatedDelegate[]> {
   const seats: { id: string; delegation_id: string }[] = await tx.query(
     "SELECT id, delegation_id FROM seat WHERE round_table_id = $1 AND delegation_id = ANY($2) AND ended_at IS NULL",
     [roundTableId, entries.map((one) => one.delegationId)],
@@ -96,37 +136,27 @@ async function updatePresence(
       "entries",
       "A delegation without delegates cannot be present. Add a delegate to it first.",
     );
-  const notes = new Map(entries.map((one) => [one.delegationId, one.note]));
-  const changed = presenceChanges(entries, roster) as SeatedDelegate[];
-  const { accountId: recordedBy } = viewer;
-  const records = changed.map(({ seatId, delegationId, delegateId, newest }) => {
-    return { seatId, delegationId, delegateId, number: newest + 1, note: notes.get(delegationId) ?? null, recordedBy };
-  });
-  await insertPresenceRecords(tx, "ROLL_CALL", records);
+  return roster;
 }
 
-interface NewAttendanceCall {
-  readonly id: string;
-  readonly roundTable: RoundTable;
-  readonly admission: Admission;
-  readonly entries: readonly EntryRequest[];
-  readonly after: QuorumStatus;
-}
-
-async function insertAttendanceCall(
+/** Returns the check-ins that leave the attendance, by the id of their delegation. */
+async function requireCorrectable(
   tx: EntityManager,
-  { id, roundTable, admission, entries, after }: NewAttendanceCall,
-): Promise<AttendanceCall> {
-  const { members, present } = after.attendance;
-  await tx.query(
-    `INSERT INTO roll_call (id, round_table_id, conference_id, number, members, present, called_by_id)
-     SELECT $1, $2, $3, coalesce(max(number), 0) + 1, $4, $5, $6 FROM roll_call WHERE round_table_id = $2`,
-    [id, roundTable.id, roundTable.conferenceId, members, present, admission.participationId],
-  );
-  await tx.query(
-    `INSERT INTO roll_call_answer (roll_call_id, delegation_id, is_present, note)
-     SELECT $1, * FROM unnest($2::uuid[], $3::boolean[], $4::text[])`,
-    [id, entries.map((one) => one.delegationId), entries.map((one) => one.isPresent), entries.map((one) => one.note)],
-  );
-  return tx.findOneByOrFail(AttendanceCall, { id });
+  roundTableId: string,
+  delegationIds: readonly string[],
+): Promise<Map<string, readonly CheckIn[]>> {
+  if (delegationIds.length === 0) return new Map();
+  const checkIns = await readCheckIns(tx, roundTableId);
+  const tookPartAt = await readLastTakingPart(tx, roundTableId);
+  const stays = delegationIds.map((id) => ({
+    id,
+    stay: lastStayToCorrect(checkIns.get(id) ?? [], tookPartAt.get(id)),
+  }));
+  const confirmed = stays.flatMap(({ id, stay }) => (stay ? [] : { id }));
+  if (confirmed.length > 0) {
+    const message =
+      "Since its check-in, the delegation has acted or was eligible in a ballot here, so it stays in the attendance. To mark it as absent, omit `correctsAttendance`.";
+    refuseState("DELEGATION_TOOK_PART", "TOOK_PART", message, confirmed);
+  }
+  return new Map(stays.map(({ id, stay }) => [id, stay!]));
 }

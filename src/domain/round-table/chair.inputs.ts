@@ -11,6 +11,13 @@ class AttendanceEntryInput {
 
   @Field(() => String, { nullable: true, description: "An optional remark, up to 200 characters." })
   note?: string | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "With `isPresent: false`: the check-in that last made the delegation present was a mistake, and leaves the attendance. Earlier ones stay. Refused if the delegation has since acted itself, or been eligible in a ballot, at this round table.",
+  })
+  correctsAttendance?: boolean | null;
 }
 
 @InputType({ description: "Input for taking the chair of a round table." })
@@ -41,4 +48,11 @@ export class CallAttendanceInput extends RetryableInput {
     description: "The delegations that were called, 1 to 400. The presence of all other delegations does not change.",
   })
   entries!: AttendanceEntryInput[];
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "With empty `entries`, before the round table opens: clears its `earlyCheckIns`. Each leaves the attendance or, if that is refused, is checked out. Check-ins of today stay.",
+  })
+  clearsEarlyCheckIns?: boolean | null;
 }

@@ -17,7 +17,12 @@ import { HallScreenService } from "./hall-screen.service.js";
 import { ConferenceParticipantsResolver, ParticipationAppointmentsResolver } from "./participants.fields.js";
 import { PresenceRecord } from "./presence-record.entity.js";
 import { PresenceService } from "./presence.service.js";
-import { AttendanceCallResolver, AttendanceEntryResolver, RoundTableQuorumResolver } from "./attendance-call.fields.js";
+import {
+  AttendanceCallResolver,
+  AttendanceEntryResolver,
+  EarlyCheckInResolver,
+  RoundTableQuorumResolver,
+} from "./attendance-call.fields.js";
 import { AttendanceCallService } from "./attendance-call.service.js";
 import { RateCounter } from "./rate-counter.entity.js";
 import { ReadMark } from "./read-mark.entity.js";
@@ -83,6 +88,7 @@ export const roundTableModule: DomainModule = {
       new RoundTableQuorumResolver(),
       new AttendanceCallResolver(),
       new AttendanceEntryResolver(),
+      new EarlyCheckInResolver(),
       new SeatResolver(),
       new AgendaItemResolver(),
       new AppointmentResolver(),

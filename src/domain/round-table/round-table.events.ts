@@ -1,5 +1,5 @@
 import { Ctx, Field, Int, ObjectType } from "type-graphql";
-import type { NoPayload, Payload } from "../../event-log/declared-event.js";
+import { DeclaredEvent, eventKind, type NoPayload, type Payload } from "../../event-log/declared-event.js";
 import type { EventOptions } from "../../event-log/journal.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import type { Context } from "../../platform/graphql/context.js";
@@ -177,6 +177,15 @@ export class AttendanceCalledEvent extends QuorumEvent<{
     return this.load(context, attendanceCallById, this.payload.rollCallId);
   }
 }
+
+/** The attendance leaves out one check-in of this delegate or, without the optional keys, all of them for this delegation. */
+@eventKind("ATTENDANCE_CORRECTED")
+export class AttendanceCorrectedEvent extends DeclaredEvent<{
+  delegationId: string;
+  delegateId: string;
+  roundTableId?: string;
+  checkedInAt?: string;
+}> {}
 
 @roundTableEvent("CHAIR_TAKEN", actorForEveryone, "A person took the chair.")
 export class ChairTakenEvent extends ChairEvent {}

@@ -13,6 +13,7 @@ import { PRESENT_SEAT, presentDelegationsOf, type QuorumStatus, quorumStatusesOf
 import { RoundTable } from "./round-table.entity.js";
 import { PresenceRecord } from "./presence-record.entity.js";
 import { Seat } from "./seat.entity.js";
+import { countsAsCheckIn } from "./read-check-ins.js";
 
 export const roundTableById = rowBy(RoundTable, "id");
 
@@ -66,7 +67,10 @@ export const appointmentById = rowBy(Appointment, "id");
 export const seatById = rowBy(Seat, "id");
 
 /** The earliest check-in at each seat. Of several rows, the last one counts. */
-export const firstCheckInOf = rowBy(PresenceRecord, "seatId", { where: "number = 1", orderBy: "at DESC" });
+export const firstCheckInOf = rowBy(PresenceRecord, "seatId", {
+  where: countsAsCheckIn("presence_record"),
+  orderBy: "at DESC",
+});
 
 export async function seatPresence(reader: Reader, seatIds: readonly string[]): Promise<boolean[]> {
   const rows: { id: string; present: boolean }[] = await reader.read((tx) =>

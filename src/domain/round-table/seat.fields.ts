@@ -27,7 +27,8 @@ export class SeatResolver {
   @shareable
   @FieldResolver(() => Date, {
     nullable: true,
-    description: "When the delegation first checked in at this round table; null if it never did.",
+    description:
+      "When the delegation first checked in at this round table; null if it never did. Corrected check-ins do not count.",
   })
   async firstCheckedInAt(@Root() seat: Seat, @Ctx() context: Context): Promise<Date | null> {
     return (await context.load(load.firstCheckInOf, seat.id))?.at ?? null;

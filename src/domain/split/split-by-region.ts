@@ -11,6 +11,7 @@ import { refuseInput } from "../refusals.js";
 import { isItemOver, requireOpen } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { reopenItem, returnToAgenda, takeUpItem } from "../round-table/agenda.service.js";
+import { clearEarlyCheckIns } from "../round-table/early-check-ins.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import { checkedInAt } from "../round-table/set-presence.js";
 import { lackingQuorum, openSitting, requireNotSplit, suspendSitting } from "../round-table/sitting.service.js";
@@ -24,7 +25,7 @@ import { SplitChangedEvent } from "./split.events.js";
 import { MAX_MINUTES, type SplitByRegionInput } from "./split.inputs.js";
 
 export async function splitByRegion(change: StructureChange, input: SplitByRegionInput): Promise<AgendaItem> {
-  const { tx, hooks } = change;
+  const { tx, hooks, actor } = change;
   const { item, plenary } = await findPlenaryItem(change, input.agendaItemId);
   const resumesAt = await timeAfter(tx, input.minutes);
   const payload = { isSplit: true, plenaryItemId: item.id };
@@ -46,6 +47,7 @@ export async function splitByRegion(change: StructureChange, input: SplitByRegio
   const regions = await prepareRegions(change, plenary, input.regions);
   const regionIds = regions.map(({ id }) => id);
   await requireBallotsDeclared(tx, regionIds);
+  if (input.clearsEarlyCheckIns) for (const region of regions) await clearEarlyCheckIns(tx, region, actor.id);
   await checkInAtRegions(tx, regions, await checkedInAt(tx, [plenary.id]));
   const earlier = await breakoutsOfCopies(tx, item);
   for (const region of regions)

@@ -59,6 +59,13 @@ export class SplitByRegionInput {
       "If true, nothing changes unless this item is split now. Send it with new `minutes`, so that a request that arrives after the return does not split again.",
   })
   onlyIfSplit?: boolean | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "Whether the regions that open for the first time clear their `earlyCheckIns`, as `callAttendance` can.",
+  })
+  clearsEarlyCheckIns?: boolean | null;
 }
 
 @InputType({ description: "Input for bringing the regions back." })

@@ -2,24 +2,30 @@ import type { Reader } from "../../../platform/database/database.js";
 import { type Context, groupByKey } from "../../../platform/graphql/context.js";
 import { DelegationKind } from "../../conference/delegations/delegation.entity.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
+import { countsAsCheckIn } from "../../round-table/read-check-ins.js";
 import type { AttendanceRecord, RecordedSeat } from "./attendance-record.types.js";
 
 export async function loadAttendanceRecord(context: Context, roundTableId: string): Promise<AttendanceRecord> {
-  const seats = await context.load(recordedSeatsOf, roundTableId);
+  const [seats, answeringIds] = await Promise.all([
+    context.load(recordedSeatsOf, roundTableId),
+    context.load(answeringAt, roundTableId),
+  ]);
   const members = seats.filter(({ delegationKind }) => delegationKind === DelegationKind.MEMBER);
   const attended = members.filter(({ firstCheckedInAt }) => firstCheckedInAt);
+  const attendedIds = new Set(attended.map(({ delegationId }) => delegationId));
   return {
     memberCount: members.filter(({ isCounted }) => isCounted).length,
     attendedCount: attended.filter(({ isCounted }) => isCounted).length,
-    totalAttendedCount: new Set(attended.map(({ delegationId }) => delegationId)).size,
+    totalAttendedCount: attendedIds.size,
+    withoutCheckInCount: answeringIds.filter((id) => !attendedIds.has(id)).length,
     isCountedAtBallot: seats.some(({ hasBallot }) => hasBallot),
     seats,
   };
 }
 
-/** The check-ins and check-outs, without those of people who were admitted for the wrong country. */
+/** The check-ins, without corrected ones and those of people who were admitted for the wrong country. */
 const RECORDS = `(SELECT * FROM presence_record r
-  WHERE NOT EXISTS (SELECT FROM join_admission WHERE delegate_id = r.delegate_id AND is_void))`;
+  WHERE ${countsAsCheckIn("r")} AND NOT EXISTS (SELECT FROM join_admission WHERE delegate_id = r.delegate_id AND is_void))`;
 
 /** The seats, without those that only such an admission has brought. */
 const SEATS = `(SELECT * FROM seat x WHERE x.ended_at IS NULL OR NOT EXISTS (
@@ -35,7 +41,7 @@ const RECORDED_SEATS = `
     m.has_ballot AS "hasBallot", is_counted AS "isCounted",
     CASE WHEN s.began_at >= counts_at THEN s.began_at END AS "beganAt",
     CASE WHEN s.ended_at < closes_at THEN s.ended_at END AS "endedAt", ${PRESENT_SEAT} AS "isPresent",
-    (SELECT min(p.at) FROM seat o JOIN ${RECORDS} p ON p.seat_id = o.id AND p.number = 1
+    (SELECT min(p.at) FROM seat o JOIN ${RECORDS} p ON p.seat_id = o.id
      WHERE o.round_table_id = t.id AND o.delegation_id = s.delegation_id AND (is_counted OR o.id = s.id)) AS "firstCheckedInAt"
   FROM round_table t
   CROSS JOIN LATERAL (
@@ -57,4 +63,18 @@ type SeatRow = RecordedSeat & { roundTableId: string; hasBallot: boolean };
 async function recordedSeatsOf(reader: Reader, roundTableIds: readonly string[]): Promise<SeatRow[][]> {
   const rows: SeatRow[] = await reader.read((tx) => tx.query(RECORDED_SEATS, [roundTableIds]));
   return groupByKey(roundTableIds, rows, ({ roundTableId }) => roundTableId);
+}
+
+/** Priorities need no check-in, and those of a region also count in the plenary. */
+const ANSWERING = `
+  SELECT DISTINCT r.place AS "roundTableId", a.delegation_id AS id FROM (
+    SELECT id, round_table_id AS place FROM ranking WHERE result IS NOT NULL
+      AND breakout_id IN (SELECT id FROM breakout WHERE round_table_id = ANY($1))
+    UNION ALL SELECT ranking_id, plenary_id FROM priority_report WHERE plenary_id = ANY($1) AND is_current) r
+  JOIN ranking_answer a ON a.ranking_id = r.id AND a.topic_ids <> '{}'`;
+
+/** For each round table, the ids of the delegations whose priorities count there. */
+async function answeringAt(reader: Reader, roundTableIds: readonly string[]): Promise<string[][]> {
+  const rows: { roundTableId: string; id: string }[] = await reader.read((tx) => tx.query(ANSWERING, [roundTableIds]));
+  return groupByKey(roundTableIds, rows, ({ roundTableId }) => roundTableId).map((own) => own.map(({ id }) => id));
 }

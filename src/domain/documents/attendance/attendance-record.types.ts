@@ -43,7 +43,7 @@ export class RecordedSeat {
 
 @ObjectType({
   description:
-    "Who attended a round table. It counts the seats at the opening of the first ballot, without a ballot those at the close, and until then the current ones. Changes after the close are left out, and so is a country that `changeCountry` has corrected before it took part.",
+    "Who attended a round table. It counts the seats at the opening of the first ballot, without a ballot those at the close, and until then the current ones. Changes after the close are left out, and so are corrected check-ins and a country that `changeCountry` has corrected before it took part.",
 })
 @guard(inherited)
 @shareable
@@ -59,6 +59,12 @@ export class AttendanceRecord {
       "The number of member delegations that have checked in at least once, also at a seat that is not counted.",
   })
   totalAttendedCount!: number;
+
+  @Field(() => Int, {
+    description:
+      "The number of further delegations, without a check-in here, whose priorities count in a closed ranking of this round table or in a report to it. No figure of priorities exceeds the sum of this and `totalAttendedCount`.",
+  })
+  withoutCheckInCount!: number;
 
   @Field(() => Boolean, {
     description: "Whether the round table had a ballot, whose opening is the moment of the count.",

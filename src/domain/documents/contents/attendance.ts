@@ -116,10 +116,10 @@ const ATTENDANCE = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
     ${ROUND_TABLE}
     attendanceRecord {
-      memberCount attendedCount totalAttendedCount isCountedAtBallot
+      memberCount attendedCount totalAttendedCount withoutCheckInCount isCountedAtBallot
       seats { isCounted beganAt endedAt isPresent firstCheckedInAt ${DELEGATION} delegation { id } }
     }
-    attendanceCalls { at present: presentCount members: memberCount }
+    attendanceCalls { at present: correctedPresentCount members: memberCount }
   }
 }`);
 

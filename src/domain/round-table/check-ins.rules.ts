@@ -1,0 +1,52 @@
+/** A check-in of one delegate, with its check-out. */
+export interface CheckIn {
+  /** The id of the presence record. */
+  readonly id: string;
+  readonly seatId: string;
+  readonly delegationId: string;
+  readonly delegateId: string;
+  readonly number: number;
+  readonly at: Date;
+  /** Null while the delegate is checked in. */
+  readonly endedAt: Date | null;
+  /** Whether the delegate sent it, and not staff. */
+  readonly isOwn: boolean;
+  readonly isCorrected: boolean;
+  /** Whether it was made before today, in the time zone of the conference. */
+  readonly isOfEarlierDay: boolean;
+}
+
+/**
+ * Returns the check-in that last made a delegation present, with those of colleagues while it stayed; null if the
+ * delegation has taken part since. A second correction finds nothing left, so it never reaches an earlier stay.
+ * `checkIns`: those of the delegation, oldest first.
+ */
+export function lastStayToCorrect(checkIns: readonly CheckIn[], tookPartAt: Date | undefined): CheckIn[] | null {
+  const stay = lastStay(checkIns).filter(({ isCorrected }) => !isCorrected);
+  const [first] = stay;
+  if (!first) return [];
+  const hasDelegateAgreed = !first.isOwn && stay.some(({ isOwn }) => isOwn);
+  return hasDelegateAgreed || isConfirmed(first, tookPartAt) ? null : stay;
+}
+
+/** Of the check-ins of earlier days, returns those that are open, and those after which the delegation has not taken part. */
+export function earlyCheckIns(
+  checkIns: readonly CheckIn[],
+  tookPartAt: Date | undefined,
+): { open: CheckIn[]; correctable: CheckIn[] } {
+  const early = checkIns.filter(({ isOfEarlierDay, isCorrected }) => isOfEarlierDay && !isCorrected);
+  return { open: early.filter(isOpen), correctable: early.filter((checkIn) => !isConfirmed(checkIn, tookPartAt)) };
+}
+
+export const isOpen = ({ endedAt }: CheckIn): boolean => endedAt === null;
+
+const isConfirmed = ({ at }: CheckIn, tookPartAt: Date | undefined): boolean => !!tookPartAt && tookPartAt >= at;
+
+function lastStay(checkIns: readonly CheckIn[]): readonly CheckIn[] {
+  let [start, presentUntil] = [0, -Infinity];
+  for (const [index, { at, endedAt }] of checkIns.entries()) {
+    if (at.getTime() >= presentUntil) start = index;
+    presentUntil = Math.max(presentUntil, endedAt?.getTime() ?? Infinity);
+  }
+  return checkIns.slice(start);
+}
