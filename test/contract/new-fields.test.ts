@@ -67,7 +67,11 @@ describe("a function that lists its columns by hand", () => {
  * is lost when a request differs only in it: it is answered as a repeat. Add the field to the values, only if it is sent, so that
  * stored keys still match. Then list it here, as "PostCommentInput.name". A new mutation does not extend `RetryableInput`.
  */
-const ADDED_TO_THE_VALUES: string[] = [];
+const ADDED_TO_THE_VALUES = [
+  "AttendanceEntryInput.correctsAttendance",
+  "CallAttendanceInput.clearsEarlyCheckIns",
+  "ForwardRecommendationInput.unlessAnnulmentProposed",
+];
 
 it("each field that a RetryableInput has gained since 0.5.0 is listed as added to the values of its key", () => {
   const classes = sources.flatMap(({ text }) => [...text.matchAll(/class (\w+) extends (\w+)/g)]);

@@ -13,6 +13,13 @@ export class ForwardRecommendationInput extends RetryableInput {
       "The agenda item of the plenary for the copy, one of `Recommendation.forwardingTargets`. If omitted, whatever the subject of the text, the server takes the first DECISION item that is not closed or deferred or, if there is none, the first other such item.",
   })
   agendaItemId?: string | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "If true, the text is not forwarded while the annulment of a ballot on it is proposed. Send it: afterwards, the annulment cannot be confirmed.",
+  })
+  unlessAnnulmentProposed?: boolean | null;
 }
 
 @InputType({ description: "Input for moving a recommendation to another agenda item." })

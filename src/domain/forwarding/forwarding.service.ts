@@ -20,6 +20,7 @@ import { RecommendationForwardedEvent, RecommendationReceivedEvent } from "./for
 import type { ForwardRecommendationInput } from "./forwarding.inputs.js";
 import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource } from "./create-text.js";
+import { requireNoAnnulment } from "./require-no-annulment.js";
 
 /** The forwarded recommendation and its copy. The copy is null if the viewer is not admitted to the plenary. */
 export interface ForwardResult {
@@ -35,6 +36,7 @@ export class ForwardingService {
   async forward(viewer: Viewer, input: ForwardRecommendationInput): Promise<ForwardResult> {
     const id = requireId(input.recommendationId);
     const itemId = input.agendaItemId == null ? null : requireId(input.agendaItemId);
+    const { unlessAnnulmentProposed } = input;
     const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const found = await tx.findOneBy(Recommendation, { id });
@@ -43,7 +45,11 @@ export class ForwardingService {
       const plenaryId = await findPlenaryId(tx, found.roundTableId);
       const { roundTable, admission } = await lockWithPlenary(tx, viewer, found.roundTableId, plenaryId);
       const copyId = uuidv7();
-      const idempotentInput = { recommendationId: id, agendaItemId: itemId };
+      const idempotentInput = {
+        recommendationId: id,
+        agendaItemId: itemId,
+        ...(unlessAnnulmentProposed && { unlessAnnulmentProposed }),
+      };
       const earlierId = await claimIdempotencyKey(tx, viewer, "forwardRecommendation", key, idempotentInput, copyId);
       if (earlierId) return readForwardResult(tx, viewer, id, earlierId);
       requireChair(admission, "Forwarding a recommendation");
@@ -63,6 +69,7 @@ export class ForwardingService {
           "This drafting group works for a round table. Use returnFromDraftingGroup.",
         );
       requireAdopted(recommendation);
+      if (unlessAnnulmentProposed) await requireNoAnnulment(tx, [id]);
       const plenary = await tx.findOneByOrFail(RoundTable, { id: plenaryId });
       requireNotOver(plenary);
       const item = await findAgendaItem(tx, plenaryId, itemId);

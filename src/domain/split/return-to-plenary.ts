@@ -8,8 +8,8 @@ import { reportAnsweredRanking } from "../breakout/priority-report.service.js";
 import { showTable } from "../breakout/priority-table.service.js";
 import type { Hooks } from "../domain-module.js";
 import { forwardText } from "../forwarding/forwarding.service.js";
+import { requireNoAnnulment } from "../forwarding/require-no-annulment.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
-import { refuseState } from "../refusals.js";
 import { isItemOver, isOver } from "../round-table/access.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { endItem } from "../round-table/agenda.service.js";
@@ -24,27 +24,18 @@ import { SplitChangedEvent } from "./split.events.js";
 import type { ReturnToPlenaryInput } from "./split.inputs.js";
 
 export async function returnToPlenary(change: StructureChange, input: ReturnToPlenaryInput): Promise<AgendaItem> {
-  const { tx, hooks, roundTables, conference, actor } = change;
+  const { tx, hooks, roundTables, conference } = change;
   const { item, plenary } = await findPlenaryItem(change, input.agendaItemId);
   if (plenary.splitItemId !== item.id) return item;
   const regions = roundTables.filter(({ splitItemId, regionId }) => splitItemId !== null && regionId !== null);
   const regionIds = regions.map(({ id }) => id);
   await requireBallotsDeclared(tx, regionIds);
-  await requireNoAnnulment(tx, regions);
-
-  let hasPriorities = false;
-  for (const region of regions) hasPriorities = (await bringPriorities(tx, region, plenary)) || hasPriorities;
-  await namingRoundTable(plenary, async () => {
-    for (const region of regions)
-      for (const text of await lockAdoptedTexts(tx, region.splitItemId!)) {
-        const present = await tx.findOneByOrFail(RoundTable, { id: plenary.id }); // each text takes its next number
-        await forwardText(tx, text, { plenary: present, item, by: actor.id });
-      }
-  });
-  await bringPeople(tx, regions, plenary);
+  // Release 0.4.0 knows no splits, and can have resumed or closed the plenary.
+  const hasPriorities = !isOver(plenary) && (await bringWork(change, regions, plenary, item));
+  if (!isOver(plenary)) await bringPeople(tx, regions, plenary);
   for (const region of regions) if (!isOver(region)) await endMeeting(tx, region, hooks);
   await tx.update(RoundTable, { conferenceId: conference.id }, { splitItemId: null });
-  await openSitting(tx, plenary);
+  if (plenary.state === RoundTableState.SUSPENDED) await openSitting(tx, plenary);
   if (hasPriorities) {
     await joinEqualTopics(tx, item);
     if (!item.showsPriorityTable) await showTable(tx, item, true);
@@ -53,18 +44,28 @@ export async function returnToPlenary(change: StructureChange, input: ReturnToPl
   return tx.findOneByOrFail(AgendaItem, { id: item.id });
 }
 
-/** Forwarding is final, so it would decide against a proposal to annul a ballot on the text. */
-async function requireNoAnnulment(tx: Transaction, regions: readonly RoundTable[]): Promise<void> {
-  const ballots: { id: string; title: string }[] = await tx.query(
-    `SELECT b.id, t.title FROM round_table t JOIN recommendation r ON r.agenda_item_id = t.split_item_id
-     JOIN ballot b ON b.recommendation_id = r.id JOIN annulment a ON a.ballot_id = b.id
-     WHERE t.id = ANY($1) AND r.state = 'ADOPTED' AND a.withdrawn_at IS NULL AND a.confirmed_at IS NULL
-     ORDER BY t.position, b.id`,
-    [regions.flatMap((region) => (isOver(region) ? [] : region.id))],
+/** Reports the priorities of the regions, and forwards their adopted texts. Returns whether there are priorities. */
+async function bringWork(
+  { tx, actor }: StructureChange,
+  regions: readonly RoundTable[],
+  plenary: RoundTable,
+  item: AgendaItem,
+): Promise<boolean> {
+  let hasPriorities = false;
+  for (const region of regions) hasPriorities = (await bringPriorities(tx, region, plenary)) || hasPriorities;
+  const texts: Recommendation[] = [];
+  for (const region of regions) texts.push(...(await lockAdoptedTexts(tx, region.splitItemId!)));
+  await requireNoAnnulment(
+    tx,
+    texts.map(({ id }) => id),
   );
-  if (!ballots[0]) return;
-  const message = `The annulment of a ballot is proposed at “${ballots[0].title}”. Confirm or withdraw it first.`;
-  refuseState("ANNULMENT_PROPOSED", "PROPOSED", message, ballots);
+  await namingRoundTable(plenary, async () => {
+    for (const text of texts) {
+      const present = await tx.findOneByOrFail(RoundTable, { id: plenary.id }); // each text takes its next number
+      await forwardText(tx, text, { plenary: present, item, by: actor.id });
+    }
+  });
+  return hasPriorities;
 }
 
 /** Closes the ideas and the ranking of a region. Returns whether the plenary has its priorities then. */

@@ -126,7 +126,7 @@ export class ConferenceDetailsMutations {
 
   @mutation(
     ReopenConference,
-    `Undoes closeConference, unless its conclusions are published or followed up. Its round tables stay as they are. ${FOR_SECRETARIAT}`,
+    `Undoes closeConference, unless its conclusions are published or followed up. Regions that waited for a split and closed with it are SUSPENDED again; other round tables stay as they are. ${FOR_SECRETARIAT}`,
   )
   async reopenConference(@input(ReopenConferenceInput) input: ReopenConferenceInput, @currentViewer viewer: Viewer) {
     return this.structure.change(viewer, [Conference, input.conferenceId], async (change) =>

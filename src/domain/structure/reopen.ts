@@ -6,6 +6,7 @@ import { Appointment } from "../round-table/appointment.entity.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import { admittedAt } from "./affected-round-tables.js";
 import { areConclusionsPublished } from "./change-conference.js";
+import { regionsClosedWithConference } from "./closed-with-conference.js";
 import type { ReopenConferenceInput } from "./conference-details.inputs.js";
 import { endWithFormerSeats } from "./end-with-seats.js";
 import type { ReopenRoundTableInput } from "./round-tables.inputs.js";
@@ -18,7 +19,7 @@ import {
 } from "./structure-change.js";
 import { ConferenceReopenedEvent, RoundTableReopenedEvent, RoundTablesChangedEvent } from "./structure.events.js";
 
-/** Puts a closed conference in session again. Its round tables stay as they are. */
+/** Puts a closed conference in session again. Of its round tables, only the regions that ended with it come back. */
 export async function reopenConference(change: StructureChange, input: ReopenConferenceInput): Promise<Conference> {
   const { tx, conference } = change;
   const { id } = conference;
@@ -39,7 +40,10 @@ export async function reopenConference(change: StructureChange, input: ReopenCon
   }
   await tx.update(Conference, { id }, { state: ConferenceState.IN_SESSION });
   publishToAll(change, ConferenceReopenedEvent, { reason });
-  return { ...conference, state: ConferenceState.IN_SESSION };
+  const reopened = { ...conference, state: ConferenceState.IN_SESSION };
+  for (const roundTableId of await regionsClosedWithConference(tx, id))
+    await reopenRoundTable({ ...change, conference: reopened }, { roundTableId, reason });
+  return reopened;
 }
 
 /**
