@@ -74,7 +74,8 @@ describe("what is asked of a delegation", () => {
 
   it("does not count a withdrawn idea, or an answer that is empty or to an earlier ranking", () => {
     const known = { id: "b", isOpen: true, ideas: new Map(), ours: new Set(["gone"]), answer: null };
-    const ranking = { id: "new", isOpen: true };
+    const ranking = { id: "new", isOpen: true, countedElsewhereIds: ["ke"] };
+    expect(breakoutFacts({ ...known, ranking }, "ke").ranking!.hasAnswered).toBe(true);
     expect(breakoutFacts({ ...known, ranking })).toMatchObject({ hasPosted: false, ranking: { hasAnswered: false } });
     const counts = (rankingId: string, topicIds: string[] | null) =>
       breakoutFacts({ ...known, ranking, answer: { rankingId, topicIds } }).ranking!.hasAnswered;

@@ -23,7 +23,14 @@ const idea = (id: string, topicId: string | null = null, more: object = {}): any
   ...more,
 });
 const topic = (id: string, title = id): any => ({ id, titles: [{ locale: "EN", title }] });
-const ranking = (id: string, more: object = {}): any => ({ id, isOpen: true, answerCount: 0, result: null, ...more });
+const ranking = (id: string, more: object = {}): any => ({
+  id,
+  isOpen: true,
+  answerCount: 0,
+  countedElsewhereIds: [],
+  result: null,
+  ...more,
+});
 const settings = { isOpen: true, hidesNames: false, AR: null, EN: null, ES: null, FR: null };
 
 const own = { ourIdeaIds: ["1"], supportedIdeaIds: ["2"] };
@@ -259,8 +266,12 @@ describe("the ranking", () => {
     });
   });
 
-  it("expects members that check in while it is open", () => {
-    const seats = ["MEMBER", "MEMBER", "OBSERVER"].map((kind) => ({ isPresent: true, delegation: { kind } }));
+  it("expects members that check in while it is open, unless they count in another region", () => {
+    const seats = ["MEMBER", "MEMBER", "OBSERVER"].map((kind, index) => ({
+      isPresent: true,
+      delegation: { id: `${index}`, kind },
+    }));
+    expect(expectedAnswers(ranking("r", { expectedCount: 1, countedElsewhereIds: ["0"] }), seats)).toBe(1);
     expect(expectedAnswers(ranking("r", { expectedCount: 1 }), seats)).toBe(2);
     expect(expectedAnswers(ranking("r", { expectedCount: 1, isOpen: false }), seats)).toBe(1);
   });

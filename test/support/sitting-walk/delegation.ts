@@ -33,7 +33,7 @@ export async function readAsked(
     ballots: ballot && [facts.ballotFacts(viewer, ballot.ballot)],
     strawPoll: poll && facts.strawPollFacts({ ...poll.node, answers, isOpen: true }, delegation.id),
     pollIds: talk && facts.unansweredPollIds(talk.presentation),
-    breakout: breakout && facts.breakoutFacts(breakoutOf(breakout.node, ideas)),
+    breakout: breakout && facts.breakoutFacts(breakoutOf(breakout.node, ideas), viewer.delegation.id),
     changeIds: changes && facts.unansweredChangeIds(changes, delegation.id),
   });
   return { asked, delegationId: delegation.id };

@@ -29,7 +29,12 @@ export function ForwardDialog({ text, onClose }: ForwardDialogProps) {
   const chosen = picked ?? (fitting?.length === 1 ? fitting[0]!.id : null);
   const isChosen = items?.some(({ id }) => id === chosen);
   const run = async (): Promise<void> => {
-    const input = { recommendationId: text.id, agendaItemId: chosen, idempotencyKey: forward.key() };
+    const input = {
+      recommendationId: text.id,
+      agendaItemId: chosen,
+      unlessAnnulmentProposed: true,
+      idempotencyKey: forward.key(),
+    };
     const outcome = await forward.run({ input });
     if (outcome?.kind === "done") onClose();
     else if (outcome?.kind === "refused") reload();

@@ -1,7 +1,7 @@
 import { use } from "react";
 import { BoardReportPrioritiesDocument } from "../../api/generated/breakout-board.js";
 import { list } from "../../messages/formats.js";
-import { t } from "../../messages/messages.js";
+import { type Key, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
@@ -13,7 +13,7 @@ import { usePriorityActions } from "./board-actions.js";
 import { BoardContext, useBoard } from "./board-context.js";
 import { LoadingBoard } from "./board-provider.js";
 import { BoardTimer } from "./board-timer.js";
-import { expectedAnswers, type Ranking } from "./breakout-state.js";
+import { awaitedSeats, expectedAnswers, type Ranking } from "./breakout-state.js";
 import { Stressed, TopicTitle } from "./idea-parts.js";
 import { usePrioritiesAloud } from "./priorities-aloud.js";
 import { RankingResult } from "./ranking-result.js";
@@ -65,7 +65,7 @@ function Answers({ ranking }: { readonly ranking: Ranking }) {
           <p>
             <InlineAction action={aloud} />
           </p>
-          <Missing rankingId={ranking.id} />
+          <Missing ranking={ranking} />
         </>
       ) : (
         <RankingResult ranking={ranking} />
@@ -78,14 +78,24 @@ function Answers({ ranking }: { readonly ranking: Ranking }) {
   );
 }
 
-function Missing({ rankingId }: { readonly rankingId: string }) {
+function Missing({ ranking }: { readonly ranking: Ranking }) {
   const { answered } = useBoard().breakout;
   const { seats } = useRoundTable().roundTable;
-  const ids = new Set(answered?.rankingId === rankingId ? answered.ids : []);
-  const names = seats.flatMap(({ isPresent, delegation }) =>
-    isPresent && delegation.kind === "MEMBER" && !ids.has(delegation.id) ? [nameOf(delegation)] : [],
+  const ids = new Set(answered?.rankingId === ranking.id ? answered.ids : []);
+  const missing = awaitedSeats(ranking, seats).filter(({ delegation }) => !ids.has(delegation.id));
+  const counted = seats.filter(({ delegation }) => ranking.countedElsewhereIds.includes(delegation.id));
+  const line = (key: Key, named: typeof seats) =>
+    named.length > 0 && (
+      <p className="small ranking-missing">
+        {t(key, { names: list(named.map(({ delegation }) => nameOf(delegation))) })}
+      </p>
+    );
+  return (
+    <>
+      {line("board.rank.missing", missing)}
+      {line("board.rank.countedElsewhere", counted)}
+    </>
   );
-  return names.length > 0 && <p className="small ranking-missing">{t("board.rank.missing", { names: list(names) })}</p>;
 }
 
 export function ReportAgain({ rankingId }: { readonly rankingId: string }) {

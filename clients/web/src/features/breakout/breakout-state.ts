@@ -190,12 +190,22 @@ export function ideasByTopic({ ideas, topics }: Breakout): ReadonlyMap<string | 
 }
 
 /** Returns how many delegations can answer. Check-ins cause no event of the breakout, so they come from the seats. */
-export function expectedAnswers(
-  { isOpen, expectedCount }: Ranking,
-  seats: readonly { readonly isPresent: boolean; readonly delegation: { readonly kind: string } }[],
-): number {
-  const present = seats.filter(({ isPresent, delegation }) => isPresent && delegation.kind === "MEMBER");
-  return isOpen ? Math.max(expectedCount, present.length) : expectedCount;
+export function expectedAnswers(ranking: Ranking, seats: readonly Seat[]): number {
+  const { isOpen, expectedCount } = ranking;
+  return isOpen ? Math.max(expectedCount, awaitedSeats(ranking, seats).length) : expectedCount;
+}
+
+/** Returns the seats of the members that are present, and whose priorities do not count in another region. */
+export function awaitedSeats<One extends Seat>({ countedElsewhereIds }: Ranking, seats: readonly One[]): One[] {
+  return seats.filter(
+    ({ isPresent, delegation }) =>
+      isPresent && delegation.kind === "MEMBER" && !countedElsewhereIds.includes(delegation.id),
+  );
+}
+
+interface Seat {
+  readonly isPresent: boolean;
+  readonly delegation: { readonly id: string; readonly kind: string };
 }
 
 type EventWith<Field extends string> = Extract<BreakoutEvent, Record<Field, unknown>>;

@@ -20,4 +20,6 @@ export interface Participant {
   /** Whether the person may post, change and support ideas now. */
   readonly mayPost: boolean;
   readonly mayRank: boolean;
+  /** Whether the priorities of the delegation count in another region already. */
+  readonly isCountedElsewhere?: boolean;
 }

@@ -89,6 +89,7 @@ export function PhoneBreakout({ viewer, item, maySpeak, isSittingOver, isWide = 
               name: nameOf(delegation),
               mayPost: isOpen && delegation.kind === "MEMBER",
               mayRank: isOpen && maySpeak,
+              isCountedElsewhere: breakout.ranking?.countedElsewhereIds.includes(delegation.id) ?? false,
             }}
             isWide={isWide}
             report={breakout.ideas.size > 0 && <DiscussionDownloads kind="BREAKOUT_REPORT" id={breakout.id} />}

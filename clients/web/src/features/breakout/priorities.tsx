@@ -23,7 +23,9 @@ interface PrioritiesProps {
 
 /** The topics to choose from. The choice is sent as a whole, and can be changed until the ranking closes. */
 export function Priorities({ participant, ranking, children }: PrioritiesProps) {
-  const { breakout, seats, name, mayRank } = participant;
+  const { breakout, seats, name, isCountedElsewhere } = participant;
+  const mayRank = participant.mayRank && !isCountedElsewhere;
+  const whyNot = isCountedElsewhere ? "breakout.rank.countedElsewhere" : "breakout.rank.notYou";
   const groups = useMemo(() => ideasByTopic(breakout), [breakout]);
   const authorOf = useAuthors(seats, breakout.ideas);
   const { chosen, status, problem, toggle, submit, isSent, isBusy, label } = useChoice(participant, ranking);
@@ -45,7 +47,7 @@ export function Priorities({ participant, ranking, children }: PrioritiesProps) 
       {children}
       <div className="breakout-bottom">
         <p className="small quiet" role="status">
-          <Stressed text={mayRank ? status : t("breakout.rank.notYou")} />
+          <Stressed text={mayRank ? status : t(whyNot)} />
           <br />
           {mayRank && t("breakout.rank.untilClose")}
         </p>

@@ -3,12 +3,12 @@ import type { BallotFacts, BreakoutFacts, SeatFacts, StrawPollFacts } from "./as
 import { type Ballot, isItsTurn, isOver, isTakingVotes, isVoting, type Viewer, whyNotVotingNow } from "./viewer.js";
 
 /** `viewer`: what `viewerIn` returns for the query `DelegateRoundTable`. */
-export function seatFacts(viewer: Viewer): SeatFacts {
+export function seatFacts(viewer: Viewer, isBeforeItsDay = false): SeatFacts {
   const { roundTable, delegation, seat } = viewer;
   return {
     roundTableId: roundTable.id,
     isOver: isOver(roundTable),
-    mustCheckIn: seat?.isPresent === false,
+    mustCheckIn: seat?.isPresent === false && !isBeforeItsDay,
     isMember: seat !== undefined && delegation.kind === "MEMBER",
     isAdviser: viewer.function === "ADVISER",
     speechId: roundTable.speaker?.delegation.id === delegation.id ? roundTable.speaker.id : undefined,
@@ -70,12 +70,19 @@ interface Breakout {
   readonly ideas: ReadonlyMap<string, unknown>;
   readonly ours: ReadonlySet<string>;
   readonly shown: { readonly id: string } | null;
-  readonly ranking: { readonly id: string; readonly isOpen: boolean } | null;
+  readonly ranking: {
+    readonly id: string;
+    readonly isOpen: boolean;
+    readonly countedElsewhereIds: readonly string[];
+  } | null;
   readonly answer: { readonly rankingId: string; readonly topicIds: readonly string[] | null } | null;
 }
 
 /** `breakout`: what `breakoutOf` returns for the query `Breakout`, for the item under discussion. */
-export function breakoutFacts({ id, isOpen, ideas, ours, ranking, answer, shown }: Breakout): BreakoutFacts {
+export function breakoutFacts(
+  { id, isOpen, ideas, ours, ranking, answer, shown }: Breakout,
+  delegationId: string,
+): BreakoutFacts {
   // An answer whose topics were all deleted does not count.
   const hasAnswered = answer?.rankingId === ranking?.id && answer?.topicIds?.length !== 0;
   return {
@@ -83,6 +90,10 @@ export function breakoutFacts({ id, isOpen, ideas, ours, ranking, answer, shown 
     isOpen,
     shownId: shown?.id,
     hasPosted: [...ours].some((one) => ideas.has(one)),
-    ranking: ranking && { id: ranking.id, isOpen: ranking.isOpen, hasAnswered },
+    ranking: ranking && {
+      id: ranking.id,
+      isOpen: ranking.isOpen,
+      hasAnswered: hasAnswered || ranking.countedElsewhereIds.includes(delegationId),
+    },
   };
 }

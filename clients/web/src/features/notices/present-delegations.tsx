@@ -3,17 +3,18 @@ import { t } from "../../messages/messages.js";
 import { Absent } from "../../parts/absent.js";
 import { Icon } from "../../parts/icon.js";
 import { nameOf, sortByName } from "../../parts/names.js";
+import { withObservers } from "../../parts/presence-figure.js";
 import type { Viewer } from "../delegation/viewer.js";
 
 /** Which delegations are present, never which people. They keep their places when they come and go. */
-export function PresentDelegations({ seats }: { readonly seats: Viewer["roundTable"]["seats"] }) {
+export function PresentDelegations({ roundTable: { seats, quorum } }: Pick<Viewer, "roundTable">) {
   const [isOpen, setOpen] = useState(false);
-  const present = seats.filter(({ isPresent }) => isPresent).length;
+  const figure = t("notices.present", { present: quorum.presentCount, all: quorum.baseCount });
   return (
     <details className="present-delegations" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
         <Icon name="people" />
-        <strong className="figures">{t("notices.present", { present, all: seats.length })}</strong>
+        <strong className="figures">{withObservers(figure, seats)}</strong>
         <Icon name="down" />
       </summary>
       {isOpen && (

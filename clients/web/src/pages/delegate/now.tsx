@@ -6,10 +6,12 @@ import { enumLabel } from "../../parts/action.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { t } from "../../messages/messages.js";
+import { useComingDay } from "../../features/delegation/coming-day.js";
 import { useFreshResult } from "../../features/delegation/use-fresh-result.js";
 import { BallotCard } from "./ballot-card.js";
 import { objectionDraft } from "./consensus.js";
 import { Breakout, UnsentOfBreakouts } from "./breakout.js";
+import { Coming } from "./coming.js";
 import { Ended } from "./ended.js";
 import { CheckIn } from "./presence.js";
 import {
@@ -53,8 +55,9 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
   const drafted = draftedText(roundTable);
   const asking = breakoutItem(roundTable);
   const { ids, leave } = useBallotCards(roundTable);
+  const coming = useComingDay(roundTable);
   if (hasEnding(roundTable)) return <Ended roundTable={roundTable} read={read} />;
-  const mustCheckIn = !seat?.isPresent && !isOver(roundTable);
+  const mustCheckIn = !seat?.isPresent && !isOver(roundTable) && !coming;
   const isSplit = roundTable.kind === "PLENARY" && roundTable.splitItem !== null;
   const ruled = item?.speakersList.lastRuling;
   const ruling = ruled && <NewRuling ruled={ruled} />;
@@ -74,6 +77,7 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
       {isSplit && roundTable.conference.myRoundTable?.id === roundTable.id && <p>{t("split.waitHere")}</p>}
       {!isVoting(roundTable) && ruling}
       {mustCheckIn && <CheckIn viewer={viewer} />}
+      {coming && <Coming roundTable={roundTable} when={coming} />}
       {ids.map(cardOf)}
       <Cancellation hasCard={ids.length > 0} />
       {leave && (
@@ -84,7 +88,7 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
       {texts && <p className="notice">{t("page.textsLeftOut")}</p>}
       {item?.showsPriorityTable && <PriorityTable heading="h2" key={item.id} />}
       {item?.showsPriorityTable && ids.length === 0 && !drafted && <WaitingTexts item={item} read={read} />}
-      {ids.length === 0 && !mustCheckIn && !asking && !drafted && !item?.showsPriorityTable && (
+      {ids.length === 0 && !mustCheckIn && !coming && !asking && !drafted && !item?.showsPriorityTable && (
         <Discussion viewer={viewer} read={read} />
       )}
       {item?.presentation && (

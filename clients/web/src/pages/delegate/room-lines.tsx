@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { useLocation } from "wouter";
+import { useComingDay } from "../../features/delegation/coming-day.js";
 import type { Tab } from "../../features/delegation/place.js";
 import {
   currentItem,
@@ -31,7 +32,7 @@ export function RoomLines({ viewer, go }: Pick<LinesProps, "viewer"> & Partial<L
   const ballots = shownBallots(roundTable);
   // Under an open vote, an earlier result would be taken for that of this one.
   const last = isVoting(roundTable) ? undefined : lastResult(roundTable);
-  const isOn = !isOver(roundTable);
+  const isOn = useComingDay(roundTable) === null && !isOver(roundTable);
   const result = last && !ballots.includes(last.id) && (
     <Line icon="check" title={t("delegate.now.lastResult")} onOpen={() => navigate(`/ballot/${last.id}`)}>
       {last.title}
@@ -58,7 +59,7 @@ export function RoomLines({ viewer, go }: Pick<LinesProps, "viewer"> & Partial<L
       ) : (
         <ul className="lines">{result}</ul>
       )}
-      {isOn && <PresentDelegations seats={roundTable.seats} />}
+      {isOn && <PresentDelegations roundTable={roundTable} />}
     </>
   );
 }

@@ -2,6 +2,7 @@ import { type ComponentType, type ReactNode, useCallback, useRef, useState } fro
 import { type Asked, type Facts, whatIsAsked } from "../../features/delegation/asked.js";
 import { ballotFacts, seatFacts } from "../../features/delegation/asked-facts.js";
 import { useBallot, useOwnSecretVote } from "../../features/delegation/ballot-query.js";
+import { useComingDay } from "../../features/delegation/coming-day.js";
 import { useReport, type WatcherProps } from "../../features/delegation/use-report.js";
 import { currentBallots, currentItem, type Viewer } from "../../features/delegation/viewer.js";
 import { StrawPollWatcher } from "../../features/straw-poll/watcher.js";
@@ -17,7 +18,7 @@ export function useAsked(
 ): { readonly asked: readonly Asked[]; readonly watchers: ReactNode } {
   const [reported, setReported] = useState<Readonly<Record<string, Partial<Facts> | undefined>>>({});
   const report = useCallback<WatcherProps["report"]>((id, one) => setReported((all) => ({ ...all, [id]: one })), []);
-  const seat = seatFacts(viewer);
+  const seat = seatFacts(viewer, useComingDay(viewer.roundTable) !== null);
   const item = currentItem(viewer.roundTable);
   const ballotIds = currentBallots(viewer.roundTable);
   const facts: Facts = Object.assign(seat, ...Object.values(reported), {

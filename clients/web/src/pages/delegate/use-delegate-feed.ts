@@ -15,7 +15,7 @@ import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 
 const changesSeats = ofType(/^(Seats|Delegation)ChangedEvent/);
 const changesPlace = ofType(/^SplitChangedEvent/);
-const changesDetails = ofType(/^(Conference|Rules|RoundTable)ChangedEvent/);
+const changesDetails = ofType(/^(Conference|Programme|Rules|RoundTable)ChangedEvent/);
 const changesFunctions = ofType(/^(DelegateFunctionChanged|HeadHandedOver)Event/);
 
 /** Follows a round table for a phone. After a change of the structure, it sends one small query that all phones share. */

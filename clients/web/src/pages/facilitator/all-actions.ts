@@ -20,6 +20,7 @@ import { useBallot } from "./ballot/ballot-panel.js";
 import { useObjectionAloud, useReservationAloud } from "./ballot/consensus-aloud.js";
 import { useVoteActions } from "./ballot/vote-actions.js";
 import { useItemActions, useMeetingActions, useOwnActions, usePauseActions } from "./meeting/meeting-actions.js";
+import { useCorrectAttendance } from "./people/correct-attendance.js";
 import { useFloorAloud } from "./people/floor-aloud.js";
 import { usePeopleActions, useSeatActions } from "./people/people-actions.js";
 import { useShowsWall } from "./regions/use-shows-wall.js";
@@ -76,7 +77,7 @@ export function useAllActions(): ActionGroup[] {
       actions: [...useVoteActions(), useObjectionAloud(ballot), useReservationAloud(lastBallot)],
     },
     { home: t("panel.speakers"), actions: [useFloorAloud()] },
-    { home: t("panel.people"), actions: [...usePeopleActions(), ...useSeatActions()()] },
+    { home: t("panel.people"), actions: [...usePeopleActions(), useCorrectAttendance(), ...useSeatActions()()] },
     { home: t("facilitator.presiding"), actions: useOwnActions() },
     { home: t("page.guide"), actions: [action("shortcuts", null, opening(ShortcutsDialog, {}))] },
     ...useSignposts(),

@@ -20,6 +20,7 @@ import { BallotButton } from "./ballot/ballot-steps.js";
 import { ObstacleStep } from "./ballot/obstacle.js";
 import { NextVoteStep } from "./ballot/vote-step.js";
 import { DownloadStep, SittingButton } from "./meeting/meeting-steps.js";
+import { AfterEarlyCheckIns } from "./people/early-check-ins.js";
 import { AdmitStep } from "./people/joining.js";
 import { AwaitReturnStep, BringBackStep, ToPlenaryStep } from "./regions/split-steps.js";
 import { DraftingButton, ShowTextStep, TextButton } from "./text/text-steps.js";
@@ -48,8 +49,16 @@ function NextStep() {
   const isLoading = liveBallotId ? !ballot : needsText && currentTextId !== null && !text;
   if (!step || isLoading) return <NextButton label={t("page.loading")} />;
   const obstacle = obstacleTo(step, roundTable, text);
-  if (obstacle) return <ObstacleStep key={obstacle} obstacle={obstacle} />;
-  return <Fragment key={`${step} ${item?.id} ${currentTextId}`}>{BUTTONS[step]()}</Fragment>;
+  const button = obstacle ? (
+    <ObstacleStep key={obstacle} obstacle={obstacle} />
+  ) : (
+    <Fragment key={`${step} ${item?.id} ${currentTextId}`}>{BUTTONS[step]()}</Fragment>
+  );
+  return step === "openSitting" && obstacle !== "conference" ? (
+    <AfterEarlyCheckIns>{button}</AfterEarlyCheckIns>
+  ) : (
+    button
+  );
 }
 
 const BUTTONS: Readonly<Record<Exclude<Step, "download">, () => ReactNode>> = {

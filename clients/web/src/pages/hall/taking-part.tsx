@@ -16,6 +16,7 @@ import { useNow } from "../../parts/use-now.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { BreakScene } from "./break-scene.js";
+import { withObservers } from "../../parts/presence-figure.js";
 
 interface Props {
   readonly roundTable: HallRoundTable;
@@ -110,7 +111,6 @@ export function HowToTakePart({ roundTable }: Props) {
 function Directions({ roundTable, address }: Props & { readonly address: Address | undefined }) {
   if (!address) return <div className="hall-directions" />;
   const { link, host, typed, code } = address;
-  const count = roundTable.seats.filter(({ isPresent }) => isPresent).length;
   return (
     <div className="hall-directions">
       <Qr text={link} label={t("takingPart.scan")} />
@@ -126,21 +126,25 @@ function Directions({ roundTable, address }: Props & { readonly address: Address
             {t("takingPart.code")} <bdi className="hall-address">{code}</bdi>
           </p>
         )}
-        <p>{t("takingPart.present", { count })}</p>
+        <p>{presenceAt(roundTable, t)}</p>
       </div>
     </div>
   );
 }
 
+const presenceAt = ({ seats, quorum }: Props["roundTable"], translate: typeof t): string =>
+  withObservers(translate("takingPart.present", { count: quorum.presentCount }), seats, translate);
+
 /** Countries, never people. */
-function Present({ roundTable: { seats } }: Props) {
+function Present({ roundTable }: Props) {
+  const { seats } = roundTable;
   const names = sortNames(seats.filter(({ isPresent }) => isPresent).map(({ delegation }) => nameOf(delegation)));
   const { box, page, pages } = usePagination(names.join());
   return (
     <section className="hall-present">
       <div>
         <h2>
-          <Multilingual text={({ t }) => t("takingPart.present", { count: names.length })} />
+          <Multilingual text={({ t }) => presenceAt(roundTable, t)} />
         </h2>
         <PageNumber page={page} pages={pages} />
       </div>

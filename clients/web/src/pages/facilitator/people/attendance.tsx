@@ -13,8 +13,10 @@ import { t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
 import { Icon } from "../../../parts/icon.js";
 import { nameOf, searchable } from "../../../parts/names.js";
+import { withObservers } from "../../../parts/presence-figure.js";
 import { Problem } from "../../../parts/problem.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useCorrectAttendance, useTakeBackPresence } from "./correct-attendance.js";
 import { useFloorAloud } from "./floor-aloud.js";
 import { usePeopleActions, useSeatActions } from "./people-actions.js";
 import type { SeatProps } from "./seat-dialogs.js";
@@ -28,6 +30,7 @@ export function Attendance() {
   const { seats } = roundTable;
   const record = useAction(FacilitatorCallAttendanceDocument);
   const report = useReportChange();
+  const takeBack = useTakeBackPresence();
   const people = usePeople();
   const [search, setSearch] = useState("");
   const found = seats.filter(({ delegation }) => searchable(nameOf(delegation)).includes(searchable(search.trim())));
@@ -35,9 +38,9 @@ export function Attendance() {
     record.run({ input: { roundTableId: roundTable.id, entries: [{ delegationId, isPresent }] } });
   const change = async ({ delegation, isPresent }: Seat): Promise<void> => {
     if ((await set(delegation.id, !isPresent))?.kind !== "done") return;
-    report(t(isPresent ? "presence.nowAbsent" : "presence.nowPresent", { name: nameOf(delegation) }), () =>
-      set(delegation.id, isPresent),
-    );
+    const name = nameOf(delegation);
+    if (isPresent) report(t("presence.nowAbsent", { name }), () => set(delegation.id, true));
+    else report(t("presence.nowPresent", { name }), () => takeBack([delegation.id]));
   };
   return (
     <>
@@ -73,7 +76,7 @@ export function Attendance() {
               />
               <bdi className="seat-name">{nameOf(seat.delegation)}</bdi>
             </label>
-            {people && <SeatPeople delegation={seat.delegation} people={people.get(seat.id) ?? []} />}
+            {(people ?? mayPreside) && <SeatPeople delegation={seat.delegation} people={people?.get(seat.id) ?? []} />}
           </li>
         ))}
       </ul>
@@ -90,7 +93,11 @@ function SeatPeople(seat: SeatProps) {
       </span>
       <ActionMenu
         subject={nameOf(seat.delegation)}
-        actions={[useFloorAloud(nameOf(seat.delegation)), ...useSeatActions()(seat)]}
+        actions={[
+          useFloorAloud(nameOf(seat.delegation)),
+          useCorrectAttendance(seat.delegation),
+          ...useSeatActions()(seat),
+        ]}
       />
       {first && seat.people.every((delegate) => delegate.function === "ADVISER") && <MakeHead {...seat} />}
     </>
@@ -132,5 +139,6 @@ function presenceOf({ seats, state, quorum }: RoundTable): string {
   if (state === "CLOSED") return t("delegations.title");
   if (seats.length === 0) return t("presence.nobody");
   const present = quorum.presentCount;
-  return quorum.isMet ? t("presence.enough", { present }) : t("presence.short", { present, missing: -quorum.margin });
+  const figure = t(quorum.isMet ? "presence.enough" : "presence.short", { present, missing: -quorum.margin });
+  return withObservers(figure, seats);
 }

@@ -17,6 +17,7 @@ import { t } from "../../../messages/messages.js";
 import { enumLabel, type Outcome } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { useSend } from "../../../parts/use-send.js";
+import { useTakeBackPresence } from "./correct-attendance.js";
 import { USUAL_SPEAKING_SECONDS } from "./list-controls.js";
 
 /** `first`: the name of the delegation, if the action stands beside one. */
@@ -32,15 +33,17 @@ export function useFloorAloud(first = ""): ChairAction {
 
 /** Puts a delegation that raises its nameplate on the list. The chair can add it to a closed one, which opens only for that. */
 function FloorDialog({ item, first, onClose }: Closable & { readonly item: Item; readonly first: string }) {
-  const { roundTable, mayPreside } = useRoundTable();
+  const { roundTable, seats, mayPreside } = useRoundTable();
   const send = useSend();
   const subjects = useSubjects();
   const [kind, setKind] = useState<InterventionKind>("STATEMENT");
-  const enteredId = useRef("");
+  const takeBackPresence = useTakeBackPresence();
+  const entered = useRef({ id: "", wasAbsent: false });
   const agendaItemId = item.id;
   const { isOpen, seconds } = (roundTable.agendaItems.find(({ id }) => id === agendaItemId) ?? item).speakersList;
   const opensList = mayPreside && !isOpen && (kind === "STATEMENT" || kind === "QUESTION");
   const enter = async (onBehalfOfId: string): Promise<Outcome<unknown>> => {
+    const wasAbsent = seats.get(onBehalfOfId)?.isPresent === false;
     if (opensList) {
       const input = { agendaItemId, seconds: seconds ?? USUAL_SPEAKING_SECONDS };
       const opened = await send(FacilitatorOpenSpeakersListDocument, { input });
@@ -49,9 +52,14 @@ function FloorDialog({ item, first, onClose }: Closable & { readonly item: Item;
     const outcome = await send(AloudRequestFloorDocument, {
       input: { agendaItemId, kind, onBehalfOfId, ...subjects[kind] },
     });
-    if (outcome.kind === "done") enteredId.current = outcome.success.intervention.id;
+    if (outcome.kind === "done") entered.current = { id: outcome.success.intervention.id, wasAbsent };
     if (opensList) await send(FacilitatorCloseSpeakersListDocument, { input: { agendaItemId } });
     return outcome;
+  };
+  const undo = async (onBehalfOfId: string): Promise<Outcome<unknown>> => {
+    const { id: interventionId, wasAbsent } = entered.current;
+    const outcome = await send(AloudWithdrawRequestDocument, { input: { interventionId, onBehalfOfId } });
+    return outcome.kind === "done" && wasAbsent ? takeBackPresence([onBehalfOfId]) : outcome;
   };
   return (
     <EntryDialog
@@ -60,9 +68,7 @@ function FloorDialog({ item, first, onClose }: Closable & { readonly item: Item;
       mayBeObserver
       ifAbsent={mayPreside ? "aloud.absent.floor" : "aloud.absent.refused"}
       enter={enter}
-      undo={(onBehalfOfId) =>
-        send(AloudWithdrawRequestDocument, { input: { interventionId: enteredId.current, onBehalfOfId } })
-      }
+      undo={undo}
       onClose={onClose}
     >
       <label>

@@ -12,6 +12,7 @@ import { locale, t } from "../../../messages/messages.js";
 import { useApp } from "../../../parts/app-context.js";
 import { causeOf } from "../../../parts/failure.js";
 import { nameOf } from "../../../parts/names.js";
+import { useTakeBackPresence } from "./correct-attendance.js";
 import { JoiningDialog } from "./joining.js";
 import { PersonDialog } from "./person-dialog.js";
 import { ChangeCountryDialog, RemoveDialog, type SeatProps, WithoutDeviceDialog } from "./seat-dialogs.js";
@@ -70,7 +71,8 @@ export function useSeatActions(): (seat?: SeatProps) => ChairAction[] {
 function useAllPresent(): () => Promise<void> {
   const { urql } = useApp().api;
   const { id, seats } = useRoundTable().roundTable;
-  const { act, send, report } = useAct();
+  const { act, report } = useAct();
+  const takeBack = useTakeBackPresence();
   return async () => {
     const { data, error } = await queryServer(urql, PeopleOfSeatsDocument, { id });
     if (error) return report(causeOf(error), null);
@@ -78,14 +80,9 @@ function useAllPresent(): () => Promise<void> {
       data?.roundTable?.seats.flatMap(({ delegation }) => (delegation.delegates.length > 0 ? delegation.id : [])),
     );
     const absent = seats.filter(({ isPresent, delegation }) => !isPresent && staffed.has(delegation.id));
-    const marking = (isPresent: boolean) => ({
-      input: {
-        roundTableId: id,
-        entries: absent.map(({ delegation }) => ({ delegationId: delegation.id, isPresent })),
-      },
-    });
-    if (absent.length === 0) report(t("allHere.nobody"), null);
-    else if (await act(FacilitatorCallAttendanceDocument, marking(true)))
-      report(t("allHere.done"), () => send(FacilitatorCallAttendanceDocument, marking(false)));
+    const ids = absent.map(({ delegation }) => delegation.id);
+    const input = { roundTableId: id, entries: ids.map((delegationId) => ({ delegationId, isPresent: true })) };
+    if (ids.length === 0) report(t("allHere.nobody"), null);
+    else if (await act(FacilitatorCallAttendanceDocument, { input })) report(t("allHere.done"), () => takeBack(ids));
   };
 }

@@ -154,6 +154,7 @@ function useSplitting(agendaItemId: string, { hasIdeas, hidesNames }: EarlierSpl
       ...(asked && { question: asked, locale: language.locale }),
       hidesNames: hasIdeas ? null : names.text === "hidden",
       minutes: minutes.text === "" ? null : Number(minutes.text),
+      clearsEarlyCheckIns: true,
     };
     const outcome = await splitting.run({ input });
     if (outcome?.kind !== "done") return false;

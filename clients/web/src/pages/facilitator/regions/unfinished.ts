@@ -10,7 +10,7 @@ export function obstacleIn({ roundTable, adopted }: Copy): Key | null {
   const isDisputed = adopted.some(({ ballots }) =>
     ballots.some(({ state, annulment }) => annulment && state !== "ANNULLED"),
   );
-  return isDisputed && roundTable.state !== "CLOSED" ? "return.annulment" : null;
+  return isDisputed ? "return.annulment" : null;
 }
 
 /** Returns a sentence for each thing that the return would end, or leave in the region. */

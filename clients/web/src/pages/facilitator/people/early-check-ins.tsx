@@ -1,0 +1,48 @@
+import { type ReactNode, useEffect, useState } from "react";
+import { FacilitatorCallAttendanceDocument } from "../../../api/generated/facilitator-actions.js";
+import { PeopleEarlyCheckInsDocument } from "../../../api/generated/people.js";
+import { NextButton } from "../../../features/chair/next-button.js";
+import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { useAct } from "../../../features/chair/use-act.js";
+import { someOf } from "../../../features/drafting/labels.js";
+import { ofType } from "../../../live/event-subjects.js";
+import { day } from "../../../messages/formats.js";
+import { t } from "../../../messages/messages.js";
+import { useTimes } from "../../../parts/app-context.js";
+import { nameOf } from "../../../parts/names.js";
+import { useNow } from "../../../parts/use-now.js";
+import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+
+const changedBy = ofType(/^(AttendanceCalled|SeatsChanged)Event/);
+
+/** Shows the check-ins of earlier days in place of the first opening, until the chair clears or keeps them. */
+export function AfterEarlyCheckIns({ children }: { readonly children: ReactNode }) {
+  const { roundTable, seats } = useRoundTable();
+  const { act, report } = useAct();
+  const times = useTimes();
+  const [areKept, setKept] = useState(false);
+  const { data, refetch } = useRoundTableQuery(PeopleEarlyCheckInsDocument, { id: roundTable.id }, { changedBy });
+  // Midnight has no event.
+  const today = times.date(useNow());
+  const [firstDay] = useState(today);
+  useEffect(() => void (today !== firstDay && refetch()), [today]);
+  const early = data?.roundTable?.earlyCheckIns ?? [];
+  if (early.length === 0 || areKept) return children;
+  const names = early.flatMap(({ delegation: { id }, checkedInAt }) => {
+    const seat = seats.get(id);
+    return seat ? `${nameOf(seat.delegation)} (${day(times.date(checkedInAt))})` : [];
+  });
+  const clear = async (): Promise<void> => {
+    const input = { roundTableId: roundTable.id, entries: [], clearsEarlyCheckIns: true };
+    if (await act(FacilitatorCallAttendanceDocument, { input })) report(t("early.cleared"), null);
+  };
+  const note = (
+    <p className="notice is-warning">
+      {t("early.words", { names: someOf(names) })}{" "}
+      <button type="button" className="button is-small is-plain" onClick={() => setKept(true)}>
+        {t("early.keep")}
+      </button>
+    </p>
+  );
+  return <NextButton label={t("early.clear")} note={note} onPress={clear} />;
+}
