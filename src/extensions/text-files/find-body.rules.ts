@@ -6,8 +6,10 @@ import {
   type Opening,
   openingsOf,
 } from "../../domain/recommendation/reading/openings.rules.js";
-import { endingOf, opensParagraph } from "../../domain/recommendation/reading/phrases.rules.js";
+import { opensParagraph } from "../../domain/recommendation/reading/phrases.rules.js";
+import { plainSpaces, withTypedSpaces } from "../../domain/recommendation/reading/spaces.rules.js";
 import { startNumberOf } from "../../domain/recommendation/reading/start-number.rules.js";
+import { closingLines } from "./closing-lines.rules.js";
 import type { FileNote, FileParagraph, SetApart } from "./file-content.js";
 import { fileNote } from "./file-notes.rules.js";
 import { isSentence, oneLine, titleBlockLength, titleIn } from "./title-block.rules.js";
@@ -27,14 +29,11 @@ export interface Body extends Range {
   readonly notes: readonly FileNote[];
 }
 
-const MEETING =
-  /^(?:\d{1,3}\S{0,4} (?:\(\p{L}+\) )?(?:plenary meeting|meeting|séance|sesión)|الجلسة (?:العامة )?\p{Nd})[^;:]{0,50}$/u;
-const ADOPTED = /^[[(]?(?:adopted|adoptée?|aprobad[oa]|adoptad[oa]|اعتُ?مدت?)(?!\p{L}).{0,120}$/isu;
-const DATE = /^\p{Nd}{1,2}\S{0,2} [\p{L}\p{M}/ ]{3,30} \p{Nd}{4}$/u;
-const ORNAMENT = /^(?:[-_—–*ـ]\s?){3,}$/u;
-
 /** Tells the text of a file from what stands before and after it. An end that the author has `chosen` is not searched. */
-export function findBody(all: readonly FileParagraph[], chosen: Partial<Range> = {}): Body {
+export function findBody(typed: readonly FileParagraph[], chosen: Partial<Range> = {}): Body {
+  // All rules see plain spaces, and the result has those of the file.
+  const all = typed.map((one) => ({ ...one, text: plainSpaces(one.text) }));
+  const sources = new Map<FileParagraph, FileParagraph>(all.map((one, index) => [one, typed[index]!]));
   const isChosen = (index: number): boolean => index + 1 === chosen.first || index + 1 === chosen.last;
   const isContents = (index: number): boolean => /^(toc|contents) /.test(all[index]!.style ?? "") && !isChosen(index);
   const places = [...all.keys()].filter((index) => !isContents(index));
@@ -44,14 +43,15 @@ export function findBody(all: readonly FileParagraph[], chosen: Partial<Range> =
     end: chosen.last === undefined ? undefined : places.indexOf(chosen.last - 1) + 1,
   });
   const apart = (kind: SetApart["kind"], some: readonly FileParagraph[]): SetApart[] =>
-    some.map((one) => ({ kind, text: withLabel(one) }));
+    some.map((one) => ({ kind, text: withLabel(sources.get(one)!) }));
   const closing = closingLines(others.slice(start, end));
   const kept = places.slice(start, end).filter((index) => isChosen(index) || !closing.has(all[index]!));
-  const paragraphs = kept.map((index) => all[index]!);
-  for (const one of paragraphs) closing.delete(one);
+  for (const index of kept) closing.delete(all[index]!);
+  const block = others.slice(title, start);
+  const words = titleIn(block);
   return {
-    title: titleIn(others.slice(title, start)),
-    paragraphs,
+    title: words && withTypedSpaces(words, block.map((one) => oneLine(sources.get(one)!)).join(" ")),
+    paragraphs: kept.map((index) => typed[index]!),
     first: (kept[0] ?? 0) + 1,
     last: (kept.at(-1) ?? 0) + 1,
     setApart: [
@@ -145,18 +145,4 @@ function frontMatterLength(all: readonly FileParagraph[], opening: Opening | und
   if (body === -1 || body >= all.length) return 0;
   const title = Math.max(titleStart(texts, body), mark + 1);
   return titleBlockLength(all) < title ? title : 0;
-}
-
-function closingLines(all: readonly FileParagraph[]): Set<FileParagraph> {
-  const closing = new Set<FileParagraph>();
-  let last = "";
-  for (const [index, paragraph] of all.entries()) {
-    const text = oneLine(paragraph);
-    const isAfterEnd = endingOf(last) === "." && !paragraph.number;
-    const isAdoption = ADOPTED.test(text) && (endingOf(text) === null || index >= all.length - 2);
-    const isDate = closing.has(all[index - 1]!) && DATE.test(text);
-    if (ORNAMENT.test(text) || (isAfterEnd && (MEETING.test(text) || isAdoption || isDate))) closing.add(paragraph);
-    else last = paragraph.text;
-  }
-  return closing;
 }

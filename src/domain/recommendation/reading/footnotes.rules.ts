@@ -1,5 +1,5 @@
 import type { Line } from "./lines.rules.js";
-import { endingOf, opensParagraph, startsInLowerCase, startsWithMonth, withoutDirection } from "./phrases.rules.js";
+import { endingOf, opensParagraph, startsInLowerCase, startsWithMonth } from "./phrases.rules.js";
 
 const RULE = /^[_ـ—–─-]{5,}$/u;
 const MARK = /^(?:[[(]?(\p{Nd}{1,3})[\])/]?(?:\s+|$|(?=\p{Lu}\p{Ll}))|([¹²³⁰⁴-⁹]{1,3}|[*†‡]{1,3})\s*)/u;
@@ -11,7 +11,7 @@ type LineTest = (line: Line) => boolean;
 
 /**
  * Returns the footnotes of a text and the rules above them, each with its lines. Most rules are drawn, and so not copied. A
- * footnote without one is known by its mark earlier in the text.
+ * footnote without one is known by its mark earlier in the text. The lines have `plainSpaces()`.
  */
 export function footnotesOf(lines: readonly Line[], hasPages: boolean, isPageNumber: LineTest): Line[][] {
   const footnotes: Line[][] = [];
@@ -21,7 +21,7 @@ export function footnotesOf(lines: readonly Line[], hasPages: boolean, isPageNum
     line.numbers.length > 0 ? references.has(markOf(line) ?? "") : markOf(line) !== null;
   for (let at = 0; at < lines.length;) {
     const line = lines[at]!;
-    const isRule = !line.isStored && RULE.test(withoutDirection(line.text));
+    const isRule = !line.isStored && RULE.test(line.text);
     const mayBegin = hasPages && references.has(markOf(line) ?? "") && !isPageNumber(line);
     const found = isRule || mayBegin ? footOfPage(lines, isRule ? at + 1 : at, isRule, isPageNumber) : [];
     const isFoot = isRule
@@ -73,13 +73,13 @@ function footOfPage(lines: readonly Line[], from: number, hasRule: boolean, isPa
 
 function isBody(line: Line): boolean {
   const { text, numbers, isStored } = line;
-  if (isStored || opensParagraph(text) || RULE.test(withoutDirection(text))) return true;
+  if (isStored || opensParagraph(text) || RULE.test(text)) return true;
   return markOf(line) === null && numbers.some(({ isClear }) => isClear);
 }
 
 /** Returns the mark with which a line begins like a footnote. */
 function markOf(line: Line): string | null {
-  const text = withoutDirection(line.text.slice(0, 80));
+  const text = line.text.slice(0, 80);
   const found = MARK.exec(text);
   if (!found) return null;
   const rest = text.slice(found[0].length);

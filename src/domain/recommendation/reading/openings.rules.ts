@@ -6,6 +6,7 @@ import {
   opensOperative,
   opensParagraph,
 } from "./phrases.rules.js";
+import { plainSpaces } from "./spaces.rules.js";
 import { startNumberOf } from "./start-number.rules.js";
 import { sectionNumbersOf } from "./typed-number.rules.js";
 
@@ -29,7 +30,8 @@ export interface Opening {
  * Returns where texts begin among paragraphs with their typed numbers. Each has a formula such as "The Conference,", or a
  * title such as "Resolution 7". What a text quotes or has in its annex is no text of its own.
  */
-export function openingsOf(paragraphs: readonly string[]): Opening[] {
+export function openingsOf(typed: readonly string[]): Opening[] {
+  const paragraphs = typed.map(plainSpaces);
   const openings: Opening[] = [];
   let [title, hasDecided, isInAnnex, isNamed, hasReasonFirst] = [0, false, false, false, false];
   /** The first words of the first formula. */

@@ -1,6 +1,7 @@
 import { footnotesOf } from "./footnotes.rules.js";
 import type { Line } from "./lines.rules.js";
-import { endingOf, opensParagraph, startsInLowerCase, withoutDirection } from "./phrases.rules.js";
+import { endingOf, opensParagraph, startsInLowerCase } from "./phrases.rules.js";
+import { plainSpaces } from "./spaces.rules.js";
 
 const PAGE = String.raw`(?:[-–] ?)?(?:(?:page|página|pág\.|الصفحة|صفحة) )?\p{Nd}{1,3}(?: ?(?:\/|of|sur|de|من) ?\p{Nd}{1,3})?(?: ?[-–])?`;
 /** The number of a print job, or its bar code. */
@@ -16,6 +17,11 @@ const MAX_TITLE_BLOCK_LINES = 40;
 
 /** Returns the page numbers, running heads and footnotes of a text from a PDF, each with its lines, in their order. */
 export function pageMarksOf(lines: readonly Line[], isWrapped: boolean): Line[][] {
+  const typed = new Map(lines.map((line) => [{ ...line, text: plainSpaces(line.text) }, line]));
+  return marksAmong([...typed.keys()], isWrapped).map((mark) => mark.map((line) => typed.get(line)!));
+}
+
+function marksAmong(lines: readonly Line[], isWrapped: boolean): Line[][] {
   const hasPages = isWrapped || lines.some(({ startsPage }) => startsPage);
   const numbers = new Set(lines.filter(isPageNumber));
   const footnotes = footnotesOf(lines, hasPages, (line) => numbers.has(line));
@@ -36,7 +42,7 @@ export function pageMarksOf(lines: readonly Line[], isWrapped: boolean): Line[][
 function isPageNumber({ text, isStored, numbers }: Line): boolean {
   // "1 -" is the number of an Arabic paragraph.
   if (isStored || text.length > MAX_HEAD_LENGTH || numbers.length > 0) return false;
-  if (PAGE_NUMBER.test(withoutDirection(text))) return true;
+  if (PAGE_NUMBER.test(text)) return true;
   return PAGE_IN_HEAD.test(text) && SYMBOL_AT_EDGE.test(text.replace(PAGE_IN_HEAD, "").trim());
 }
 

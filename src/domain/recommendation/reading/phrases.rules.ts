@@ -1,3 +1,5 @@
+import { plainSpaces } from "./spaces.rules.js";
+
 // The words of all four languages apply to every text, because people paste texts in another language than that of their page.
 // They are written as `fold()` returns them.
 const ADVERBS = `also|therefore|hereby|further|again|deeply|gravely|strongly|fully|firmly|warmly|solemnly|urgently|seriously|profondement|gravement|vivement|
@@ -75,7 +77,7 @@ export type Ending = "," | ";" | ":" | ".";
 
 /** Returns the sign with which a text ends, before any footnote marks, quotation marks and "and"; null if there is none. */
 export function endingOf(text: string): Ending | null {
-  const sign = ENDING.exec(withoutDirection(text.slice(-40)).trimEnd())?.[1];
+  const sign = ENDING.exec(plainSpaces(text.slice(-40)))?.[1];
   return sign === undefined ? null : (SIGNS[sign] ?? ".");
 }
 
@@ -173,12 +175,15 @@ function opens(text: string, always: RegExp, inCapitals: RegExp): boolean {
   return always.test(start) || (opensInCapitals(text) && inCapitals.test(start));
 }
 
-/** Returns a text in lower case, without accents, vowel signs, hamzas and the stroke that stretches Arabic words. */
-function fold(text: string): string {
-  if (/^[ -~]*$/.test(text)) return text.toLowerCase();
+/**
+ * Returns a text in lower case and with plain spaces, without accents, vowel signs, hamzas and the stroke that stretches
+ * Arabic words.
+ */
+export function fold(text: string): string {
+  if (/^[ -~]*$/.test(text) && !text.includes("  ")) return text.toLowerCase();
   return text
     .normalize("NFD")
     .replace(/[\p{M}\p{Cf}ـ]/gu, "")
     .toLowerCase()
-    .replaceAll("\u00a0", " ");
+    .replace(/[^\S\n]+/gu, " ");
 }

@@ -2,6 +2,7 @@ import { withoutInvisible } from "../../../platform/kernel/text.js";
 import { ABJAD, ARABIC_HEADINGS, ARABIC_ORDINALS, LATIN, roman } from "../numbering.rules.js";
 import { ParagraphLevel } from "../paragraph.enums.js";
 import { isLongTitle, isTitle, opensOperative, startsInLowerCase, withoutDirection } from "./phrases.rules.js";
+import { evenSpaces, typedLength } from "./spaces.rules.js";
 
 const { PARAGRAPH, SUBPARAGRAPH, SUB_SUBPARAGRAPH, HEADING, ANNEX } = ParagraphLevel;
 
@@ -130,8 +131,8 @@ const ARABIC_SECTION = atStart(`(${ARABIC_CAPITALS.join("|")})(?: ?${DASH}${SPAC
 
 /** Returns the possible numbers of a heading such as "II", "B", "II Airports" or "Section 2: Airports". */
 export function sectionNumbersOf(line: string): TypedNumber[] {
-  const letter = ARABIC_SECTION.exec(line);
-  const found = letter ?? SECTION.exec(line);
+  const letter = ARABIC_SECTION.exec(evenSpaces(line));
+  const found = letter ?? SECTION.exec(evenSpaces(line));
   if (!found) return [];
   const parts = split(line, found);
   if (parts.rest !== "" && !isLongTitle(parts.rest)) return [];
@@ -150,7 +151,7 @@ export function sectionNumbersOf(line: string): TypedNumber[] {
 
 /** Returns the possible numbers at the start of a line, the likeliest first. */
 export function typedNumbersOf(line: string): TypedNumber[] {
-  const annex = ANNEX_TITLE.exec(line);
+  const annex = ANNEX_TITLE.exec(evenSpaces(line));
   if (annex) {
     const number = typedNumber(split(line, annex), "Annex", { [ANNEX]: ordinalOf(annex[1]) }, true);
     return number.rest === "" || isTitle(number.rest) ? [number] : [];
@@ -186,8 +187,9 @@ function numbersAfter(line: string, [before, bracket]: RegExpExecArray): TypedNu
 /** Returns the numbers that these forms find at the start of a line. */
 export function numbersIn(line: string, forms: readonly CompiledForm[]): TypedNumber[] {
   const numbers: TypedNumber[] = [];
+  const even = evenSpaces(line);
   for (const { style, pattern, ordinals, isClear } of forms) {
-    const found = pattern.exec(line);
+    const found = pattern.exec(even);
     const number = found && typedNumber(split(line, found), style, ordinals(found[1]!), isClear);
     if (number && levelsOf(number).length > 0) numbers.push(number);
   }
@@ -212,8 +214,9 @@ function typedNumber({ typed, prefix, rest }: Parts, style: string, ordinals: Or
   return { typed, prefix, rest, style, ordinals, isClear, isProvisional: false };
 }
 
+/** `found` is a match in `evenSpaces(line)`. */
 function split(line: string, [found]: RegExpExecArray): Parts {
-  const after = line.slice(found.length).replace(/^[\u200e\u200f\u061c]*(?:\s+|$)/u, "");
+  const after = line.slice(typedLength(line, found.length)).replace(/^[\u200e\u200f\u061c]*(?:\s+|$)/u, "");
   const rest = withoutInvisible(after).trim() === "" ? "" : after;
   return { typed: withoutDirection(found).trim(), prefix: line.slice(0, line.length - rest.length), rest };
 }

@@ -5,6 +5,7 @@ import {
   opensParagraph,
   startsInLowerCase,
 } from "../../../domain/recommendation/reading/phrases.rules.js";
+import { plainSpaces } from "../../../domain/recommendation/reading/spaces.rules.js";
 import { startsFootnote } from "./footnotes.rules.js";
 import { labelOf } from "./line-label.rules.js";
 import type { Line, Page } from "./page-lines.rules.js";
@@ -32,7 +33,8 @@ export function pageHeadsOf(pages: readonly Page[], size: number): Set<Line> {
       const isHead = (line: Line, gap: number): boolean => {
         const distance = Math.abs(line.y - edge);
         if (distance > MARGIN || (edge > 0 && startsFootnote(line, page))) return false;
-        if (line.isArtifact || (PAGE_NUMBER.test(line.text) && (distance < 80 || gap >= 1.3 * line.size))) return true;
+        if (line.isArtifact || (PAGE_NUMBER.test(plainSpaces(line.text)) && (distance < 80 || gap >= 1.3 * line.size)))
+          return true;
         if (gap < 1.3 * line.size) return repeats(line) > Math.max(1, pages.length / 2) && !isLikeBody(line);
         const isSmall = line.size < 0.93 * size;
         if (isLikeBody(line) && !isSmall) return isNotice(line) && repeats(line) >= Math.max(2, pages.length - 1);
