@@ -24,6 +24,8 @@ export interface Glyph {
   readonly isArtifact: boolean;
   /** As are the words that a program has recognised in a scan. */
   readonly isInvisible: boolean;
+  /** Whether it is a mark that stood so high that its line may have more room above it. */
+  readonly isHighMark?: boolean;
 }
 
 /** A thin horizontal line. */

@@ -1,7 +1,7 @@
 import { endingOf, opensParagraph } from "../../../domain/recommendation/reading/phrases.rules.js";
 import { RAISED } from "../visible-text.rules.js";
 import { labelOf } from "./line-label.rules.js";
-import { MARK } from "./marks.rules.js";
+import { MARK, withRaisedFigures } from "./marks.rules.js";
 import type { Line, Page } from "./page-lines.rules.js";
 
 export interface Footnote {
@@ -32,22 +32,23 @@ export function splitFootnotes(pages: readonly Page[], size: number): { body: Li
     if (start === -1) return [...lines];
     for (const line of lines.slice(start)) {
       if (TYPED_RULE.test(line.text)) continue;
-      const mark = startsFootnote(line, page) ? FIRST_MARK.exec(line.text)![1]! : "";
+      const mark = startsFootnote(line, page) ? FIRST_MARK.exec(withRaisedFigures(line.text))![1]! : "";
       if (mark !== "" || footnotes.length === 0) footnotes.push({ mark, lines: [] });
       footnotes.at(-1)!.lines.push(line);
     }
-    return lines.slice(0, start);
+    return lines.slice(0, TYPED_RULE.test(lines[start - 1]?.text ?? "") ? start - 1 : start);
   });
   return { body, footnotes };
 }
 
 /** Whether a line begins with a raised mark, or with a plain one that stands raised above it on the page. */
 export function startsFootnote(line: Line, { lines }: Page): boolean {
-  const [typed, mark] = FIRST_MARK.exec(line.text) ?? [];
-  if (!typed || !/\p{L}/u.test(line.text) || line.text[typed.length] === "/") return false;
+  const words = withRaisedFigures(line.text);
+  const [typed, mark] = FIRST_MARK.exec(words) ?? [];
+  if (!typed || !/\p{L}/u.test(words) || words[typed.length] === "/") return false;
   if (typed.includes("\ufff9") || /^[*†‡]+\s?\p{L}/u.test(line.text)) return true;
   const hasMark = ({ text }: Line): boolean =>
-    [...text.matchAll(RAISED)].some(([one]) => one.match(MARK)?.includes(mark!));
+    [...withRaisedFigures(text).matchAll(RAISED)].some(([one]) => one.match(MARK)?.includes(mark!));
   const above = lines.find((one) => one.y < line.y && hasMark(one));
   // In type of the same size, "1." is the number of a paragraph.
   return above !== undefined && (line.size < above.size || !/^\s?[.)-]/.test(line.text.slice(typed.length)));

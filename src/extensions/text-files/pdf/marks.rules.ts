@@ -3,6 +3,7 @@ import type { Cell, Line, Page } from "./page-lines.rules.js";
 
 export const MARK = /\p{Nd}+|[*†‡]+|[a-z]+/gu;
 const FIRST_LETTERS = /^\(?\ufff9\(?([a-z]|[ivx]{2,5})\)?\ufffb/u;
+const FIRST_MARK = /^(?:[(⁽]?\ufff9\(?(\p{Nd}{1,3}|[*†‡]{1,3}|[a-z])\)? ?\ufffb(?:[)⁾.]|\/(?=\s))?|([*†‡]{1,3}))\s*/u;
 
 /** Lowers raised endings, as in "1st" and "Mme", unless a line begins with them, as a note does with its mark. */
 export function withPlainLetters(pages: readonly Page[]): Page[] {
@@ -19,14 +20,8 @@ export function withPlainLetters(pages: readonly Page[]): Page[] {
  * power or a fraction is a mark only if its footnote has no other one in the body.
  */
 export function markRemover(marks: ReadonlySet<string>, body: readonly Line[]): (text: string) => string {
-  const clear = new Set(
-    body.flatMap(({ text }) =>
-      [...text.matchAll(RAISED)].flatMap(({ 0: run, index }) =>
-        mayBeNumber(text, index, index + run.length) ? [] : (run.match(MARK) ?? []),
-      ),
-    ),
-  );
-  return (text) =>
+  const clear = new Set(body.flatMap(({ text }) => clearMarks(withRaisedFigures(text))));
+  const remove = (text: string): string =>
     text.replace(
       / ?(\()?\ufff9([^\ufffb]*)\ufffb(\))?/gu,
       (all, open: string = "", run: string, close: string = "", at: number) => {
@@ -35,10 +30,44 @@ export function markRemover(marks: ReadonlySet<string>, body: readonly Line[]): 
         const isMark = (one: string): boolean => marks.has(one) && !(isDoubtful && clear.has(one));
         if (isPower || /[A-Zè]/.test(run) || !(run.match(MARK) ?? []).every(isMark))
           return all.replace(RAISED, inRaisedType(run));
-        const space = all.startsWith(" ") && /[\p{L}\p{Nd}]/u.test(text[at + all.length] ?? "") ? " " : "";
-        return space + (open && close ? "" : open + close);
+        const isInGap = all.startsWith(" ") || (/[\p{L},;.]/u.test(text[at - 1] ?? "") && !open);
+        const space = isInGap && /[\p{L}\p{Nd}]/u.test(text[at + all.length] ?? "") ? " " : "";
+        // Authors raise the comma before a mark by mistake.
+        const comma = run.startsWith(",") && /[\p{L}\p{Nd}]/u.test(text[at - 1] ?? "") ? "," : "";
+        return comma + space + (open && close ? "" : open + close);
       },
     );
+  return (text) => remove(withRaisedFigures(text));
+}
+
+/** Returns the raised mark or the asterisk with which a line of words begins; null if it has none. */
+export function firstMarkOf(line: string): { readonly mark: string; readonly isBeforeSentence: boolean } | null {
+  const text = withRaisedFigures(line);
+  const [typed, raised, sign] = FIRST_MARK.exec(text) ?? [];
+  const rest = text.slice(typed?.length);
+  if (!typed || !/\p{L}/u.test(rest) || /^[/⁄]/u.test(rest)) return null;
+  // Without a space, a single capital is the sign of an element: "¹⁴C".
+  const start = /\s$/u.test(typed) ? /^(?:[\p{Lu}\p{Lo}\p{Nd}“"«[(]|https?:|www\.)/u : /^(?:\p{Lu}\p{L}{2}|\p{Lo})/u;
+  return { mark: raised ?? sign!, isBeforeSentence: start.test(rest) };
+}
+
+/** Returns the marks within a line that can only point to a footnote. */
+export function citedMarks(line: string): string[] {
+  const text = withRaisedFigures(line).replace(FIRST_MARK, "");
+  return [...clearMarks(text), ...(text.match(/(?<=[^\s*†‡])[*†‡]+(?![\p{L}\p{Nd}])/gu) ?? [])];
+}
+
+/** Returns a line with the raised characters of Unicode, as the rules for typed texts know them. */
+export const shownText = (line: string): string => line.replace(RAISED, (_, run: string) => inRaisedType(run));
+
+/** Turns the raised figures of Unicode into `RAISED` ones, so that one set of rules serves both. */
+export const withRaisedFigures = (line: string): string =>
+  line.replace(/⁻?[⁰¹²³⁴-⁹]+/gu, (run) => `\ufff9${run.normalize("NFKC")}\ufffb`);
+
+function clearMarks(text: string): string[] {
+  return [...text.matchAll(RAISED)].flatMap(({ 0: run, index }) =>
+    mayBeNumber(text, index, index + run.length) ? [] : (run.match(MARK) ?? []),
+  );
 }
 
 /** Whether the raised part of a text may belong to a number or unit, as in "10²", "ft²", "²/3" and "21ᵉ". */

@@ -2,6 +2,7 @@ import { cleanText } from "../../../platform/kernel/text.js";
 import { GAP } from "../visible-text.rules.js";
 import { inReadingOrder, isArabic, withNamedStrokes } from "./arabic.rules.js";
 import type { Drawing, Glyph, Rule } from "./drawing.js";
+import { withUsualMarks } from "./raised-marks.rules.js";
 import { quantile, usual, usualSize } from "./usual.rules.js";
 
 /** An Arabic page is mirrored, so that `left` is always the side on which lines begin. */
@@ -25,6 +26,7 @@ export interface Line extends Cell {
   readonly secondWord: Omit<Cell, "text"> | undefined;
   readonly isBold: boolean;
   readonly isArtifact: boolean;
+  readonly hasHighMark: boolean;
   readonly struck: readonly string[];
 }
 
@@ -43,7 +45,7 @@ interface Piece extends Cell {
 /** Finds the lines of a page. `wasRightToLeft` is about the page before: footnotes and names can outweigh a few lines. */
 export function pageOf(drawing: Drawing, number: number, wasRightToLeft: boolean): Page {
   const { width, height } = drawing;
-  const glyphs = withAccents(withNamedStrokes(drawing.glyphs));
+  const glyphs = withUsualMarks(withAccents(withNamedStrokes(drawing.glyphs)));
   const count = (test: (text: string) => boolean): number => glyphs.filter(({ text }) => test(text)).length;
   const isRightToLeft = count(isArabic) > (wasRightToLeft ? 0.1 : 0.3) * glyphs.length;
   const hasTypedSpaces = count(isSpace) > 0.05 * glyphs.length;
@@ -64,7 +66,8 @@ export function pageOf(drawing: Drawing, number: number, wasRightToLeft: boolean
     if (starts.length !== 1) columns = starts;
     const pieces = inReadingOrder(drawn, isRightToLeft).map(mirror);
     const isBold = solid.every((one) => one.isBold || !/\p{L}/u.test(one.text)) && solid.some((one) => one.isBold);
-    return { ...wordsOf(pieces), page: number, y, size, isBold, isArtifact: solid.every((one) => one.isArtifact) };
+    const [isArtifact, hasHighMark] = [solid.every((one) => one.isArtifact), solid.some((one) => one.isHighMark)];
+    return { ...wordsOf(pieces), page: number, y, size, isBold, isArtifact, hasHighMark };
   });
   return { number, width, height, isRightToLeft, lines, rules: drawing.rules.map(mirror) };
 }

@@ -43,13 +43,13 @@ export function isRow({ cells }: Line): boolean {
   return !/^\S{0,9}(?: bis| ter| )?[^\p{L}\s]$|^\S$/u.test(first);
 }
 
-function layoutOf(pages: readonly (readonly Line[])[]): Layout {
+export function layoutOf(pages: readonly (readonly Line[])[]): Layout {
   const pairs = pages.flatMap((lines) => lines.slice(1).map((line, index) => ({ before: lines[index]!, line })));
   const stepOf = ({ before, line }: (typeof pairs)[number]): number => (line.y - before.y) / line.size;
   const even = pairs.filter(({ before, line }) => before.size === line.size && !isRow(before) && !isRow(line));
   const wrapped = even.filter(({ before, line }) => {
     const isOpen = endingOf(before.text) === null && before.text.length > 30 && !before.isBold;
-    return isOpen && !/^\p{Lu}/u.test(line.text) && labelOf(line.text) === null;
+    return isOpen && !/^[\p{Lu}\p{No}\ufff9*†‡]/u.test(line.text) && labelOf(line.text) === null;
   });
   const leading = quantile(wrapped.map(stepOf), 0.5) ?? Math.min(1.5, quantile(even.map(stepOf), 0) ?? 1.2);
   const ends = even.filter(
@@ -93,8 +93,10 @@ function begins(line: Line, paragraph: readonly Line[], { edges, isJustified, le
   const isShort = room > (isJustified ? 0 : line.firstWordWidth) + 0.5 * size;
   const goesOn = label === null && startsInLowerCase(text);
   const extra = isNewPage ? 0 : (line.y - before.y) / size - leading;
-  // A letter of another font can make a line higher.
-  if (extra > 0.25) return isShort || ending !== null || extra > 1 || label !== null || /^\p{Lu}/u.test(text);
+  // A high mark or a letter of another font can make a line higher.
+  const isPushedDown = line.hasHighMark && extra < 0.8 && label === null && (ending === null || goesOn);
+  if (extra > 0.25 && !isPushedDown)
+    return isShort || ending !== null || extra > 1 || label !== null || /^\p{Lu}/u.test(text);
   if (paragraph.length === 1 && (labelOf(last) === last || /^(?:[IVXL]+|[A-Z])$/.test(last))) return true;
   const isLeadLine = (one: Line): boolean => isLead(one, edges.get(one.page)!);
   if ((ending !== null && isLeadLine(line)) || (paragraph.length === 1 && isLeadLine(before))) return true;

@@ -24,14 +24,14 @@ export function pdfContent(drawn: readonly Page[]): Pick<FileContent, "paragraph
   const size = bodySize(lines);
   const heads = pageHeadsOf(pages, size);
   const inner = pages.map((page) => ({ ...page, lines: page.lines.filter((line) => !heads.has(line)) }));
-  const { body: upper, footnotes } = splitFootnotes(inner, size);
+  const { body: upper, footnotes: small } = splitFootnotes(inner, size);
   const columns = upper
     .map((own, index) => linesInColumns(own, pages[index]!.width, index === pages.length - 1))
     .filter((own) => own.length > 0);
   requireTrusted(upper.flat(), new Set(columns.flat()));
-  const feet = pageFeetOf(pages, without(upper, columns));
-  const strayFeet = feet.flatMap((foot) => (foot.interrupts ? [foot.lines] : []));
-  const body = without(upper, [...columns, ...strayFeet]);
+  const feet = pageFeetOf(pages, without(upper, columns), new Set(small.map(({ mark }) => mark)));
+  const footnotes = [...feet.filter(({ isApart }) => isApart), ...small];
+  const body = without(upper, [...columns, ...footnotes.map((one) => one.lines)]);
   const withoutMarks = markRemover(new Set(footnotes.map(({ mark }) => mark)), body.flat());
   const joiner = new LineJoiner(lines.map(({ text }) => text));
   let before: Line | undefined;
@@ -56,17 +56,10 @@ export function pdfContent(drawn: readonly Page[]): Pick<FileContent, "paragraph
         columns.map(([first]) => String(first!.page)),
       ),
     );
-  if (feet.length > 0)
-    notes.push(
-      fileNote(
-        "CHECK_FOOTNOTES",
-        feet.map((foot) => textOf(foot.lines)),
-      ),
-    );
+  if (feet.length > 0) notes.push(fileNote("CHECK_FOOTNOTES", [...new Set(feet.map((foot) => textOf(foot.lines)))]));
   const rowOf = (line: Line): string => line.cells.map((cell) => textOf([cell])).join("\t");
   const setApart = [
     ...columns.map((own): SetApart => ({ kind: "COLUMNS", text: own.map(rowOf).join("\n") })),
-    ...strayFeet.map((own): SetApart => ({ kind: "FOOTNOTE", text: textOf(own) })),
     ...footnotes.map((one): SetApart => ({
       kind: "FOOTNOTE",
       text: textOf(one.lines).replace(/^\p{Nd}+(?=\p{L})/u, "$& "),
