@@ -19,9 +19,9 @@ describe.each(["%.docx", "saved/%.docx", "saved/%.pdf"])("%s", (pattern) => {
       "This text says how the harbours keep their registers.",
       "II. Entries",
       "1. Every boat has one entry.",
-      "2. An entry under clause 2.1 names the engine.",
+      "2. An entry under clause 1 names the engine.",
     ]);
-    expect(notes.map(({ typed }) => typed)).toEqual(["1", "2", "2.1", "2.2"]);
+    expect(notes.map(({ typed }) => typed)).toEqual(["1", "2", "2.1", "2.2", "2.1"]);
     expect(notes[2]!.message).toContain("“2.1” becomes “1.”");
   });
 

@@ -10,7 +10,7 @@ export interface Note {
   readonly kind: `${ReadingNoteKind}`;
   readonly line: number;
   readonly typed: string;
-  /** The number that a renumbered paragraph gets. */
+  /** The number that a renumbered paragraph or a reference gets. */
   readonly label?: string | null;
   readonly message: string;
 }
@@ -47,7 +47,7 @@ export function notesOn(block: Block, count: Count, label: string | null): Note[
 }
 
 /** Whether a label has other letters or figures than the typed number. Its signs and its language do not matter. */
-function isRestyled({ typed }: TypedNumber, count: Count): boolean {
+export function isRestyled({ typed }: TypedNumber, count: Count): boolean {
   const coreOf = (label: string): string =>
     (count.level === ParagraphLevel.ANNEX ? label.toLowerCase() : label)
       .normalize("NFD")
@@ -83,6 +83,6 @@ export function remarksOn(block: Block): Note[] {
   return block.remarks.map(({ kind, typed }) => note(kind, block, typed, `“${typed}” ${MESSAGES[kind]}`));
 }
 
-export function note(kind: Note["kind"], { line }: Block, typed: string, message: string): Note {
+export function note(kind: Note["kind"], { line }: Pick<Block, "line">, typed: string, message: string): Note {
   return { kind, line, typed, message: `Line ${line}: ${message}` };
 }

@@ -5,6 +5,7 @@ import { joinText, type ParagraphContent, splitText } from "../paragraphs.rules.
 import type { Structured } from "../structure.rules.js";
 import { typedText } from "./block-text.rules.js";
 import { blocksOf, withText } from "./blocks.rules.js";
+import { followLabels } from "./follow-labels.rules.js";
 import { fitLevels } from "./levels.rules.js";
 import { groupsOf, linesOf } from "./lines.rules.js";
 import { listPlaces } from "./lists.rules.js";
@@ -57,19 +58,21 @@ export function readTranslation(text: string, original: readonly Structured[]): 
   const isByBlankLines =
     groups.length === original.length &&
     (blocks.length !== groups.length || !blocks.every(({ line }) => starts.has(line)));
-  if (isByBlankLines)
-    return withoutTypedNumbers(
-      groups.map((group) => group.map((line) => line.text).join("\n")),
-      original,
-    );
+  const counts = countParagraphs(original);
+  if (isByBlankLines) {
+    const typed = groups.map((group) => group.map((line) => line.text).join("\n"));
+    const numbered = groups.map(([first]) => ({ line: first!.number, number: first!.numbers[0] ?? null }));
+    return followLabels(numbered, counts, withoutTypedNumbers(typed, original)).texts;
+  }
   if (blocks.length !== original.length) return joined.map(typedText);
-  return countParagraphs(original).map(({ level, ordinal }, index) => {
+  const texts = counts.map(({ level, ordinal }, index) => {
     const block = blocks[index]!;
     if (ordinal === null || block.text === "") return typedText(block);
     const isLabel =
       block.level === level && (level !== ParagraphLevel.HEADING || block.number!.ordinals.HEADING === ordinal);
     return isLabel ? block.text.trimStart() : withoutTypedNumber(typedText(block), level, ordinal);
   });
+  return followLabels(blocks, counts, texts).texts;
 }
 
 /** Removes from each text the number that the server prints before its paragraph anyway. */

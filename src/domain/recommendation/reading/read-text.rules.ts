@@ -7,6 +7,7 @@ import { type ParagraphContent, splitText } from "../paragraphs.rules.js";
 import type { Structured } from "../structure.rules.js";
 import { type Block, typedText } from "./block-text.rules.js";
 import { blocksOf, withText } from "./blocks.rules.js";
+import { followLabels } from "./follow-labels.rules.js";
 import { fitLevels, isNumbered, leadsOf, preambleLength, untypedLevel, withinSections } from "./levels.rules.js";
 import { linesOf, withEditedParagraphs } from "./lines.rules.js";
 import { type Note, note, notesOn, notesOnHeadings, notesOnOpenings, remarksOn } from "./notes.rules.js";
@@ -77,12 +78,19 @@ export function readText(text: string, options: ReadingOptions): Reading {
   options.checkCount?.(blocks.length);
   const rows = structureOf(blocks, earlier, corrections);
   const counts = countParagraphs(rows);
+  const cited = followLabels(
+    blocks,
+    counts,
+    blocks.map((block, index) => textOf(block, counts[index]!)),
+  );
   const paragraphs = blocks.map((block, index) => {
-    const text = textOf(block, counts[index]!);
+    const text = cited.texts[index]!;
     const { kind, level } = rows[index]!;
     return { kind, level, text, line: block.line, label: printedLabel(counts[index]!, locale, text) };
   });
-  const notes = blocks.flatMap((block, index) => notesOn(block, counts[index]!, labelOf(counts[index]!, locale)));
+  const notes = blocks
+    .flatMap((block, index) => notesOn(block, counts[index]!, labelOf(counts[index]!, locale)))
+    .concat(cited.notes);
   if (!keepsApart) notes.push(...notesOnHeadings(blocks, paragraphs), ...notesOnOpenings(blocks));
   for (const block of all)
     if (omitted.has(block.line)) notes.push(note("OMITTED", block, typedText(block), "The paragraph is left out."));

@@ -16,6 +16,8 @@ export enum ReadingNoteKind {
   NUMBER_UNSURE = "NUMBER_UNSURE",
   NUMBER_ADDED = "NUMBER_ADDED",
   TEXT_BEGINS = "TEXT_BEGINS",
+  REFERENCE_CHANGED = "REFERENCE_CHANGED",
+  REFERENCE_UNSURE = "REFERENCE_UNSURE",
 }
 registerEnumType(ReadingNoteKind, {
   name: "ReadingNoteKind",
@@ -40,6 +42,10 @@ registerEnumType(ReadingNoteKind, {
     NUMBER_UNSURE: { description: "The typed number may belong to other words or to another level." },
     NUMBER_ADDED: { description: "The heading was typed without a number, and gets one." },
     TEXT_BEGINS: { description: "A text seems to begin here, after a foreword or after another text." },
+    REFERENCE_CHANGED: { description: "A reference now has the label that its paragraph gets." },
+    REFERENCE_UNSURE: {
+      description: "A reference stays as it was typed, but may mean a paragraph of this text that gets another label.",
+    },
   },
 });
 
@@ -96,7 +102,10 @@ export class ReadingNote {
   line!: number;
   @Field(() => String, { description: "The number, word or line concerned, as it was typed." })
   typed!: string;
-  @Field(() => String, { nullable: true, description: "The number that the paragraph gets; only for RENUMBERED." })
+  @Field(() => String, {
+    nullable: true,
+    description: "The number that the paragraph gets, for RENUMBERED; the new reference, for REFERENCE_CHANGED.",
+  })
   label?: string | null;
   @Field(() => String, { description: "The note as an English text for people." })
   message!: string;
