@@ -1,7 +1,8 @@
-// Covers: domain/spoken-entries/ domain/speakers-list/ features/chair/entry-dialog features/breakout/priorities-aloud features/straw-poll/answer-aloud pages/facilitator/people/ pages/facilitator/ballot/consensus-aloud pages/facilitator/text/sponsor-aloud pages/facilitator/meeting/use-break pages/delegate/reservation-form parts/ruling parts/ballot/reservations
+// Covers: features/delegation/coming-day pages/delegate/coming domain/spoken-entries/ domain/speakers-list/ features/chair/entry-dialog features/breakout/priorities-aloud features/straw-poll/answer-aloud pages/facilitator/people/ pages/facilitator/ballot/consensus-aloud pages/facilitator/text/sponsor-aloud pages/facilitator/meeting/use-break pages/delegate/reservation-form parts/ruling parts/ballot/reservations
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { createTopic, openBreakout, openRanking } from "../support/breakout.js";
 import { startRoundTable } from "../support/joining.js";
+import { attendedAt, backdateCheckIns } from "../support/split.js";
 import { step } from "../support/step.js";
 import { change, read } from "../support/structure.js";
 import { chooseAction, filledButton, findAction, named, showStep, showTab, takeStep, undo } from "./chair-page.js";
@@ -25,9 +26,10 @@ describeInBrowser("what is said aloud", () => {
   it("lets Peru take part without a device, and tells Kenya's phone what is entered for it", async () => {
     const table = await startRoundTable(environment.server, { chairName: "Ada" });
     const { chair: staff, conferenceId, roundTableId, agendaItemId } = table;
-    const [zambia] = await table.join("ZM");
     const kenya = await table.ask("KE");
     await table.admit([kenya], { checkInAt: roundTableId });
+    await backdateCheckIns(environment.server, roundTableId);
+    const [zambia] = await table.join("ZM");
     const { delegations } = await change(
       staff,
       "addDelegations",
@@ -35,8 +37,6 @@ describeInBrowser("what is said aloud", () => {
       "delegations { id }",
     );
     await change(staff, "addDelegate", { delegationId: delegations[0].id, name: "Rosa", function: "HEAD" });
-    await change(staff, "openRoundTable", { roundTableId });
-    await change(staff, "takeUpAgendaItem", { agendaItemId });
     const { accessCode } = await change(staff, "openHallScreen", { roundTableId }, "accessCode");
     const { page: chair } = await environment.visit(table.accessCode, `/table/${roundTableId}`, {
       width: 1366,
@@ -53,6 +53,43 @@ describeInBrowser("what is said aloud", () => {
       await dialog.getByRole("button", { name: button }).click();
       await dialog.waitFor({ state: "hidden" });
     };
+
+    await step("a check-in from home is cleared before the opening, and none is asked for before the day", async () => {
+      await expectText(chair.locator(".step-note"), /Checked in before today.*Kenya \(/);
+      await takeStep(chair, "Clear earlier check-ins");
+      await expectText(chair.locator("#delegations-title"), /^1 present/);
+      const dates = await read(staff, "conference", conferenceId, "startsOn endsOn");
+      await change(staff, "changeConference", { conferenceId, startsOn: "2099-04-06", endsOn: "2099-04-07" });
+      await expectText(phone.locator(".coming"), /2099[^]*Nothing is asked of you yet[^]*Stolen cars/);
+      await expectCount(phone.getByText(/Check in/), 0);
+      await expectAccessible(phone, "before the day");
+      await change(staff, "changeConference", { conferenceId, ...dates });
+      await phone.getByRole("button", named("Check in")).click();
+      await takeStep(chair, "Open the meeting");
+      await expectText(chair.locator(".last-change"), /The meeting is open/);
+    });
+
+    await step("slips in the attendance leave it, by Undo or later", async () => {
+      const peru = chair.getByRole("checkbox", { name: "Peru" });
+      const expectGone = () => expectValue(() => attendedAt(staff, table), "KE ZM");
+      await peru.click();
+      await expectText(chair.locator(".last-change"), /Peru is present now/);
+      await undo(chair);
+      await expectGone();
+      await expectText(chair.locator("#delegations-title"), /^2 present/);
+      await chooseAction(chair, "Peru", "Add a speaker …");
+      await press("Enter it");
+      await expectText(chair.locator(".last-change"), /Peru/);
+      await undo(chair);
+      await expectGone();
+      await expectText(chair.locator("#delegations-title"), /^2 present/);
+      await peru.click();
+      await expectText(chair.locator(".last-change"), /Peru is present now/);
+      await chooseAction(chair, "Peru", "Was not here …");
+      await press("Correct the attendance");
+      await expectGone();
+      await expectText(phone.locator(".present-delegations"), /2 of 3/);
+    });
 
     await step("a nameplate gets a place, and a shorter time reaches it on a closed list", async () => {
       await chooseAction(chair, "Kenya", "Add a speaker …");
