@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { FacilitatorCallAttendanceDocument } from "../../../api/generated/facilitator-actions.js";
 import { PeopleEarlyCheckInsDocument } from "../../../api/generated/people.js";
 import { NextButton } from "../../../features/chair/next-button.js";
@@ -17,15 +17,16 @@ const changedBy = ofType(/^(AttendanceCalled|SeatsChanged)Event/);
 
 /** Shows the check-ins of earlier days in place of the first opening, until the chair clears or keeps them. */
 export function AfterEarlyCheckIns({ children }: { readonly children: ReactNode }) {
+  // Midnight has no event. A new key asks again.
+  return <EarlyCheckIns key={useTimes().date(useNow())}>{children}</EarlyCheckIns>;
+}
+
+function EarlyCheckIns({ children }: { readonly children: ReactNode }) {
   const { roundTable, seats } = useRoundTable();
   const { act, report } = useAct();
   const times = useTimes();
   const [areKept, setKept] = useState(false);
-  const { data, refetch } = useRoundTableQuery(PeopleEarlyCheckInsDocument, { id: roundTable.id }, { changedBy });
-  // Midnight has no event.
-  const today = times.date(useNow());
-  const [firstDay] = useState(today);
-  useEffect(() => void (today !== firstDay && refetch()), [today]);
+  const { data } = useRoundTableQuery(PeopleEarlyCheckInsDocument, { id: roundTable.id }, { changedBy });
   const early = data?.roundTable?.earlyCheckIns ?? [];
   if (early.length === 0 || areKept) return children;
   const names = early.flatMap(({ delegation: { id }, checkedInAt }) => {
