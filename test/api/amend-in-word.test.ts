@@ -56,8 +56,9 @@ it.each(["FR", "AR"] as const)("turns a random text in %s into that of the edite
   const wanted = { title: "Remote posts", paragraphs: editor.edit(paragraphs, 6) };
   const [{ id, file }, other] = [await newText({ locale, paragraphs }), await newText({ locale, ...wanted })];
   if (locale === "AR") expect(await upload(kenya, id, file)).toMatchObject({ changes: [], notes: [], locale });
-  const body = await (await JSZip.loadAsync(other.file)).file("word/document.xml")!.async("string");
-  const { changes } = await upload(kenya, id, await editFile(file, () => body));
+  const [edited, source] = [await JSZip.loadAsync(file), await JSZip.loadAsync(other.file)];
+  for (const part of source.file(/(document|numbering)\.xml$/)) edited.file(part.name, await part.async("string"));
+  const { changes } = await upload(kenya, id, await edited.generateAsync({ type: "nodebuffer" }));
   expect(await recommendationOf(kenya, id, "amendments { id }")).toEqual({ amendments: [] });
   const ids: string[] = [];
   for (const { input } of changes) ids.push((await expectSuccess(propose(kenya, id, 1, input))).amendment.id);

@@ -16,6 +16,8 @@ export interface Pages {
   readonly title: string;
   readonly masthead: Masthead;
   readonly blocks: readonly Block[];
+  /** At most three lines at the foot of each page, in the words of the server. */
+  readonly smallPrint?: readonly string[];
   /** Set for a DOCX file that is read back. Its body has only the blocks, and its footer and properties have this mark. */
   readonly versionMark?: string;
 }
@@ -51,6 +53,8 @@ export interface TextBlock {
   readonly label?: string | null;
   /** By how many steps the block is indented, with its label. */
   readonly indent?: number;
+  /** The level of its label in a list: 0, or 1 and 2 for sub-paragraphs. It is part of `indent`. */
+  readonly depth?: number;
   /** Only for DOCX, which shows the parts instead of `text`. The revisions are those of the paragraph and its label. */
   readonly tracked?: Revisions & { readonly parts: readonly TrackedPart[] };
 }
@@ -93,3 +97,6 @@ export type DataRow = Readonly<Record<string, string | number | boolean | null |
 /** Returns one block, or none if there is no text. */
 export const optionalBlock = (kind: TextBlock["kind"], text: string | false | null | undefined): Block[] =>
   text ? [{ kind, text }] : [];
+
+export const textsOf = (block: Block): readonly string[] =>
+  block.kind === "table" ? [block.header ?? [], ...block.rows].flat() : [block.text];

@@ -11,7 +11,8 @@ export interface LabelledParagraph {
 export function paragraphBlock({ level, label, text }: LabelledParagraph, indent = 0): TextBlock {
   if (level === ParagraphLevel.ANNEX) return { kind: "subheading", text: label ? `${label}\n${text}` : text, indent };
   if (level === ParagraphLevel.HEADING) return { kind: "subheading", label, text, indent };
-  return { kind: "paragraph", label, text, indent: indent + (INDENTS[level] ?? 0) };
+  const depth = INDENTS[level] ?? 0;
+  return { kind: "paragraph", label, text, indent: indent + depth, depth };
 }
 
 export const INDENTS: Partial<Record<ParagraphLevel, number>> = { SUBPARAGRAPH: 1, SUB_SUBPARAGRAPH: 2 };

@@ -12,12 +12,12 @@ import {
 } from "docx";
 import type { Pages, Revision, Revisions, TableBlock, TextBlock, TrackedPart } from "../document.js";
 import { isolateLines, isRightToLeft } from "../text-direction.rules.js";
+import { INDENT, WordLists } from "./docx-lists.js";
 import { mastheadTable, pageMargins, TEXT_WIDTH } from "./docx-masthead.js";
 import { runOptions, runs } from "./docx-runs.js";
 import { printable } from "./printable.rules.js";
 
-/** Distances are in twentieths of a point, and sizes of letters in halves of a point. */
-const INDENT = 567;
+// Distances are in twentieths of a point, and sizes of letters in halves of a point.
 /** A generous width of one letter, and the gap between columns that tabs separate. */
 const LETTER_WIDTH = 140;
 const COLUMN_GAP = 280;
@@ -36,14 +36,16 @@ const STYLES: Record<TextBlock["kind"], IParagraphOptions> = {
 export function renderDocx(pages: Pages): Promise<Buffer> {
   const { language, title, blocks, versionMark } = pages;
   const tracker = new Tracker();
+  const lists = new WordLists();
   const children = blocks.flatMap((block): (Table | Paragraph)[] =>
-    block.kind === "table" ? [table(block, language)] : paragraphs(block, language, tracker),
+    block.kind === "table" ? [table(block, language)] : paragraphs(block, language, tracker, lists),
   );
   const document = new Document({
     title,
     creator: "Rotunda",
     lastModifiedBy: "Rotunda",
     customProperties: versionMark ? [{ name: "Rotunda", value: versionMark }] : [],
+    numbering: lists.definitions(),
     styles: {
       default: {
         document: {
@@ -86,12 +88,8 @@ export function renderDocx(pages: Pages): Promise<Buffer> {
   return Packer.toBuffer(document);
 }
 
-/** Numbers are text and not a list of Word, because people cite them: they must stay when somebody edits the file. */
-function paragraphs(
-  { kind, text, label, indent = 0, tracked }: TextBlock,
-  language: string,
-  tracker: Tracker,
-): Paragraph[] {
+function paragraphs(block: TextBlock, language: string, tracker: Tracker, lists: WordLists): Paragraph[] {
+  const { kind, text, label, indent = 0, tracked } = block;
   const rightToLeft = isRightToLeft(text, language);
   const hanging = label ? Math.max(INDENT, (label.length - 1) * LETTER_WIDTH) : 0;
   const left = indent * INDENT + hanging;
@@ -101,7 +99,12 @@ function paragraphs(
     tabStops: tabStops(text, left).map((position) => ({ type: "left", position })),
     bidirectional: rightToLeft,
   };
-  if (!tracked) return [new Paragraph({ ...options, children: runs(label ? `${label}\t${text}` : text, rightToLeft) })];
+  if (!tracked) {
+    const numbering = lists.add(block, rightToLeft);
+    const children = runs(label && !numbering ? `${label}\t${text}` : text, rightToLeft);
+    return [new Paragraph({ ...options, ...(numbering && { numbering }), children })];
+  }
+  // Word would count proposed paragraphs and alternatives too, but people cite the numbers of the present text.
   const { parts, ...own } = tracked;
   const lines = splitAtInsertions([{ ...own, text: label ? `${label}\t` : "" }, ...parts], own, label ? "\t" : "");
   return lines.map(({ parts: ofLine, end }) => {
