@@ -214,7 +214,7 @@ it("the plenary gets a table of the regions' reports, and nothing else of their 
       ).summaryRecord.sections.map(({ sentences }: any) => sentences.map(({ text }: any) => text));
     expect((await record(heads[0]!, africa.id))[1].slice(0, 3)).toEqual([
       "The chair asked for ideas on “What holds us back?”. Ideas: 1. Topics: 3.",
-      "Delegations that named their priorities, up to 3 each: 3 of 3. CANARY: rank 1, named by 3. Cyber: rank 2, named by 1. Training: rank 3, named by 0.",
+      "Delegations that named their priorities, up to 3 each: 3 of 3. CANARY: rank 1, named by 3. Cyber: rank 2, named by 1. Training: named by no delegation.",
       expect.stringContaining("reported to the plenary"),
     ]);
     expect((await record(canada, plenary.id))[0].slice(-4)).toEqual([

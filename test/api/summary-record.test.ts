@@ -52,11 +52,11 @@ describe("the summary record", () => {
     const symbol = `${conference.series}/1/AFR/R.1`;
     expect(item.title).toBe("Item 1: Africa: databases at borders");
     expect([...opening.sentences, ...item.sentences].map(({ text, source }) => [source.__typename, text])).toEqual([
-      ["Sitting", expect.stringMatching(/^A sitting was scheduled for 9 April 2019.*10:00\.$/)],
+      ["RoundTable", expect.stringMatching(/^The round table was opened on \d+ \w+ \d{4} at \d\d:\d\d\.$/)],
       ["Appointment", "Facilitator africa was appointed facilitator."],
       ["Appointment", "Rapporteur africa was appointed rapporteur."],
       ["RoundTable", "2 of 3 member delegations attended."],
-      ["Recommendation", `The round table had before it ${symbol}, “Africa access”.`],
+      ["Recommendation", `The round table had before it ${symbol}, “Africa access”. Proposer: Zambia.`],
       ["Intervention", "Zambia made a statement."],
       ["Ballot", `Decision on ${symbol} (Recorded vote). Adopted: 1 for, 0 against, 0 abstaining.`],
       ["AgendaItem", "The item is under discussion."],
@@ -71,7 +71,9 @@ describe("the summary record", () => {
       await server.sql("UPDATE recommendation SET state = $2 WHERE round_table_id = $1", [id, state]);
       return JSON.stringify((await reader.send(RECORD, { id, locale: "EN" })).data);
     };
-    expect(await recordWith("ADOPTED")).toMatch(/No attendance of members was recorded.*was adopted\. No ballot/);
+    expect(await recordWith("ADOPTED")).toMatch(
+      /A sitting was scheduled for 9 April 2019.*No attendance of members was recorded.*was adopted\. No ballot/,
+    );
     expect(await recordWith("WITHDRAWN")).toMatch(/was drafted.*was withdrawn/);
   });
 

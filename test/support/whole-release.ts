@@ -2,6 +2,7 @@ import { expect } from "@jest/globals";
 import { encodeCursor, parseCursor } from "../../src/event-log/cursor.js";
 import { Client } from "./client.js";
 import { runCommand } from "./command.js";
+import { recordOf } from "./drafting.js";
 import { eventually } from "./eventually.js";
 import { Follower } from "./follower.js";
 import { eventsInLog, firstDifference, type ReceivedEvent } from "./received-events.js";
@@ -38,6 +39,7 @@ export async function expectWhole(version: string, release: RestoredRelease): Pr
     expect(new Set(records.data.roundTables.map(({ summaryRecord }: any) => summaryRecord.isIntact))).toEqual(
       new Set([true]),
     );
+    await expectTimesInRecord(version, new Client(server.url, token), roundTableId);
     expect(storedEvents.map(({ kind }) => kind)).toContain("COMMENT_POSTED");
     expect(
       firstDifference(await replay(server.url, token, roundTableId, storedEvents.length), storedEvents),
@@ -57,6 +59,13 @@ export async function expectWhole(version: string, release: RestoredRelease): Pr
   expect(audit).toMatchObject({ code: 0, out: expect.stringContaining("RIVERS/1") });
   if (isAtLeast(version, "0.4.0")) expect(audit.out).not.toContain("not proved");
   else expect(audit.out).toMatch(/RIVERS\/1.*kinds and levels are not proved/s);
+}
+
+async function expectTimesInRecord(version: string, chair: Client, roundTableId: string): Promise<void> {
+  const record = (await recordOf(chair, roundTableId)).join("\n");
+  expect(record).toMatch(/was opened on .*had before it .*Proposer: /s);
+  if (isAtLeast(version, "0.5.0"))
+    expect(record).toMatch(/split into regions .* came together again .* that met: [^.]+\.$/m);
 }
 
 /** Release 0.0.1 lists delegations and their votes by country code, and later ones by name. */

@@ -1,8 +1,10 @@
 import { arAmendments } from "./amendment-wording.ar.js";
+import { arProceedings } from "./proceedings-wording.ar.js";
 import type { en } from "./wording.en.js";
 
 export const ar: typeof en = {
   ...arAmendments,
+  ...arProceedings,
   "attendance.title": "قائمة الحضور",
   "attendance.none": "لم يُسجَّل حضور الأعضاء.",
   "attendance.count": "عدد وفود الأعضاء التي حضرت: {attended} من أصل {members}.",
@@ -170,12 +172,12 @@ export const ar: typeof en = {
   "priorities.title": "أولويات المناطق",
   "priorities.report": "{name}: أُبلغت الأولويات بشأن «{question}». عدد الوفود التي أجابت: {answerCount}.",
   "priorities.legend":
-    "تبيّن كل خانة المرتبة في المنطقة، وبين قوسين عدد الوفود التي اختارت الموضوع. وتعني الشرطة أن الموضوع لم يُطرح هناك.",
+    "تبيّن كل خانة المرتبة في المنطقة، وبين قوسين عدد الوفود التي اختارت الموضوع. ولا مرتبة لموضوع لم يختره أحد. وتعني الشرطة أن الموضوع لم يُطرح هناك.",
   "priorities.none": "لم تبلغ أي مائدة مستديرة عن أولوياتها.",
   "priorities.topic": "الموضوع",
   "priorities.total": "المجموع",
   "record.title": "المحضر الموجز",
-  "record.provisional": "نسخة مؤقتة: لم تُختتم المائدة المستديرة.",
+  "record.provisional": "نسخة مؤقتة: لم يُختتم الاجتماع.",
   "record.organisation": "الجلسات والحضور",
   "record.altered": "تحذير: عُدّل قرار أو نص معتمد من هذا المحضر في قاعدة البيانات. لا تعتمدوا عليه وأبلغوا الأمانة.",
   "record.item": "البند {number}: {title}",
@@ -217,11 +219,11 @@ export const ar: typeof en = {
   "record.movedAway": "نقلت الرئاسة {symbol} من هذا البند إلى {item}.",
   "record.otherItem": "البند {number}",
   "record.removedItem": "بند حُذف لاحقًا",
-  "record.chairsText": "عُرض على المائدة المستديرة نص الرئاسة {symbol} المعنون «{title}».",
+  "record.chairsText": "عُرض على {body} نص الرئاسة {symbol} المعنون «{title}».",
   "record.enteredText": "أُدخل النص {symbol} نيابةً عن وفد {name} على يد {by}.",
   "record.disownedText": "نفى وفد {name} نسبة النص {symbol} إليه.",
   "record.withdrawnText": "صيغ {symbol}، «{title}».",
-  "record.text": "عُرض على المائدة المستديرة النص {symbol} المعنون «{title}».",
+  "record.text": "عُرض على {body} النص {symbol} المعنون «{title}».",
   "record.reference": "صحّحت الرئاسة، كتغيير تحريري في {symbol}، إحالةً من {cited} إلى {corrected}.",
   chair: "الرئاسة",
   "record.reworded": "صُحّحت صيغة {symbol}، وحلّ محلّه {replacement}.",

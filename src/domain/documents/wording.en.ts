@@ -1,8 +1,10 @@
 import { enAmendments } from "./amendment-wording.en.js";
+import { enProceedings } from "./proceedings-wording.en.js";
 
 /** The wording of documents in English. The other languages have the same keys and placeholders. */
 export const en = {
   ...enAmendments,
+  ...enProceedings,
   "attendance.title": "Attendance",
   "attendance.none": "No attendance of members was recorded.",
   "attendance.count": "{attended} of {members} member delegations attended.",
@@ -173,12 +175,12 @@ export const en = {
   "priorities.title": "The priorities of the regions",
   "priorities.report": "{name} reported its priorities on “{question}”. Delegations that answered: {answerCount}.",
   "priorities.legend":
-    "Each cell has the rank in the region and, in brackets, the number of delegations that named the topic. A dash means that it was not a topic there.",
+    "Each cell has the rank in the region and, in brackets, the number of delegations that named the topic. A topic that nobody named has no rank. A dash means that it was not a topic there.",
   "priorities.none": "No round table has reported its priorities.",
   "priorities.topic": "Topic",
   "priorities.total": "Together",
   "record.title": "Summary record",
-  "record.provisional": "Provisional: the round table is not closed.",
+  "record.provisional": "Provisional: the meeting is not closed.",
   "record.organisation": "Sittings and attendance",
   "record.altered":
     "Warning: a decision or an adopted text in this record was changed in the database. Do not rely on it, and tell the secretariat.",
@@ -221,11 +223,11 @@ export const en = {
   "record.movedAway": "The chair moved {symbol} from this item to {item}.",
   "record.otherItem": "item {number}",
   "record.removedItem": "an item that was later removed",
-  "record.chairsText": "The round table had before it the chair’s text {symbol}, “{title}”.",
+  "record.chairsText": "{body} had before it the chair’s text {symbol}, “{title}”.",
   "record.enteredText": "{by} entered {symbol} for {name}.",
   "record.disownedText": "{name} disowned {symbol}.",
   "record.withdrawnText": "{symbol}, “{title}”, was drafted.",
-  "record.text": "The round table had before it {symbol}, “{title}”.",
+  "record.text": "{body} had before it {symbol}, “{title}”.",
   "record.reference":
     "As an editorial change in {symbol}, the chair corrected a reference from {cited} to {corrected}.",
   chair: "Chair",

@@ -1,8 +1,10 @@
 import { esAmendments } from "./amendment-wording.es.js";
+import { esProceedings } from "./proceedings-wording.es.js";
 import type { en } from "./wording.en.js";
 
 export const es: typeof en = {
   ...esAmendments,
+  ...esProceedings,
   "attendance.title": "Lista de asistencia",
   "attendance.none": "No se registró la asistencia de miembros.",
   "attendance.count": "Delegaciones miembros que asistieron: {attended} de {members}.",
@@ -173,12 +175,12 @@ export const es: typeof en = {
   "priorities.report":
     "{name} comunicó sus prioridades sobre «{question}». Delegaciones que respondieron: {answerCount}.",
   "priorities.legend":
-    "Cada casilla indica el puesto en la región y, entre paréntesis, el número de delegaciones que nombraron el tema. Un guion significa que allí no fue un tema.",
+    "Cada casilla indica el puesto en la región y, entre paréntesis, el número de delegaciones que nombraron el tema. Un tema que nadie nombró no tiene puesto. Un guion significa que allí no fue un tema.",
   "priorities.none": "Ninguna mesa redonda ha comunicado sus prioridades.",
   "priorities.topic": "Tema",
   "priorities.total": "Total",
   "record.title": "Acta resumida",
-  "record.provisional": "Provisional: la mesa redonda no se ha cerrado.",
+  "record.provisional": "Provisional: la reunión no se ha cerrado.",
   "record.organisation": "Sesiones y asistencia",
   "record.altered":
     "Atención: una decisión o un texto aprobado de esta acta se modificó en la base de datos. No confíe en ella y avise a la secretaría.",
@@ -222,11 +224,11 @@ export const es: typeof en = {
   "record.movedAway": "La presidencia trasladó {symbol} a otro punto ({item}).",
   "record.otherItem": "punto {number}",
   "record.removedItem": "punto suprimido después",
-  "record.chairsText": "La mesa redonda tuvo ante sí el texto de la presidencia {symbol}, «{title}».",
+  "record.chairsText": "{body} tuvo ante sí el texto de la presidencia {symbol}, «{title}».",
   "record.enteredText": "{by} registró {symbol} en nombre de {name}.",
   "record.disownedText": "{name} no reconoció {symbol} como propio.",
   "record.withdrawnText": "Se redactó {symbol}, «{title}».",
-  "record.text": "La mesa redonda tuvo ante sí el texto {symbol}, «{title}».",
+  "record.text": "{body} tuvo ante sí el texto {symbol}, «{title}».",
   "record.reference":
     "Como cambio de redacción en {symbol}, la presidencia corrigió una remisión: {corrected} en lugar de {cited}.",
   chair: "Presidencia",

@@ -1,8 +1,10 @@
 import { frAmendments } from "./amendment-wording.fr.js";
+import { frProceedings } from "./proceedings-wording.fr.js";
 import type { en } from "./wording.en.js";
 
 export const fr: typeof en = {
   ...frAmendments,
+  ...frProceedings,
   "attendance.title": "Liste de présence",
   "attendance.none": "Aucune présence de membres n’a été enregistrée.",
   "attendance.count": "Délégations membres ayant participé : {attended} sur {members}.",
@@ -174,12 +176,12 @@ export const fr: typeof en = {
   "priorities.title": "Les priorités des régions",
   "priorities.report": "{name} : priorités transmises sur « {question} ». Délégations ayant répondu : {answerCount}.",
   "priorities.legend":
-    "Chaque case indique le rang dans la région et, entre parenthèses, le nombre de délégations ayant cité le thème. Un tiret signifie que le thème n’y figurait pas.",
+    "Chaque case indique le rang dans la région et, entre parenthèses, le nombre de délégations ayant cité le thème. Un thème que personne n’a cité n’a pas de rang. Un tiret signifie que le thème n’y figurait pas.",
   "priorities.none": "Aucune table ronde n’a transmis ses priorités.",
   "priorities.topic": "Thème",
   "priorities.total": "Total",
   "record.title": "Compte rendu analytique",
-  "record.provisional": "Provisoire : la table ronde n’est pas close.",
+  "record.provisional": "Provisoire : la réunion n’est pas close.",
   "record.organisation": "Séances et participation",
   "record.altered":
     "Attention : une décision ou un texte adopté de ce compte rendu a été modifié dans la base de données. Ne vous y fiez pas et prévenez le secrétariat.",
@@ -223,11 +225,11 @@ export const fr: typeof en = {
   "record.movedAway": "La présidence a rattaché {symbol} à un autre point ({item}).",
   "record.otherItem": "point {number}",
   "record.removedItem": "point supprimé depuis",
-  "record.chairsText": "La table ronde était saisie du texte de la présidence {symbol}, « {title} ».",
+  "record.chairsText": "{body} était saisie du texte de la présidence {symbol}, « {title} ».",
   "record.enteredText": "{by} a saisi {symbol} pour la délégation suivante : {name}.",
   "record.disownedText": "La délégation suivante a désavoué {symbol} : {name}.",
   "record.withdrawnText": "Le texte {symbol}, « {title} », a été rédigé.",
-  "record.text": "La table ronde était saisie du texte {symbol}, « {title} ».",
+  "record.text": "{body} était saisie du texte {symbol}, « {title} ».",
   "record.reference":
     "À titre de modification rédactionnelle dans {symbol}, la présidence a corrigé un renvoi\u00a0: {corrected} au lieu de {cited}.",
   chair: "Présidence",

@@ -1,5 +1,5 @@
 import { languageTag, type Locale } from "../../platform/graphql/locale.js";
-import { BallotMode, type Outcome } from "../ballot/ballot.enums.js";
+import { BallotMode, Outcome } from "../ballot/ballot.enums.js";
 import { isolate } from "./text-direction.rules.js";
 import { ar } from "./wording.ar.js";
 import { en } from "./wording.en.js";
@@ -39,14 +39,28 @@ export class Wording {
     { outcome: code, tally, objectionCount: objections }: Result,
     ofMotion?: MotionResult | null,
   ): string {
-    const outcome = this.text(ofMotion ? `motion.${ofMotion}` : `outcome.${code}`);
-    if (mode === BallotMode.CONSENSUS) return this.text("decision.consensus", { outcome, objections });
+    const isConsensus = mode === BallotMode.CONSENSUS;
+    // An objection rejects nothing: a vote can follow.
+    const own = isConsensus && code === Outcome.NOT_ADOPTED ? "NO_CONSENSUS" : code;
+    const outcome = this.text(ofMotion ? `motion.${ofMotion}` : `outcome.${own}`);
+    if (isConsensus) return this.text("decision.consensus", { outcome, objections });
     return this.text(tally ? "decision.counted" : "decision.withheld", { outcome, ...tally });
   }
 
   time(at: Date | string): string {
     const options = { dateStyle: "long", timeStyle: "short", hourCycle: "h23", timeZone: this.timeZone } as const;
     return dateFormat(TAGS[this.language], options).format(new Date(at));
+  }
+
+  day(at: Date | string): string {
+    return dateFormat(TAGS[this.language], { dateStyle: "long", timeZone: this.timeZone }).format(new Date(at));
+  }
+
+  /** Returns "on … at …", or only "at …" on the day of a time that the sentence has named `before`. */
+  when(at: Date, before?: Date): string {
+    const options = { hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone: this.timeZone } as const;
+    const [day, time] = [this.day(at), dateFormat(TAGS[this.language], options).format(at)];
+    return this.text(before && this.day(before) === day ? "meeting.atTime" : "meeting.onDay", { day, time });
   }
 
   /** Days have the form 2019-04-09. */
@@ -66,6 +80,8 @@ export class Wording {
 }
 
 export const isMessageKey = (key: string): key is MessageKey => key in en;
+
+export const inAllLanguages = (key: MessageKey): string[] => Object.values(MESSAGES).map((messages) => messages[key]);
 
 const MESSAGES = { ar, en, es, fr };
 /** Digits are 0-9 also in Arabic, as in the web app. */

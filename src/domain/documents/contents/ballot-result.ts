@@ -1,6 +1,6 @@
 import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { BallotMode, type BallotState, type VoteChoice } from "../../ballot/ballot.enums.js";
+import { BallotMode, type BallotState, type VoteChoice, VoteSource } from "../../ballot/ballot.enums.js";
 import { type Block, type DataTable, type Document, optionalBlock } from "../document.js";
 import { isMessageKey, type MessageKey, type Result, Wording } from "../wording.js";
 import {
@@ -56,7 +56,7 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
   };
 }
 
-type Vote = WithDelegation & { choice: `${VoteChoice}` | "NOT_VOTED" | "ABSENT" };
+type Vote = WithDelegation & { choice: `${VoteChoice}` | "NOT_VOTED" | "ABSENT"; isEntered: boolean };
 
 /** Returns nothing if the viewer may not see the votes, because a hidden vote must not be listed as a missing one. */
 function votesOf({ mode, votes, eligibleDelegations }: Ballot): Vote[] {
@@ -64,12 +64,15 @@ function votesOf({ mode, votes, eligibleDelegations }: Ballot): Vote[] {
   return eligibleDelegations.map(({ delegation, vote, wasPresentAtClose }) => ({
     delegation,
     choice: vote?.choice ?? (wasPresentAtClose === false ? "ABSENT" : "NOT_VOTED"),
+    isEntered: vote?.source === VoteSource.READ_IN,
   }));
 }
 
 function votesByChoice(votes: readonly Vote[], wording: Wording): Block[] {
   return (["FOR", "AGAINST", "ABSTAIN", "NOT_VOTED", "ABSENT"] as const).flatMap((choice): Block[] => {
-    const names = votes.filter((vote) => vote.choice === choice).map(nameOf);
+    const names = votes
+      .filter((vote) => vote.choice === choice)
+      .map((vote) => markedName(vote, vote.isEntered, wording));
     if (names.length === 0) return [];
     return [
       { kind: "heading", text: `${wording.text(`choice.${choice}`)} (${names.length})` },
@@ -78,11 +81,11 @@ function votesByChoice(votes: readonly Vote[], wording: Wording): Block[] {
   });
 }
 
+const markedName = (row: WithDelegation, isEntered: boolean, wording: Wording): string =>
+  isEntered ? wording.text("ballot.enteredByStaff", { name: nameOf(row) }) : nameOf(row);
+
 function remarksOf(heading: MessageKey, remarks: readonly Remark[], wording: Wording): Block[] {
-  const rows = remarks.map((row) => [
-    row.enteredBy === null ? nameOf(row) : wording.text("ballot.enteredByStaff", { name: nameOf(row) }),
-    row.remark ?? "",
-  ]);
+  const rows = remarks.map((row) => [markedName(row, row.enteredBy !== null, wording), row.remark ?? ""]);
   return tableOf(wording.text(heading), [40, 60], rows);
 }
 
@@ -142,7 +145,10 @@ function dataOf(ballot: Ballot, symbol: string, votes: readonly Vote[], warning:
   const mover = moverOf(ballot);
   const rowsOf = (record: string, rows: readonly (WithDelegation & { choice?: string; remark?: string | null })[]) =>
     rows.map((row) => ({ record, ...common, ...delegationCells(row), choice: row.choice, text: row.remark }));
-  const entered = [...objections, ...reservations].filter(({ enteredBy }) => enteredBy !== null);
+  const entered = [
+    ...votes.filter(({ isEntered }) => isEntered),
+    ...[...objections, ...reservations].filter(({ enteredBy }) => enteredBy !== null),
+  ];
   const tally = mode === BallotMode.CONSENSUS ? null : decision?.tally;
   return {
     columns:
@@ -192,7 +198,7 @@ const BALLOT = parse(`query ($id: ID!, $locale: Locale!) {
       proof { hash isIntact }
     }
     votes { __typename }
-    eligibleDelegations { wasPresentAtClose vote { choice } ${DELEGATION} }
+    eligibleDelegations { wasPresentAtClose vote { choice source } ${DELEGATION} }
     objections { remark: reason enteredBy ${DELEGATION} }
     reservations { remark: statement enteredBy ${DELEGATION} }
     intentions { choice remark: statement ${DELEGATION} }
@@ -223,10 +229,13 @@ interface Ballot {
   meaningOfYes: string | null;
   decision: Decision | null;
   votes: unknown[] | null;
-  eligibleDelegations: (WithDelegation & { wasPresentAtClose: boolean | null; vote: { choice: VoteChoice } | null })[];
+  eligibleDelegations: (WithDelegation & {
+    wasPresentAtClose: boolean | null;
+    vote: { choice: VoteChoice; source: VoteSource } | null;
+  })[];
   objections: Remark[];
   reservations: Remark[];
-  intentions: (Vote & { remark: string | null })[] | null;
+  intentions: (WithDelegation & { choice: VoteChoice; remark: string | null })[] | null;
 }
 
 type Remark = WithDelegation & { remark: string | null; enteredBy: string | null };

@@ -101,7 +101,7 @@ export function rankingBlocks(
       widths: [12, 66, 22],
       header: [wording.text("breakout.rank"), wording.text("priorities.topic"), wording.text("breakout.namedBy")],
       rows: result.map(({ rank, topic, count }) => [
-        String(rank),
+        count > 0 ? String(rank) : "",
         withTranslation(topic.original, topic, wording),
         String(count),
       ]),

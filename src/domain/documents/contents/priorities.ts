@@ -78,10 +78,15 @@ function tableOf(wording: Wording, { reports, rows }: PriorityTable, first: numb
     header: [wording.text("priorities.topic"), ...shown.map(({ name }) => name), wording.text("priorities.total")],
     rows: rows.map(({ title, machineTitle, cells, total }) => [
       withTranslation(title, byMachine(machineTitle), wording),
-      ...cells.slice(first, first + REGIONS_IN_TABLE).map((cell) => (cell ? `${cell.rank} (${cell.count})` : "–")),
+      ...cells.slice(first, first + REGIONS_IN_TABLE).map(cellText),
       String(total),
     ]),
   };
+}
+
+function cellText(cell: Cell | null): string {
+  if (!cell) return "–";
+  return cell.count > 0 ? `${cell.rank} (${cell.count})` : "(0)";
 }
 
 export const PRIORITY_TABLES = `priorityTables {
@@ -106,6 +111,12 @@ export interface PriorityTable {
     title: string;
     machineTitle: string | null;
     total: number;
-    cells: ({ topic: string; rank: number; count: number } | null)[];
+    cells: (Cell | null)[];
   }[];
+}
+
+interface Cell {
+  topic: string;
+  rank: number;
+  count: number;
 }

@@ -20,7 +20,7 @@ export async function readReport(query: Query, locale: Locale): Promise<Document
   const { recommendations: origins } = await query<{ recommendations: Origins[] }>(ORIGINS);
   const bodies = new Map(origins.map((text) => [text.symbol, forwardersOf(text)]));
   const sourcesOf = ({ symbol }: Text): string[] => bodies.get(symbol) ?? [];
-  const { state, conference, agendaItems, priorityTables } = roundTable;
+  const { state, conference, agendaItems, priorityTables, summaryRecord } = roundTable;
   const wording = new Wording(locale, conference.timeZone);
   const rankings = agendaItems.flatMap((item) => itemBlocks(item, wording));
   const regions = priorityTables.flatMap((table) => priorityTableBlocks(table, wording));
@@ -38,6 +38,7 @@ export async function readReport(query: Query, locale: Locale): Promise<Document
     pages: pagesOf(wording, { title: wording.text("report.title"), symbol: `${reference}/REP` }, roundTable, [
       ...optionalBlock("title", !(await readIsIntact(query)) && wording.text("record.altered")),
       ...optionalBlock("small", state !== "CLOSED" && wording.text("record.provisional")),
+      ...section(wording.text("split.title"), summaryRecord.sections.flatMap(splitBlocks)),
       ...section(wording.text("breakout.ranking"), rankings),
       ...section(wording.text("priorities.title"), regions),
       { kind: "heading", text: wording.text("report.adopted") },
@@ -58,6 +59,11 @@ const forwardersOf = ({ lineage }: Origins): string[] => [
 
 const titleOf = ({ position, title }: Item, wording: Wording): string =>
   wording.text("record.item", { number: position, title });
+
+function splitBlocks({ title, splitSentences }: RecordSection): Block[] {
+  const blocks = splitSentences.map(({ text }): Block => ({ kind: "paragraph", text }));
+  return [...optionalBlock("subheading", blocks.length > 0 && title), ...blocks];
+}
 
 function itemBlocks(item: Item, wording: Wording): Block[] {
   const { breakout } = item;
@@ -96,6 +102,7 @@ const PRIORITIES = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
     ${ROUND_TABLE} ${PRIORITY_TABLES}
     agendaItems { position state title(locale: $locale) breakout { report { reportedAt } ${RANKING} } }
+    summaryRecord(locale: $locale) { sections { title splitSentences { text } } }
   }
 }`);
 
@@ -121,6 +128,12 @@ interface Origins {
 interface RoundTable extends RoundTableData {
   priorityTables: PriorityTable[];
   agendaItems: Item[];
+  summaryRecord: { sections: RecordSection[] };
+}
+
+interface RecordSection {
+  title: string;
+  splitSentences: { text: string }[];
 }
 
 interface Item {

@@ -31,7 +31,7 @@ export async function breakoutSentences(
       ranking.result.map(async ({ topicId, rank, count }) => {
         const topic = (await context.load(load.topicById, topicId))!;
         const title = textIn(wording.locale, topic.title, topic.titleTranslations);
-        return wording.text("record.place", { name: title, rank, count });
+        return placeSentence(wording, title, { rank, count });
       }),
     );
     const answerCount = await context.load(load.answerCounts, ranking.id);
@@ -73,13 +73,15 @@ export async function priorityTableSentences(
     ...rows
       .filter(({ total }) => total > 0)
       .map(({ title, titleTranslations, total, cells }) => {
-        const places = cells.flatMap((cell, index) =>
-          cell ? [wording.text("record.place", { name: names[index]!, rank: cell.rank, count: cell.count })] : [],
-        );
+        const places = cells.flatMap((cell, index) => (cell ? placeSentence(wording, names[index]!, cell) : []));
         const text = wording.text("record.priority", { title: textIn(locale, title, titleTranslations), total });
         return { source: roundTable, text: [text, ...places].join(" ") };
       }),
   ];
+}
+
+function placeSentence(wording: Wording, name: string, { rank, count }: { rank: number; count: number }): string {
+  return wording.text(count > 0 ? "record.place" : "record.noPlace", { name, rank, count });
 }
 
 async function tableOfSection(

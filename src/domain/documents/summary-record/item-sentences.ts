@@ -29,13 +29,14 @@ import { groupSentences } from "./drafting-sentences.js";
 import { itemStateSentence } from "./item-state-sentence.js";
 import { moveSentences } from "./move-sentences.js";
 import { pollSentences } from "./poll-sentences.js";
-import { delegationName, type TimedSentence } from "./sentence-parts.js";
+import { bodyName, delegationName, type TimedSentence } from "./sentence-parts.js";
+import { sponsorSentences } from "./sponsor-sentences.js";
 import { speechesOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
 import { meaningOfYes } from "../../ballot/meaning-of-yes.rules.js";
 import { resultOf } from "../../ballot/motion.rules.js";
 import { Motion } from "../../ballot/motion.types.js";
-import { consensusRemarks, enteredAnswers, enteredSponsors, speechSentence } from "./spoken-sentences.js";
+import { consensusRemarks, enteredAnswers, enteredVotes, speechSentence } from "./spoken-sentences.js";
 
 /** Returns the sentences about an agenda item: its presentation, polls and breakout, then texts, speakers, straw polls and decisions by time, then what became of them. */
 export async function itemSentences(
@@ -44,7 +45,7 @@ export async function itemSentences(
   roundTable: RoundTable,
   item: AgendaItem,
 ): Promise<SummarySentence[]> {
-  const writer = new SentenceWriter(context, wording);
+  const writer = new SentenceWriter(context, wording, await bodyName(context, wording, roundTable));
   const speeches = await context.load(speechesOf, item.id);
   const polls = await context.load(strawPollsOf, item.id);
   const texts = (await context.load(recommendationsOfItem, item.id)).filter(
@@ -79,6 +80,7 @@ class SentenceWriter {
   constructor(
     private readonly context: Context,
     private readonly wording: Wording,
+    private readonly body: string,
   ) {}
 
   async presentation(item: AgendaItem): Promise<SummarySentence[]> {
@@ -145,10 +147,10 @@ class SentenceWriter {
     const isAdopted = [RecommendationState.ADOPTED, RecommendationState.FORWARDED].includes(source.state);
     if (isAdopted && ballots.length === 0) keys.push("record.adoptedWithoutBallot");
     const sentences: TimedSentence[] = [
-      ...keys.map((key) => ({ source, at, text: wording.text(key, { symbol, title }) })),
+      ...keys.map((key) => ({ source, at, text: wording.text(key, { symbol, title, body: this.body }) })),
       ...others.flat(),
     ];
-    sentences[0]!.text = [sentences[0]!.text, ...(await enteredSponsors(context, wording, source))].join(" ");
+    sentences[0]!.text = [sentences[0]!.text, ...(await sponsorSentences(context, wording, source))].join(" ");
     const counted = ballots.filter(({ state }) => state === BallotState.CLOSED || state === BallotState.DECLARED);
     // A ballot has no sentence until it is declared, so the wording waits for that too.
     const adopting = counted.findLast((one) => !one.amendmentId && !one.motionId);
@@ -182,7 +184,8 @@ class SentenceWriter {
       { outcome, tally: tallyOf(decision), objectionCount: decision.objections },
       source.motionKind && resultOf(source.motionKind, source.mode, outcome),
     );
-    const result = [counted, ...remarks, ...(await this.intentions(source))].join(" ");
+    const entered = await enteredVotes(context, wording, source);
+    const result = [counted, ...entered, ...remarks, ...(await this.intentions(source))].join(" ");
     const [at, mode] = [source.closedAt!, wording.text(`mode.${source.mode}`)];
     const question = textIn(wording.locale, source.question, source.questionTranslations);
     if (source.motionId !== null) {

@@ -1,11 +1,12 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { participationById } from "../../conference/conference.loaders.js";
-import { sittingsOf } from "../../programme/programme.loaders.js";
+import type { Participation } from "../../conference/participation.entity.js";
 import type { AppointmentRole } from "../../round-table/appointment.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { loadAttendanceRecord } from "../attendance/attendance-record.loaders.js";
 import { attendanceSentence } from "../attendance/attendance-sentence.js";
-import type { MessageKey, Wording } from "../wording.js";
+import { inAllLanguages, type MessageKey, type Wording } from "../wording.js";
+import { meetingSentences } from "./meeting-sentences.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
 import { chairChangesOf, officersOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
@@ -17,17 +18,15 @@ export async function openingSentences(
   roundTable: RoundTable,
 ): Promise<SummarySentence[]> {
   const nameOf = async (id: string): Promise<string> => (await context.load(participationById, id))!.displayName;
-  const sentences: SummarySentence[] = [];
-  for (const source of await context.load(sittingsOf, roundTable.id))
-    if (source.startsAt && !source.isCancelled)
-      sentences.push({ source, text: wording.text("record.sitting", { at: wording.time(source.startsAt) }) });
+  const sentences = await meetingSentences(context, wording, roundTable);
   const officers = await context.load(officersOf, roundTable.id);
   for (const source of officers) {
     const first = officers.find((one) => one.participationId === source.participationId && one.role === source.role);
     if (source !== first) continue; // appointed again
     const role = source.role as Exclude<AppointmentRole, AppointmentRole.OBSERVER>;
-    const name = await nameOf(source.participationId);
-    sentences.push({ source, text: wording.text(`record.${role}`, { name }) });
+    const person = (await context.load(participationById, source.participationId))!;
+    const key = isOwnAccountOfSecretariat(person) ? (`secretariat.${role}` as const) : (`record.${role}` as const);
+    sentences.push({ source, text: wording.text(key, { name: person.displayName }) });
   }
   for (const { participationId, at } of await context.load(chairChangesOf, roundTable.id)) {
     const values = { name: await nameOf(participationId!), at: wording.time(at) };
@@ -35,6 +34,10 @@ export async function openingSentences(
   }
   return [...sentences, ...(await attendanceSentences(context, wording, roundTable))];
 }
+
+/** Only its name tells this account from a person of the secretariat. It gets the name in the language of the set-up. */
+const isOwnAccountOfSecretariat = ({ isSecretariat, displayName }: Participation): boolean =>
+  isSecretariat && inAllLanguages("secretariat").includes(displayName);
 
 /** Returns the count, and then the seats that began or ended after its moment. */
 async function attendanceSentences(context: Context, wording: Wording, source: RoundTable): Promise<SummarySentence[]> {

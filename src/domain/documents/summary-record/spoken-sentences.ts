@@ -1,6 +1,7 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import type { Ballot } from "../../ballot/ballot.entity.js";
 import { BallotMode } from "../../ballot/ballot.enums.js";
+import { maySeeVotes } from "../../ballot/ballot.policy.js";
 import { objectionsOf, reservationsOf } from "../../ballot/procedure/procedure.loaders.js";
 import type { Ranking } from "../../breakout/ranking.entity.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
@@ -10,6 +11,7 @@ import { loadEnteredBy, loadTypist, spokenEntriesOn } from "../../spoken-entries
 import type { StrawPoll } from "../../straw-polls/straw-poll.entity.js";
 import type { MessageKey, Wording } from "../wording.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
+import { spokenVotesOf } from "./summary-record.loaders.js";
 
 const SPEECHES: Record<InterventionKind, MessageKey> = {
   STATEMENT: "record.statement",
@@ -29,7 +31,6 @@ export async function speechSentence(context: Context, wording: Wording, source:
   return { source, text: parts.join(" "), at: source.startedAt ?? source.requestedAt };
 }
 
-/** They belong to the sentence of their text, so that a change of sponsors does not change the numbers that people cite. */
 export async function enteredSponsors(context: Context, wording: Wording, source: Recommendation): Promise<string[]> {
   const entries = await context.load(spokenEntriesOn, source.id);
   return Promise.all(
@@ -57,6 +58,13 @@ export async function enteredAnswers(
       return wording.text("record.entered.STRAW_POLL_ANSWER", { by, names: wording.list(names) });
     }),
   );
+}
+
+/** It names no member of staff, because only staff may read who entered a vote. */
+export async function enteredVotes(context: Context, wording: Wording, ballot: Ballot): Promise<string[]> {
+  const votes = maySeeVotes("OBSERVER", ballot) ? await context.load(spokenVotesOf, ballot.id) : [];
+  const names = await Promise.all(votes.map(({ delegationId }) => delegationName(context, wording, delegationId)));
+  return names.length > 0 ? [wording.text("record.entered.VOTE", { names: wording.list(names) })] : [];
 }
 
 /** What follows the decision of a consensus: an objection that staff entered, or the reservations. */

@@ -13,6 +13,7 @@ import { corrigendumNotes } from "./corrigendum-notes.js";
 import { isRecordIntact } from "./is-intact.js";
 import { itemSentences } from "./item-sentences.js";
 import { openingSentences } from "./opening-sentences.js";
+import { splitSentences } from "./split-sentences.js";
 import { SummaryNote } from "./summary-note.entity.js";
 import { mayWriteNotes } from "./summary-note.policy.js";
 import { notesOf } from "./summary-record.loaders.js";
@@ -69,8 +70,21 @@ export class SummarySectionResolver {
   async sentences(@Root() { record, agendaItem }: SummarySection, @Ctx() context: Context): Promise<SummarySentence[]> {
     const { roundTable, wording } = record;
     const priorities = await priorityTableSentences(context, wording, roundTable, agendaItem);
-    if (agendaItem) return [...priorities, ...(await itemSentences(context, wording, roundTable, agendaItem))];
-    return [...(await openingSentences(context, wording, roundTable)), ...priorities];
+    if (!agendaItem) return [...(await openingSentences(context, wording, roundTable)), ...priorities];
+    const splits = await splitSentences(context, wording, agendaItem);
+    return [...splits, ...priorities, ...(await itemSentences(context, wording, roundTable, agendaItem))];
+  }
+
+  @shareable
+  @FieldResolver(() => [SummarySentence], {
+    description:
+      "Those of the `sentences` that say when the plenary split by region for this item, and which regions met: one for each split. A region has those in which it met.",
+  })
+  splitSentences(
+    @Root() { record, agendaItem }: SummarySection,
+    @Ctx() context: Context,
+  ): Promise<SummarySentence[]> | [] {
+    return agendaItem ? splitSentences(context, record.wording, agendaItem) : [];
   }
 
   @shareable

@@ -3,8 +3,12 @@ import { anyOf, queryPrepared } from "../../../platform/database/prepared-statem
 import { groupByKey } from "../../../platform/graphql/context.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { rowsBy } from "../../../platform/graphql/row-loaders.js";
+import { Vote } from "../../ballot/vote.entity.js";
+import { byDelegation } from "../../conference/delegations/delegation.loaders.js";
+import { Sponsorship } from "../../recommendation/sponsorship.entity.js";
 import { Appointment } from "../../round-table/appointment.entity.js";
 import { ChairRecord } from "../../round-table/chair-record.entity.js";
+import { RoundTable } from "../../round-table/round-table.entity.js";
 import { Intervention } from "../../speakers-list/intervention.entity.js";
 import { SummaryNote } from "./summary-note.entity.js";
 
@@ -30,6 +34,28 @@ export const speechesOf = rowsBy(Intervention, "agendaItemId", {
       AND coalesce(e.restored_number, e.number) = intervention.restored_number AND e.started_at IS NOT NULL))
     AND NOT EXISTS (SELECT FROM spoken_entry WHERE subject_id = intervention.id AND state = 'TAKEN_BACK')`,
   orderBy: "number",
+});
+
+/** The votes that count in each ballot and were said aloud. */
+export const spokenVotesOf = rowsBy(Vote, "ballotId", { where: "source = 'READ_IN'", orderBy: byDelegation("vote") });
+
+/** The sponsorships of each text, also those that have ended. One that staff entered and took back was a slip. */
+export const recordedSponsorshipsOf = rowsBy(Sponsorship, "recommendationId", {
+  where: `(withdrawn_at IS NULL OR (
+      SELECT count(*) FROM sponsorship s
+      WHERE s.recommendation_id = sponsorship.recommendation_id AND s.delegation_id = sponsorship.delegation_id
+        AND s.withdrawn_at IS NOT NULL
+    ) > (
+      SELECT count(*) FROM spoken_entry e
+      WHERE e.subject_id = sponsorship.recommendation_id AND e.delegation_id = sponsorship.delegation_id
+        AND e.state = 'TAKEN_BACK'))`,
+  orderBy: "number",
+});
+
+/** The regional round tables and panels of each conference. */
+export const roundTablesBesidePlenary = rowsBy(RoundTable, "conferenceId", {
+  where: "kind IN ('REGIONAL', 'PANEL')",
+  orderBy: "position",
 });
 
 interface ReplacedTranslation {
