@@ -5,7 +5,7 @@ import JSZip from "jszip";
 import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
 import { picture, uploadEmblem } from "../support/emblems.js";
-import { docxParagraphs } from "../support/file-contents.js";
+import { docxParagraphs, pdfWords } from "../support/file-contents.js";
 import { download } from "../support/files.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
 import { propose } from "../support/plenary.js";
@@ -103,6 +103,13 @@ it("the summary record has the adopted wording and no ids", async () => {
     expect(text).toMatch(/Text as adopted.*Reports.*Asks for report 39;/s);
     expect(text).not.toMatch(/[\da-f]{8}-[\da-f]{4}-/);
   }
+});
+
+it.each(["ar", "fr"])("published conclusions in %s have both hashes at the foot of each page", async (language) => {
+  await secretariat.mutate("publishConclusions", { conferenceId });
+  const pdf = await file(`conclusions/${conferenceId}/${language}.pdf`);
+  const hashes = pdfWords(pdf).filter(({ text }) => /[\da-f]{64}/.test(text));
+  expect(hashes.map(({ top }) => top > 770)).toEqual(Array(2 * pagesOf(pdf).length).fill(true));
 });
 
 it("a file is still written if the stored emblem is damaged, and names the series if no organisation is set", async () => {

@@ -153,7 +153,7 @@ it("tracks the changes by delegation in the DOCX, and rejecting them gives the p
   const ids = xml.match(/ w:id="\d+"/g)!;
   expect(new Set(ids).size).toBe(ids.length);
   const numbered = EN.slice(1).map((one, index) => `${index + 1}. ${one}`);
-  expect(rejected(xml).slice(9, 15)).toEqual(["Access at the borders", `${EN[0]} (agreed)`, ...numbered]);
+  expect(rejected(xml).slice(8, 14)).toEqual(["Access at the borders", `${EN[0]} (agreed)`, ...numbered]);
 });
 
 it("is in the reader's language where it is translated, and names the amendments that are not", async () => {

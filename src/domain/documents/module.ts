@@ -1,4 +1,5 @@
 import type { DomainModule } from "../domain-module.js";
+import { ConclusionsItemAdoptionResolver } from "./adoption.fields.js";
 import { RecordedSeatResolver, RoundTableAttendanceResolver } from "./attendance/attendance-record.fields.js";
 import {
   BallotFilesResolver,
@@ -51,6 +52,7 @@ export const documentsModule: DomainModule = {
         new SummarySectionResolver(),
         new SummarySentenceResolver(),
         new RecommendationAdoptedTextResolver(),
+        new ConclusionsItemAdoptionResolver(),
         new ConferenceMastheadResolver(),
         new EmblemResolver(),
         new ConferenceVenueResolver(),

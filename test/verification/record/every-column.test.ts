@@ -1,7 +1,7 @@
 // Covers: migrations/ docs/trust/audit.md verification/ domain/conclusions/ domain/corrigenda/ domain/documents/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { eventually } from "../../support/eventually.js";
-import { docxParagraphs } from "../../support/file-contents.js";
+import { docxFooter, docxParagraphs } from "../../support/file-contents.js";
 import { download, downloadRows } from "../../support/files.js";
 import { itForAll } from "../../support/for-all.js";
 import { LOG_STATEMENTS } from "../../support/log-statements.mjs";
@@ -89,7 +89,8 @@ async function readFiles(): Promise<unknown[]> {
   for (const { kind, id } of [{ kind: "conclusions", id: meeting.conference.id }, ...ballots]) {
     const response = await download(meeting.secretariat, `/files/${kind}/${id}/fr.docx`);
     expect(response.status).toBe(200);
-    files.push(await docxParagraphs(new Uint8Array(await response.arrayBuffer())));
+    const file = new Uint8Array(await response.arrayBuffer());
+    files.push(await docxParagraphs(file), await docxFooter(file));
     files.push(await downloadRows(meeting.secretariat, kind, id));
   }
   // The result sheet of the web app also shows what was voted on.

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { canonical } from "../../../src/verification/trail/canonical.js";
 import { agree, replaceWords } from "../../support/drafting.js";
-import { docxParagraphs } from "../../support/file-contents.js";
+import { docxFooter, docxParagraphs } from "../../support/file-contents.js";
 import { download, downloadRows } from "../../support/files.js";
 import { expectSuccess } from "../../support/presentation.js";
 import { useServer } from "../../support/server.js";
@@ -35,7 +35,8 @@ const whileChanged = (sql: string, look: () => Promise<void>) =>
 
 async function pagesOf(kind: string, id: string): Promise<string> {
   const response = await download(meeting.secretariat, `/files/${kind}/${id}/en.docx`);
-  return (await docxParagraphs(new Uint8Array(await response.arrayBuffer()))).join("\n");
+  const file = new Uint8Array(await response.arrayBuffer());
+  return [...(await docxParagraphs(file)), await docxFooter(file)].join("\n");
 }
 
 async function readConclusions(fields = "hash paragraphsHash isIntact"): Promise<any> {

@@ -2,10 +2,11 @@ import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
+import { BallotMode } from "../../ballot/ballot.enums.js";
 import type { TranslationMark } from "../../corrigenda/corrigendum.enums.js";
 import type { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
-import { type MessageKey, Wording } from "../wording.js";
+import { type MessageKey, type Result, Wording } from "../wording.js";
 import { CORRIGENDA, type CorrigendumData, marksOf, notesOn, remarkBlocks, remarksOn } from "./corrigenda.js";
 import { paragraphBlock } from "./paragraph-block.rules.js";
 import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf, VENUE, type VenueData } from "./query.js";
@@ -17,44 +18,30 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
   const conference = arranged.conclusionsDocument
     ? arranged
     : await query<Conference>(CONCLUSIONS, { isProvisional: true });
-  const {
-    title,
-    publishedAt,
-    hash,
-    paragraphsHash,
-    isIntact,
-    preamble: translated,
-    preambles,
-    items,
-  } = conference.conclusionsDocument ?? conference.provisionalConclusions ?? refuse(new NotFound());
+  const conclusions = conference.conclusionsDocument ?? conference.provisionalConclusions ?? refuse(new NotFound());
+  const { title, publishedAt, isIntact, preamble: translated, preambles, items } = conclusions;
   const wording = new Wording(locale, conference.venue.timeZone);
   const preamble = translated ?? (preambles.find((one) => one.locale === "EN") ?? preambles[0])?.text;
   const rows = items.flatMap((item) => rowsOf(item, wording));
   if (preamble) rows.unshift({ kind: "PREAMBLE", text: preamble, is_translated: translated !== null });
   if (!isIntact) rows.unshift({ kind: "WARNING", text: wording.text("conclusions.altered") });
   const symbol = `${referenceOf(conference)}/CONCL`;
-  const isCorrected = items.some(({ corrigenda }) => corrigenda.length > 0);
-  const published = publishedAt && wording.text("conclusions.published", { at: wording.time(publishedAt) });
+  const published = publishedAt && wording.text("conclusions.published", { at: wording.day(publishedAt) });
   const titled = publishedAt
     ? { ...conference, ...conference.venue, title: conference.titleOfConclusions }
     : conference;
+  const pages = pagesOf(wording, { title: wording.text("conclusions.title"), symbol }, { conference: titled }, [
+    ...optionalBlock("strong", !publishedAt && wording.text(unpublishedNote(conference))),
+    ...optionalBlock("title", !isIntact && wording.text("conclusions.altered")),
+    ...optionalBlock("small", preamble && !translated && wording.text("conclusions.original")),
+    ...optionalBlock("paragraph", preamble),
+    ...items.flatMap((item) => blocksOf(item, wording)),
+    ...optionalBlock("small", published),
+    ...optionalBlock("small", publishedAt && originalTitleNote(titled.title, title, wording)),
+  ]);
   return {
     reference: referenceOf(conference),
-    pages: pagesOf(wording, { title: wording.text("conclusions.title"), symbol }, { conference: titled }, [
-      ...optionalBlock("strong", !publishedAt && wording.text(unpublishedNote(conference))),
-      ...optionalBlock("title", !isIntact && wording.text("conclusions.altered")),
-      ...optionalBlock("small", preamble && !translated && wording.text("conclusions.original")),
-      ...optionalBlock("paragraph", preamble),
-      ...items.flatMap((item) => blocksOf(item, wording)),
-      ...optionalBlock("small", published),
-      ...optionalBlock("small", publishedAt && originalTitleNote(titled.title, title, wording)),
-      ...optionalBlock("small", hash && `${wording.text("conclusions.hash")}\n${wording.list([hash])}`),
-      ...optionalBlock(
-        "small",
-        paragraphsHash && `${wording.text("conclusions.paragraphsHash")}\n${wording.list([paragraphsHash])}`,
-      ),
-      ...optionalBlock("small", hash && isCorrected && wording.text("corrigendum.hashes")),
-    ]),
+    pages: { ...pages, smallPrint: hashLines(conclusions, wording) },
     data: {
       columns: [
         "number",
@@ -79,6 +66,15 @@ function unpublishedNote({ conclusionsDocument, roundTables = [] }: Conference):
   return hasEnded ? "conclusions.ended" : "conclusions.provisional";
 }
 
+function hashLines({ hash, paragraphsHash, items }: Conclusions, wording: Wording): string[] {
+  if (!hash) return [];
+  return [
+    `${wording.text("conclusions.hash")} ${wording.list([hash])}`,
+    ...(paragraphsHash ? [`${wording.text("conclusions.paragraphsHash")} ${wording.list([paragraphsHash])}`] : []),
+    ...(items.some(({ corrigenda }) => corrigenda.length > 0) ? [wording.text("corrigendum.hashes")] : []),
+  ];
+}
+
 /** The hash covers the original title, but none of its translations. */
 const originalTitleNote = (shown: string, original: string, wording: Wording): string | false =>
   shown !== original && `${wording.text("conclusions.originalTitle")}\n${wording.list([original])}`;
@@ -89,11 +85,25 @@ function blocksOf(item: Item, wording: Wording): Block[] {
   return [
     { kind: "heading", label: `${number}.`, text: wording.list([title]) },
     { kind: "small", text: wording.list([origins.length > 0 ? `${symbol} (${origins.join(", ")})` : symbol]) },
+    ...optionalBlock(
+      "strong",
+      item.recommendation?.decision?.proof?.isIntact === false && wording.text("ballot.altered"),
+    ),
+    ...optionalBlock("small", adoptionSentence(item, wording)),
     ...optionalBlock("small", translated.some(({ text }) => text === null) && wording.text("conclusions.original")),
     ...remarkBlocks(item.marks, wording),
     ...paragraphsOf(item).map((paragraph) => paragraphBlock(paragraph)),
     ...corrigenda.flatMap((one) => notesOn(one, wording)).map((text): Block => ({ kind: "note", text })),
   ];
+}
+
+/** Only people who are admitted to the plenary get its decisions, and so the numbers. */
+function adoptionSentence({ adoptionMode: mode, recommendation }: Item, wording: Wording): string | null {
+  if (!mode) return null;
+  const outcome = wording.text(`adopted.${mode}`);
+  const decision = recommendation?.decision;
+  if (!decision || mode === BallotMode.CONSENSUS) return `${outcome}.`;
+  return wording.text(decision.tally ? "decision.counted" : "decision.withheld", { outcome, ...decision.tally });
 }
 
 function rowsOf(item: Item, wording: Wording): DataRow[] {
@@ -130,6 +140,7 @@ fragment Document on Conclusions {
   title publishedAt hash paragraphsHash isIntact preamble(locale: $locale) preambles { locale text }
   items {
     number symbol title: correctedTitle(locale: $locale) origins marks(locale: $locale) ${CORRIGENDA}
+    adoptionMode recommendation { decision { tally { for against abstain } proof { isIntact } } }
     original: correctedParagraphs { kind level number label text }
     translated: correctedParagraphs(locale: $locale) { label text }
   }
@@ -138,18 +149,20 @@ fragment Document on Conclusions {
 interface Conference extends ConferenceData {
   titleOfConclusions: string;
   venue: VenueData;
-  conclusionsDocument: {
-    title: string;
-    publishedAt: string | null;
-    hash: string | null;
-    paragraphsHash: string | null;
-    isIntact: boolean;
-    preamble: string | null;
-    preambles: { locale: string; text: string }[];
-    items: Item[];
-  } | null;
+  conclusionsDocument: Conclusions | null;
   roundTables?: { kind: string; state: string }[];
-  provisionalConclusions?: Conference["conclusionsDocument"];
+  provisionalConclusions?: Conclusions | null;
+}
+
+interface Conclusions {
+  title: string;
+  publishedAt: string | null;
+  hash: string | null;
+  paragraphsHash: string | null;
+  isIntact: boolean;
+  preamble: string | null;
+  preambles: { locale: string; text: string }[];
+  items: Item[];
 }
 
 interface Item {
@@ -157,6 +170,8 @@ interface Item {
   symbol: string;
   title: string;
   origins: string[];
+  adoptionMode: BallotMode | null;
+  recommendation: { decision: (Pick<Result, "tally"> & { proof: { isIntact: boolean } | null }) | null } | null;
   marks: TranslationMark[];
   corrigenda: CorrigendumData[];
   original: Paragraph[];

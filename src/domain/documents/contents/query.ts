@@ -1,5 +1,5 @@
 import type { DocumentNode } from "graphql";
-import { type Block, type DataRow, type Masthead, optionalBlock, type Pages } from "../document.js";
+import { type Block, type DataRow, type Masthead, optionalBlock, type Pages, textsOf } from "../document.js";
 import { isolate } from "../text-direction.rules.js";
 import type { Wording } from "../wording.js";
 
@@ -68,7 +68,7 @@ export const referenceOf = ({ series, number }: ConferenceData): string => `${se
 export const roundTableReferenceOf = ({ conference, code }: RoundTableData): string =>
   `${referenceOf(conference)}/${code}`;
 
-/** Puts the masthead, the name of the round table if there is one, and the title above the blocks. */
+/** Puts the masthead, the name of the round table if it has one of its own, and the title above the blocks. */
 export function pagesOf(
   wording: Wording,
   { title, symbol }: { readonly title: string; readonly symbol: string },
@@ -77,17 +77,21 @@ export function pagesOf(
 ): Pages {
   const { language } = wording;
   const { id, originalTitle, city, startsOn, endsOn, timeZone, organisationName, seriesTitle } = conference;
-  const isSeriesNamedAlike = [conference.title, originalTitle].includes(seriesTitle);
+  const isInMasthead = (name: string): boolean => name === conference.title || name === originalTitle;
+  const statesTime = blocks.flatMap(textsOf).some((text) => DAY_WITH_TIME.test(text));
   const masthead: Masthead = {
     conferenceId: id,
-    organisation: organisationName ?? (isSeriesNamedAlike ? "" : seriesTitle),
+    organisation: organisationName ?? (isInMasthead(seriesTitle) ? "" : seriesTitle),
     conference: conference.title,
     symbol,
-    details: [city, wording.days(startsOn, endsOn), wording.text("timeZone", { timeZone })].filter(
+    details: [city, wording.days(startsOn, endsOn), statesTime ? wording.text("timeZone", { timeZone }) : ""].filter(
       (line) => line !== "",
     ),
     emblem: null,
   };
-  const body = optionalBlock("strong", roundTable && isolate(roundTable, language));
+  const body = optionalBlock("strong", roundTable && !isInMasthead(roundTable) && isolate(roundTable, language));
   return { language, title, masthead, blocks: [...body, { kind: "title", text: title }, ...blocks] };
 }
+
+/** A year and the time after it, in any language. The sentences of a record come from the API, so only their words tell. */
+const DAY_WITH_TIME = /\d{4}\D{1,10}\d{1,2}:\d{2}/;

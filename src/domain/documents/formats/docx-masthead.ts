@@ -60,14 +60,17 @@ export function mastheadTable({ language, masthead }: Pages): Table {
 
 /** The symbol stands above every page but the first, and the number of the page below all of them. */
 export function pageMargins(pages: Pages): Omit<ISectionOptions, "children"> {
-  const { language, masthead, versionMark } = pages;
+  const { language, masthead, smallPrint = [], versionMark } = pages;
   const border = { bottom: { ...THIN, space: 4 } };
   const symbol = line(masthead.symbol, language, { bold: true, size: 17 }, { alignment: "end", border });
   const footer = (): Footer => {
     const parts = [PageNumber.CURRENT, "/", PageNumber.TOTAL_PAGES];
     const children = parts.map((part) => new TextRun({ size: 17, children: [part] }));
     const mark = versionMark ? [line(versionMark, "en", { size: 14, color: "505050" }, { alignment: "center" })] : [];
-    return new Footer({ children: [new Paragraph({ alignment: "center", children }), ...mark] });
+    const small = smallPrint.map((text) =>
+      line(text, language, { size: 13, color: "505050" }, { alignment: "center" }),
+    );
+    return new Footer({ children: [...small, new Paragraph({ alignment: "center", children }), ...mark] });
   };
   return {
     properties: { titlePage: true },

@@ -1,4 +1,4 @@
-import type { Block, Masthead, Pages, TextBlock } from "../document.js";
+import { type Block, type Masthead, type Pages, type TextBlock, textsOf } from "../document.js";
 import { isolate, isolateLines, isRightToLeft } from "../text-direction.rules.js";
 import { compiler, replacingBoxes, SET_FONTS } from "./pdf-fonts.js";
 import { splitLines, withGaps } from "./pdf-lines.rules.js";
@@ -16,7 +16,7 @@ export function renderPdf(pages: Pages): Buffer {
   }
 }
 
-function compile({ language, title, masthead, blocks }: Pages): Buffer {
+function compile({ language, title, masthead, blocks, smallPrint = [] }: Pages): Buffer {
   try {
     const { organisation, conference, symbol, details } = masthead;
     const whole = printable([organisation, conference, symbol, ...details, ...blocks.flatMap(textsOf)].join("\n"));
@@ -25,7 +25,7 @@ function compile({ language, title, masthead, blocks }: Pages): Buffer {
     const show = (text: string): string => replaceBoxes(printable(hasColumns ? text : withGaps(text)));
     const prepared = blocks.map((block) => prepare(block, language, show));
     const top = prepareMasthead(masthead, (text) => isolate(show(text), language));
-    const inputs = { pages: JSON.stringify({ language, title, masthead: top, blocks: prepared }) };
+    const inputs = { pages: JSON.stringify({ language, title, masthead: top, blocks: prepared, smallPrint }) };
     return compiler.pdf({ mainFileContent: TEMPLATE, inputs });
   } finally {
     compiler.evictCache(0);
@@ -34,9 +34,6 @@ function compile({ language, title, masthead, blocks }: Pages): Buffer {
 
 /** Each cell takes about a millisecond. A file with more tabs shows all of them as gaps. */
 const MAX_ALIGNED_TABS = 10_000;
-
-const textsOf = (block: Block): readonly string[] =>
-  block.kind === "table" ? [block.header ?? [], ...block.rows].flat() : [block.text];
 
 /** Distances and sizes are in points. This is A4 without its margins. */
 const TEXT_WIDTH = 470;
@@ -87,11 +84,15 @@ const TEMPLATE = String.raw`
 #let masthead = pages.masthead
 #set page(
   paper: "a4",
-  margin: (x: 22mm, top: 25mm, bottom: 22mm),
+  margin: (x: 22mm, top: 25mm, bottom: 22mm + pages.smallPrint.len() * 3mm),
   header: context if here().page() > 1 {
     block(width: 100%, inset: (bottom: 5pt), stroke: (bottom: 0.5pt), align(end, text(8.5pt, weight: 600, masthead.symbol)))
   },
-  footer: context align(center, text(8.5pt, dir: ltr, counter(page).display("1/1", both: true))),
+  footer: context align(center, stack(
+    spacing: 5pt,
+    ..pages.smallPrint.map(line => text(6.5pt, fill: luma(80), line)),
+    text(8.5pt, dir: ltr, counter(page).display("1/1", both: true)),
+  )),
 )
 ${SET_FONTS}
 #set text(size: 10.5pt, lang: pages.language)
