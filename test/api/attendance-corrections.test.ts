@@ -1,12 +1,13 @@
 import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import { createTopic, openBreakout, openRanking, postIdea } from "../support/breakout.js";
+import { recordOf } from "../support/drafting.js";
 import { docxParagraphs } from "../support/file-contents.js";
 import { download, downloadRows } from "../support/files.js";
 import { startRoundTable } from "../support/joining.js";
 import { recountAfter } from "../support/recount.js";
 import { useServer } from "../support/server.js";
-import { attendedAt, backdateCheckIns, bringBack, presentAt, proposeText, split } from "../support/split.js";
+import { attendedAt, backdateCheckIns, bringBack, presentAt, proposeText, rank, split } from "../support/split.js";
 import { change, idsByCode, outcomeOf, read, signInAs } from "../support/structure.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
@@ -211,6 +212,21 @@ describe("correctsAttendance", () => {
     ]);
     expect((await recountAfter(server, conferenceId)).findings).toEqual([]);
   });
+});
+
+it("the record counts apart a delegation whose priorities reach the plenary without a check-in there", async () => {
+  const meeting = await arrange("ZM KE NG");
+  const { chair, heads, roundTableId, agendaItemId } = meeting;
+  await meeting.checkIn("ZM");
+  await meeting.open();
+  const { AFRICA: africa } = await split(chair, agendaItemId);
+  const { rankingId, topicIds } = await rank(chair, heads.ZM, africa, ["Water", "Money"]);
+  await change(heads.KE, "namePriorities", { rankingId, topicIds });
+  await bringBack(chair, agendaItemId);
+  for (const id of [roundTableId, africa.roundTableId])
+    expect((await recordOf(chair, id)).join(" ")).toContain(
+      "1 of 3 member delegations attended. Further delegations that named priorities without a check-in here: 1.",
+    );
 });
 
 describe("check-ins of earlier days", () => {

@@ -3,6 +3,7 @@ import type { enProceedings } from "./proceedings-wording.en.js";
 export const arProceedings: typeof enProceedings = {
   "outcome.NO_CONSENSUS": "لا توافق في الآراء",
   "record.entered.VOTE": "الأصوات التي أُبديت شفويا وأدخلها الموظفون: {names}.",
+  "attendance.withoutCheckIn": "عدد الوفود الأخرى التي حددت أولوياتها دون تسجيل حضورها هنا: {count}.",
   "record.noPlace": "{name}: لم يختره أي وفد.",
   "body.plenary": "الجلسة العامة",
   "body.roundTable": "المائدة المستديرة",

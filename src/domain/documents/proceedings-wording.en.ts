@@ -2,6 +2,7 @@
 export const enProceedings = {
   "outcome.NO_CONSENSUS": "No consensus",
   "record.entered.VOTE": "Votes said aloud and entered by staff: {names}.",
+  "attendance.withoutCheckIn": "Further delegations that named priorities without a check-in here: {count}.",
   "record.noPlace": "{name}: named by no delegation.",
   "body.plenary": "The plenary",
   "body.roundTable": "The round table",

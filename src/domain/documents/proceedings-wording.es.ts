@@ -3,6 +3,7 @@ import type { enProceedings } from "./proceedings-wording.en.js";
 export const esProceedings: typeof enProceedings = {
   "outcome.NO_CONSENSUS": "Sin consenso",
   "record.entered.VOTE": "Votos emitidos oralmente y registrados por el personal: {names}.",
+  "attendance.withoutCheckIn": "Otras delegaciones que indicaron prioridades sin registrar aquí su presencia: {count}.",
   "record.noPlace": "{name}: ninguna delegación lo nombró.",
   "body.plenary": "El pleno",
   "body.roundTable": "La mesa redonda",

@@ -3,6 +3,8 @@ import type { enProceedings } from "./proceedings-wording.en.js";
 export const frProceedings: typeof enProceedings = {
   "outcome.NO_CONSENSUS": "Pas de consensus",
   "record.entered.VOTE": "Votes exprimés oralement et saisis par le personnel\u00a0: {names}.",
+  "attendance.withoutCheckIn":
+    "Autres délégations ayant indiqué des priorités sans avoir signalé leur présence ici : {count}.",
   "record.noPlace": "{name}\u00a0: cité par aucune délégation.",
   "body.plenary": "La plénière",
   "body.roundTable": "La table ronde",

@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import { historyOf } from "../../audit-trail/history-of.js";
+import { eventsOf } from "../../audit-trail/events-of.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
 import type { CheckIn } from "./check-ins.rules.js";
 
@@ -59,11 +59,11 @@ export const ACTS = [
 /** Many delegations share one event for their support of ideas, so its payload names them. */
 const LAST_TAKING_PART = `
   SELECT id, max(at) AS at FROM (
-    SELECT d.delegation_id AS id, e.at FROM ${historyOf("$1")} e JOIN participation p ON p.account_id = e.by
+    SELECT d.delegation_id AS id, e.at FROM ${eventsOf("$1")} e JOIN participation p ON p.account_id = e.by
       JOIN delegate d ON d.participation_id = p.id AND e.at < coalesce(d.withdrawn_at, 'infinity')
     WHERE e.kind = ANY($2)
     UNION ALL
-    SELECT (change ->> 'delegationId')::uuid, e.at FROM ${historyOf("$1")} e, jsonb_array_elements(e.body -> 'changes') change
+    SELECT (change ->> 'delegationId')::uuid, e.at FROM ${eventsOf("$1")} e, jsonb_array_elements(e.body -> 'changes') change
     WHERE e.kind = 'IDEA_SUPPORT_CHANGED'
     UNION ALL
     SELECT l.delegation_id, coalesce(b.closed_at, clock_timestamp()) FROM ballot b JOIN ballot_eligibility l ON l.ballot_id = b.id
