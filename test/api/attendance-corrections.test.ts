@@ -214,6 +214,43 @@ describe("correctsAttendance", () => {
   });
 });
 
+describe("a slip that splits have copied", () => {
+  it("leaves all regions with its correction in the plenary, and does not come back with the return", async () => {
+    const meeting = await arrange("ZM KE FR");
+    const { chair, agendaItemId, idOf, conferenceId } = meeting;
+    await meeting.mark("ZM KE FR", true);
+    await meeting.open();
+    await split(chair, agendaItemId);
+    await bringBack(chair, agendaItemId);
+    const { AFRICA: africa, EUROPE: europe } = await split(chair, agendaItemId);
+    const regionId = (await idsByCode(server, conferenceId))("EUROPE");
+    await change(chair, "changeDelegation", { delegationId: idOf("KE"), regionId });
+    expect(await meeting.correct("KE")).toBe("OK");
+    expect(await presentAt(chair, europe)).toBe("FR");
+    await bringBack(chair, agendaItemId);
+    expect(await meeting.state()).toEqual({ present: "FR ZM", attended: "FR ZM" });
+    expect([await attendedAt(chair, africa), await attendedAt(chair, europe)]).toEqual(["ZM", "FR"]);
+  });
+
+  it("can be corrected at a region alone, also after the delegation has moved", async () => {
+    const meeting = await arrange("ZM KE FR");
+    const { chair, agendaItemId, idOf, conferenceId } = meeting;
+    await meeting.mark("ZM KE FR", true);
+    await meeting.open();
+    const { AFRICA: africa, EUROPE: europe } = await split(chair, agendaItemId);
+    const regionId = (await idsByCode(server, conferenceId))("EUROPE");
+    await change(chair, "changeDelegation", { delegationId: idOf("KE"), regionId });
+    const inAfrica = (input) => outcomeOf(chair, "callAttendance", { ...input, roundTableId: africa.roundTableId });
+    expect(await inAfrica(meeting.call("KE", { isPresent: false }))).toBe("NOT_FOUND");
+    expect([await inAfrica(meeting.mistaken("FR")), await inAfrica(meeting.mistaken("KE"))]).toEqual([
+      "NOT_FOUND",
+      "OK",
+    ]);
+    const attended = await Promise.all([africa, europe, meeting].map((place) => attendedAt(chair, place)));
+    expect(attended).toEqual(["ZM", "FR KE", "FR KE ZM"]);
+  });
+});
+
 it("the record counts apart a delegation whose priorities reach the plenary without a check-in there", async () => {
   const meeting = await arrange("ZM KE NG");
   const { chair, heads, roundTableId, agendaItemId } = meeting;
@@ -284,5 +321,10 @@ describe("check-ins of earlier days", () => {
     expect([await presentAt(chair, { roundTableId }), await attendedAt(chair, { roundTableId })]).toEqual(["ZM", "ZM"]);
     await bringBack(chair, agendaItemId);
     expect(await meeting.state()).toEqual({ present: "ZM", attended: "ZM" });
+
+    // As a region that lacked the quorum to open, on the next day.
+    await server.sql("UPDATE round_table SET state = 'SCHEDULED' WHERE id = $1", [roundTableId]);
+    await backdateCheckIns(server, roundTableId, 1);
+    expect(await earlyAt(chair, roundTableId)).toBe("");
   });
 });

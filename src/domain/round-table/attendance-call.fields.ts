@@ -80,7 +80,7 @@ export class RoundTableQuorumResolver {
   @FieldResolver(() => [EarlyCheckIn], {
     nullable: true,
     description:
-      "What `callAttendance` with `clearsEarlyCheckIns` would clear, in the order of the delegations. Days are those of the conference's time zone. Empty unless the round table is SCHEDULED; null except for staff.",
+      "What `callAttendance` with `clearsEarlyCheckIns` would clear, in the order of the delegations. Days are those of the conference's time zone. Empty once the round table has opened or met in a split; null except for staff.",
   })
   async earlyCheckIns(@Root() { id }: RoundTable, @Ctx() context: Context): Promise<EarlyCheckIn[] | null> {
     return (await viewerRoleIn(context, id)) === "STAFF" ? context.load(earlyCheckInsOf, id) : null;

@@ -1,4 +1,4 @@
-import type { EntityManager } from "typeorm";
+import { type EntityManager, In } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
@@ -14,10 +14,12 @@ import type { CallAttendanceInput } from "./chair.inputs.js";
 import { presenceChanges, type RosteredDelegate } from "./attendance-call.rules.js";
 import { AttendanceCall } from "./attendance-call.entity.js";
 import { type CheckIn, lastStayToCorrect } from "./check-ins.rules.js";
+import { correctCopies, lockWithRegions } from "./correct-copies.js";
 import { earlyEntriesOf } from "./early-check-ins.js";
 import { readCheckIns, readLastTakingPart } from "./read-check-ins.js";
 import { type CallEntry, recordAttendanceCall } from "./record-attendance-call.js";
 import { type RoundTable, RoundTableState } from "./round-table.entity.js";
+import { Seat } from "./seat.entity.js";
 
 const MAXIMUM_ENTRIES = 400;
 
@@ -40,7 +42,9 @@ export class AttendanceCallService {
     const requests = readEntries(input);
     const { clearsEarlyCheckIns } = input;
     return this.transactions.run(viewer, async (tx) => {
-      const { roundTable, admission } = await lockRoundTable(tx, viewer, roundTableId, "write");
+      const { roundTable, admission, regionIds } = requests.some(({ correctsAttendance }) => correctsAttendance)
+        ? await lockWithRegions(tx, viewer, roundTableId)
+        : { ...(await lockRoundTable(tx, viewer, roundTableId, "write")), regionIds: [] };
       const id = uuidv7();
       const keyedInput = { roundTableId, entries: requests, ...(clearsEarlyCheckIns && { clearsEarlyCheckIns }) };
       const earlier = await claimIdempotencyKey(tx, viewer, "callAttendance", key, keyedInput, id);
@@ -54,7 +58,9 @@ export class AttendanceCallService {
       const entries = await (clearsEarlyCheckIns
         ? earlyEntriesOf(tx, roundTable)
         : entriesOf(tx, roundTableId, requests));
-      return recordAttendanceCall(tx, { id, roundTable, calledById: admission.participationId, entries });
+      const calledById = admission.participationId;
+      if (regionIds.length > 0) await correctCopies(tx, regionIds, entries, calledById);
+      return recordAttendanceCall(tx, { id, roundTable, calledById, entries });
     });
   }
 }
@@ -117,11 +123,19 @@ async function requireRoster(
   roundTableId: string,
   entries: readonly EntryRequest[],
 ): Promise<SeatedDelegate[]> {
-  const seats: { id: string; delegation_id: string }[] = await tx.query(
-    "SELECT id, delegation_id FROM seat WHERE round_table_id = $1 AND delegation_id = ANY($2) AND ended_at IS NULL",
-    [roundTableId, entries.map((one) => one.delegationId)],
-  );
-  if (seats.length < entries.length) refuse(new NotFound());
+  const all = await tx.find(Seat, {
+    where: { roundTableId, delegationId: In(entries.map(({ delegationId }) => delegationId)) },
+    withDeleted: true,
+  });
+  const seats = all.filter(({ endedAt }) => endedAt === null);
+  const [seatedIds, knownIds] = [seats, all].map((list) => new Set(list.map(({ delegationId }) => delegationId)));
+  // A check-in can be corrected also after its seat has ended.
+  if (
+    entries.some(
+      ({ delegationId, correctsAttendance }) => !(correctsAttendance ? knownIds : seatedIds)!.has(delegationId),
+    )
+  )
+    refuse(new NotFound());
   const roster: SeatedDelegate[] = await tx.query(
     `SELECT s.id AS "seatId", s.delegation_id AS "delegationId", g.id AS "delegateId", g.function,
             (SELECT coalesce(max(number), 0)::int FROM presence_record WHERE seat_id = s.id AND delegate_id = g.id) AS newest

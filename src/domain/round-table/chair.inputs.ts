@@ -3,7 +3,9 @@ import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "The result of an attendance call for one delegation." })
 class AttendanceEntryInput {
-  @Field(() => ID, { description: "The delegation. It must have a seat at the round table." })
+  @Field(() => ID, {
+    description: "The delegation. It must have a seat at the round table or, for `correctsAttendance`, have had one.",
+  })
   delegationId!: string;
 
   @Field(() => Boolean, { description: "Whether the delegation is present." })

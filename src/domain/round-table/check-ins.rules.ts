@@ -1,3 +1,5 @@
+import type { PresenceSource } from "./presence-record.entity.js";
+
 /** A check-in of one delegate, with its check-out. */
 export interface CheckIn {
   /** The id of the presence record. */
@@ -9,8 +11,7 @@ export interface CheckIn {
   readonly at: Date;
   /** Null while the delegate is checked in. */
   readonly endedAt: Date | null;
-  /** Whether the delegate sent it, and not staff. */
-  readonly isOwn: boolean;
+  readonly source: PresenceSource;
   readonly isCorrected: boolean;
   /** Whether it was made before today, in the time zone of the conference. */
   readonly isOfEarlierDay: boolean;
@@ -25,7 +26,7 @@ export function lastStayToCorrect(checkIns: readonly CheckIn[], tookPartAt: Date
   const stay = lastStay(checkIns).filter(({ isCorrected }) => !isCorrected);
   const [first] = stay;
   if (!first) return [];
-  const hasDelegateAgreed = !first.isOwn && stay.some(({ isOwn }) => isOwn);
+  const hasDelegateAgreed = first.source !== "SELF" && stay.some(({ source }) => source === "SELF");
   return hasDelegateAgreed || isConfirmed(first, tookPartAt) ? null : stay;
 }
 
@@ -36,6 +37,21 @@ export function earlyCheckIns(
 ): { open: CheckIn[]; correctable: CheckIn[] } {
   const early = checkIns.filter(({ isOfEarlierDay, isCorrected }) => isOfEarlierDay && !isCorrected);
   return { open: early.filter(isOpen), correctable: early.filter((checkIn) => !isConfirmed(checkIn, tookPartAt)) };
+}
+
+/** Returns the check-ins at a region that a split or a move made during these of the plenary, unless the delegation has taken part since. */
+export function copiesToCorrect(
+  checkIns: readonly CheckIn[],
+  originals: readonly CheckIn[],
+  tookPartAt: Date | undefined,
+): CheckIn[] {
+  const isCopy = ({ source, delegateId, at }: CheckIn): boolean =>
+    source === "SECRETARIAT" &&
+    originals.some(
+      (original) =>
+        original.delegateId === delegateId && original.at <= at && !(original.endedAt && original.endedAt <= at),
+    );
+  return checkIns.filter((checkIn) => isCopy(checkIn) && !checkIn.isCorrected && !isConfirmed(checkIn, tookPartAt));
 }
 
 export const isOpen = ({ endedAt }: CheckIn): boolean => endedAt === null;

@@ -1,10 +1,11 @@
-import { type EntityManager, In } from "typeorm";
+import { type EntityManager, In, IsNull, Not } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import type { Reader } from "../../platform/database/database.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import { earlyCheckIns, isOpen } from "./check-ins.rules.js";
+import { AgendaItem } from "./agenda-item.entity.js";
+import { earlyCheckIns } from "./check-ins.rules.js";
 import { readCheckIns, readLastTakingPart } from "./read-check-ins.js";
-import { type CallEntry, recordAttendanceCall } from "./record-attendance-call.js";
+import { type CallEntry, entryEnding, recordAttendanceCall } from "./record-attendance-call.js";
 import { RoundTable, RoundTableState } from "./round-table.entity.js";
 import type { EarlyCheckIn } from "./early-check-in.types.js";
 
@@ -23,21 +24,20 @@ export function earlyCheckInsOf(reader: Reader, roundTableIds: readonly string[]
   });
 }
 
-/** Returns the entries that clear the check-ins of earlier days. Once a round table has opened, these are its attendance. */
+/** Returns the entries that clear the check-ins of earlier days. Once a round table has met, these are its attendance. */
 export async function earlyEntriesOf(
   tx: EntityManager,
   { id, state }: RoundTable,
 ): Promise<(CallEntry & EarlyCheckIn)[]> {
   if (state !== RoundTableState.SCHEDULED) return [];
+  // A region that lacks the quorum to open meets in a split all the same.
+  if (await tx.existsBy(AgendaItem, { roundTableId: id, plenaryItemId: Not(IsNull()) })) return [];
   const early = [...(await readCheckIns(tx, id))].filter(([, own]) => own[0]!.isOfEarlierDay);
   if (early.length === 0) return [];
   const tookPartAt = await readLastTakingPart(tx, id);
   return early.flatMap(([delegationId, own]) => {
     const { open, correctable: corrected } = earlyCheckIns(own, tookPartAt.get(delegationId));
     const first = own.find((checkIn) => open.includes(checkIn) || corrected.includes(checkIn));
-    if (!first) return [];
-    const isPresent = own.some((checkIn) => isOpen(checkIn) && !checkIn.isOfEarlierDay);
-    const changes = open.map(({ seatId, delegateId, number }) => ({ seatId, delegateId, number: number + 1 }));
-    return { delegationId, isPresent, note: null, changes, corrected, checkedInAt: first.at };
+    return first ? { ...entryEnding(own, open, corrected), checkedInAt: first.at } : [];
   });
 }

@@ -10,16 +10,16 @@ export const isCorrected = (record: string): string =>
 /** SQL condition: this presence record is a check-in that counts for the attendance. */
 export const countsAsCheckIn = (record: string): string => `${record}.number % 2 = 1 AND NOT ${isCorrected(record)}`;
 
-/** Returns the check-ins at the current seats by the id of their delegation, oldest first. */
+/** Returns the check-ins at a round table by the id of their delegation, oldest first. Seats that have ended count too. */
 export async function readCheckIns(tx: EntityManager, roundTableId: string): Promise<Map<string, CheckIn[]>> {
   const rows: CheckIn[] = await tx.query(
     `SELECT p.id, p.seat_id AS "seatId", p.delegation_id AS "delegationId", p.delegate_id AS "delegateId", p.number, p.at,
-       o.at AS "endedAt", p.source = 'SELF' AS "isOwn", ${isCorrected("p")} AS "isCorrected",
+       coalesce(o.at, s.ended_at) AS "endedAt", p.source, ${isCorrected("p")} AS "isCorrected",
        (p.at AT TIME ZONE c.time_zone)::date < (now() AT TIME ZONE c.time_zone)::date AS "isOfEarlierDay"
      FROM seat s JOIN conference c ON c.id = s.conference_id JOIN delegation d ON d.id = s.delegation_id
      JOIN presence_record p ON p.seat_id = s.id AND p.number % 2 = 1
      LEFT JOIN presence_record o ON o.seat_id = s.id AND o.delegate_id = p.delegate_id AND o.number = p.number + 1
-     WHERE s.round_table_id = $1 AND s.ended_at IS NULL ORDER BY d.position, p.at, p.number`,
+     WHERE s.round_table_id = $1 ORDER BY d.position, p.at, p.number`,
     [roundTableId],
   );
   return groupBy(rows, ({ delegationId }) => delegationId);

@@ -1,6 +1,6 @@
 import type { Transaction } from "../../event-log/transactions.js";
 import { AttendanceCall } from "./attendance-call.entity.js";
-import type { CheckIn } from "./check-ins.rules.js";
+import { type CheckIn, isOpen } from "./check-ins.rules.js";
 import { quorumStatusOf } from "./quorum-status.js";
 import { insertPresenceRecords, type NewPresenceRecord } from "./record-presence.js";
 import type { RoundTable } from "./round-table.entity.js";
@@ -49,6 +49,21 @@ export async function recordAttendanceCall(tx: Transaction, call: NewAttendanceC
     tx.publish(AttendanceCorrectedEvent, roundTable.conferenceId, { delegationId, delegateId, ...checkIn });
   }
   return attendanceCall;
+}
+
+/** Returns the entry that checks out some of a delegation's check-ins, and corrects some. The others stay. */
+export function entryEnding(
+  all: readonly CheckIn[],
+  ending: readonly CheckIn[],
+  corrected: readonly CheckIn[],
+): CallEntry {
+  return {
+    delegationId: all[0]!.delegationId,
+    isPresent: all.some((checkIn) => isOpen(checkIn) && !ending.includes(checkIn)),
+    note: null,
+    changes: ending.map(({ seatId, delegateId, number }) => ({ seatId, delegateId, number: number + 1 })),
+    corrected,
+  };
 }
 
 async function insertEntries(tx: Transaction, id: string, entries: readonly CallEntry[]): Promise<void> {

@@ -63,7 +63,7 @@ export class SplitByRegionInput {
   @Field(() => Boolean, {
     nullable: true,
     description:
-      "Whether the regions that open for the first time clear their `earlyCheckIns`, as `callAttendance` can.",
+      "Whether the regions that meet for the first time clear their `earlyCheckIns`, as `callAttendance` can.",
   })
   clearsEarlyCheckIns?: boolean | null;
 }

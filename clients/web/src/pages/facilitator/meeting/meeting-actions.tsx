@@ -23,6 +23,7 @@ import { HallScreenDialog } from "./hall-screen-dialog.js";
 import { RenameDialog } from "./rename-dialog.js";
 import { CloseSittingDialog, EndTodayDialog, SuspendDialog } from "./sitting-dialogs.js";
 import { useAgendaMoves } from "./use-agenda-moves.js";
+import { useEarlyCheckIns } from "../people/early-check-ins.js";
 
 export function useMeetingActions(): ChairAction[] {
   const { roundTable } = useRoundTable();
@@ -31,7 +32,9 @@ export function useMeetingActions(): ChairAction[] {
   const opening = useOpening();
   const moves = useAgendaMoves();
   const [, navigate] = useLocation();
-  const mayOpen = needs.chair ?? obstacleTo("openSitting", roundTable, null);
+  const hasEarlyCheckIns = useEarlyCheckIns().length > 0;
+  const mayOpen =
+    needs.chair ?? unless(!hasEarlyCheckIns, "earlyCheckIns") ?? obstacleTo("openSitting", roundTable, null);
   const manages = unless(conference.myParticipation?.isSecretariat, "notSecretariat");
   const started = useStartedMeetings(useApp().session)?.find(({ conferenceId }) => conferenceId === conference.id);
   return [

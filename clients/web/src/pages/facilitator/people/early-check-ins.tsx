@@ -1,13 +1,14 @@
 import { type ReactNode, useState } from "react";
 import { FacilitatorCallAttendanceDocument } from "../../../api/generated/facilitator-actions.js";
 import { PeopleEarlyCheckInsDocument } from "../../../api/generated/people.js";
+import type { PeopleEarlyCheckInsQuery } from "../../../api/generated/types.js";
 import { NextButton } from "../../../features/chair/next-button.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useAct } from "../../../features/chair/use-act.js";
 import { someOf } from "../../../features/drafting/labels.js";
 import { ofType } from "../../../live/event-subjects.js";
 import { day } from "../../../messages/formats.js";
-import { t } from "../../../messages/messages.js";
+import { locale, t } from "../../../messages/messages.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { nameOf } from "../../../parts/names.js";
 import { useNow } from "../../../parts/use-now.js";
@@ -22,17 +23,13 @@ export function AfterEarlyCheckIns({ children }: { readonly children: ReactNode 
 }
 
 function EarlyCheckIns({ children }: { readonly children: ReactNode }) {
-  const { roundTable, seats } = useRoundTable();
+  const { roundTable } = useRoundTable();
   const { act, report } = useAct();
   const times = useTimes();
   const [areKept, setKept] = useState(false);
-  const { data } = useRoundTableQuery(PeopleEarlyCheckInsDocument, { id: roundTable.id }, { changedBy });
-  const early = data?.roundTable?.earlyCheckIns ?? [];
+  const early = useEarlyCheckIns();
   if (early.length === 0 || areKept) return children;
-  const names = early.flatMap(({ delegation: { id }, checkedInAt }) => {
-    const seat = seats.get(id);
-    return seat ? `${nameOf(seat.delegation)} (${day(times.date(checkedInAt))})` : [];
-  });
+  const names = early.map(({ delegation, checkedInAt }) => `${nameOf(delegation)} (${day(times.date(checkedInAt))})`);
   const clear = async (): Promise<void> => {
     const input = { roundTableId: roundTable.id, entries: [], clearsEarlyCheckIns: true };
     if (await act(FacilitatorCallAttendanceDocument, { input })) report(t("early.cleared"), null);
@@ -46,4 +43,12 @@ function EarlyCheckIns({ children }: { readonly children: ReactNode }) {
     </p>
   );
   return <NextButton label={t("early.clear")} note={note} onPress={clear} />;
+}
+
+export function useEarlyCheckIns(): NonNullable<NonNullable<PeopleEarlyCheckInsQuery["roundTable"]>["earlyCheckIns"]> {
+  const { roundTable, mayPreside } = useRoundTable();
+  const pause = roundTable.state !== "SCHEDULED" || !mayPreside;
+  const variables = { id: roundTable.id, locale: locale() };
+  const { data } = useRoundTableQuery(PeopleEarlyCheckInsDocument, variables, { changedBy, pause });
+  return (!pause && data?.roundTable?.earlyCheckIns) || [];
 }
