@@ -83,7 +83,7 @@ describe("correctsAttendance", () => {
       const file = await download(chair, `/files/${kind}/${roundTableId}/en.docx`);
       const text = (await docxParagraphs(new Uint8Array(await file.arrayBuffer()))).join("\n");
       expect(text).toContain("2 of 5 member delegations attended");
-      expect(text).not.toMatch(/[34] of 5/);
+      expect(text).not.toMatch(/[34] of 5|Chair was appointed/);
     }
     const rows = await downloadRows(chair, "attendance", roundTableId);
     expect(rows.filter(({ attended }) => attended === "true").map((row) => row.country_code)).toEqual(["KE", "ZM"]);

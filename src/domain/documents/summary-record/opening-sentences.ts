@@ -25,7 +25,8 @@ export async function openingSentences(
     if (source !== first) continue; // appointed again
     const role = source.role as Exclude<AppointmentRole, AppointmentRole.OBSERVER>;
     const person = (await context.load(participationById, source.participationId))!;
-    const key = isOwnAccountOfSecretariat(person) ? (`secretariat.${role}` as const) : (`record.${role}` as const);
+    if (isUnnamed(person, "chair")) continue; // it would say that the chair chaired
+    const key = isUnnamed(person, "secretariat") ? (`secretariat.${role}` as const) : (`record.${role}` as const);
     sentences.push({ source, text: wording.text(key, { name: person.displayName }) });
   }
   for (const { participationId, at } of await context.load(chairChangesOf, roundTable.id)) {
@@ -35,9 +36,9 @@ export async function openingSentences(
   return [...sentences, ...(await attendanceSentences(context, wording, roundTable))];
 }
 
-/** Only its name tells this account from a person of the secretariat. It gets the name in the language of the set-up. */
-const isOwnAccountOfSecretariat = ({ isSecretariat, displayName }: Participation): boolean =>
-  isSecretariat && inAllLanguages("secretariat").includes(displayName);
+/** Only its default name tells the first account of a meeting from a person. It has the language of the set-up. */
+const isUnnamed = ({ isSecretariat, displayName }: Participation, defaultName: "secretariat" | "chair"): boolean =>
+  isSecretariat && inAllLanguages(defaultName).includes(displayName);
 
 /** Returns the count, and then the seats that began or ended after its moment. */
 async function attendanceSentences(context: Context, wording: Wording, source: RoundTable): Promise<SummarySentence[]> {
