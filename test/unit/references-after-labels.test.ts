@@ -97,3 +97,73 @@ it.each(["\n", "\n\n"])("rewrites the references of a translation with %j betwee
   const typed = ["1. Note le paragraphe 2 2).", "2. Demande :", "1) une liste ;", "2) des formulaires."];
   expect(readTranslation(typed.join(gap), original)[0]).toBe("Note le paragraphe 2 b).");
 });
+
+it.each([
+  ["clause 2(2) of the Charter"],
+  ["clause 2.1 of the Contract"],
+  ["par. 2(2) of the Charter"],
+  ["numeral 2(2) of the Charter"],
+  ["la clause 2.1 du contrat"],
+  ["le para. 2(2) du contrat"],
+  ["el par. 2(2) del contrato"],
+  ["clause 2.1 below", "clause 2 (a) below"],
+  ["par. 2.1 below", "par. 2 (a) below"],
+  ["clause 2.1", "clause 2 (a)"],
+  ["clauses 2(1) and (2)", "clauses 2(a) and (b)"],
+  ["la clause 2.1 ci-dessous", "la clause 2 a) ci-dessous"],
+])("reads a word of several languages in that of its sentence: %s", (typed, words = typed) => {
+  expect(cited(typed)).toEqual(words === typed ? [typed] : [words, "REFERENCE_CHANGED"]);
+});
+
+it.each([
+  ["paragraph 2(1), 2.3 million boats", "paragraph 2(a), 2.3 million boats", false],
+  ["in this paragraph 2.3 million boats", "in this paragraph 2.3 million boats", false],
+  ["paragraphs 2(1) and 2.3", "paragraphs 2(a) and 2.3", true],
+  ["paragraph 2.1, 2.3 tonnes", "paragraph 2 (a), 2.3 tonnes", true],
+  ["paragraphs 2.1 and 2.2 to 2.3 tonnes", "paragraphs 2 (a) and 2 (b) to 2.3 tonnes", true],
+  ["subparagraph (1), 3 boats", "subparagraph (a), 3 boats", true],
+  ["(1) all in paragraph 2(1) and (2) the map", "(1) all in paragraph 2(a) and (2) the map", true],
+  ["paragraphs 2(1) and 2.3 of the Charter", "paragraphs 2(1) and 2.3 of the Charter", false],
+  ["that paragraphs 2.1 and 2.3 apply", "that paragraphs 2 (a) and 2 (c) apply", false],
+  ["paragraph 2(1), paragraph 2(2)", "paragraph 2(a), paragraph 2(b)", false],
+  ["WHO forms, as set out in subparagraph 2(2)", "WHO forms, as set out in subparagraph 2(b)", false],
+])("changes only the references of “%s”", (typed, words, isUnsure) => {
+  const [read, ...kinds] = cited(typed);
+  expect([read, kinds.includes("REFERENCE_UNSURE")]).toEqual([words, isUnsure]);
+});
+
+it.each([
+  "MARPOL paragraph 2(2)",
+  "MARPOL’s operative paragraph 2(2)",
+  "it. MARPOL paragraph 2(2) applies",
+  "it. Marpol paragraph 2(2) applies",
+  "Agenda 21 paragraph 2.2",
+  "Vision 2030 paragraph 2, subparagraph (2)",
+  "the Fisheries Act 1996, section 4, subparagraph (2)",
+  "the Fisheries Act as amended in subparagraph (2)",
+  "paragraph 2(2) in MARPOL",
+  "paragraph 2(2) du contrat",
+  "la ley de pesca, apartado 2)",
+  "ماربول، الفقرة 2(2)",
+])("leaves “%s” beside a name, and asks to check it", (typed) => {
+  expect(cited(typed)).toEqual([typed, "REFERENCE_UNSURE"]);
+});
+
+it.each(["MARPOL paragraphe 2 2)", "Action 21 paragraphe 2.2", "la loi sur la pêche de 1996, section 4, alinéa 2)"])(
+  "leaves “%s” in a translation",
+  (words) => {
+    const original = reading("1. Notes it.\n2. Requests:\n(1) a list;\n(2) forms.").paragraphs;
+    const typed = [`1. Note ${words}.`, "2. Demande :", "1) une liste ;", "2) des formulaires."];
+    expect(readTranslation(typed.join("\n"), original)[0]).toBe(`Note ${words}.`);
+  },
+);
+
+it("leaves references in the paragraphs that follow the name of a document", () => {
+  const later = "3. Amends the Charter.\n4. Deletes paragraph 2(1).\n5. Deletes paragraph 2(2).\n6. Urges care.";
+  const typed = `1. Notes it.\n${LIST}\n${later}\n7. Asks for the map in subparagraph 2(3).`;
+  expect(
+    texts(typed)
+      .join()
+      .match(/2\(.\)/g),
+  ).toEqual(["2(1)", "2(2)", "2(c)"]);
+});

@@ -4,7 +4,7 @@ import { REFERENCE_WORDS } from "../reference-words.rules.js";
 
 /** What tells a reference to the text itself from one to another document, beyond `REFERENCE_WORDS`. */
 interface CitationWords {
-  /** Further words for a paragraph. */
+  /** Further words for a paragraph. Several languages can have the same. */
   readonly clause: string;
   /** Within a word for a paragraph: it means a sub-paragraph. */
   readonly sub: string;
@@ -19,48 +19,54 @@ interface CitationWords {
   readonly back: string;
   /** Words that may stand beside a reference and say nothing about its document. */
   readonly filler: string;
+  /** Frequent words, which show the language of a sentence. */
+  readonly common: string;
 }
 
 const WORDS: Readonly<Record<`${Locale}`, CitationWords>> = {
   EN: {
-    clause: "(?:sub-?)?clauses?|sub paragraphs?",
+    clause: String.raw`(?:sub-?)?clauses?|sub paragraphs?|numerals?|par\.`,
     sub: "sub",
     here: "(?:herein)?(?:above|below)|hereof",
     self: "(?:draft )?(?:resolution|decision|recommendation|declaration|text|document)",
-    documents: `(?:resolution|decision|article|rule|regulation|convention|charter|constitution|statute|agreement|protocol|declaration|document|chapter|directive|code|guideline)s?|treaty|(?:the|its|that) (?:report|plan|strategy)`,
+    documents: `(?:resolution|decision|article|rule|regulation|convention|charter|constitution|statute|agreement|protocol|declaration|document|chapter|directive|code|guideline|contract|covenant|pact|decree|ordinance)s?|treaty|(?:the|its|that) (?:report|plan|strategy)`,
     within: "in|from|to|under",
     back: "in particular|particularly|especially|notably|specifically|whose|which|where|their",
     filler: "operative|respectively|inclusive|the|in",
+    common: "the|of|and|to|in|that|with|for|under|see",
   },
   FR: {
-    clause: "clauses?",
+    clause: String.raw`clauses?|paras?\.`,
     sub: "sous|alinéa",
     here: "ci[-‑ ](?:dessus|dessous|après|avant)|plus (?:haut|bas)|supra|infra",
     self: "projet|résolution|décision|recommandation|déclaration|texte|document",
-    documents: `(?:résolution|décision|article|règle|règlement|convention|charte|constitution|statut|accord|protocole|déclaration|document|chapitre|directive|code|traité)s?|(?:le|du|son|ce) (?:rapport|plan)|la stratégie`,
+    documents: `(?:résolution|décision|article|règle|règlement|convention|charte|constitution|statut|accord|protocole|déclaration|document|chapitre|directive|code|traité|loi|décret|contrat|pacte)s?|(?:le|du|son|ce) (?:rapport|plan)|la stratégie`,
     within: "dans|à|au",
     back: "en particulier|notamment|dont|qui|où|leurs?",
     filler: "du dispositif|respectivement|inclus|les?|la|l['’]|aux?|à|en|dans",
+    common: "les?|la|l(?=['’])|du|des?|et|à|aux?|dans|que|voir",
   },
   ES: {
-    clause: "cláusulas?|subapartados?|subincisos?|numeral(?:es)?",
+    clause: String.raw`cláusulas?|subapartados?|subincisos?|numeral(?:es)?|para?\.`,
     sub: "sub|apartado|inciso|numeral",
     here: "supra|infra|anterior(?:es)?|siguientes?|precedentes?|(?:de )?más (?:arriba|abajo|adelante)",
     self: "proyecto|resolución|decisión|recomendación|declaración|texto|documento",
-    documents: `(?:resoluci|decisi|convenci|constituci|declaraci)(?:ón|ones)|(?:artículo|regla|reglamento|convenio|carta|estatuto|protocolo|documento|capítulo|directiva|código|tratado)s?|(?:d?el|su|ese) (?:acuerdo|informe|plan)|la estrategia`,
+    documents: `(?:resoluci|decisi|convenci|constituci|declaraci)(?:ón|ones)|(?:artículo|regla|reglamento|convenio|carta|estatuto|protocolo|documento|capítulo|directiva|código|tratado|decreto|contrato|pacto)s?|ley(?:es)?|(?:d?el|su|ese) (?:acuerdo|informe|plan)|la estrategia`,
     within: "en|a|al",
     back: "en particular|especialmente|en especial|cuyos?|que en",
     filler: "de la parte dispositiva|respectivamente|el|l[oa]s?|en",
+    common: "el|la|l[oa]s|del?|y|al|en|que|véase",
   },
   AR: {
     clause: String.raw`فقرت(?:ه|ها)`,
     sub: "فرعي",
     here: "أعلاه|أدناه|السابقة|التالية",
     self: "القرار|المقرر|التوصية|الإعلان|النص|الوثيقة",
-    documents: `[وف]?(?:[بك]?ال|لل|[بل])?(?:قرار|مقرر|مادة|اتفاقية|اتفاق|ميثاق|دستور|لوائح|لائحة|معاهدة|بروتوكول|إعلان|وثيقة)(?:ات|ها?)?|[وب]?النظام (?:الأساسي|الداخلي)|[وب]?(?:التقرير|الخطة)`,
+    documents: `[وف]?(?:[بك]?ال|لل|[بل])?(?:قرار|مقرر|مادة|اتفاقية|اتفاق|ميثاق|دستور|لوائح|لائحة|معاهدة|بروتوكول|إعلان|وثيقة|قانون|مرسوم)(?:ات|ها?)?|[وب]?النظام (?:الأساسي|الداخلي)|[وب]?(?:التقرير|الخطة)`,
     within: "في|الواردة في",
     back: "و?لا ?سيما|و?ب?خاصة|و?خصوصا",
     filler: "من المنطوق|في",
+    common: "في|من|على|إلى",
   },
 };
 
@@ -69,9 +75,20 @@ export type CitationLanguage = ReturnType<typeof compile>;
 /** The patterns expect `plainSpaces()`, except `keyword` and `separator`, which are matched in the typed text. */
 export const CITATION_LANGUAGES = (["EN", "FR", "ES", "AR"] as const).map(compile);
 
+/** Returns the languages, first the one whose common words a text has most. Equal ones keep their order. */
+export function likelyLanguages(
+  text: string,
+  languages: readonly CitationLanguage[] = CITATION_LANGUAGES,
+): CitationLanguage[] {
+  return languages
+    .map((language) => ({ language, count: text.match(language.common)?.length ?? 0 }))
+    .sort((a, b) => b.count - a.count)
+    .map(({ language }) => language);
+}
+
 function compile(locale: `${Locale}`) {
   const { paragraph, annex, and, unit, of, to, present, foreign } = REFERENCE_WORDS[locale];
-  const { clause, sub, here, self, documents, within, back, filler } = WORDS[locale];
+  const { clause, sub, here, self, documents, within, back, filler, common } = WORDS[locale];
   const word = (source: string): string => String.raw`(?<!\p{L})(?:${source})(?!\p{L})`;
   const fillers = String.raw`(?:[ ,،()]|(?<!\p{L})(?:${filler})(?:(?<=['’])|(?!\p{L}))){0,8}`;
   const after = (source: string): RegExp => new RegExp(`^${fillers}(?:${source})`, "iu");
@@ -81,9 +98,10 @@ function compile(locale: `${Locale}`) {
   return {
     locale,
     keyword: new RegExp(String.raw`(?<![\p{sc=Latin}-])(?:${clause}|${paragraph})(?!\p{L})\p{Cf}?\s{0,4}`, "giu"),
+    common: new RegExp(word(`${common}|${here}`), "giu"),
     sub: new RegExp(sub, "iu"),
     separator: new RegExp(String.raw`[,،]?\s{0,3}(?:and/or|${and})\s{0,3}|[,،]\s{0,3}|\s?[-‑–]\s?`, "iuy"),
-    unit: new RegExp(`^(?:${unit})`, "iu"),
+    unit: new RegExp(`^(?:${unit}|[mb]ill[ioó]|مليون|مليار)`, "iu"),
     /** All that stands between two references, if the first is a part of the second. */
     link: after(String.raw`(?:${of}|de l['’]|de los)${fillers}${article}$`),
     /** The same, if both may belong to what follows. */

@@ -1,5 +1,6 @@
 import { matchAt } from "../find-references.rules.js";
-import { CITATION_LANGUAGES, type CitationLanguage } from "./citation-words.rules.js";
+import { CITATION_LANGUAGES, type CitationLanguage, likelyLanguages } from "./citation-words.rules.js";
+import { opensParagraph } from "./phrases.rules.js";
 import { evenSpaces, plainSpaces } from "./spaces.rules.js";
 import { DIGITS, ordinalOf } from "./typed-number.rules.js";
 
@@ -9,9 +10,15 @@ export interface Citation extends Owner {
   /** Whether its word means a sub-paragraph. */
   readonly isSub: boolean;
   /** "2(1) and (2)" has two, of which the first has two parts. */
-  readonly numbers: readonly (readonly Part[])[];
+  readonly numbers: readonly CitedNumber[];
   /** The citation of the paragraph to which these belong: "paragraph 2" after "(1) of" or before ", subparagraph (1)". */
   parent: Citation | null;
+}
+
+interface CitedNumber {
+  readonly parts: readonly Part[];
+  /** Whether it may be an amount that only seems to go on with the list: "paragraph 2(1), 2.3 tonnes". */
+  readonly isDoubtful: boolean;
 }
 
 interface Owner {
@@ -49,23 +56,34 @@ const BRACKET = new RegExp(
   "uy",
 );
 const SPACE = /[\p{Zs}\p{Cf}\t]{0,3}/uy;
-/** As in "the Harbour Pact, paragraph 2" and "Agenda 21 (paragraph 2)". */
-const AFTER_NAME = /\p{Lu}\p{L}{1,20}(?: \(?\p{Nd}{1,4}\)?)?(?:,| ?\()$/u;
-/** The symbol of a document: "70/1", "HM5.3". */
-const SYMBOL = /[\p{Lu}\p{Nd}]\/\p{Nd}|\p{Lu}\p{Nd}{1,3}\.\p{Lu}?\p{Nd}/u;
+/** The word before a citation and the sign after it, without what belongs to the citation. */
+const WORD_BEFORE = /([^\s(]{1,30}?)(?:['’]s)?([,،]| ?\()?(?: ?operative| ?ال)?$/u;
+/** As in "paragraph 2 MARPOL" and "paragraph 2 in MARPOL". */
+const BEFORE_NAME = /^\(?(?:(?:in|under|dans|en) )?\p{Lu}{2}/u;
+/** The symbol of a document, such as "70/1" or "HM5.3", or a word that names one only with a capital. */
+const SYMBOL = /[\p{Lu}\p{Nd}]\/\p{Nd}|\p{Lu}\p{Nd}{1,3}\.\p{Lu}?\p{Nd}|\s(?:Act|Law|Agenda)(?!\p{L})/u;
+/** All that stands before the citation in "Deletes paragraph 2". */
+const FIRST_VERB = /^\p{Lu}\p{Ll}{1,20}\s{1,3}$/u;
+const PLURAL = /s(?!\p{L})|ات|تين|تان/iu;
 const QUOTATION = /[“«][^“”«»]*|"[^"]*"/gu;
 
 /**
  * Returns the citations of a paragraph in all languages, in their order. `isAboutOther`: whether the paragraph may be about
- * another document, so that only words such as "above" show a citation to be the text's own.
+ * another document, so that only words such as "above" show a citation to be the text's own. `languages`: first that of the
+ * whole text.
  */
-export function citationsIn(text: string, isAboutOther: boolean): Citation[] {
-  const found = CITATION_LANGUAGES.flatMap((language) => foundIn(text, language)).sort((a, b) => a.start - b.start);
+export function citationsIn(text: string, isAboutOther: boolean, languages: readonly CitationLanguage[]): Citation[] {
+  // A word of several languages, such as "clause", is read in the most likely one.
+  const found = likelyLanguages(text, languages)
+    .flatMap((language) => foundIn(text, language))
+    .sort((a, b) => a.start - b.start)
+    .filter(({ start }, index, all) => start !== all[index - 1]?.start);
   if (found.length === 0) return [];
   const isQuoted = new Uint8Array(text.length);
   for (const { 0: words, index } of text.matchAll(QUOTATION)) isQuoted.fill(1, index, index + words.length);
   const documentAt = isAboutOther ? 0 : firstDocumentIn(text);
   const citations: Citation[] = [];
+  let tail = "";
   // The words after the last of several citations also apply to those before it.
   for (const [index, { start, end, language, isSub, numbers }] of [...found.entries()].reverse()) {
     const [next, following] = [citations.at(-1), found[index + 1]];
@@ -75,11 +93,15 @@ export function citationsIn(text: string, isAboutOther: boolean): Citation[] {
     const isWhole = !isSub && next?.isSub === true && next.parent === null && /^[,،]? *(?:ال)?$/u.test(gap);
     const head = plainSpaces(text.slice(Math.max(0, start - REACH), start));
     const isAfterOther = language.foreign.test(head);
-    const isDoubtful = documentAt < start || isAfterOther || language.back.test(head) || AFTER_NAME.test(head);
-    const said = isPart || isWhole ? next : ownerBy(text.slice(end, end + REACH), language, isDoubtful);
+    const before = text.slice(Math.max(0, start - REACH, found[index - 1]?.end ?? 0), start);
+    const isAfterName = !(before.length === start && FIRST_VERB.test(before)) && mayEndWithName(before);
+    const isDoubtful = documentAt < start || isAfterOther || isAfterName || language.back.test(head);
+    const isJoined = isPart || isWhole;
+    if (!isJoined) tail = text.slice(end, end + REACH);
+    const said = isJoined && next.owner !== "own" ? next : ownerBy(tail, language, isDoubtful);
     const mayShare = next !== undefined && (next.owner !== "own" || next.annex) && language.and.test(gap);
     let { owner } = said;
-    if (owner === "own" && (isQuoted[start] || (mayShare && said !== next))) owner = "unsure";
+    if (owner === "own" && (isQuoted[start] || (mayShare && !isJoined))) owner = "unsure";
     else if (owner === "unsure" && isAfterOther) owner = "other";
     citations.push({ language, isSub, numbers, owner, annex: said.annex, parent: isPart ? next : null });
     if (isWhole) next.parent = citations.at(-1)!;
@@ -91,6 +113,16 @@ export function citationsIn(text: string, isAboutOther: boolean): Citation[] {
 export function firstDocumentIn(text: string): number {
   const patterns = [SYMBOL, ...CITATION_LANGUAGES.map(({ document }) => document)];
   return Math.min(...patterns.map((pattern) => pattern.exec(text)?.index ?? Infinity));
+}
+
+/** Whether the words before a citation end as in "MARPOL", "Agenda 21", "the Harbour Pact (" or "section 4,". */
+function mayEndWithName(typed: string): boolean {
+  const [, word, sign] = WORD_BEFORE.exec(plainSpaces(typed)) ?? [];
+  if (word === undefined || !/[\p{L}\p{Nd}]/u.test(word) || /[.:;]$/u.test(word)) return false;
+  if (/[,،]/u.test(sign ?? "") || /\p{Nd}/u.test(word)) return true;
+  // A verb or a common word has a capital at the start of a sentence.
+  const isCommon = CITATION_LANGUAGES.some(({ common }) => word.length > 1 && word.replace(common, "").length < 2);
+  return /\p{Lu}/u.test(word) && !isCommon && !opensParagraph(word);
 }
 
 /** `typed`: the words after a citation. */
@@ -106,7 +138,8 @@ function ownerBy(typed: string, language: CitationLanguage, isDoubtful: boolean)
     return { owner, annex: ordinalOf(annex[1]) };
   }
   if (language.of.test(tail)) return { owner: "other", annex: null };
-  const isNear = language.near.test(tail) || language.ofLater.test(tail);
+  const isOfOther = CITATION_LANGUAGES.some(({ of }) => of.test(tail));
+  const isNear = isOfOther || language.near.test(tail) || language.ofLater.test(tail) || BEFORE_NAME.test(tail);
   return { owner: isDoubtful || isNear ? "unsure" : "own", annex: null };
 }
 
@@ -116,16 +149,28 @@ function foundIn(text: string, language: CitationLanguage): Found[] {
     const head = text.slice(Math.max(0, start - REACH), start);
     // In "(see paragraph 2)", the bracket is not that of the number.
     const mayClose = isSub || head.lastIndexOf("(") <= head.lastIndexOf(")");
-    const numbers: Part[][] = [];
+    const numbers: CitedNumber[] = [];
+    // After a plural, the list is open until the number that follows a word such as "and".
+    let isOpen = PLURAL.test(word);
+    let isLast = false;
     for (let at: number | null = start + word.length; at !== null && numbers.length < MAX_NUMBERS;) {
       const parts = partsAt(text, at, mayClose);
       const end: number = parts.at(-1)?.end ?? at;
-      if (end === at || (numbers.length > 0 && language.unit.test(text.slice(end, end + 20).trimStart()))) break;
-      numbers.push(parts);
-      const separator = matchAt(language.separator, text, end);
-      at = separator && end + separator[0].length;
+      const tail = plainSpaces(text.slice(end, end + REACH));
+      if (end === at || language.unit.test(tail)) break;
+      const separator: string | undefined = matchAt(language.separator, text, end)?.[0];
+      at = separator === undefined ? null : end + separator.length;
+      const goesOn = at !== null && partsAt(text, at, mayClose).length > 0;
+      const isBeforeWord =
+        !goesOn && /^[\p{L}\p{Sc}]/u.test(tail) && !language.here.test(tail) && !language.of.test(tail);
+      const [{ shape }, first] = [parts.at(-1)!, numbers[0]?.parts.at(-1)];
+      const hasOtherShape = shape !== "bracket" && shape !== first?.shape;
+      numbers.push({ parts, isDoubtful: first !== undefined && (hasOtherShape || (isBeforeWord && !isOpen)) });
+      isOpen &&= !isLast;
+      isLast = /[^\s,،]/u.test(separator ?? "");
     }
-    return numbers.length > 0 ? { language, isSub, numbers, start, end: numbers.at(-1)!.at(-1)!.end } : [];
+    const end = numbers.at(-1)?.parts.at(-1)!.end;
+    return end === undefined ? [] : { language, isSub, numbers, start, end };
   });
 }
 

@@ -1,6 +1,7 @@
 import { ABJAD, type Count, LATIN, labelOf, letters, roman } from "../numbering.rules.js";
 import { ParagraphLevel } from "../paragraph.enums.js";
 import type { Block } from "./block-text.rules.js";
+import { likelyLanguages } from "./citation-words.rules.js";
 import { type Citation, citationsIn, firstDocumentIn, type Part } from "./citations.rules.js";
 import { isRestyled, type Note, note } from "./notes.rules.js";
 import { keyOf, type Place, TypedOutline } from "./typed-outline.rules.js";
@@ -32,21 +33,29 @@ export function followLabels(
   );
   const notes = new Map<string, Note>();
   const firstNumbered = counts.findIndex(({ number }) => number !== null);
+  const languages = likelyLanguages(texts.join(" "));
   /** The paragraphs that name another document. Their items may cite it. */
   const naming = new Set<Place | null>();
+  /** Whether the last operative paragraph names or cites another document. The next may go on with it. */
+  let isAfterName = false;
   const changed = texts.map((text, index) => {
     const [block, place] = [blocks[index]!, outline.places[index]!];
-    const isBelowName = naming.has(place.parent);
-    if (place.parent && (isBelowName || firstDocumentIn(text) < Infinity)) naming.add(place);
+    const isAboutOther = place.depth === 1 ? isAfterName : naming.has(place.parent);
+    const citations = citationsIn(text, isAboutOther || index < firstNumbered || block.isQuoted === true, languages);
+    const hasName = firstDocumentIn(text) < Infinity;
+    if (place.parent && (isAboutOther || hasName)) naming.add(place);
+    if (place.depth <= 1)
+      isAfterName = index >= firstNumbered && (hasName || (isAboutOther && !citations.every(isOwn)));
     let [result, at] = ["", 0];
-    for (const citation of citationsIn(text, isBelowName || index < firstNumbered || block.isQuoted === true))
+    for (const citation of citations)
       for (const path of citation.owner === "other" ? [] : pathsOf(citation, place, outline)) {
         const [start, end] = [path.parts[0]!.start, path.parts.at(-1)!.end];
         const [typed, label] = [text.slice(start, end), written(text, path, citation)];
         if (label === typed) continue;
-        const found = (isOwn(citation) ? changeNote : doubtNote)(block, typed, label);
+        const isSure = isOwn(citation) && !path.isDoubtful;
+        const found = (isSure ? changeNote : doubtNote)(block, typed, label);
         notes.set(found.message, found);
-        if (isOwn(citation)) [result, at] = [result + text.slice(at, start) + label, end];
+        if (isSure) [result, at] = [result + text.slice(at, start) + label, end];
       }
     return result + text.slice(at);
   });
@@ -75,13 +84,18 @@ const doubtNote = (block: Typed, typed: string, label: string): Note =>
 const MAX_PARENTS = 2;
 
 /** Returns the numbers of a citation that lead to a paragraph. `from`: where it stands. */
-function pathsOf(citation: Citation, from: Place, outline: TypedOutline, parents = 0): Path[] {
+function pathsOf(
+  citation: Citation,
+  from: Place,
+  outline: TypedOutline,
+  parents = 0,
+): (Path & { isDoubtful: boolean })[] {
   const root = citation.annex === null ? rootOf(from) : outline.roots[citation.annex];
   if (!root || parents > MAX_PARENTS) return [];
   const parent = citation.parent && pathsOf(citation.parent, from, outline, parents + 1)[0]?.places.at(-1);
   if (parent === undefined) return [];
   let last: Place | undefined;
-  return citation.numbers.flatMap((parts, nth) => {
+  return citation.numbers.flatMap(({ parts, isDoubtful }, nth) => {
     const first = parts[0]!;
     const isItem = first.shape === "bracket" || (citation.isSub && parts.length === 1);
     // In "2(1) and (2)", the second number is near the first, and unknown if that is.
@@ -90,7 +104,7 @@ function pathsOf(citation: Citation, from: Place, outline: TypedOutline, parents
       isItem && !parent ? near && outline.nearest(near, first) : (parent ?? root).items.get(keyOf(first.value));
     const path = (parent ? null : decimalPath(parts, root)) ?? (inList ? pathFrom(inList, parts) : null);
     last = path?.places.at(-1);
-    return path ?? [];
+    return path ? { ...path, isDoubtful } : [];
   });
 }
 
