@@ -50,6 +50,38 @@ describe("closing lines", () => {
     "2nd Meeting rooms are free.",
     "9 April 2031",
   ])("do not include “%s”", async (words) => expect((await read(fileOf([...BODY, words]))).apart).toEqual([]));
+
+  it.each([
+    "The second plenary session will be held in Lima on 9 April 2031.",
+    "La deuxième séance plénière se tiendra à Lima le 9 avril 2031.",
+    "La segunda sesión plenaria se celebrará en Lima el 9 de abril de 2031.",
+    "الجلسة العامة الثانية ستعقد في ليما في 9 نيسان/أبريل 2031.",
+    "2nd plenary meeting to be held in Lima",
+    "Próxima sesión plenaria, 9 de abril de 2031",
+    "Adopted measures are reviewed each year.",
+  ])("do not include the sentence “%s”, in a text or at its end", async (words) => {
+    for (const after of [["2. Thanks the host."], []])
+      expect((await read(fileOf([...BODY, words, ...after]))).apart).toEqual([]);
+  });
+
+  it.each([
+    "First plenary meeting, 9 April 2031|Boats are counted.|Second plenary meeting, 10 April 2031|Nets are counted.",
+    "The plan has one day.|1st plenary meeting|9 April 2031|Counting of boats",
+    "First plenary meeting, 9 April 2031|Boats are counted.|Second plenary meeting, 10 April 2031",
+    "The plan has two days.|1st plenary meeting, 9 April 2031|2nd plenary meeting, 10 April 2031",
+  ])("do not include the headings of an annex: %s", async (typed) => {
+    expect((await read(fileOf([...BODY, "Annex", "Programme", ...typed.split("|")]))).apart).toEqual([]);
+  });
+
+  it.each([
+    "Annex|Plan|Boats are counted.",
+    "* * *",
+    "B|The Council,|1. Urges care.",
+    "Resolution 8|The Council,|1. Urges care.",
+  ])("are set apart before %s", async (after) => {
+    const { apart } = await read(fileOf([...BODY, "Twelfth plenary meeting, 9 April 2031", ...after.split("|")]));
+    expect(apart[0]).toBe("CLOSING Twelfth plenary meeting, 9 April 2031");
+  });
 });
 
 describe("with any space", () => {

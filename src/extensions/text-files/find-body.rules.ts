@@ -9,7 +9,7 @@ import {
 import { opensParagraph } from "../../domain/recommendation/reading/phrases.rules.js";
 import { plainSpaces, withTypedSpaces } from "../../domain/recommendation/reading/spaces.rules.js";
 import { startNumberOf } from "../../domain/recommendation/reading/start-number.rules.js";
-import { closingLines } from "./closing-lines.rules.js";
+import { closingLength, closingLines } from "./closing-lines.rules.js";
 import type { FileNote, FileParagraph, SetApart } from "./file-content.js";
 import { fileNote } from "./file-notes.rules.js";
 import { isSentence, oneLine, titleBlockLength, titleIn } from "./title-block.rules.js";
@@ -111,7 +111,7 @@ function belowDesignation(texts: readonly string[], openings: readonly Opening[]
 
 /** The lines between two texts begin with those that close the first. */
 function afterClosing(all: readonly FileParagraph[], { title, body }: Opening): number {
-  return title + closingLines(all.slice(title - 1, body)).size;
+  return title + closingLength(all.slice(title, body));
 }
 
 function titleStart(texts: readonly string[], start: number): number {
