@@ -93,3 +93,43 @@ it("raises no figure of a table that stands between two lines", async () => {
   const page = block(["1. Approves these shares:", "Kenya"], 200) + line("12", 300, 208);
   expect((await read(pdfOf([page]))).text).toContain("Kenya\t12");
 });
+
+describe("a footnote takes at most one mark", () => {
+  const small = (mark) => line(`${mark} Document B12/7`, 72, 740, 7);
+  const withWords = (words) => block([`1. Urges the bureaus to follow ${words} and to`, ...start("").slice(1)], 660);
+
+  it.each([
+    ["the plan^2^ on R² and chi²", "the plan on R² and chi²", false],
+    ["the plan^2^ on R^2^", "the plan on R²", false],
+    ["the plan,^2^ the variance^2^", "the plan, the variance²", true],
+    ["the plan^2^ on variance^2^", "the plan² on variance²", true],
+    ["the plan^2^ on variance²", "the plan on variance²", true],
+    ["the value of R^2^", "the value of R²", true],
+  ])("in small type: %s", async (typed, words, hasNote) => {
+    const footnote = "BT 72 102 Td /Plain 5 Tf 3 Ts (2) Tj /Plain 7 Tf 0 Ts ( Document B12/7) Tj ET ";
+    const { text, apart, noted } = await read(pdfOf([withWords(typed) + footnote, NEXT_PAGE]));
+    expect([text, apart]).toEqual([expect.stringContaining(`follow ${words} and`), ["FOOTNOTE 2 Document B12/7"]]);
+    expect(noted).toEqual(hasNote ? [expect.stringMatching(/^CHECK_FOOTNOTES .*²/u)] : []);
+  });
+
+  it("with figures of Unicode", async () => {
+    const page = withWords("the plan² on R² and chi²") + block(["² Document B12/7"], 720);
+    expect((await read(pdfOf([page, NEXT_PAGE]))).text).toContain("the plan on R² and chi² and");
+  });
+
+  it("from its own page", async () => {
+    const pages = [withWords("the plan²") + small("²"), block(["variance² of the list."], 140)];
+    expect((await read(pdfOf(pages))).text).toMatch(/the plan and .* variance² of/su);
+  });
+});
+
+it.each([
+  ["5* hotels as in the list:", ["* Hotels of the coast", "* Inns of the islands"]],
+  ["hotels* as in the list:", ["* Hotels of the coast", "* Inns of the islands"]],
+  ["hotels* as in the list:", ["", "* Hotels of the coast"]],
+  ["hotels* of these kinds.", ["", "* Hotels of the coast and of the large towns", "", "* Inns of the"]],
+])("keeps the bullets after “%s”", async (words, bullets) => {
+  const { text, apart } = await read(pdfOf([block([`1. Approves ${words}`, ...bullets], 660), NEXT_PAGE]));
+  expect(apart).toEqual([]);
+  for (const bullet of bullets) expect(text).toContain(bullet);
+});

@@ -11,7 +11,7 @@ const MESSAGES: Readonly<Record<FileNote["kind"], (typed: string) => string>> = 
   TABLE: () => "Tables were read line by line. Check which words belong to which cell.",
   COLUMNS: (pages) => `Text that stands side by side, as in a table, was set apart on these pages: ${pages}.`,
   CHECK_FOOTNOTES: (lines) =>
-    `These lines at the end of a page may be footnotes or page feet. Check whether the text should have them: “${lines}”.`,
+    `These may be footnotes, their marks or page feet. Check whether the text should have them: “${lines}”.`,
   FRONT_MATTER: (words) =>
     `The sentences before the title were set apart: “${words}”. If they belong to the text, choose another first paragraph.`,
   SEVERAL_TEXTS: (titles) =>

@@ -1,5 +1,5 @@
 import { inRaisedType, RAISED, withPlainEndings } from "../visible-text.rules.js";
-import type { Cell, Line, Page } from "./page-lines.rules.js";
+import type { Cell, Page } from "./page-lines.rules.js";
 
 export const MARK = /\p{Nd}+|[*†‡]+|[a-z]+/gu;
 const FIRST_LETTERS = /^\(?\ufff9\(?([a-z]|[ivx]{2,5})\)?\ufffb/u;
@@ -15,31 +15,6 @@ export function withPlainLetters(pages: readonly Page[]): Page[] {
   }));
 }
 
-/**
- * Returns a function that removes the marks of footnotes from a line. Everything else stays raised. What looks like a
- * power or a fraction is a mark only if its footnote has no other one in the body.
- */
-export function markRemover(marks: ReadonlySet<string>, body: readonly Line[]): (text: string) => string {
-  const clear = new Set(body.flatMap(({ text }) => clearMarks(withRaisedFigures(text))));
-  const remove = (text: string): string =>
-    text.replace(
-      / ?(\()?\ufff9([^\ufffb]*)\ufffb(\))?/gu,
-      (all, open: string = "", run: string, close: string = "", at: number) => {
-        const isPower = /^[-−–]/.test(run) || /(?<!\p{L})[kcdm]?m$/u.test(text.slice(Math.max(0, at - 3), at));
-        const isDoubtful = mayBeNumber(text, at, at + all.length);
-        const isMark = (one: string): boolean => marks.has(one) && !(isDoubtful && clear.has(one));
-        if (isPower || /[A-Zè]/.test(run) || !(run.match(MARK) ?? []).every(isMark))
-          return all.replace(RAISED, inRaisedType(run));
-        const isInGap = all.startsWith(" ") || (/[\p{L},;.]/u.test(text[at - 1] ?? "") && !open);
-        const space = isInGap && /[\p{L}\p{Nd}]/u.test(text[at + all.length] ?? "") ? " " : "";
-        // Authors raise the comma before a mark by mistake.
-        const comma = run.startsWith(",") && /[\p{L}\p{Nd}]/u.test(text[at - 1] ?? "") ? "," : "";
-        return comma + space + (open && close ? "" : open + close);
-      },
-    );
-  return (text) => remove(withRaisedFigures(text));
-}
-
 /** Returns the raised mark or the asterisk with which a line of words begins; null if it has none. */
 export function firstMarkOf(line: string): { readonly mark: string; readonly isBeforeSentence: boolean } | null {
   const text = withRaisedFigures(line);
@@ -51,10 +26,10 @@ export function firstMarkOf(line: string): { readonly mark: string; readonly isB
   return { mark: raised ?? sign!, isBeforeSentence: start.test(rest) };
 }
 
-/** Returns the marks within a line that can only point to a footnote. */
+/** Returns the marks within a line that can only point to a footnote. The star of "5* hotels" is none. */
 export function citedMarks(line: string): string[] {
   const text = withRaisedFigures(line).replace(FIRST_MARK, "");
-  return [...clearMarks(text), ...(text.match(/(?<=[^\s*†‡])[*†‡]+(?![\p{L}\p{Nd}])/gu) ?? [])];
+  return [...clearMarks(text), ...(text.match(/(?<=[^\s*†‡])(?<!(?:^|[\s(])\d)[*†‡]+(?![\p{L}\p{Nd}])/gu) ?? [])];
 }
 
 /** Returns a line with the raised characters of Unicode, as the rules for typed texts know them. */
@@ -70,9 +45,15 @@ function clearMarks(text: string): string[] {
   );
 }
 
+/** Whether the raised part of a text is a square or a cube of a letter, as in "R²", "σ²" and "chi²". */
+export const isPowerOfLetter = (text: string, start: number): boolean =>
+  /^\ufff9[23]\ufffb/u.test(text.slice(start, start + 3)) &&
+  /(?<![\p{L}\p{Nd}./])(?:[A-Za-z\p{sc=Greek}]|[Cck]hi|sigma|eta)$/u.test(text.slice(Math.max(0, start - 6), start));
+
 /** Whether the raised part of a text may belong to a number or unit, as in "10²", "ft²", "²/3" and "21ᵉ". */
-function mayBeNumber(text: string, start: number, end: number): boolean {
+export function mayBeNumber(text: string, start: number, end: number): boolean {
   const [before, after] = [text.slice(Math.max(0, start - 4), start), text.slice(end, end + 2)];
+  if (isPowerOfLetter(text, start)) return true;
   if (/\d$/.test(before) && text.startsWith("\ufff9e\ufffb", start)) return true;
   return /(?:^|[\s\d(×·/])(?:[a-z]|[kcdm]m|ft|yd|mi)$|(?:^|[\s(×x·])(?:\d|10)$/.test(before) || /^[/⁄]\d/.test(after);
 }

@@ -47,6 +47,7 @@ export function pageFeetOf(
   const { leading } = layoutOf(body);
   const cited = new Set<string>();
   return body.flatMap((lines, index): PageFoot[] => {
+    cited.delete("*"); // On a later page, it is rather a bullet.
     for (const { text } of lines) for (const mark of citedMarks(text)) if (!taken.has(mark)) cited.add(mark);
     const next = body[index + 1]?.[0]?.text;
     const goesOn = next !== undefined && !beginsParagraph(next) && !/^\p{Lu}/u.test(next);
@@ -79,12 +80,20 @@ function markedNotes(page: PageEnd): PageFoot[] {
 /** A raised figure can also number a paragraph or begin a word, as in "¹⁴C", and an asterisk can be a bullet. */
 function beginsNotes(page: PageEnd, at: number): boolean {
   const { mark, isBeforeSentence } = firstMarkOf(page.lines[at]!.text)!;
+  if (isBullet(page.lines, at)) return false;
   if (at === 0) return page.cited.has(mark) && page.lines[0]!.y > UPPER_PART * page.height;
   if (page.cited.has(mark)) return isBeforeSentence || hasRoomAbove(page, at);
   const { text, isBold } = page.lines[at - 1]!;
   const interrupts = breaksOffAbove(page, at) && (page.goesOn || breaksOff(text));
   const isFarBelow = stepAbove(page, at) > WIDE_STEP && !isBold && endingOf(shownText(text)) !== ":";
   return isBeforeSentence && hasRoomAbove(page, at) && (interrupts || isFarBelow);
+}
+
+/** Whether a line begins with an asterisk in a list: after a colon, or like another line, as no two footnotes do. */
+function isBullet(lines: readonly Line[], at: number): boolean {
+  const hasStar = ({ text }: Line): boolean => /^\*(?!\*)/u.test(text);
+  if (!hasStar(lines[at]!)) return false;
+  return endingOf(shownText(lines[at - 1]?.text ?? "")) === ":" || lines.filter(hasStar).length > 1;
 }
 
 function continuesNote(page: PageEnd, at: number): boolean {
@@ -118,7 +127,7 @@ function plainFoot(page: PageEnd): PageFoot | undefined {
   for (let start = lines.length - 1; start >= Math.max(1, lastMarked - MAX_LINES); start -= 1) {
     const [above, line] = [lines[start - 1]!, lines[start]!];
     const isMarked = hasMarkAbove(lines, start);
-    if (!isMarked && (line.isBold || beginsParagraph(line.text))) break;
+    if (isBullet(lines, start) || (!isMarked && (line.isBold || beginsParagraph(line.text)))) break;
     // On a last page, footnotes can follow the text at once.
     const isLow = line.y >= UPPER_PART * page.height;
     if (isMarked ? !isLow && labelOf(line.text) !== null : !isLow || found?.isApart) continue;

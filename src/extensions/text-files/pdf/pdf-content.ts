@@ -4,11 +4,12 @@ import { FileRefused } from "../file-refused.js";
 import { closeGaps, RAISED } from "../visible-text.rules.js";
 import { hasMirroredBrackets, isGarbledArabic, mirrorBrackets } from "./arabic.rules.js";
 import { isTextInColumns, linesInColumns } from "./columns.rules.js";
+import { withoutMarks } from "./footnote-marks.rules.js";
 import { splitFootnotes } from "./footnotes.rules.js";
 import { LineJoiner } from "./line-joiner.js";
 import { labelOf, withoutFormerLabel } from "./line-label.rules.js";
 import { splitLineNumbers } from "./line-numbers.rules.js";
-import { markRemover, withPlainLetters } from "./marks.rules.js";
+import { withPlainLetters } from "./marks.rules.js";
 import { pageFeetOf } from "./page-feet.rules.js";
 import { pageHeadsOf } from "./page-heads.rules.js";
 import type { Cell, Line, Page } from "./page-lines.rules.js";
@@ -32,11 +33,11 @@ export function pdfContent(drawn: readonly Page[]): Pick<FileContent, "paragraph
   const feet = pageFeetOf(pages, without(upper, columns), new Set(small.map(({ mark }) => mark)));
   const footnotes = [...feet.filter(({ isApart }) => isApart), ...small];
   const body = without(upper, [...columns, ...footnotes.map((one) => one.lines)]);
-  const withoutMarks = markRemover(new Set(footnotes.map(({ mark }) => mark)), body.flat());
+  const unmarked = withoutMarks(body.flat(), footnotes);
   const joiner = new LineJoiner(lines.map(({ text }) => text));
   let before: Line | undefined;
   const cleaned = (line: Line): Line =>
-    (before = { ...line, text: withoutFormerLabel(withoutMarks(line.text), before) });
+    (before = { ...line, text: withoutFormerLabel(unmarked.texts.get(line)!, before) });
   const groups = groupLines(body.map((own) => own.map(cleaned)));
   const paragraphs = groups.map((group) => paragraphOf(group, joiner, size)).filter(({ text }) => text !== "");
   const struck = lines.flatMap((line) => line.struck);
@@ -56,7 +57,8 @@ export function pdfContent(drawn: readonly Page[]): Pick<FileContent, "paragraph
         columns.map(([first]) => String(first!.page)),
       ),
     );
-  if (feet.length > 0) notes.push(fileNote("CHECK_FOOTNOTES", [...new Set(feet.map((foot) => textOf(foot.lines)))]));
+  const toCheck = new Set([...unmarked.doubtful.map(closeGaps), ...feet.map((foot) => textOf(foot.lines))]);
+  if (toCheck.size > 0) notes.push(fileNote("CHECK_FOOTNOTES", [...toCheck]));
   const rowOf = (line: Line): string => line.cells.map((cell) => textOf([cell])).join("\t");
   const setApart = [
     ...columns.map((own): SetApart => ({ kind: "COLUMNS", text: own.map(rowOf).join("\n") })),

@@ -1,0 +1,98 @@
+import { groupBy } from "../../../platform/kernel/group-by.js";
+import { inRaisedType, RAISED } from "../visible-text.rules.js";
+import type { Footnote } from "./footnotes.rules.js";
+import { isPowerOfLetter, MARK, mayBeNumber, shownText, withRaisedFigures } from "./marks.rules.js";
+import type { Line } from "./page-lines.rules.js";
+
+/** A raised part of a line, which may be the mark of a footnote. */
+interface Candidate {
+  readonly line: Line;
+  /** Its place among the raised parts of its line. */
+  readonly nth: number;
+  readonly mark: string;
+  /** What it follows. No power follows a sign such as a comma. */
+  readonly after: "sign" | "word" | "number" | "letter";
+  /** Whether it is a figure such as ² of Unicode. */
+  readonly isUnicode: boolean;
+}
+
+/**
+ * Takes one mark out of the body for each footnote, or none if several are as likely. Everything else stays raised.
+ * `doubtful`: the words with a raised part that stays, and may yet be a mark.
+ */
+export function withoutMarks(
+  body: readonly Line[],
+  footnotes: readonly Footnote[],
+): { texts: Map<Line, string>; doubtful: string[] } {
+  const byMark = groupBy(body.flatMap(candidatesIn), ({ mark }) => mark);
+  const taken = new Set<Candidate>();
+  for (const footnote of footnotes) {
+    const found = markOf(footnote, byMark.get(footnote.mark) ?? []);
+    if (found) taken.add(found);
+  }
+  const doubtful = [...new Set(footnotes.map(({ mark }) => mark))].flatMap((mark) => {
+    const all = byMark.get(mark) ?? [];
+    const isFound = all.some((candidate) => taken.has(candidate));
+    return all.filter((candidate) => !taken.has(candidate) && (!isFound || isClear(candidate)));
+  });
+  const byLine = groupBy([...taken], ({ line }) => line);
+  return {
+    texts: new Map(body.map((line) => [line, textWithout(line, byLine.get(line) ?? [])])),
+    doubtful: doubtful.map(wordOf),
+  };
+}
+
+const isClear = ({ after }: Candidate): boolean => after === "sign" || after === "word";
+
+function markOf({ mark, lines: [first] }: Footnote, all: readonly Candidate[]): Candidate | undefined {
+  const isDrawn = first!.text.slice(0, 2).includes("\ufff9");
+  const alike = all.filter(({ isUnicode }) => !(isDrawn && isUnicode));
+  const onPage = alike.filter(({ line }) => line.page === first!.page);
+  // An endnote has its mark on an earlier page, where a square or a cube is as likely.
+  const mayBePower = ({ after }: Candidate): boolean => after !== "sign" && (mark === "2" || mark === "3");
+  const near =
+    onPage.length > 0 ? onPage : alike.filter((other) => other.line.page < first!.page && !mayBePower(other));
+  const likeliest = (["sign", "word", "number"] as const)
+    .map((kind) => near.filter(({ after }) => after === kind))
+    .find((some) => some.length > 0);
+  return likeliest?.length === 1 ? likeliest[0] : undefined;
+}
+
+function candidatesIn(line: Line): Candidate[] {
+  const text = withRaisedFigures(line.text);
+  const typed = line.text.match(/\ufff9[^\ufffb]*\ufffb|[⁰¹²³⁴-⁹]+/gu) ?? [];
+  return [...text.matchAll(RAISED)].flatMap(({ 0: all, 1: run, index }, nth) => {
+    const before = text.slice(Math.max(0, index - 3), index);
+    if (/^[-−–]|[A-Zè]/.test(run!) || /(?<!\p{L})[kcdm]?m$/u.test(before)) return [];
+    let after: Candidate["after"] = /[,;:.”»،؛] ?$/u.test(before) || run!.startsWith(",") ? "sign" : "word";
+    if (mayBeNumber(text, index, index + all.length)) after = isPowerOfLetter(text, index) ? "letter" : "number";
+    const isUnicode = !typed[nth]?.startsWith("\ufff9");
+    return (run!.match(MARK) ?? []).map((mark) => ({ line, nth, mark, after, isUnicode }));
+  });
+}
+
+/** A raised part such as "1,2" leaves only if all its marks do. */
+function textWithout(line: Line, taken: readonly Candidate[]): string {
+  const text = withRaisedFigures(line.text);
+  let nth = -1;
+  return text.replace(
+    / ?(\()?\ufff9([^\ufffb]*)\ufffb(\))?/gu,
+    (all, open: string = "", run: string, close: string = "", at: number) => {
+      nth += 1;
+      const isTaken = (mark: string): boolean => taken.some((other) => other.nth === nth && other.mark === mark);
+      if (/^[-−–]|[A-Zè]/.test(run) || !(run.match(MARK) ?? []).every(isTaken))
+        return all.replace(RAISED, inRaisedType(run));
+      const isInGap = all.startsWith(" ") || (/[\p{L},;.]/u.test(text[at - 1] ?? "") && !open);
+      const space = isInGap && /[\p{L}\p{Nd}]/u.test(text[at + all.length] ?? "") ? " " : "";
+      // Authors raise the comma before a mark by mistake.
+      const comma = run.startsWith(",") && /[\p{L}\p{Nd}]/u.test(text[at - 1] ?? "") ? "," : "";
+      return comma + space + (open && close ? "" : open + close);
+    },
+  );
+}
+
+function wordOf({ line, nth }: Candidate): string {
+  const text = withRaisedFigures(line.text);
+  const { 0: run, index } = [...text.matchAll(RAISED)][nth]!;
+  return shownText(text.slice(text.lastIndexOf(" ", index - 2) + 1, index + run.length));
+}
