@@ -144,7 +144,6 @@ async function lockPerson(
   const isKnown =
     seen && (await tx.existsBy(Participation, { accountId: viewer.accountId, conferenceId: seen.conferenceId }));
   if (!isKnown || (await tx.existsBy(HallScreen, { participationId: id }))) refuse(new NotFound());
-  await holdStructure(tx, seen.conferenceId);
   const actor = await lockAsSecretariat(tx, viewer);
   return { actor, person: await tx.findOneByOrFail(Participation, { id }) };
 }

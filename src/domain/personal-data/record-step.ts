@@ -5,7 +5,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { PERSONAL_DATA_ROWS } from "../conference/personal-data.audit.js";
-import { lockConference } from "../conference/lock-conference.js";
+import { holdStructure, lockConference } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
@@ -58,6 +58,7 @@ export async function recordSteps(
  */
 export async function lockAsSecretariat(tx: EntityManager, viewer: Viewer): Promise<Participation> {
   const seen = (await tx.findOneBy(Participation, { accountId: viewer.accountId })) ?? refuse(new NotFound());
+  await holdStructure(tx, seen.conferenceId);
   await lockConference(tx, viewer, seen.conferenceId, "Correcting and erasing personal data");
   // A colleague may have anonymised the viewer during the wait.
   const actor = await tx.findOneByOrFail(Participation, { id: seen.id });
