@@ -16,6 +16,7 @@ import {
 } from "./conference.events.js";
 import type { IssueAccessCodesInput } from "./conference.inputs.js";
 import { mayManage } from "./conference.policy.js";
+import { holdStructure } from "./lock-conference.js";
 import { Participation } from "./participation.entity.js";
 import { requireNotAnonymised } from "./require-not-anonymised.js";
 
@@ -121,6 +122,7 @@ export async function lockOwners(tx: EntityManager, viewer: Viewer, ids: readonl
       "SECRETARIAT_ONLY",
       "Only the secretariat of the conference may issue and revoke access codes and identity links.",
     );
+  await holdStructure(tx, actor.conferenceId);
   // In ascending order, so that two requests for the same people cannot deadlock.
   const accountIds = owners.map(({ accountId }) => accountId);
   await tx.query("SELECT FROM account WHERE id = ANY($1) ORDER BY id FOR UPDATE", [accountIds]);

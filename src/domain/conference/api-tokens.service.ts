@@ -11,7 +11,7 @@ import { refuseState, refuseViewer } from "../refusals.js";
 import { expiryOrDefault } from "./access-codes.service.js";
 import type { CreateApiTokenInput } from "./api-tokens.inputs.js";
 import { mayManage } from "./conference.policy.js";
-import { lockConference } from "./lock-conference.js";
+import { holdOwnStructure, lockConference } from "./lock-conference.js";
 import { Participation } from "./participation.entity.js";
 
 /** Each token has the limits of one person, so their number limits the load that programs can cause. */
@@ -29,6 +29,7 @@ export class ConferenceApiTokenService {
     const expiresAt = expiryOrDefault(request.expiresAt);
     requireDistinct("scopes", request.scopes, "Name each scope only once.");
     return this.transactions.run(viewer, async (tx) => {
+      await holdOwnStructure(tx, viewer);
       await lockOwnAccount(tx, viewer);
       const { id: conferenceId } = await lockConference(tx, viewer, request.conferenceId, "Creating API tokens");
       await requireFewTokens(tx, conferenceId);

@@ -40,7 +40,8 @@ export async function requireSecretariat(
 
 /**
  * Keeps the structure of a conference as it is until the end of the transaction, for example the seats by which a
- * mutation finds its round tables. Only changes of the structure take it exclusively. It comes before all other locks.
+ * mutation finds its round tables. Only changes of the structure take it exclusively. It comes before all other locks,
+ * so a mutation that holds it cannot deadlock with such a change, in whichever order it takes the others.
  */
 export async function holdStructure(
   tx: EntityManager,
@@ -50,4 +51,10 @@ export async function holdStructure(
   joinLine(tx, conferenceId);
   const lock = mode === "share" ? "pg_advisory_xact_lock_shared" : "pg_advisory_xact_lock";
   await tx.query(`SELECT ${lock}(hashtextextended('structure ' || $1, 0))`, [conferenceId]);
+}
+
+/** Holds the structure of the conference in which the viewer takes part, if there is one. */
+export async function holdOwnStructure(tx: EntityManager, { accountId }: Viewer): Promise<void> {
+  const own = await tx.findOneBy(Participation, { accountId });
+  if (own) await holdStructure(tx, own.conferenceId);
 }

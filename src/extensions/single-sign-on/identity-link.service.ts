@@ -4,6 +4,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { expiryOrDefault, lockOwners } from "../../domain/conference/access-codes.service.js";
+import { holdOwnStructure } from "../../domain/conference/lock-conference.js";
 import type { Participation } from "../../domain/conference/participation.entity.js";
 import type { AccessCodeService } from "../../domain/identity/access-code.service.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
@@ -101,10 +102,11 @@ export class IdentityLinkService {
 const isSame = (one: NewLink, link: NewLink): boolean => one.issuer === link.issuer && namesLink(one, link);
 
 /**
- * Like `lockOwners`, and nobody else adds a link in this conference until the transaction ends. That lock must come first: a new
- * link refers to the viewer's account, which a waiting request could otherwise have locked.
+ * Like `lockOwners`, and nobody else adds a link in this conference until the transaction ends. That lock precedes the accounts:
+ * a new link refers to the viewer's account, which a waiting request could otherwise have locked.
  */
 async function lockLinks(tx: EntityManager, viewer: Viewer, ids: readonly string[]): Promise<Participation[]> {
+  await holdOwnStructure(tx, viewer);
   await tx.query(
     `SELECT pg_advisory_xact_lock(hashtextextended('identity links ' || conference_id, 0))
      FROM participation WHERE account_id = $1 AND is_secretariat`,

@@ -9,7 +9,7 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../../domain/conference/conference.entity.js";
 import { mayManage } from "../../domain/conference/conference.policy.js";
-import { lockConference } from "../../domain/conference/lock-conference.js";
+import { holdOwnStructure, lockConference } from "../../domain/conference/lock-conference.js";
 import { Participation } from "../../domain/conference/participation.entity.js";
 import { claimIdempotencyKey } from "../../domain/identity/idempotency.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
@@ -38,6 +38,7 @@ export class WebhookService {
   /** Creates a webhook for the events from now on. */
   create(viewer: Viewer, input: CreateWebhookInput): Promise<{ webhook: Webhook; secret: string }> {
     return this.transactions.run(viewer, async (tx) => {
+      await holdOwnStructure(tx, viewer);
       await lockOwnAccount(tx, viewer);
       const { id: conferenceId } = await lockConference(tx, viewer, input.conferenceId, "Creating a webhook");
       const url = requireUrl(input.url, this.requireEnabled());

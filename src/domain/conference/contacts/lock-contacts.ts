@@ -1,6 +1,7 @@
 import type { Transaction } from "../../../event-log/transactions.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
+import { holdStructure } from "../lock-conference.js";
 import { Participation } from "../participation.entity.js";
 import { refuseViewer } from "../../refusals.js";
 
@@ -21,5 +22,6 @@ export async function lockContacts(tx: Transaction, conferenceId: string): Promi
 
 /** The lock of `lockContacts()` without its check, for a caller that only removes addresses. */
 export async function holdContacts(tx: Transaction, conferenceId: string): Promise<void> {
+  await holdStructure(tx, conferenceId);
   await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('contacts ' || $1, 0))", [conferenceId]);
 }
