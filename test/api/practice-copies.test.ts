@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
@@ -24,6 +25,44 @@ const peopleNamed = async (conferenceId: string, name: string): Promise<string[]
   return (await server.sql<{ id: string }>(sql, [conferenceId, name])).map(({ id }) => id);
 };
 
+const example = JSON.parse(readFileSync(new URL("../../data/example-conference.json", import.meta.url), "utf8"));
+const exampleAs = (code: string, id?: string): string =>
+  JSON.stringify({ ...example, series: { code, title: "Example" }, conference: { ...example.conference, id } });
+
+/** Anonymises the head of a delegation in a conference. Returns for each copy whether that has reached it. */
+async function reaches({ id, secretariat }, copies: { id: string }[], delegation = 0): Promise<boolean[]> {
+  const { name } = example.delegations[delegation].delegates[0];
+  await change(secretariat, "anonymisePerson", { participationId: (await peopleNamed(id, name))[0] });
+  const reached: boolean[] = [];
+  for (const copy of copies) reached.push((await peopleNamed(copy.id, name)).length === 0);
+  return reached;
+}
+
+describe("the original of a practice copy", () => {
+  it("is the conference with the id in the file, not the one with its series and number", async () => {
+    const code = seriesCode("OTHER");
+    const [real, unrelated] = [await load(exampleAs(seriesCode("REAL")), false), await load(exampleAs(code), false)];
+    const copies = [await load(exampleAs(code, real.id), true), await load(exampleAs(code), true)];
+    expect(await reaches(unrelated, copies, 0)).toEqual([false, true]);
+    expect(await reaches(real, copies, 1)).toEqual([true, false]);
+  });
+
+  it("comes from the same file if the id is not on this server, whichever is imported first", async () => {
+    const code = seriesCode("AWAY");
+    const [file, foreign] = [exampleAs(code, randomUUID()), exampleAs(code, randomUUID())];
+    const copies = [await load(file, true), await load(foreign, true)];
+    const real = await load(file, false);
+    copies.push(await load(file, true), await load(foreign, true));
+    expect(await reaches(real, copies)).toEqual([true, false, true, false]);
+  });
+
+  it("stays when its file is imported once more", async () => {
+    const [real, code] = [await load(exampleAs(seriesCode("KEPT")), false), seriesCode("AGAIN")];
+    const copy = await load(exampleAs(code, real.id), true);
+    expect(await reaches(await load(exampleAs(code, real.id), false), [copy])).toEqual([false]);
+  });
+});
+
 describe("anonymising a person", () => {
   it("reaches copies and their copies after a correction of the name, but no namesake and no other edition", async () => {
     const conference = await buildConference(server);
@@ -41,6 +80,7 @@ describe("anonymising a person", () => {
     const second = await load(await fileOf(first.secretariat, first.id), true);
     const next = JSON.parse(file);
     next.conference.number += 1;
+    delete next.conference.id;
     const other = await load(JSON.stringify(next), true);
     const [{ id: copiedId, roundTableId: copiedTableId }] = await server.sql(
       `SELECT participation_id AS id, round_table_id AS "roundTableId" FROM appointment
@@ -77,8 +117,7 @@ describe("anonymising a person", () => {
   });
 
   it("reaches a copy that is older than the conference, and people who were added to both, but never the original", async () => {
-    const example = JSON.parse(readFileSync(new URL("../../data/example-conference.json", import.meta.url), "utf8"));
-    const file = JSON.stringify({ ...example, series: { code: seriesCode("EARLY"), title: "Early" } });
+    const file = exampleAs(seriesCode("EARLY"));
     const [copy, real] = [await load(file, true), await load(file, false)];
     const [first, second] = example.delegations.map(({ delegates }: any) => delegates[0].name);
     for (const { id, secretariat } of [copy, real]) {

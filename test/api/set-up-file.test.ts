@@ -40,7 +40,8 @@ async function expectRoundTrip(secretariat: Client, id: string): Promise<any> {
   const copy = await importCopy({ ...file, series }, { asPracticeCopy: false });
   expect(copy).toMatchObject({ __typename: "ImportConferenceSuccess" });
   const again = await setUpOf(await server.signIn(copy.access[0].accessCode as string), copy.conference.id as string);
-  expect(again).toEqual({ ...file, series });
+  expect(file.conference.id).toBe(id);
+  expect(again).toEqual({ ...file, series, conference: { ...file.conference, id: copy.conference.id } });
   return file;
 }
 let copies = 0;

@@ -108,9 +108,9 @@ export class ConferenceLoader {
     const isDemo = options.demoCode !== undefined;
     const imported = await importConference(tx, file, isDemo, options.conferenceId ?? uuidv7());
     const participants = await importParticipants(tx, imported);
-    const edition = { seriesCode: given.series.code, number: given.conference.number };
-    if (options.asPracticeCopy) await linkToOriginal(tx, imported.conferenceId, edition);
-    else await linkEarlierCopies(tx, imported.conferenceId, edition);
+    const source = { id: given.conference.id ?? null, seriesCode: given.series.code, number: given.conference.number };
+    if (options.asPracticeCopy) await linkToOriginal(tx, imported.conferenceId, source);
+    else await linkEarlierCopies(tx, imported.conferenceId, source);
     await importProgramme(tx, imported, participants);
     await this.hooks.onConferenceImport(tx, imported, participants);
     const access = await this.issueAccess(tx, participants.people, options);

@@ -138,4 +138,8 @@ export class Conference {
   /** False if an earlier release has created the conference, until the first change of its structure. */
   @Column({ type: "boolean", default: false })
   isStructureAudited!: boolean;
+
+  /** `conference.id` of the file from which it was imported. That conference may be deleted, or on another server. */
+  @Column({ type: "uuid", nullable: true })
+  sourceId!: string | null;
 }

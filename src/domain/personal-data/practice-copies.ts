@@ -1,18 +1,27 @@
-import { type EntityManager, In, IsNull } from "typeorm";
+import { type EntityManager, In } from "typeorm";
 import { Participation } from "../conference/participation.entity.js";
 import { PracticeCopy } from "./practice-copy.entity.js";
 
-/** A conference as its file names it. */
-export type Edition = Pick<PracticeCopy, "seriesCode" | "number">;
+/** A conference as its file names it. Only a downloaded set-up has an id. */
+export interface Source extends Pick<PracticeCopy, "seriesCode" | "number"> {
+  readonly id: string | null;
+}
 
-/** Records that a new conference is a practice copy of the file of `source`. Call it after its people were imported. */
-export async function linkToOriginal(tx: EntityManager, conferenceId: string, source: Edition): Promise<void> {
+/**
+ * Records that a new conference is a practice copy of the file of `source`. Call it after its people were imported. The
+ * original is the conference with the id of the file. Otherwise it is the one with its series and number, if that was
+ * imported from a file with the same id, or if the file has none.
+ */
+export async function linkToOriginal(tx: EntityManager, conferenceId: string, source: Source): Promise<void> {
+  const { id, seriesCode, number } = source;
   const [found]: { id: string }[] = await tx.query(
-    "SELECT c.id FROM conference c JOIN series s ON s.id = c.series_id WHERE s.code = $1 AND c.number = $2 AND c.id <> $3",
-    [source.seriesCode, source.number, conferenceId],
+    `SELECT c.id FROM conference c JOIN series s ON s.id = c.series_id
+     WHERE c.id <> $4 AND (c.id = $1 OR s.code = $2 AND c.number = $3 AND ($1 IS NULL OR c.source_id = $1))
+     ORDER BY c.id = $1 DESC LIMIT 1`,
+    [id, seriesCode, number, conferenceId],
   );
   const sourceCopy = found && (await tx.findOneBy(PracticeCopy, { conferenceId: found.id }));
-  await tx.insert(PracticeCopy, { ...source, originalId: found?.id ?? null, ...sourceCopy, conferenceId });
+  await tx.insert(PracticeCopy, { seriesCode, number, originalId: found?.id ?? id, ...sourceCopy, conferenceId });
   await linkPeople(tx, [conferenceId]);
 }
 
@@ -20,10 +29,14 @@ export async function linkToOriginal(tx: EntityManager, conferenceId: string, so
  * Links a new conference to the practice copies that were made of its file before. Only an import does this, because whoever
  * starts a round table could otherwise choose the code of its series, and anonymise the people of a copy.
  */
-export async function linkEarlierCopies(tx: EntityManager, originalId: string, edition: Edition): Promise<void> {
-  const copies = await tx.findBy(PracticeCopy, { ...edition, originalId: IsNull() });
+export async function linkEarlierCopies(tx: EntityManager, originalId: string, source: Source): Promise<void> {
+  const copies: { id: string }[] = await tx.query(
+    `SELECT conference_id AS id FROM practice_copy WHERE series_code = $2 AND number = $3
+       AND (original_id IS NULL OR original_id = $1 AND NOT EXISTS (SELECT FROM conference WHERE id = $1))`,
+    [source.id, source.seriesCode, source.number],
+  );
   if (copies.length === 0) return;
-  const ids = copies.map(({ conferenceId }) => conferenceId);
+  const ids = copies.map(({ id }) => id);
   await tx.update(PracticeCopy, { conferenceId: In(ids) }, { originalId });
   await linkPeople(tx, ids);
 }

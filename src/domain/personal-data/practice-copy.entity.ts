@@ -16,7 +16,7 @@ export class PracticeCopy {
   @Column({ type: "integer" })
   number!: number;
 
-  /** The real conference; null until it is on this server. */
+  /** The real conference. While it is not on this server, the id that the file has named, or null for a file without one. */
   @Column({ type: "uuid", nullable: true })
   originalId!: string | null;
 }

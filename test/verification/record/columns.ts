@@ -10,7 +10,7 @@ export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
     proved: `id series_id number title title_translations conclusions_title theme city starts_on ends_on time_zone
       working_languages rule_set_id requires_credentials`,
     unread: `state officials_attended countries_attended is_demo programme_version dates_changed_at
-      is_structure_audited conclusions_titles`,
+      is_structure_audited conclusions_titles source_id`,
   },
   emblem: {},
   former_venue: { proved: "id conference_id city starts_on ends_on time_zone replaced_at" },

@@ -55,6 +55,7 @@ const perLanguage = (text: z.ZodString) =>
   });
 
 const conference = z.strictObject({
+  id: z.exactOptional(code(/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, FORM.id)),
   number: z.int().min(1).max(MOST.number),
   title: line(LENGTHS.title),
   titles: z.exactOptional(perLanguage(line(LENGTHS.title))),

@@ -13,6 +13,7 @@ export const KEY_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string, s
     "regions.names": "One for each working language.",
   },
   conference: {
+    id: "The conference whose set-up was downloaded. It links a practice copy to its original. Every import gets a new id.",
     number: "The number of this conference in its series.",
     organisation: "Its name for the masthead of files. By default that of the previous edition; `{}` is no name.",
     startsOn: "The first day.",

@@ -46,7 +46,15 @@ export async function importConference(
   await requireNewEdition(tx, seriesId, file);
   if (await renamedSeries(tx, file)) await tx.update(Series, { id: seriesId }, { title: file.series.title });
   const ruleSetId = await writePart(["ruleSet"], () => storeRuleSet(tx, seriesId, file.ruleSet));
-  const { attendance, titles, theme, workingLanguages, organisation, ...columns } = file.conference;
+  const {
+    id: sourceId = null,
+    attendance,
+    titles,
+    theme,
+    workingLanguages,
+    organisation,
+    ...columns
+  } = file.conference;
   const previous = await tx.findOne(Conference, {
     where: { seriesId, number: LessThan(columns.number) },
     order: { number: "DESC" },
@@ -54,6 +62,7 @@ export async function importConference(
   const row = {
     ...columns,
     id: conferenceId,
+    sourceId,
     seriesId,
     seriesTitle: file.series.title,
     ruleSetId,

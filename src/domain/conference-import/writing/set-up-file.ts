@@ -34,6 +34,7 @@ export async function setUpFile(tx: EntityManager, conferenceId: string): Promis
   const sittings = await readSittings(tx, structure);
   const agendas = await readAgendas(tx, structure, people, sittings);
   const details = {
+    id: conferenceId,
     titles: conference.titleTranslations,
     ...(conference.theme !== null && { theme: conference.theme }),
     organisation: toLines(conference.organisationNames, LENGTHS.name),

@@ -144,6 +144,12 @@ export const FORM = {
     es: "una serie de 2 a 6 letras mayúsculas",
     ar: "من 2 إلى 6 حروف لاتينية كبيرة",
   },
+  id: {
+    en: "the id from a downloaded set-up, a UUID in lower case",
+    fr: "l’identifiant d’une configuration téléchargée, un UUID en minuscules",
+    es: "el identificador de una configuración descargada, un UUID en minúsculas",
+    ar: "المعرّف الوارد في ملف إعداد منزَّل، وهو \u2068UUID\u2069 بحروف صغيرة",
+  },
   day: {
     en: "a date such as 2019-04-09",
     fr: "une date telle que 2019-04-09",
