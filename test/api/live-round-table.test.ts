@@ -9,6 +9,7 @@ import { eventually } from "../support/eventually.js";
 import { LiveScreen, WITHOUT_REFRESH } from "../support/live-round-table/screen.js";
 import { newestOf, watchText } from "../support/live-text.js";
 import { metricOf } from "../support/metrics.js";
+import { followNotices } from "../support/notices.js";
 import {
   asViceChair,
   followRoundTable,
@@ -21,6 +22,7 @@ import { rulesWith } from "../support/rules.js";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { useServer } from "../support/server.js";
 import { change } from "../support/structure.js";
+import { proposeText } from "../support/texts.js";
 import { endCodesOf } from "../support/viewers.js";
 
 const server = useServer({}, { ...WITHOUT_REFRESH, noticeRefresh: WITHOUT_REFRESH.liveQueryRefresh });
@@ -163,6 +165,22 @@ describe("a change of the conference", () => {
     expect(JSON.stringify(resultsOf(watch)[1])).toContain("[anonymised]");
     await eventually(() => JSON.stringify(notices.messages).includes("[anonymised]"));
   });
+
+  it.each(["comment", "text"])(
+    "takes the notice of a comment from open screens when the %s is erased",
+    async (erased) => {
+      const { id: recommendationId } = await proposeText(zambia, table.agendaItemId);
+      const note = { recommendationId, body: "Noted" };
+      const { id: parentId } = (await change(table.chair, "postComment", note, "comment { id }")).comment;
+      const notices = await followNotices(table.chair);
+      const { id: commentId } = (await change(zambia, "postComment", { ...note, parentId }, "comment { id }")).comment;
+      const sent = () => notices.messages.flatMap(({ data }) => data.myNotices.notices);
+      await eventually(() => sent().some((notice) => notice.comment?.id === commentId));
+      const { id } = sent().find((notice) => notice.comment?.id === commentId);
+      await change(secretariat, "eraseText", { textId: erased === "comment" ? commentId : recommendationId });
+      await eventually(() => notices.messages.some(({ data }) => data.myNotices.removedIds.includes(id)));
+    },
+  );
 
   it("reaches round tables when it opens, gets another organisation and closes", async () => {
     const planned = await buildConference(server, { state: "PLANNED", africanDelegations: 1 });

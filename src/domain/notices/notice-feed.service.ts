@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { type Channel, PolledSource } from "../../event-log/subscription.types.js";
 import type { Database } from "../../platform/database/database.js";
-import { authorNamesOf, type ListedNotice, noticesOf, unreadHashesOf } from "./notice.loaders.js";
+import { authorNamesOf, type ListedNotice, noticesOf, unreadHashesOf, withdrawnIn } from "./notice.loaders.js";
 import { NoticeChanges } from "./notice.types.js";
 
 /** Subscriptions whose notices are read and rendered together, before the event loop continues with other work. */
@@ -28,8 +28,8 @@ interface Follower {
 
 /**
  * Serves the subscriptions to notices of this node. Notices have no events, so it compares the table with what each client knows.
- * Cheap statements find the people with new or read notices, or with an outdated name in one. Less often it reads all lists, which
- * also finds the notices that people may no longer see (docs/decisions/0037-notices.md).
+ * Cheap statements find the people with new or read notices, or with an outdated name or withdrawn words in one. Less often it
+ * reads all lists, which also finds the notices that people may no longer see (docs/decisions/0037-notices.md).
  */
 export class NoticeFeed {
   private readonly followers = new Set<Follower>();
@@ -68,10 +68,12 @@ export class NoticeFeed {
     const hashes = await unreadHashesOf(this.database, accountsOf(followers));
     const sent = followers.flatMap((follower) => follower.sent ?? []);
     const names = await authorNamesOf(this.database, sent);
-    const isRenamed = ({ author }: ListedNotice): boolean => author !== null && author.name !== names.get(author.id);
+    const withdrawn = await withdrawnIn(this.database, sent);
+    const isOutdated = ({ author, quotedId }: ListedNotice): boolean =>
+      (author !== null && author.name !== names.get(author.id)) || (quotedId !== null && withdrawn.has(quotedId));
     for (const follower of followers) {
       const hash = hashes.get(follower.accountId);
-      follower.isDue ||= hash !== follower.hash || (follower.sent ?? []).some(isRenamed);
+      follower.isDue ||= hash !== follower.hash || (follower.sent ?? []).some(isOutdated);
       follower.hash = hash;
     }
     this.pause("unread", startedAt, 0);

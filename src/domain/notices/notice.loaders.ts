@@ -32,6 +32,8 @@ export interface ListedNotice {
   readonly sittings: number;
   /** The participation that wrote its comment. The name can be corrected or erased. */
   readonly author: Author | null;
+  /** The comment or idea whose words it shows. These can be withdrawn or erased. */
+  readonly quotedId: string | null;
 }
 
 const LISTED = forEachKey(
@@ -41,7 +43,8 @@ const LISTED = forEachKey(
           CASE WHEN item.sitting_ids IS NULL THEN 0 ELSE (
             SELECT count(*)::int FROM sitting WHERE id = ANY(item.sitting_ids) AND round_table_id = ANY(rights.admitted)) END AS sittings,
           (SELECT json_build_object('id', id, 'name', display_name) FROM participation
-           WHERE id = (SELECT author_id FROM comment WHERE id = item.comment_id)) AS author
+           WHERE id = (SELECT author_id FROM comment WHERE id = item.comment_id)) AS author,
+          coalesce(item.comment_id, item.edited_comment_id, item.idea_id) AS "quotedId"
    FROM ${VISIBLE_NOTICES} AND me.account_id = k.account_id ORDER BY item.created_at DESC, item.id DESC`,
 );
 
@@ -84,6 +87,23 @@ export async function authorNamesOf(reader: Reader, notices: readonly ListedNoti
   if (ids.size === 0) return new Map();
   const rows = await reader.read((tx) => queryPrepared<Author>(tx, "authors of notices", NAMES, [[...ids]]));
   return new Map(rows.map(({ id, name }) => [id, name]));
+}
+
+const WITHDRAWN = forEachKey(
+  ["id"],
+  `SELECT id FROM comment c WHERE id = k.id
+     AND (withdrawn_at IS NOT NULL OR (SELECT removed_at FROM recommendation WHERE id = c.recommendation_id) IS NOT NULL)
+   UNION ALL SELECT id FROM idea WHERE id = k.id AND withdrawn_at IS NOT NULL`,
+);
+
+/** The ids of the comments and ideas in notices that are gone. An erasure withdraws them, or removes the text of a comment. */
+export async function withdrawnIn(reader: Reader, notices: readonly ListedNotice[]): Promise<Set<string>> {
+  const ids = new Set(notices.flatMap(({ quotedId }) => quotedId ?? []));
+  if (ids.size === 0) return ids;
+  const rows = await reader.read((tx) =>
+    queryPrepared<{ id: string }>(tx, "withdrawn in notices", WITHDRAWN, [[...ids]]),
+  );
+  return new Set(rows.map(({ id }) => id));
 }
 
 export async function mayReadNotice(context: Context, notice: Notice): Promise<boolean> {
