@@ -1,5 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
+import { saveSittings } from "../support/bilaterals.js";
 import { eventually } from "../support/eventually.js";
+import { noticesOf } from "../support/notices.js";
 import { followRoundTable, openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
 import { buildStructure, change, outcomeOf, read, seatsAt } from "../support/structure.js";
@@ -23,6 +25,8 @@ describe("a cancelled round table", () => {
     expect(await outcomeOf(chair, "reopenRoundTable", input)).toBe("SECRETARIAT_ONLY");
     const { roundTable } = await change(secretariat, "reopenRoundTable", input, "roundTable { state }");
     expect(roundTable.state).toBe("SCHEDULED");
+    const { sittings } = await read(secretariat, "roundTable", roundTableId, "sittings { isCancelled }");
+    expect(sittings).not.toContainEqual({ isCancelled: false });
     const seats = await seatsAt(secretariat, roundTableId);
     expect(seats).toEqual(expect.arrayContaining(["AO", "CA", "KE", "ZM"]));
     expect(seats).not.toContain("NG");
@@ -30,6 +34,38 @@ describe("a cancelled round table", () => {
     const watch = await followRoundTable(await conference.as("head-zm"), roundTableId);
     await openRoundTable(conference, name, ["head-zm", "head-ke", "head-ca"]);
     await eventually(() => JSON.stringify(watch.messages).includes("RoundTableOpenedEvent"));
+    expect(await verifiedTrail(server, conferenceId)).toMatchObject({ findings: [] });
+  });
+
+  it("gets back the sittings that its reopening names, unless one has lost its room", async () => {
+    const { conference, conferenceId, secretariat, tables } = await buildStructure(server);
+    const roundTableId = tables.africa;
+    const on = (day: number) => ({
+      room: "Gallery",
+      startsAt: `2019-04-${day}T05:00:00Z`,
+      endsAt: `2019-04-${day}T06:00:00Z`,
+    });
+    const own = [10, 11].map((day) => ({ roundTableId, ...on(day) }));
+    const [free, taken] = await saveSittings(secretariat, conference, own);
+    await change(secretariat, "cancelRoundTable", { roundTableId, reason: "A storm" });
+    const [other] = await saveSittings(secretariat, conference, [{ roundTableId: tables.americas, ...on(11) }]);
+    const inputWith = (...restoreSittingIds) => ({ roundTableId, reason: "It has passed", restoreSittingIds });
+    const versionNow = async () =>
+      (await read(secretariat, "conference", conferenceId, "programmeVersion")).programmeVersion;
+    const version = await versionNow();
+
+    expect(await secretariat.mutate("reopenRoundTable", inputWith(other))).toMatchObject({ code: "NOT_FOUND" });
+    const clash = await secretariat.mutate("reopenRoundTable", inputWith(free, taken));
+    expect(clash.reason).toBe("VALUES_CONFLICT");
+    expect(clash.objects.map(({ id }) => id).sort()).toEqual([taken, other].sort());
+    const input = { ...inputWith(free, free), idempotencyKey: "reopening" };
+    for (const _repeat of [1, 2]) await change(secretariat, "reopenRoundTable", input);
+
+    const { sittings } = await read(secretariat, "roundTable", roundTableId, "sittings { id isCancelled }");
+    expect(sittings.flatMap(({ id, isCancelled }) => (isCancelled ? [] : id))).toEqual([free]);
+    expect(await versionNow()).toBe(version + 1);
+    const [notice] = await noticesOf(await conference.as("head-zm"));
+    expect(notice.sittings).toContainEqual({ room: "Gallery", isCancelled: false });
     expect(await verifiedTrail(server, conferenceId)).toMatchObject({ findings: [] });
   });
 

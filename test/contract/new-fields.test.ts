@@ -71,6 +71,7 @@ const ADDED_TO_THE_VALUES = [
   "AttendanceEntryInput.correctsAttendance",
   "CallAttendanceInput.clearsEarlyCheckIns",
   "ForwardRecommendationInput.unlessAnnulmentProposed",
+  "ReopenRoundTableInput.restoreSittingIds",
 ];
 
 it("each field that a RetryableInput has gained since 0.5.0 is listed as added to the values of its key", () => {

@@ -96,6 +96,29 @@ export async function cancelSittingsOf(tx: Transaction, roundTableId: string): P
   await publishChange(tx, conferenceId, [{ roundTableId }]);
 }
 
+/** Takes back the cancellation of sittings of a round table that was reopened. Its conference must be locked. */
+export async function restoreSittings(
+  tx: Transaction,
+  { id: roundTableId, conferenceId }: RoundTable,
+  given: readonly string[],
+): Promise<void> {
+  const own = await tx.findBy(Sitting, { roundTableId });
+  const named = given.map(requireId).map((id) => own.find((sitting) => sitting.id === id) ?? refuse(new NotFound()));
+  const ids = [...new Set(named.flatMap(({ id, isCancelled }) => (isCancelled ? id : [])))];
+  if (ids.length === 0) return;
+  await tx.increment(Conference, { id: conferenceId }, "programmeVersion", 1);
+  await tx.query("UPDATE sitting SET is_cancelled = false, changes = changes + 1 WHERE id = ANY($1)", [ids]);
+  const clash = (await clashesIn(tx, conferenceId)).find(
+    (found) => !canBeAccepted(found) && found.sittings.some(({ id }) => ids.includes(id)),
+  );
+  if (clash) {
+    const message = "Two sittings would need the same meeting room or round table at once. Leave one out, or move it.";
+    refuse(invalid("VALUES_CONFLICT", "restoreSittingIds", message), clash.sittings);
+  }
+  await notifyAboutSittings(tx, conferenceId, ids, tx.actorId);
+  await publishChange(tx, conferenceId, [{ roundTableId }]);
+}
+
 /** Gives the sittings of a locked conference other times, and returns how many have moved. */
 export async function moveSittings(
   tx: Transaction,

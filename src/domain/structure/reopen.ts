@@ -1,6 +1,7 @@
 import { IsNull } from "typeorm";
 import { requireText } from "../../platform/graphql/input.js";
 import { Conference, ConferenceState } from "../conference/conference.entity.js";
+import { restoreSittings } from "../programme/programme.service.js";
 import { refuseState } from "../refusals.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
@@ -47,8 +48,8 @@ export async function reopenConference(change: StructureChange, input: ReopenCon
 }
 
 /**
- * Makes a closed round table SUSPENDED, and a cancelled one SCHEDULED. What has ended with it, such as a breakout, a poll or
- * a sitting, stays so.
+ * Makes a closed round table SUSPENDED, and a cancelled one SCHEDULED. What has ended with it, such as a breakout or a poll,
+ * stays so, except for the sittings that the input names.
  */
 export async function reopenRoundTable(change: StructureChange, input: ReopenRoundTableInput): Promise<RoundTable> {
   const { tx, groups } = change;
@@ -80,6 +81,10 @@ export async function reopenRoundTable(change: StructureChange, input: ReopenRou
     publishToAll(change, RoundTablesChangedEvent, {});
   } else tx.publish(RoundTableReopenedEvent, id, { reason });
   await endWithFormerSeats(tx, id);
+  if (input.restoreSittingIds?.length) {
+    await restoreSittings(tx, roundTable, input.restoreSittingIds);
+    await change.hooks.onProgrammeChange(tx, roundTable.conferenceId);
+  }
   return tx.findOneByOrFail(RoundTable, { id });
 }
 

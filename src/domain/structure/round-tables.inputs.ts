@@ -71,11 +71,20 @@ export class RemoveRoundTableInput extends RetryableInput {
 
 @InputType({ description: "Input for reopening a round table." })
 export class ReopenRoundTableInput extends RetryableInput {
-  @Field(() => ID, { description: "The round table. It must be CLOSED, and its conference must not." })
+  @Field(() => ID, {
+    description: "The round table. It must be CLOSED or CANCELLED, and its conference must not be CLOSED.",
+  })
   roundTableId!: string;
 
   @Field(() => String, { description: "The reason, which the event carries to all subscribers. Up to 500 characters." })
   reason!: string;
+
+  @Field(() => [ID], {
+    nullable: true,
+    description:
+      "Sittings of this round table that are no longer cancelled afterwards. If one would need a meeting room or the round table at the same time as another sitting, nothing is reopened: the error is InvalidInput with VALUES_CONFLICT. Clashes of people are accepted.",
+  })
+  restoreSittingIds?: string[] | null;
 }
 
 @InputType({ description: "Input for giving delegations a seat at a round table, and for ending the seats of others." })

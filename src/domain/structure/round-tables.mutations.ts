@@ -90,7 +90,7 @@ export class RoundTableStructureMutations {
 
   @mutation(
     ReopenRoundTable,
-    `Undoes closeRoundTable or cancelRoundTable, unless the conclusions of the conference are published. Breakouts and polls that the close has ended stay closed, and cancelled sittings stay cancelled. Earlier cursors of a cancelled round table fail with EPOCH_CHANGED. ${FOR_SECRETARIAT}`,
+    `Undoes closeRoundTable or cancelRoundTable, unless the conclusions of the conference are published. Breakouts and polls that the close has ended stay closed, and cancelled sittings stay cancelled unless restoreSittingIds names them. Earlier cursors of a cancelled round table fail with EPOCH_CHANGED. ${FOR_SECRETARIAT}`,
   )
   async reopenRoundTable(@input(ReopenRoundTableInput) input: ReopenRoundTableInput, @currentViewer viewer: Viewer) {
     return this.structure.change(viewer, [RoundTable, input.roundTableId], async (change) =>
