@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import type { Client } from "../support/client.js";
 import { openServer, type OpenServer } from "../support/server.js";
-import { change } from "../support/structure.js";
+import { change, read } from "../support/structure.js";
 import { chooseAction, showStep } from "./chair-page.js";
 import {
   type Browsers,
@@ -235,5 +235,39 @@ describeInBrowser("open pages while the structure changes", () => {
     for (const place of [row, pages.hall.locator("main")]) await expectText(place, /paused|break/i);
     await expectCount(presence, 1);
     await pages.chair.getByRole("button", { name: /Resume/ }).waitFor();
+  });
+
+  it("restores the ticked sittings of a cancelled round table, whose screens follow its reopening", async () => {
+    const roundTableId = tables["West"]!;
+    const { programmeVersion: expectedVersion } = await read(
+      secretariat,
+      "conference",
+      conferenceId,
+      "programmeVersion",
+    );
+    const sittings = ["Room 1", "Room 2"].map((room) => ({ roundTableId, room }));
+    await send("changeProgramme", { conferenceId, expectedVersion, sittings });
+    const { accessCode } = await send("openHallScreen", { roundTableId }, "accessCode");
+    const hall = await open(accessCode, `/hall/${roundTableId}`, { width: 1366 });
+    const phone = await open(members["ZM"]!.code, `/table/${roundTableId}`, PHONE);
+    await phone.getByText("Delegations present").waitFor();
+    await send("cancelRoundTable", { roundTableId, reason: "A storm." });
+    await expectText(hall.locator("main"), /cancelled/i);
+    await expectCount(phone.getByText("Delegations present"), 0);
+
+    await pages.desk.getByRole("button", { name: /^Reopen.*West/ }).click();
+    const dialog = pages.desk.getByRole("dialog");
+    await dialog.getByRole("checkbox", { name: /Room 2/ }).uncheck();
+    await dialog.getByLabel("Reason").fill("It has passed.");
+    await expectAccessible(pages.desk, "the reopening");
+    await dialog.getByRole("button", { name: "Reopen", exact: true }).click();
+    await phone.getByText("Delegations present").waitFor();
+    const stored = await read(secretariat, "roundTable", roundTableId, "sittings { room isCancelled }");
+    expect(stored.sittings.filter(({ isCancelled }) => !isCancelled)).toEqual([{ room: "Room 1", isCancelled: false }]);
+    await send("changeRoundTable", { roundTableId, title: "Western lakes" });
+    await expectText(hall.locator("main"), "Western lakes");
+    await expectText(phone.locator(".strip"), "Western lakes");
+    await send("openRoundTable", { roundTableId });
+    await expectText(pages.desk.locator("tbody tr").nth(1), "No item is under discussion.");
   });
 });

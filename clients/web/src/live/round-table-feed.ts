@@ -4,10 +4,12 @@ import { problemOf } from "../../../sdk/error-handling.js";
 import type { Loaded, StoreState } from "../../../sdk/store.js";
 import type { Api } from "./client.js";
 import { RoundTableEventsDocument } from "../api/generated/events.js";
+import { StateOfRoundTableDocument } from "../api/generated/session.js";
 import type { Locale, RecommendationFilter, RoundTableEventsSubscription } from "../api/generated/types.js";
 import { locale } from "../messages/messages.js";
 import { type Phase, watchConnection } from "./connection.js";
 import type { RoundTableEvent } from "./event-subjects.js";
+import { queryServer } from "./repeated-queries.js";
 import { ask, errorOf, reloadEndedStores, Store } from "./stores.js";
 import { UPDATE_INTERVAL } from "./throttle.js";
 
@@ -60,6 +62,9 @@ const FILTER = { exceptKinds: ["POSITION_TAKEN", "TRANSLATIONS_CHANGED"] };
 export const SHORT_SPREAD = 1_000;
 export const LONG_SPREAD = 2_000;
 
+/** How often the page of a cancelled round table asks whether it was reopened, in milliseconds. */
+const REOPENING_INTERVAL = 5_000;
+
 const PUT_TO_VOTE = ["UNDER_CONSIDERATION", "ADOPTED", "ENDORSED", "NOT_ADOPTED", "FORWARDED"] as const;
 
 /**
@@ -103,7 +108,8 @@ export class RoundTableFeed {
       this.set({ ...state, ...state.data, isLoaded: state.loadCount > 0, error: errorOf(state.problem) });
       connection.setState(state.connection);
     });
-    this.stops = [unwatch, () => connection.stop()];
+    const timer = setInterval(() => void this.restartIfReopened(), REOPENING_INTERVAL);
+    this.stops = [unwatch, () => connection.stop(), () => clearInterval(timer)];
   }
 
   /** For `useSyncExternalStore`. */
@@ -164,6 +170,13 @@ export class RoundTableFeed {
 
   stop(): void {
     for (const stop of this.stops) stop();
+  }
+
+  /** A cancellation completes the subscription, so no event tells of the reopening. */
+  private async restartIfReopened(): Promise<void> {
+    if (this.state.ended !== "COMPLETED" || document.hidden) return;
+    const { data } = await queryServer(this.api.urql, StateOfRoundTableDocument, { id: this.roundTableId });
+    if (data?.roundTable && data.roundTable.state !== "CANCELLED") this.restart();
   }
 
   /** Events do not update a filtered list of texts. */

@@ -1,14 +1,18 @@
+import { useState } from "react";
 import {
   StructureReopenConferenceDocument,
   StructureReopenRoundTableDocument,
+  StructureSittingsToRestoreDocument,
 } from "../../api/generated/chair-structure.js";
 import { t } from "../../messages/messages.js";
 import { announceNow } from "../../parts/announcer.js";
+import { useTimes } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { useDraft } from "../../parts/use-draft.js";
+import { useQuery } from "../../parts/use-query.js";
 import { useSend } from "../../parts/use-send.js";
 import { ChangeDialog } from "./change-dialog.js";
-import { TextField } from "./field.js";
+import { TextField, Tick } from "./field.js";
 import type { SendChange } from "./use-change.js";
 
 interface ReopenProps {
@@ -39,12 +43,15 @@ const WORDS = {
 function ReopenDialog({ kind, id, name, onClose }: ReopenProps & { readonly onClose: () => void }) {
   const mutate = useSend();
   const { text: reason, write, remove } = useDraft(`reopen ${id}`);
+  const sittings = useSittingsToRestore(id, kind === "cancelled");
   const send: SendChange = async ({ idempotencyKey }) => {
     if (kind === "conference")
       return mutate(StructureReopenConferenceDocument, { input: { conferenceId: id, reason, idempotencyKey } });
     const outcome = await mutate(StructureReopenRoundTableDocument, {
-      input: { roundTableId: id, reason, idempotencyKey },
+      input: { roundTableId: id, reason, restoreSittingIds: sittings.ids, idempotencyKey },
     });
+    if (outcome.kind === "refused" && outcome.reason === "VALUES_CONFLICT")
+      return { ...outcome, message: t("reopen.sittingsClash") };
     const isAllClosed = outcome.kind === "refused" && outcome.reason === "CONFERENCE_STATE";
     return isAllClosed ? { ...outcome, message: t("reopen.conferenceFirst") } : outcome;
   };
@@ -61,6 +68,7 @@ function ReopenDialog({ kind, id, name, onClose }: ReopenProps & { readonly onCl
       onClose={onClose}
     >
       <p>{t(WORDS[kind])}</p>
+      {sittings.field}
       <TextField
         name="reason"
         label={t("reopen.reason")}
@@ -71,4 +79,33 @@ function ReopenDialog({ kind, id, name, onClose }: ReopenProps & { readonly onCl
       />
     </ChangeDialog>
   );
+}
+
+/** Offers the cancelled sittings of a round table, all ticked at first. */
+function useSittingsToRestore(id: string, isOffered: boolean) {
+  const times = useTimes();
+  const [leftOut, setLeftOut] = useState<readonly string[]>([]);
+  const [{ data }] = useQuery({
+    query: StructureSittingsToRestoreDocument,
+    variables: { id },
+    requestPolicy: "network-only",
+    pause: !isOffered,
+  });
+  const cancelled = data?.roundTable?.sittings.filter(({ isCancelled }) => isCancelled) ?? [];
+  const field = cancelled.length > 0 && (
+    <fieldset>
+      <legend>{t("reopen.sittings")}</legend>
+      {cancelled.map(({ id: sittingId, startsAt, room }) => (
+        <Tick
+          key={sittingId}
+          label={[startsAt ? times.moment(startsAt) : t("reopen.noTime"), room].filter(Boolean).join(" · ")}
+          isTicked={!leftOut.includes(sittingId)}
+          onChange={(isTicked) =>
+            setLeftOut(isTicked ? leftOut.filter((other) => other !== sittingId) : [...leftOut, sittingId])
+          }
+        />
+      ))}
+    </fieldset>
+  );
+  return { field, ids: cancelled.map((sitting) => sitting.id).filter((sittingId) => !leftOut.includes(sittingId)) };
 }
