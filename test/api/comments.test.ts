@@ -8,6 +8,7 @@ import { openRoundTable, type OpenRoundTable } from "../support/open-round-table
 import { expectSuccess } from "../support/presentation.js";
 import { withLock } from "../support/round-table-lock.js";
 import { useServer } from "../support/server.js";
+import { buildStructure, change } from "../support/structure.js";
 import { PARAGRAPHS, proposeText, recommendationOf, type TestText } from "../support/texts.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
@@ -394,4 +395,21 @@ describe("read marks", () => {
     for (const client of [observer!, await conference.as("head-ca")])
       expect(await client.mutate("markCommentsRead", { commentId: last })).toMatchObject({ code: "NOT_FOUND" });
   });
+});
+
+it("a comment keeps its delegation when that or its author leaves, until the author is anonymised", async () => {
+  const { conference: own, secretariat: staff, delegations, idOf } = await buildStructure(server);
+  const { recommendationId, heads, chair } = await openRoundTable(own);
+  for (const author of [heads.get("head-zm")!, heads.get("head-ke")!, heads.get("head-ng")!, chair])
+    await change(author, "postComment", { recommendationId, body: "Noted." });
+  const shown = async () =>
+    (await recommendationOf(chair, recommendationId, "comments { nodes { delegation { id } } }")).comments.nodes.map(
+      ({ delegation }) => delegation?.id,
+    );
+  const { delegateId, participationId } = delegations.get("ng")!.delegates.get("head")!;
+  await change(staff, "withdrawDelegation", { delegationId: idOf("ke") });
+  await change(staff, "withdrawDelegate", { delegateId });
+  expect(await shown()).toEqual([idOf("zm"), idOf("ke"), idOf("ng"), undefined]);
+  await change(staff, "anonymisePerson", { participationId });
+  expect(await shown()).toEqual([idOf("zm"), idOf("ke"), undefined, undefined]);
 });

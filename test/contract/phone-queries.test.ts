@@ -31,6 +31,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   PrivateDrafts: "One person opens the agenda, and sees the drafts of that delegation.",
   OwnNotices: "One person opens the notices.",
   OwnDelegation: "One phone asks when its admission has ended.",
+  FormerDelegations: "It reads a few names by id, and only where a delegation that has left has written something.",
   DiscussionFiles: "One person opens the downloads.",
   WritingTopicIdeas: "One person drafts a text from a topic.",
   WritingDraft: "One person opens a draft.",

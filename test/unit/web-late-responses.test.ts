@@ -40,7 +40,8 @@ const comment = (id: string) => ({
   anchorState: null,
   supporterIds: [],
   mentions: [],
-  author: { __typename: "Participation", id: "p1", displayName: "Ana", delegation: null },
+  author: { __typename: "Participation", id: "p1", displayName: "Ana" },
+  delegation: null,
   recommendationId: "r1",
 });
 const posted = (id: string) => ({ __typename: "CommentPostedEvent", comment: comment(id) });

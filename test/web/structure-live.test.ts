@@ -188,6 +188,7 @@ describeInBrowser("open pages while the structure changes", () => {
     const list = await open(secretariatCode, `/conference/${conferenceId}/delegations`);
     const badges = await open(secretariatCode, `/conference/${conferenceId}/badges`);
     for (const page of [list, badges]) await expectText(page.locator("main"), "Uganda");
+    await send("postComment", { recommendationId: textId, body: "Ours." }, undefined, members["UG"]!.client);
     await send("withdrawDelegation", { delegationId: members["UG"]!.delegationId });
     await join("BI", regions["East"]);
     for (const page of [list, badges]) {
@@ -197,6 +198,9 @@ describeInBrowser("open pages while the structure changes", () => {
     }
     await expectText(pages.chair.locator(".delegations"), "Burundi");
     await expectText(pages.chair.locator("main"), "Uganda"); // it has proposed the text
+    const reader = await open(members["KE"]!.code, `/table/${tables["East"]}/text/${textId}`, PHONE);
+    await expectText(reader.locator("main"), /Uganda.*\d\d:\d\d[^]{0,30}Ours\./);
+    await reader.close();
   });
 
   it("keeps the author of an idea whose seat ends, and drops its answer to the open straw poll", async () => {
@@ -221,6 +225,7 @@ describeInBrowser("open pages while the structure changes", () => {
     for (const name of ["Agenda", "Now"])
       await pages.kenya.getByRole("button", { name: new RegExp(`^${name}`) }).click();
     await expectText(row, "Tanzania");
+    await expectText(pages.hall.locator(".hall-idea-by"), "Tanzania");
     await send("closeBreakout", { breakoutId: breakout.id });
   });
 

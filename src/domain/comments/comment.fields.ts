@@ -3,7 +3,11 @@ import { connectionOf, type Page, PageArgs, pageOf, pageRequest } from "../../pl
 import type { Context } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
-import { delegationById, participationWithDelegation } from "../conference/delegations/delegation.loaders.js";
+import {
+  delegationById,
+  delegationByParticipation,
+  participationWithDelegation,
+} from "../conference/delegations/delegation.loaders.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById } from "../recommendation/recommendation.loaders.js";
@@ -14,6 +18,7 @@ import {
   commentById,
   commentCounts,
   firstComments,
+  formerDelegationIdOf,
   lastComments,
   latestEditOf,
   publicCommentCounts,
@@ -90,6 +95,19 @@ export class CommentResolver {
   @FieldResolver(() => Participation, { description: "The person who posted the comment." })
   author(@Root() comment: Comment, @Ctx() context: Context): Promise<Participation> {
     return participationWithDelegation(context, comment.authorId);
+  }
+
+  @shareable
+  @FieldResolver(() => Delegation, {
+    nullable: true,
+    description:
+      "The delegation of the author. Unlike `author.delegation`, it stays when the person or the whole delegation leaves. Null for staff and for an anonymised author.",
+  })
+  async delegation(@Root() comment: Comment, @Ctx() context: Context): Promise<Delegation | null> {
+    await participationWithDelegation(context, comment.authorId); // shares its statement with `author`
+    const current = await context.load(delegationByParticipation, comment.authorId);
+    const formerId = current ? null : await context.load(formerDelegationIdOf, comment.id);
+    return formerId ? context.load(delegationById, formerId) : current;
   }
 
   @shareable

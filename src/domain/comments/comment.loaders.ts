@@ -1,4 +1,5 @@
 import type { Reader } from "../../platform/database/database.js";
+import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import type { PageRequest } from "../../platform/graphql/connection.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { CommentEdit } from "./comment-edit.entity.js";
@@ -10,6 +11,22 @@ export const commentById = rowBy(Comment, "id");
 export const latestEditOf = rowBy(CommentEdit, "commentId", {
   where: "number = (SELECT max(e.number) FROM comment_edit e WHERE e.comment_id = comment_edit.comment_id)",
 });
+
+const FORMER_DELEGATIONS = forEachKey(
+  ["id"],
+  `SELECT c.id, m.delegation_id AS "delegationId" FROM comment c JOIN delegate m ON m.participation_id = c.author_id
+   WHERE c.id = k.id AND m.withdrawn_at > c.posted_at
+     AND NOT EXISTS (SELECT FROM personal_data_record WHERE subject_id = c.author_id AND kind = 'PERSON_ANONYMISED')
+   ORDER BY m.withdrawn_at LIMIT 1`,
+);
+
+/** The delegation that the author of each comment has left since; null if there is none, or the author is anonymised. */
+export async function formerDelegationIdOf(reader: Reader, ids: readonly string[]): Promise<(string | null)[]> {
+  const rows = await reader.read((tx) =>
+    queryPrepared<{ id: string; delegationId: string }>(tx, "former delegations", FORMER_DELEGATIONS, [ids]),
+  );
+  return ids.map((id) => rows.find((row) => row.id === id)?.delegationId ?? null);
+}
 
 interface CommentPageKey extends PageRequest {
   readonly recommendationId: string;

@@ -7,6 +7,7 @@ import { renamesOneOf } from "../../live/event-subjects.js";
 import { LONG_SPREAD } from "../../live/round-table-feed.js";
 import { locale } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
+import { type NamedSeat, useDelegationNames } from "../../parts/use-delegation-names.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { TranslationScope } from "../translation/scope.js";
 import { type Comment, type Thread, threadsByParagraph, type Wordings } from "./threads.js";
@@ -30,7 +31,7 @@ interface DiscussionProps {
   readonly version: { readonly originalLocale: Locale; readonly paragraphs: Paragraphs; readonly original: Paragraphs };
   readonly roundTable: {
     readonly state: string;
-    readonly seats: readonly { readonly delegation: { readonly id: string } & Parameters<typeof nameOf>[0] }[];
+    readonly seats: readonly NamedSeat[];
   };
   readonly user: Commenter;
   readonly children: ReactNode;
@@ -50,8 +51,10 @@ interface DiscussionValue {
   readonly textId: string;
   readonly user: Commenter;
   readonly isOver: boolean;
-  /** The names of the delegations by id. The API returns comments without them, because they depend on the language. */
+  /** The names of the delegations by id, also of former ones that wrote or support a comment. */
   readonly names: ReadonlyMap<string, string>;
+  /** The same for those that have a seat, and so can be mentioned. */
+  readonly seatedNames: ReadonlyMap<string, string>;
   readonly paragraphs: ReadonlyMap<string, Wordings>;
   readonly threads: ReadonlyMap<string | null, readonly Thread[]>;
   readonly lastPage: Page | undefined;
@@ -79,11 +82,13 @@ export function Discussion({ textId, version, roundTable: { seats, state }, user
   const comments = useMemo(() => inOrder(pages), [pages]);
   const paragraphs = useMemo(() => wordingsOf(version), [version]);
   const threads = useMemo(() => threadsByParagraph(comments, paragraphs), [comments, paragraphs]);
-  const names = useMemo(() => new Map(seats.map(({ delegation }) => [delegation.id, nameOf(delegation)])), [seats]);
-  const named = useMemo(
-    () => comments.flatMap(({ author }) => (names.has(author.delegation?.id ?? "") ? [] : author)),
-    [comments, names],
+  const seatedNames = useMemo(
+    () => new Map(seats.map(({ delegation }) => [delegation.id, nameOf(delegation)])),
+    [seats],
   );
+  const delegationIds = comments.flatMap(({ delegation, supporterIds }) => [delegation?.id, ...supporterIds]);
+  const names = useDelegationNames(seats, delegationIds);
+  const named = useMemo(() => comments.flatMap(({ author, delegation }) => (delegation ? [] : author)), [comments]);
   const reading = useReading(textId);
   const lastPage = pages.at(-1);
   const isTargetLater = target !== null && target.id > (comments.at(-1)?.id ?? "");
@@ -94,6 +99,7 @@ export function Discussion({ textId, version, roundTable: { seats, state }, user
     user,
     isOver: state === "CLOSED" || state === "CANCELLED" || pages[0]?.isConferenceOver === true,
     names,
+    seatedNames,
     paragraphs,
     threads,
     lastPage,

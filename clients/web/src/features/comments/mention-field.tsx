@@ -19,7 +19,7 @@ interface MentionFieldProps {
 
 /** A field for a comment. After `@` it offers the delegations: arrows choose, Enter or a touch takes one, Escape closes. */
 export function MentionField({ id, name, text, write, placeholder }: MentionFieldProps) {
-  const { names } = useDiscussion();
+  const { seatedNames } = useDiscussion();
   const field = useRef<HTMLTextAreaElement>(null);
   /** The caret after the last letter that was typed; null while nothing is offered. */
   const [caret, setCaret] = useState<number | null>(null);
@@ -31,7 +31,7 @@ export function MentionField({ id, name, text, write, placeholder }: MentionFiel
   }, [text]);
   const begun = caret === null ? undefined : BEGUN_NAME.exec(text.slice(0, caret))?.[1];
   const otherNamesOf = useOtherNames(text.includes("@"));
-  const delegations = [...names].map(([delegationId, shown]) => ({ shown, others: otherNamesOf(delegationId) }));
+  const delegations = [...seatedNames].map(([delegationId, shown]) => ({ shown, others: otherNamesOf(delegationId) }));
   const options = begun === undefined ? [] : matchingNames(delegations, begun).slice(0, MOST_OPTIONS);
   const choose = (option: string): void => {
     const before = `${text.slice(0, caret! - begun!.length)}${option} `;

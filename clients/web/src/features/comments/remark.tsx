@@ -123,7 +123,7 @@ interface ActionsProps {
 }
 
 function Actions({
-  comment: { id: commentId, author, body, supporterIds, postedAt, editedAt },
+  comment: { id: commentId, author, delegation, body, supporterIds, postedAt, editedAt },
   edit,
   keepFocus,
   children,
@@ -133,7 +133,7 @@ function Actions({
   const support = useAction(CommentsSupportDocument);
   const withdraw = useAction(CommentsWithdrawDocument);
   const isOwn = body !== null && author.id === user.participationId;
-  const maySupport = body !== null && !isOver && user.delegationId && user.delegationId !== author.delegation?.id;
+  const maySupport = body !== null && !isOver && user.delegationId && user.delegationId !== delegation?.id;
   const isSupported = supporterIds.includes(user.delegationId ?? "");
   const withdrawNow = async (): Promise<void> => {
     if ((await withdraw.run({ input: { commentId } }))?.kind === "done") keepFocus();
@@ -199,6 +199,6 @@ export function ActionButton({ label, onClick }: { readonly label: string; reado
 }
 
 /** Returns the delegation of the author, or the name of somebody without one. */
-export function nameOfAuthor({ author }: Comment, names: ReadonlyMap<string, string>): string {
-  return names.get(author.delegation?.id ?? "") ?? author.displayName;
+export function nameOfAuthor({ author, delegation }: Comment, names: ReadonlyMap<string, string>): string {
+  return delegation ? (names.get(delegation.id) ?? "") : author.displayName;
 }

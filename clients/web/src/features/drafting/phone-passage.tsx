@@ -2,6 +2,7 @@ import { type ReactNode, useRef, useState } from "react";
 import { t } from "../../messages/messages.js";
 import { paragraphDraft, ParagraphForm, quoteDraft } from "../comments/comment-forms.js";
 import { useDiscussion } from "../comments/discussion.js";
+import { nameOfAuthor } from "../comments/remark.js";
 import { type Quotation, selectedWords } from "../comments/selection.js";
 import { TranslatedLine } from "../translation/translated.js";
 import { Threads } from "../comments/thread.js";
@@ -208,7 +209,7 @@ function Comments({ paragraphId }: { readonly paragraphId: string }) {
         {!isOpen && (
           <span>
             <b>
-              <bdi>{names.get(newest.author.delegation?.id ?? "") ?? newest.author.displayName}</bdi>
+              <bdi>{nameOfAuthor(newest, names)}</bdi>
             </b>{" "}
             <TranslatedLine id={newest.id} locale={newest.locale} text={newest.body ?? ""} />
           </span>

@@ -2,6 +2,7 @@ import { type I18n, setupI18n } from "@lingui/core";
 import { createContext, type CSSProperties, use, useEffect, useState } from "react";
 import type { Key } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
+import { useDelegationNames } from "../../parts/use-delegation-names.js";
 import { isRightToLeft, type Language, language, messagesIn, TAGS, type Values } from "../../messages/messages.js";
 import type { HallRoundTable } from "./types.js";
 
@@ -67,9 +68,16 @@ export function delegationNameIn(language: Language, { seats }: HallRoundTable, 
   return name ?? (delegation ? nameOf(delegation) : "");
 }
 
+/** The same for a delegation whose seat may have ended. It then has its name only in the language of the page. */
+export function useDelegationName(roundTable: HallRoundTable, id: string | undefined): (language: Language) => string {
+  const names = useDelegationNames(roundTable.seats, [id]);
+  return (language) => (id ? delegationNameIn(language, roundTable, id) || (names.get(id) ?? "") : "");
+}
+
 /** The name of a delegation in all languages of the hall. */
 export function DelegationName(props: { readonly roundTable: HallRoundTable; readonly delegationId: string }) {
-  return <Multilingual text={({ language }) => delegationNameIn(language, props.roundTable, props.delegationId)} />;
+  const nameIn = useDelegationName(props.roundTable, props.delegationId);
+  return <Multilingual text={({ language }) => nameIn(language)} />;
 }
 
 /** A title in the languages of the hall in which it exists. */

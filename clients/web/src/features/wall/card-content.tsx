@@ -126,11 +126,7 @@ function Drafted({ card: { quote, comments } }: Of<"text">) {
       {comments.length > 0 && (
         <ul className="wall-said wall-last" aria-label={t("panel.comments")}>
           {comments.slice(0, SHOWN_COMMENTS).map((comment) => (
-            <Said
-              key={comment.id}
-              words={comment}
-              author={comment.author.delegation?.name ?? comment.author.displayName}
-            />
+            <Said key={comment.id} words={comment} author={comment.delegation?.name ?? comment.author.displayName} />
           ))}
         </ul>
       )}

@@ -4,7 +4,7 @@ import { Countdown, useSecondsUntil } from "../../parts/countdown.js";
 import { enumLabel } from "../../parts/action.js";
 import { type Key, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
-import { nameOf } from "../../parts/names.js";
+import { useDelegationNames } from "../../parts/use-delegation-names.js";
 import { changeOf } from "../../parts/text/change-of.js";
 import { AmendmentWords } from "../../features/translation/amendment-words.js";
 import { numberOf } from "../../parts/text/voting-order.js";
@@ -43,7 +43,7 @@ export function BallotCard({ id, viewer, besideId, isBelowOther, read }: CardPro
     <section className="ballot" aria-labelledby={heading} data-state={ballot?.state}>
       {ballot && (
         <div className="above">
-          <p>{subjectOf(ballot, viewer)}</p>
+          <Subject ballot={ballot} viewer={viewer} />
           {isTakingVotes(ballot) && ballot.closesAt && <ClosesIn at={ballot.closesAt} />}
         </div>
       )}
@@ -80,13 +80,18 @@ function questionOf({ motion, amendment }: Ballot): Key {
 }
 
 /** The amendment, such as "Amendment A.2, by Angola", and the mode of the ballot unless it is an ordinary vote. */
-export function subjectOf({ amendment, motion, mode }: Ballot, { roundTable }: Viewer): string {
+export function Subject({ ballot, viewer }: { readonly ballot: Ballot; readonly viewer: Viewer }) {
+  const proposer = ballot.amendment?.proposedBy;
+  const names = useDelegationNames(viewer.roundTable.seats, [proposer?.isChair ? undefined : proposer?.id]);
+  return <p>{subjectOf(ballot, names)}</p>;
+}
+
+function subjectOf({ amendment, motion, mode }: Ballot, names: ReadonlyMap<string, string>): string {
   if (motion) return `${t(`motion.${motion.kind}`)} · ${enumLabel("mode", mode)}`;
   if (!amendment) return mode === "RECORDED" ? "" : enumLabel("mode", mode);
-  const author = roundTable.seats.find(({ delegation }) => delegation.id === amendment.proposedBy.id)?.delegation;
   const subject = t("ballot.amendment", {
     number: numberOf(amendment),
-    name: author ? nameOf(author) : amendment.proposedBy.isChair ? t("name.chair") : "?",
+    name: amendment.proposedBy.isChair ? t("name.chair") : (names.get(amendment.proposedBy.id) ?? "?"),
   });
   return mode === "RECORDED" ? subject : `${enumLabel("mode", mode)} · ${subject}`;
 }

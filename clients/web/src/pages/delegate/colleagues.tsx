@@ -1,7 +1,7 @@
 import { enumLabel } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
-import { subjectOf } from "./ballot-card.js";
+import { Subject } from "./ballot-card.js";
 import { useBallot } from "../../features/delegation/ballot-query.js";
 import { ChangePresence } from "./presence.js";
 import { isOver, type Viewer } from "../../features/delegation/viewer.js";
@@ -47,7 +47,7 @@ function OurVote({ id, viewer }: { readonly id: string; readonly viewer: Viewer 
   const isVoted = ballot.myVote !== null || ballot.hasVoted === true;
   return (
     <div className="stack">
-      <p>{subjectOf(ballot, viewer)}</p>
+      <Subject ballot={ballot} viewer={viewer} />
       <p dir="auto">{ballot.recommendation.title}</p>
       {isVoted ? <RecordedVote ballot={ballot} /> : <p className="quiet">{t("delegate.colleagues.notVoted")}</p>}
     </div>

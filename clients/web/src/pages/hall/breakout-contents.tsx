@@ -6,7 +6,7 @@ import type { Written } from "../../features/translation/reading.js";
 import type { HallLanguage } from "../../features/hall/hall-languages.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import { type Language, t } from "../../messages/messages.js";
-import { nameOf } from "../../parts/names.js";
+import { useDelegationNames } from "../../parts/use-delegation-names.js";
 import { InLanguage, type Wording } from "./breakout-parts.js";
 
 /** What all scenes of a breakout get. */
@@ -19,10 +19,11 @@ export interface PartProps {
 }
 
 export function IdeaBy({ idea, roundTable, breakout }: PartProps & { readonly idea: Idea }) {
-  const seat = roundTable.seats.find(({ delegation }) => delegation.id === idea.delegation?.id);
+  const id = idea.delegation?.id;
+  const name = useDelegationNames(roundTable.seats, [id]).get(id ?? "");
   return (
     <p className="hall-idea-by">
-      {seat && !breakout.hidesNames && <bdi>{nameOf(seat.delegation)}</bdi>}
+      {name && !breakout.hidesNames && <bdi>{name}</bdi>}
       <span>{t(`breakout.kind.${idea.kind}`)}</span>
       {idea.supportCount > 0 && <span>{t("breakout.haveThisToo", { count: idea.supportCount })}</span>}
     </p>

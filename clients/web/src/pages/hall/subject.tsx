@@ -2,7 +2,7 @@ import type { ComponentProps } from "react";
 import type { Language } from "../../messages/messages.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";
-import { delegationNameIn, Multilingual, useHallLanguages } from "../../features/hall/hall-languages.js";
+import { Multilingual, useDelegationName, useHallLanguages } from "../../features/hall/hall-languages.js";
 import { PageNumber, usePagination } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import type { HallBallot } from "./scene.js";
@@ -16,6 +16,7 @@ export function Headline({
   readonly ballot: HallBallot;
   readonly roundTable: HallRoundTable;
 }) {
+  const nameIn = useDelegationName(roundTable, amendment?.proposedBy.isChair ? undefined : amendment?.proposedBy.id);
   if (!amendment)
     return <Multilingual text={({ t }) => t(motion ? `motion.question.${motion.kind}` : "hall.wholeText")} />;
   return (
@@ -23,9 +24,7 @@ export function Headline({
       text={({ t, language }) =>
         t("ballot.amendment", {
           number: numberOf(amendment),
-          name: amendment.proposedBy.isChair
-            ? t("name.chair")
-            : delegationNameIn(language, roundTable, amendment.proposedBy.id),
+          name: amendment.proposedBy.isChair ? t("name.chair") : nameIn(language),
         })
       }
     />
