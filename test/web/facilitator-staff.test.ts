@@ -94,7 +94,7 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     await page.getByRole("button", { name: /^No objection/ }).waitFor();
     const kenya = await environment.client("demo-delegate-ke");
     await kenya.mutate("objectToConsensus", { ballotId });
-    await expectText(page.locator(".verdict"), /Tried by consensus.*1 delegation objected/);
+    await expectText(page.locator(".verdict"), /Tried by consensus.*No consensus: 1 delegation objected/);
     await takeStep(page, "Announce the result");
     await expectText(page.locator(".step-settings"), "Recorded vote");
     await takeStep(page, "Vote on the text");

@@ -220,6 +220,8 @@ describeInBrowser("what is said aloud", () => {
       await enter("Peru");
       await expectText(chair.locator(".objections"), /Peru.*typed by .?Ada/);
       await takeStep(chair, "Announce the result");
+      await expectText(hall.locator(".hall-name"), "No consensus");
+      await expectText(phone.locator(".result-sentence"), "No consensus: 1 delegation objected.");
       await filledButton(chair, /^Vote/).waitFor();
       const ballotId = await open(textId, "RECORDED");
       await filledButton(chair, /^Close the vote/).waitFor();

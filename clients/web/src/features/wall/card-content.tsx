@@ -179,4 +179,5 @@ function Result({ card: { text, ballot, quote }, isSplit }: Of<"result"> & { rea
   );
 }
 
-const consensusWords = (outcome: string): string => t(outcome === "ADOPTED" ? "ending.consensus" : "wall.noConsensus");
+const consensusWords = (outcome: string): string =>
+  t(outcome === "ADOPTED" ? "ending.consensus" : "decision.NO_CONSENSUS");
