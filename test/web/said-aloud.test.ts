@@ -248,6 +248,8 @@ describeInBrowser("what is said aloud", () => {
       await confirm.waitFor({ state: "hidden" });
       await table.decide(ballotId);
       expect(await read(staff, "ballot", ballotId, "tally { against }")).toEqual({ tally: { against: 1 } });
+      await second.goto(new URL(`/en/ballot/${ballotId}`, second.url()).href);
+      await expectText(second.locator(".result-sheet"), /No \(1\)\s+.?Peru.? \(said aloud, entered by staff\)/);
     });
 
     await step("reservations stand below the decision", async () => {

@@ -138,21 +138,21 @@ function Votes({ ballot }: { readonly ballot: Ballot }) {
   if (mode === "SECRET" || mode === "CONSENSUS" || all.every(({ vote }) => vote === null)) return null;
   return ([...CHOICES, "none", "absent"] as const).map((choice) => {
     const voters = sortByName(
-      all
-        .filter(
-          ({ vote, wasPresentAtClose }) =>
-            (vote?.choice ?? (wasPresentAtClose === false ? "absent" : "none")) === choice,
-        )
-        .map(({ delegation }) => delegation),
-      (delegation) => delegation,
+      all.filter(
+        ({ vote, wasPresentAtClose }) => (vote?.choice ?? (wasPresentAtClose === false ? "absent" : "none")) === choice,
+      ),
+      ({ delegation }) => delegation,
     );
     return (
       <section key={choice}>
         <h2>
           {t(choice === "absent" ? "sheet.absent" : `choice.${choice}`)} ({voters.length})
         </h2>
-        <p>{voters.map(nameOf).join(" · ")}</p>
+        <p>{voters.map(nameOfVoter).join(" · ")}</p>
       </section>
     );
   });
 }
+
+const nameOfVoter = ({ delegation, vote }: Ballot["eligibleDelegations"][number]): string =>
+  vote?.source === "READ_IN" ? t("sheet.saidAloud", { name: nameOf(delegation) }) : nameOf(delegation);
