@@ -125,7 +125,7 @@ describeInBrowser("the board of a breakout", () => {
     await button(page.getByRole("dialog"), "Close the ranking").click();
     await expectText(
       page.locator(".ranked"),
-      /1\s+Formation des enquêteurs\s+1 of 1\s+In French · translation waiting\s+2\s+Borders\s+0 of 1/,
+      /1\s+Formation des enquêteurs\s+1 of 1\s+In French · translation waiting\s+Borders\s+0 of 1/,
     );
     await takeStep(page, "Send to the plenary …");
     await button(page, "Send the report").click();

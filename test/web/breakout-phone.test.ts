@@ -237,7 +237,7 @@ describeInBrowser("a breakout on the delegate page", () => {
     await button(page, "Send 1 priority").tap();
     await button(page, "Recorded").waitFor();
     await table.asChair("closeRanking", { rankingId });
-    await expectText(page.locator(".ranked"), /^1\s+Money\s+1 of 1[^]*2\s+Borders\s+0 of 1/);
+    await expectText(page.locator(".ranked"), /^1\s+Money\s+1 of 1\D*Borders\s+0 of 1/);
     expect(queries).toEqual([]);
 
     await button(page, "Draft a text from this topic: Money").tap();

@@ -130,7 +130,7 @@ describeInBrowser("a whole breakout", () => {
       await expectText(stage(hall), "2 of 30 delegations answered");
       await takeStep(chair, "Close the ranking");
       await button(chair.getByRole("dialog"), "Close the ranking").click();
-      await expectText(hall.locator(".hall-ranking"), /1\s+Borders\s+2\s+of 2\s+Rank\s+2\s+Training\s+0\s+of 2/);
+      await expectText(hall.locator(".hall-ranking"), /1\s+Borders\s+2\s+of 2\s+Training\s+0\s+of 2/);
       await expectText(sudan.locator(".ranked"), /1\s+Borders\s+2 من 2/);
     });
 
@@ -147,7 +147,7 @@ describeInBrowser("a whole breakout", () => {
       await button(desk, "Put into a row … Training").click();
       await desk.getByRole("combobox").selectOption({ label: "Training of officers" });
       await button(desk, "Put into this row").click();
-      await expectText(desk.getByRole("row", { name: "Training of officers" }), /2\s+0 of 2[^]*49$/);
+      await expectText(desk.getByRole("row", { name: "Training of officers" }), /officers\s+0 of 2[^]*49$/);
     });
 
     await step("the plenary sees the table, and follows the secretariat", async () => {

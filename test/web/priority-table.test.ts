@@ -126,7 +126,7 @@ describeInBrowser("priorities on the hall screen, in the plenary and at the secr
     await page.clock.install();
     await africa.asChair("closeRanking", { rankingId });
     await expectText(stage(page), /Africa\u2069: our priorities[^]*Topic G\s+Thème G[^]*Page 1 of 2/);
-    const ranks = [1, 2, 2, 4, 4, 4].map((rank) => `Rank\n${rank}`);
+    const ranks = ["Rank\n1", "Rank\n2", "Rank\n2", "", "", ""]; // nobody chose the others
     expect(await textsOnPage(page, ".rank-disc")).toEqual(ranks);
     await expectCount(page.locator(".rank-disc[data-top]"), 3);
     await expectValue(async () => {

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { t } from "../../messages/messages.js";
+import { rankOf } from "../../parts/rank.js";
 import type { Ranking, Topic } from "./breakout-state.js";
 import { TopicLabel, TopicTitle } from "./idea-parts.js";
 
@@ -15,7 +16,7 @@ export function RankingResult({ ranking: { result, answerCount, priorityCount },
     <ol className="ranked">
       {result?.map(({ topic, rank, count }) => (
         <li key={topic.id} data-top={(rank <= priorityCount && count > 0) || undefined}>
-          <span className="ranked-place number">{rank}</span>
+          <span className="ranked-place number">{rankOf({ rank, count })}</span>
           <strong>
             <TopicTitle topic={topic} />
           </strong>

@@ -3,6 +3,7 @@ import type { CSSProperties } from "react";
 import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
+import { rankOf } from "../../parts/rank.js";
 
 export type Table = NonNullable<PriorityTableFieldsFragment["priorityTable"]>;
 type Row = Table["rows"][number];
@@ -67,7 +68,7 @@ function TableRow({
   readonly reports: readonly Report[];
 }) {
   const title = row.machineTitle ?? row.title;
-  const isShared = row.cells.length > 1 && row.cells.every((cell) => cell && isTop(cell));
+  const isShared = row.cells.length > 1 && row.cells.every((cell) => cell && (rankOf(cell) ?? Infinity) <= TOP_RANKS);
   return (
     <tr role="row" data-shared={isShared || undefined}>
       <th scope="row" role="rowheader">
@@ -123,7 +124,7 @@ function Cell({ cell, of }: { readonly cell: Row["cells"][number] | undefined; r
     );
   return (
     <p style={varsOf({ diameter: Math.sqrt(cell.count / Math.max(1, of)) })}>
-      <Place rank={cell.rank} isTop={isTop(cell)} />{" "}
+      <Place rank={rankOf(cell)} top={TOP_RANKS} />{" "}
       <span className="regions-count">
         <b>{number(cell.count)}</b> {t("priorities.of", { of })}
       </span>
@@ -131,14 +132,11 @@ function Cell({ cell, of }: { readonly cell: Row["cells"][number] | undefined; r
   );
 }
 
-/** A topic that nobody has named can still have one of the first ranks. */
-const isTop = ({ rank, count }: { readonly rank: number; readonly count: number }): boolean =>
-  rank <= TOP_RANKS && count > 0;
-
-/** A rank in a disc: filled for the first ones, and with the gold ring for the very first. */
-export function Place({ rank, isTop }: { readonly rank: number; readonly isTop: boolean }) {
+/** A rank in a disc: filled up to the rank `top`, and with the gold ring for the very first. Without a rank, it keeps the space. */
+export function Place({ rank, top }: { readonly rank: number | null; readonly top: number }) {
+  if (rank === null) return <span className="rank-disc" data-empty />;
   return (
-    <span className="rank-disc" data-top={isTop || undefined} data-first={(isTop && rank === 1) || undefined}>
+    <span className="rank-disc" data-top={rank <= top || undefined} data-first={rank === 1 || undefined}>
       <span className="unseen">{t("priorities.rank")} </span>
       {number(rank)}
     </span>

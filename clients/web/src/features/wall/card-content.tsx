@@ -4,6 +4,7 @@ import { number } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
 import { TallyBars } from "../../parts/ballot/tally-bars.js";
 import { Icon } from "../../parts/icon.js";
+import { rankOf } from "../../parts/rank.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { BreakoutIcon } from "../breakout/idea-parts.js";
 import { Place, varsOf } from "../priority-table/regions.js";
@@ -97,7 +98,7 @@ function Topics({ card: { ranking, topics } }: Of<"ranking">) {
     <ol className="wall-topics">
       {ranking.result.slice(0, SHOWN_TOPICS).map(({ rank, count, topic }) => (
         <li key={topic.id} style={varsOf({ share: count / Math.max(1, ranking.answerCount) })}>
-          <Place rank={rank} isTop={rank === 1 && count > 0} /> <bdi>{topic.title}</bdi>{" "}
+          <Place rank={rankOf({ rank, count })} top={1} /> <bdi>{topic.title}</bdi>{" "}
           <b className="number">{number(count)}</b>
         </li>
       ))}

@@ -45,7 +45,7 @@ function Pages({ table, languages }: { readonly table: Table; readonly languages
       </div>
       <ul className="hall-key">
         <li>
-          <Place rank={1} isTop /> {t("priorities.key.rank")}
+          <Place rank={1} top={1} /> {t("priorities.key.rank")}
         </li>
         <li>{t("priorities.key.size")}</li>
         <li>– {t("priorities.noTopic")}</li>

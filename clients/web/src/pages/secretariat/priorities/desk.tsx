@@ -9,6 +9,7 @@ import {
 } from "../../../api/generated/priority-desk.js";
 import type { Locale, PriorityRowsFieldsFragment } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
+import { rankOf } from "../../../parts/rank.js";
 import { useAction } from "../../../parts/action.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { useDialogs } from "../../../parts/dialog.js";
@@ -139,7 +140,9 @@ function ReportPanel({ desk, report }: { readonly desk: Desk; readonly report: D
               <p>
                 <bdi>{topic[locale()]}</bdi>
                 <span className="small quiet">
-                  {t("priorities.desk.result", { rank: topic.rank, count: topic.count, of: answerCount })}
+                  {rankOf(topic) === null
+                    ? t("priorities.desk.notChosen")
+                    : t("priorities.desk.result", { rank: topic.rank, count: topic.count, of: answerCount })}
                   {row && ` · ${t("priorities.desk.inRow", { title: row.title })}`}
                 </span>
               </p>
