@@ -2,6 +2,7 @@
 // Covers: domain/conference/ domain/round-table/access.ts domain/joining/ extensions/mail/ clients/playground/inputs.mjs
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { slotAt } from "../support/bilaterals.js";
+import { postIdea } from "../support/breakout.js";
 import { buildConference } from "../support/conference.js";
 import { TestProvider } from "../support/identity-provider.js";
 import { STEPS, type Step } from "../support/live-round-table/every-mutation.js";
@@ -11,6 +12,8 @@ import { rootFields } from "../support/published-schema.js";
 import { rulesWith } from "../support/rules.js";
 import { openServer, type OpenServer } from "../support/server.js";
 import { TestSmtpServer } from "../support/smtp-server.js";
+import { openMeeting, split } from "../support/split.js";
+import { change, idsByCode } from "../support/structure.js";
 import { WEBHOOKS_ON } from "../support/webhooks.js";
 
 const [smtp, provider] = [new TestSmtpServer(), new TestProvider("https://rotunda.example.org/")];
@@ -85,6 +88,28 @@ it("every mutation that takes more than one lock runs beside a change of the str
   const others = rootFields().flatMap(({ kind, name }) => (kind === "mutation" && !covered.has(name) ? name : []));
   expect(others.sort()).toEqual([...Object.values(NOT_RECORDED).flatMap(names), ...WITHOUT_LOCKS].sort());
 }, 900_000);
+
+it("erasing and correcting the attendance race with splits, returns and resumptions without a deadlock", async () => {
+  const { chair, heads, conferenceId, roundTableId, agendaItemId } = await openMeeting(server, "ZM KE FR");
+  const delegationId = (await idsByCode(server, conferenceId))("KE");
+  const { AFRICA: africa } = await split(chair, agendaItemId);
+  const ideaIds = [];
+  for (let count = 0; count < 30; count++) ideaIds.push(await postIdea(heads.ZM, africa.breakoutId, `Idea ${count}`));
+  const entries = [{ delegationId, isPresent: false, correctsAttendance: true }];
+  for (const [index, textId] of ideaIds.entries()) {
+    const region = { roundTableId: africa.roundTableId };
+    if (index % 3 === 2) await change(chair, "suspendRoundTable", region);
+    await change(heads.KE, "checkIn", { roundTableId });
+    await Promise.all([
+      change(chair, "eraseText", { textId }),
+      change(chair, "callAttendance", { roundTableId, entries }),
+      index % 3 === 2
+        ? change(chair, "resumeRoundTable", region)
+        : change(chair, index % 3 === 0 ? "returnToPlenary" : "splitByRegion", { agendaItemId }),
+    ]);
+  }
+  expect(server.logged.filter((line) => /deadlock/i.test(line))).toEqual([]);
+}, 300_000);
 
 /** The locks of a transaction, in one list for each statement. */
 type Locks = string[][];

@@ -5,7 +5,8 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Idea } from "../breakout/idea.entity.js";
 import { idsOfIdea, withdrawIdea } from "../breakout/idea.service.js";
 import { lockBreakout } from "../breakout/lock-breakout.js";
-import type { Participation } from "../conference/participation.entity.js";
+import { holdStructure, requireSecretariat } from "../conference/lock-conference.js";
+import { Participation } from "../conference/participation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { AudienceQuestion, AudienceQuestionState } from "../presentations/audience-question.entity.js";
 import { publishQuestion, withdrawQuestion } from "../presentations/audience-question.service.js";
@@ -16,7 +17,7 @@ import { acquireRoundTableLock, lockRow } from "../round-table/access.js";
 import { eraseDraft } from "./erase-draft.js";
 import { eraseComments } from "./erase-comments.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
-import { lockAsSecretariat, recordStep } from "./record-step.js";
+import { ACTION, lockAsSecretariat, recordStep } from "./record-step.js";
 import { eraseAmendment } from "./erase-amendment.js";
 import { ERASED } from "../erased.rules.js";
 import { Proposal } from "../recommendation/proposals/proposal.entity.js";
@@ -35,13 +36,34 @@ export class ErasureService {
   erase(viewer: Viewer, textId: string): Promise<PersonalDataRecord> {
     const id = requireId(textId);
     return this.transactions.run(viewer, async (tx) => {
-      const actor = await lockAsSecretariat(tx, viewer);
-      const [text]: { table: keyof typeof ERASERS }[] = await tx.query(TABLE_OF, [id, actor.conferenceId]);
-      if (!text) return refuse(new NotFound());
+      const { actor, text } = await lockForErasure(tx, viewer, id);
       const earlier = await tx.findOneBy(PersonalDataRecord, { subjectId: id });
       return earlier ?? ERASERS[text.table](tx, viewer, actor, id);
     });
   }
+}
+
+/**
+ * Takes the locks in the order of a change of the structure, but of the round tables only that of the text. It holds the
+ * structure alone, because enrolling and anonymising share it, and lock the conference before round tables.
+ */
+async function lockForErasure(
+  tx: Transaction,
+  viewer: Viewer,
+  id: string,
+): Promise<{ actor: Participation; text: Text }> {
+  const seen = (await tx.findOneBy(Participation, { accountId: viewer.accountId })) ?? refuse(new NotFound());
+  await requireSecretariat(tx, viewer, seen.conferenceId, ACTION);
+  await holdStructure(tx, seen.conferenceId, "write");
+  const [text]: Text[] = await tx.query(TABLE_OF, [id, seen.conferenceId]);
+  if (!text) return refuse(new NotFound());
+  await acquireRoundTableLock(tx, text.roundTableId, "write");
+  return { actor: await lockAsSecretariat(tx, viewer), text };
+}
+
+interface Text {
+  readonly table: keyof typeof ERASERS;
+  readonly roundTableId: string;
 }
 
 type Eraser = (tx: Transaction, viewer: Viewer, actor: Participation, id: string) => Promise<PersonalDataRecord>;
@@ -76,11 +98,9 @@ const eraseIdea: Eraser = async (tx, viewer, actor, id) => {
 
 /** A proposal and its amendment say the same, so they are erased together or not at all. */
 const eraseProposalOrItsAmendment: Eraser = async (tx, viewer, actor, id) => {
-  const seen = await tx.findOneByOrFail(Proposal, { id });
-  const ofDraft = await tx.findOneBy(PersonalDataRecord, { subjectId: seen.recommendationId });
-  if (ofDraft) return ofDraft;
-  if (seen.amendmentId === null) await acquireRoundTableLock(tx, seen.roundTableId, "write");
   const proposal = await tx.findOneByOrFail(Proposal, { id });
+  const ofDraft = await tx.findOneBy(PersonalDataRecord, { subjectId: proposal.recommendationId });
+  if (ofDraft) return ofDraft;
   if (proposal.amendmentId === null) await eraseProposal(tx, actor, proposal);
   else await eraseAmendment(tx, viewer, actor, proposal.amendmentId);
   return tx.findOneByOrFail(PersonalDataRecord, { subjectId: id });
@@ -98,6 +118,6 @@ const ERASERS = {
 const TABLE_OF = Object.keys(ERASERS)
   .map(
     (table) =>
-      `SELECT '${table}' AS "table" FROM ${table} x JOIN round_table t ON t.id = x.round_table_id WHERE x.id = $1 AND t.conference_id = $2`,
+      `SELECT '${table}' AS "table", t.id AS "roundTableId" FROM ${table} x JOIN round_table t ON t.id = x.round_table_id WHERE x.id = $1 AND t.conference_id = $2`,
   )
   .join(" UNION ALL ");

@@ -52,6 +52,8 @@ export async function recordSteps(
   return ids;
 }
 
+export const ACTION = "Correcting and erasing personal data";
+
 /**
  * Locks the viewer's conference, so that its corrections and erasures follow each other, and returns the viewer's
  * participation. Refuses everybody but the secretariat, before it looks at what they have named.
@@ -59,7 +61,7 @@ export async function recordSteps(
 export async function lockAsSecretariat(tx: EntityManager, viewer: Viewer): Promise<Participation> {
   const seen = (await tx.findOneBy(Participation, { accountId: viewer.accountId })) ?? refuse(new NotFound());
   await holdStructure(tx, seen.conferenceId);
-  await lockConference(tx, viewer, seen.conferenceId, "Correcting and erasing personal data");
+  await lockConference(tx, viewer, seen.conferenceId, ACTION);
   // A colleague may have anonymised the viewer during the wait.
   const actor = await tx.findOneByOrFail(Participation, { id: seen.id });
   return actor.isSecretariat ? actor : refuseViewer("SECRETARIAT_ONLY");
