@@ -94,7 +94,7 @@ it("raises no figure of a table that stands between two lines", async () => {
   expect((await read(pdfOf([page]))).text).toContain("Kenya\t12");
 });
 
-describe("a footnote takes at most one mark", () => {
+describe("a footnote takes no power", () => {
   const small = (mark) => line(`${mark} Document B12/7`, 72, 740, 7);
   const withWords = (words) => block([`1. Urges the bureaus to follow ${words} and to`, ...start("").slice(1)], 660);
 
@@ -120,6 +120,33 @@ describe("a footnote takes at most one mark", () => {
   it("from its own page", async () => {
     const pages = [withWords("the plan²") + small("²"), block(["variance² of the list."], 140)];
     expect((await read(pdfOf(pages))).text).toMatch(/the plan and .* variance² of/su);
+  });
+});
+
+describe("a footnote that is cited again", () => {
+  const footnote = (mark) => `BT 72 102 Td /Plain 5 Tf 3 Ts (${mark}) Tj /Plain 7 Tf 0 Ts ( Document B12/7) Tj ET `;
+  const page = (mark, words) => block(start(words), 660) + footnote(mark);
+
+  it.each([
+    ["2", ",^2^", "list,^2^ too.", "list, too."],
+    ["4", ",^4^", "list.^4^", "list."],
+    ["4", "^4^", "plan^4^ too.", "plan too."],
+    ["2", ",^2^", "12 in.^2^ too.", "12 in.² too."],
+    ["2", "^2^", "plan^2^ too.", "plan² too."],
+    ["4", ",^4^", "distance^4^ and T^4^.", "distance⁴ and T⁴."],
+    ["14", ",^14^", "wood,^14^C too.", "wood,¹⁴C too."],
+  ])("on a later page: %s, “plan%s”, “%s”", async (mark, first, typed, words) => {
+    const { lines, noted } = await read(pdfOf([page(mark, first), block([`shared ${typed}`], 140)]));
+    expect(lines).toEqual([`${start(first.split("^")[0]).join(" ")} shared ${words}`]);
+    expect(noted).toHaveLength(/[²⁴]/u.test(words) ? 1 : 0);
+  });
+
+  it.each([
+    ["2", ",^2^ the list,^2^", ", the list,"],
+    ["c", "^c^ of the boats^c^", " of the boats"],
+  ])("on its own page: %s", async (mark, typed, words) => {
+    const { text, noted } = await read(pdfOf([page(mark, typed), NEXT_PAGE]));
+    expect([text, noted]).toEqual([expect.stringContaining(`the plan${words} and`), []]);
   });
 });
 

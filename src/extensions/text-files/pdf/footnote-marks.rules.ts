@@ -14,10 +14,15 @@ interface Candidate {
   readonly after: "sign" | "word" | "number" | "letter";
   /** Whether it is a figure such as ² of Unicode. */
   readonly isUnicode: boolean;
+  /** The word of at least four letters, or the punctuation, that it touches. Empty if it touches what follows. */
+  readonly base: string;
 }
 
+const BASE = /(?:\p{L}{4,}|[,;:.،؛])(?=[”»]?$)/u;
+const MAX_WORD_LENGTH = 30;
+
 /**
- * Takes one mark out of the body for each footnote, or none if several are as likely. Everything else stays raised.
+ * Takes the likeliest mark of each footnote out of the body, and further ones that are no powers. The rest stays raised.
  * `doubtful`: the words with a raised part that stays, and may yet be a mark.
  */
 export function withoutMarks(
@@ -27,8 +32,10 @@ export function withoutMarks(
   const byMark = groupBy(body.flatMap(candidatesIn), ({ mark }) => mark);
   const taken = new Set<Candidate>();
   for (const footnote of footnotes) {
-    const found = markOf(footnote, byMark.get(footnote.mark) ?? []);
-    if (found) taken.add(found);
+    const isDrawn = footnote.lines[0]!.text.slice(0, 2).includes("\ufff9");
+    const alike = (byMark.get(footnote.mark) ?? []).filter(({ isUnicode }) => !(isDrawn && isUnicode));
+    const found = markOf(footnote, alike);
+    for (const other of alike) if (other === found || citesAgain(other, footnote, found)) taken.add(other);
   }
   const doubtful = [...new Set(footnotes.map(({ mark }) => mark))].flatMap((mark) => {
     const all = byMark.get(mark) ?? [];
@@ -44,18 +51,26 @@ export function withoutMarks(
 
 const isClear = ({ after }: Candidate): boolean => after === "sign" || after === "word";
 
-function markOf({ mark, lines: [first] }: Footnote, all: readonly Candidate[]): Candidate | undefined {
-  const isDrawn = first!.text.slice(0, 2).includes("\ufff9");
-  const alike = all.filter(({ isUnicode }) => !(isDrawn && isUnicode));
+const isSquareOrCube = (mark: string): boolean => mark === "2" || mark === "3";
+
+function markOf({ mark, lines: [first] }: Footnote, alike: readonly Candidate[]): Candidate | undefined {
   const onPage = alike.filter(({ line }) => line.page === first!.page);
   // An endnote has its mark on an earlier page, where a square or a cube is as likely.
-  const mayBePower = ({ after }: Candidate): boolean => after !== "sign" && (mark === "2" || mark === "3");
+  const mayBePower = ({ after }: Candidate): boolean => after !== "sign" && isSquareOrCube(mark);
   const near =
     onPage.length > 0 ? onPage : alike.filter((other) => other.line.page < first!.page && !mayBePower(other));
   const likeliest = (["sign", "word", "number"] as const)
     .map((kind) => near.filter(({ after }) => after === kind))
     .find((some) => some.length > 0);
   return likeliest?.length === 1 ? likeliest[0] : undefined;
+}
+
+/** A square can follow a full stop, as in "in.²", and any figure or a late letter can be the power of a word: "rateⁿ". */
+function citesAgain({ line, mark, base }: Candidate, { lines: [first] }: Footnote, found?: Candidate): boolean {
+  if (base === "" || line.page < first!.page) return false;
+  if (/[,;:،؛]/u.test(base)) return true;
+  if (isSquareOrCube(mark)) return false;
+  return base === "." || base === found?.base || (/^[a-h]$/.test(mark) && line.page === first!.page);
 }
 
 function candidatesIn(line: Line): Candidate[] {
@@ -67,7 +82,9 @@ function candidatesIn(line: Line): Candidate[] {
     let after: Candidate["after"] = /[,;:.”»،؛] ?$/u.test(before) || run!.startsWith(",") ? "sign" : "word";
     if (mayBeNumber(text, index, index + all.length)) after = isPowerOfLetter(text, index) ? "letter" : "number";
     const isUnicode = !typed[nth]?.startsWith("\ufff9");
-    return (run!.match(MARK) ?? []).map((mark) => ({ line, nth, mark, after, isUnicode }));
+    const isPrefix = /[\p{L}\p{Nd}/⁄]/u.test(text[index + all.length] ?? "");
+    const base = isPrefix ? "" : (BASE.exec(text.slice(Math.max(0, index - MAX_WORD_LENGTH), index))?.[0] ?? "");
+    return (run!.match(MARK) ?? []).map((mark) => ({ line, nth, mark, after, isUnicode, base }));
   });
 }
 
