@@ -84,6 +84,8 @@ describe("correctsAttendance", () => {
       const text = (await docxParagraphs(new Uint8Array(await file.arrayBuffer()))).join("\n");
       expect(text).toContain("2 of 5 member delegations attended");
       expect(text).not.toMatch(/[34] of 5|Chair was appointed/);
+      // Of the four calls, only the first was neither a tick nor a correction.
+      if (kind === "attendance") expect(text.match(/At the attendance call/g)).toHaveLength(1);
     }
     const rows = await downloadRows(chair, "attendance", roundTableId);
     expect(rows.filter(({ attended }) => attended === "true").map((row) => row.country_code)).toEqual(["KE", "ZM"]);

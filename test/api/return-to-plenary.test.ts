@@ -1,5 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { createTopic, openRanking, readNode } from "../support/breakout.js";
+import { recordOf } from "../support/drafting.js";
 import { eventsDuring } from "../support/events.js";
 import { useServer } from "../support/server.js";
 import {
@@ -139,6 +140,19 @@ describe("a return", () => {
       ["Audits", null, 0],
     ]);
     expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
+  });
+
+  it("explains in the records the rank of a deleted topic", async () => {
+    const { chair, heads, roundTableId, agendaItemId, africa } = await splitMeeting();
+    const { rankingId, topicIds } = await rank(chair, heads.ZM, africa, ["Tariffs", "Water"]);
+    await change(heads.KE, "namePriorities", { rankingId, topicIds });
+    await change(chair, "closeRanking", { rankingId });
+    await change(chair, "deleteIdeaTopic", { topicId: topicIds[0] });
+    await bringBack(chair, agendaItemId);
+    const plenary = (await recordOf(chair, roundTableId)).join(" ");
+    expect(plenary).toMatch(/A missing rank is that of a topic that was deleted afterwards\..*Africa: rank 2/);
+    expect(plenary).not.toContain("Tariffs");
+    expect((await recordOf(chair, africa.roundTableId)).join(" ")).toContain("Tariffs (deleted afterwards): rank 1");
   });
 
   it("succeeds if a region has deleted all its topics", async () => {

@@ -1,6 +1,10 @@
 import type { DomainModule } from "../domain-module.js";
 import { ConclusionsItemAdoptionResolver } from "./adoption.fields.js";
-import { RecordedSeatResolver, RoundTableAttendanceResolver } from "./attendance/attendance-record.fields.js";
+import {
+  AttendanceRecordResolver,
+  RecordedSeatResolver,
+  RoundTableAttendanceResolver,
+} from "./attendance/attendance-record.fields.js";
 import {
   BallotFilesResolver,
   BreakoutFilesResolver,
@@ -46,6 +50,7 @@ export const documentsModule: DomainModule = {
         new BreakoutFilesResolver(),
         new ConsultationFilesResolver(),
         new RoundTableAttendanceResolver(),
+        new AttendanceRecordResolver(),
         new RecordedSeatResolver(),
         new RoundTableRecordResolver(),
         new SummaryRecordResolver(),

@@ -4,6 +4,8 @@ export const arProceedings: typeof enProceedings = {
   "outcome.NO_CONSENSUS": "لا توافق في الآراء",
   "record.entered.VOTE": "الأصوات التي أُبديت شفويا وأدخلها الموظفون: {names}.",
   "attendance.withoutCheckIn": "عدد الوفود الأخرى التي حددت أولوياتها دون تسجيل حضورها هنا: {count}.",
+  "priorities.missingRank": "المرتبة الناقصة تخص موضوعاً حُذف لاحقاً.",
+  "record.deletedTopic": "{title} (حُذف لاحقاً)",
   "record.noPlace": "{name}: لم يختره أي وفد.",
   "body.plenary": "الجلسة العامة",
   "body.roundTable": "المائدة المستديرة",

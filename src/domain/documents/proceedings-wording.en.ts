@@ -3,6 +3,8 @@ export const enProceedings = {
   "outcome.NO_CONSENSUS": "No consensus",
   "record.entered.VOTE": "Votes said aloud and entered by staff: {names}.",
   "attendance.withoutCheckIn": "Further delegations that named priorities without a check-in here: {count}.",
+  "priorities.missingRank": "A missing rank is that of a topic that was deleted afterwards.",
+  "record.deletedTopic": "{title} (deleted afterwards)",
   "record.noPlace": "{name}: named by no delegation.",
   "body.plenary": "The plenary",
   "body.roundTable": "The round table",

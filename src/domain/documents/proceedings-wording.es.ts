@@ -4,6 +4,8 @@ export const esProceedings: typeof enProceedings = {
   "outcome.NO_CONSENSUS": "Sin consenso",
   "record.entered.VOTE": "Votos emitidos oralmente y registrados por el personal: {names}.",
   "attendance.withoutCheckIn": "Otras delegaciones que indicaron prioridades sin registrar aquí su presencia: {count}.",
+  "priorities.missingRank": "Un puesto que falta es el de un tema eliminado después.",
+  "record.deletedTopic": "{title} (eliminado después)",
   "record.noPlace": "{name}: ninguna delegación lo nombró.",
   "body.plenary": "El pleno",
   "body.roundTable": "La mesa redonda",

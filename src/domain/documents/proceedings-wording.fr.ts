@@ -5,6 +5,8 @@ export const frProceedings: typeof enProceedings = {
   "record.entered.VOTE": "Votes exprimés oralement et saisis par le personnel\u00a0: {names}.",
   "attendance.withoutCheckIn":
     "Autres délégations ayant indiqué des priorités sans avoir signalé leur présence ici : {count}.",
+  "priorities.missingRank": "Un rang manquant est celui d’un thème supprimé par la suite.",
+  "record.deletedTopic": "{title} (supprimé par la suite)",
   "record.noPlace": "{name}\u00a0: cité par aucune délégation.",
   "body.plenary": "La plénière",
   "body.roundTable": "La table ronde",

@@ -3,8 +3,9 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
+import { AttendanceCall } from "../../round-table/attendance-call.entity.js";
 import { RoundTable } from "../../round-table/round-table.entity.js";
-import { loadAttendanceRecord } from "./attendance-record.loaders.js";
+import { loadAttendanceRecord, recordedCallsOf } from "./attendance-record.loaders.js";
 import { AttendanceRecord, RecordedSeat } from "./attendance-record.types.js";
 
 @Resolver(() => RoundTable)
@@ -15,6 +16,18 @@ export class RoundTableAttendanceResolver {
   })
   attendanceRecord(@Root() { id }: RoundTable, @Ctx() context: Context): Promise<AttendanceRecord> {
     return loadAttendanceRecord(context, id);
+  }
+}
+
+@Resolver(() => AttendanceRecord)
+export class AttendanceRecordResolver {
+  @shareable
+  @FieldResolver(() => [AttendanceCall], {
+    description:
+      "The calls that the attendance list prints: the last 20 that name several delegations and correct nothing, oldest first.",
+  })
+  calls(@Root() { roundTableId }: AttendanceRecord, @Ctx() context: Context): Promise<AttendanceCall[]> {
+    return context.load(recordedCallsOf, roundTableId);
   }
 }
 

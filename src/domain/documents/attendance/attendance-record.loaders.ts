@@ -1,6 +1,8 @@
 import type { Reader } from "../../../platform/database/database.js";
+import { columnsOf, toEntity } from "../../../platform/database/prepared-statements.js";
 import { type Context, groupByKey } from "../../../platform/graphql/context.js";
 import { DelegationKind } from "../../conference/delegations/delegation.entity.js";
+import { AttendanceCall } from "../../round-table/attendance-call.entity.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
 import { countsAsCheckIn } from "../../round-table/read-check-ins.js";
 import type { AttendanceRecord, RecordedSeat } from "./attendance-record.types.js";
@@ -14,6 +16,7 @@ export async function loadAttendanceRecord(context: Context, roundTableId: strin
   const attended = members.filter(({ firstCheckedInAt }) => firstCheckedInAt);
   const attendedIds = new Set(attended.map(({ delegationId }) => delegationId));
   return {
+    roundTableId,
     memberCount: members.filter(({ isCounted }) => isCounted).length,
     attendedCount: attended.filter(({ isCounted }) => isCounted).length,
     totalAttendedCount: attendedIds.size,
@@ -78,3 +81,19 @@ async function answeringAt(reader: Reader, roundTableIds: readonly string[]): Pr
   const rows: { roundTableId: string; id: string }[] = await reader.read((tx) => tx.query(ANSWERING, [roundTableIds]));
   return groupByKey(roundTableIds, rows, ({ roundTableId }) => roundTableId).map((own) => own.map(({ id }) => id));
 }
+
+/** A call for one delegation is a tick in the chair's list, and a correction calls nobody. */
+export async function recordedCallsOf(reader: Reader, roundTableIds: readonly string[]): Promise<AttendanceCall[][]> {
+  const calls = await reader.read(async (tx) => {
+    const rows: object[] = await tx.query(
+      `SELECT ${columnsOf(tx, AttendanceCall, "c")} FROM roll_call c WHERE round_table_id = ANY($1)
+         AND (SELECT count(*) > 1 AND bool_and(corrected_ids = '{}') FROM roll_call_answer WHERE roll_call_id = c.id)
+       ORDER BY number`,
+      [roundTableIds],
+    );
+    return rows.map((row) => toEntity(tx, AttendanceCall, row));
+  });
+  return groupByKey(roundTableIds, calls, ({ roundTableId }) => roundTableId).map((own) => own.slice(-MOST_CALLS));
+}
+
+const MOST_CALLS = 20;

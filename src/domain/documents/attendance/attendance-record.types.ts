@@ -48,6 +48,8 @@ export class RecordedSeat {
 @guard(inherited)
 @shareable
 export class AttendanceRecord {
+  roundTableId!: string;
+
   @Field(() => Int, { description: "The number of member delegations whose seats are counted." })
   memberCount!: number;
 

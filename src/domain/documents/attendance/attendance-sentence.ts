@@ -1,7 +1,7 @@
 import type { Wording } from "../wording.js";
 import type { AttendanceRecord } from "./attendance-record.types.js";
 
-export type AttendanceCounts = Omit<AttendanceRecord, "seats">;
+export type AttendanceCounts = Omit<AttendanceRecord, "roundTableId" | "seats">;
 
 /** Says how many members attended. It adds those who only named priorities, or a figure of these could exceed it. */
 export function attendanceSentence(wording: Wording, counts: AttendanceCounts): string {

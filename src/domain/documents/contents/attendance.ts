@@ -33,7 +33,7 @@ export async function readAttendance(query: Query, locale: Locale): Promise<Docu
     pages: pagesOf(wording, { title: wording.text("attendance.title"), symbol: `${reference}/INF` }, roundTable, [
       ...optionalBlock("small", roundTable.state !== "CLOSED" && wording.text("record.provisional")),
       { kind: "paragraph", text: attendanceSentence(wording, roundTable.attendanceRecord) },
-      ...roundTable.attendanceCalls.toReversed().map((call): Block => ({
+      ...roundTable.attendanceRecord.calls.map((call): Block => ({
         kind: "paragraph",
         text: wording.text("attendance.call", { ...call, at: wording.time(call.at) }),
       })),
@@ -118,8 +118,8 @@ const ATTENDANCE = parse(`query ($id: ID!, $locale: Locale!) {
     attendanceRecord {
       memberCount attendedCount totalAttendedCount withoutCheckInCount isCountedAtBallot
       seats { isCounted beganAt endedAt isPresent firstCheckedInAt ${DELEGATION} delegation { id } }
+      calls { at present: correctedPresentCount members: memberCount }
     }
-    attendanceCalls { at present: correctedPresentCount members: memberCount }
   }
 }`);
 
@@ -133,6 +133,5 @@ interface Seat extends WithDelegation {
 }
 
 interface RoundTable extends RoundTableData {
-  attendanceRecord: AttendanceCounts & { seats: Seat[] };
-  attendanceCalls: { at: string; present: number; members: number }[];
+  attendanceRecord: AttendanceCounts & { seats: Seat[]; calls: { at: string; present: number; members: number }[] };
 }

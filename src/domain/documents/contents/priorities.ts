@@ -3,6 +3,7 @@ import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { type Block, type Document, optionalBlock } from "../document.js";
+import { reportSentence } from "../report-sentence.js";
 import { Wording } from "../wording.js";
 import { pagesOf, type Query, referenceOf, ROUND_TABLE, type RoundTableData, roundTableReferenceOf } from "./query.js";
 import { type Translated, TRANSLATION_COLUMNS, translationCells, withTranslation } from "./translated-words.js";
@@ -57,7 +58,14 @@ export function priorityTableBlocks(table: PriorityTable, wording: Wording): Blo
   const heading = item && wording.text("record.item", { number: item.position, title: item.title });
   const blocks: Block[] = [
     ...optionalBlock("subheading", heading),
-    ...reports.map((report): Block => ({ kind: "paragraph", text: wording.text("priorities.report", report) })),
+    ...reports.map((report, index): Block => ({
+      kind: "paragraph",
+      text: reportSentence(
+        wording,
+        report,
+        table.rows.map(({ cells }) => cells[index]),
+      ),
+    })),
     { kind: "small", text: wording.text("priorities.legend") },
   ];
   for (let first = 0; first < reports.length; first += REGIONS_IN_TABLE)

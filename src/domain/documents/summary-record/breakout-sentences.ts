@@ -9,6 +9,7 @@ import { agendaOf, copiesOfItem } from "../../round-table/round-table.loaders.js
 import type { Wording } from "../wording.js";
 import { enteredAnswers } from "./spoken-sentences.js";
 import type { SummarySentence } from "./summary-record.types.js";
+import { reportSentence } from "../report-sentence.js";
 
 /** Returns the sentences about the breakout of an item. They name no delegation, because names may be hidden. */
 export async function breakoutSentences(
@@ -31,7 +32,11 @@ export async function breakoutSentences(
       ranking.result.map(async ({ topicId, rank, count }) => {
         const topic = (await context.load(load.topicById, topicId))!;
         const title = textIn(wording.locale, topic.title, topic.titleTranslations);
-        return placeSentence(wording, title, { rank, count });
+        const isDeleted = topic.isRemoved && topic.mergedIntoId === null;
+        return placeSentence(wording, isDeleted ? wording.text("record.deletedTopic", { title }) : title, {
+          rank,
+          count,
+        });
       }),
     );
     const answerCount = await context.load(load.answerCounts, ranking.id);
@@ -68,7 +73,14 @@ export async function priorityTableSentences(
     ...reports.map((source, index) => {
       const question = textIn(locale, source.question, source.questionTranslations);
       const values = { name: names[index]!, question, answerCount: source.answerCount };
-      return { source, text: wording.text("priorities.report", values) };
+      return {
+        source,
+        text: reportSentence(
+          wording,
+          values,
+          rows.map(({ cells }) => cells[index]),
+        ),
+      };
     }),
     ...rows
       .filter(({ total }) => total > 0)
