@@ -238,7 +238,8 @@ describeInBrowser("what is said aloud", () => {
       const link = new URL(await dialog.getByLabel("Link").inputValue());
       await expectAccessible(chair, "the code of a second person");
       await chair.keyboard.press("Escape");
-      const { page: second } = await environment.visit(link.hash.replace("#code=", ""), link.pathname, {
+      expect(link.pathname).toBe(`/en/table/${roundTableId}`);
+      const { page: second } = await environment.visit(link.hash.replace("#code=", ""), `/table/${roundTableId}`, {
         width: 360,
         height: 640,
       });

@@ -318,7 +318,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await openPlace();
       await desk.press(/^Reopen/);
       await desk.field("Reason").fill("The storm has passed.");
-      await desk.confirm("Reopen", "Its sittings stay cancelled");
+      await desk.confirm("Reopen", "Cancelled sittings to restore");
       await openPlace();
       await expectText(desk.dialog, /Not yet open.*The storm has passed\./s);
       await desk.page.keyboard.press("Escape");

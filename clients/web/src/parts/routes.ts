@@ -22,9 +22,9 @@ export function pathIn(language: Language, path: string): string {
 export const linkToText = (roundTableId: string, textId: string): string =>
   `${location.origin}${pathIn(language(), `/table/${roundTableId}/text/${textId}`)}`;
 
-/** Returns a link that signs in with an access code and opens a page: see `takeCode`. */
+/** Returns a link that signs in with an access code and opens a page: see `takeCode`. The server knows most pages only with a language. */
 export const signInLink = (accessCode: string, path = "/", origin = location.origin): string =>
-  `${origin}${path}#code=${encodeURIComponent(accessCode)}`;
+  `${origin}${path === "/" ? path : pathIn(language(), path)}#code=${encodeURIComponent(accessCode)}`;
 
 /**
  * Returns the access code in the URL of a badge or link (`#code=…`) or in the link of a mail (`#invitation=…`), and removes it from the address bar; null if there

@@ -38,7 +38,8 @@ export function Participation({ participant, isWide = false, report, actionFor }
   const steady = useSteadyGroups(section, breakout, order, isWide);
   const ranking = showsIdeas ? null : latest;
   const question = useQuestion(breakout, item);
-  const asked = ranking?.isOpen && t("breakout.rank.question", { count: ranking.priorityCount, name });
+  const asking = participant.isCountedElsewhere ? "breakout.rank.counted" : "breakout.rank.question";
+  const asked = ranking?.isOpen && t(asking, { count: ranking.priorityCount, name });
   const other = latest?.isOpen ? "breakout.toPriorities" : "breakout.toResult";
   const switchView = latest && (
     <button type="button" className={showsIdeas ? "button to-ranking" : "button is-plain"} onClick={toggle}>

@@ -34,7 +34,7 @@ export function agreedAt(roundTable: RoundTable): Agreed {
     .map(({ id, position, title }) => ({ id, title: t("ending.postponed", { position, title }) }));
   return {
     // `attendedCount` of the API leaves out those who joined after the first ballot.
-    attendedCount: attendanceRecord.seats.filter((seat) => seat.firstCheckedInAt && !seat.endedAt).length,
+    attendedCount: attendanceRecord.totalAttendedCount,
     rankings: rankingsOf(roundTable).filter(({ topics }) => topics.length > 0),
     adopted: textsIn("ADOPTED", "FORWARDED", "ENDORSED"),
     notAdopted: textsIn("NOT_ADOPTED", "DEFERRED"),

@@ -5,7 +5,7 @@ import { ActionMenu } from "../../../features/chair/action-menu.js";
 import { useNeeds } from "../../../features/chair/actions.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { RoundTable, Seat } from "../../../features/chair/types.js";
-import { useReportChange } from "../../../features/chair/undo.js";
+import { useReportChange, useUndo } from "../../../features/chair/undo.js";
 import { useAct } from "../../../features/chair/use-act.js";
 import { useJoining } from "../../../features/joining/use-joining.js";
 import { ofType } from "../../../live/event-subjects.js";
@@ -14,7 +14,6 @@ import { useAction } from "../../../parts/action.js";
 import { Icon } from "../../../parts/icon.js";
 import { nameOf, searchable } from "../../../parts/names.js";
 import { withObservers } from "../../../parts/presence-figure.js";
-import { Problem } from "../../../parts/problem.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 import { useCorrectAttendance, useTakeBackPresence } from "./correct-attendance.js";
 import { useFloorAloud } from "./floor-aloud.js";
@@ -30,6 +29,7 @@ export function Attendance() {
   const { seats } = roundTable;
   const record = useAction(FacilitatorCallAttendanceDocument);
   const report = useReportChange();
+  const status = useUndo();
   const takeBack = useTakeBackPresence();
   const people = usePeople();
   const [search, setSearch] = useState("");
@@ -37,7 +37,10 @@ export function Attendance() {
   const set = (delegationId: string, isPresent: boolean) =>
     record.run({ input: { roundTableId: roundTable.id, entries: [{ delegationId, isPresent }] } });
   const change = async ({ delegation, isPresent }: Seat): Promise<void> => {
-    if ((await set(delegation.id, !isPresent))?.kind !== "done") return;
+    const outcome = await set(delegation.id, !isPresent);
+    // In the status line, because the top of a long list is out of sight.
+    if (outcome && outcome.kind !== "done") status.report({ text: outcome.message, undo: null, isRefusal: true });
+    if (outcome?.kind !== "done") return;
     const name = nameOf(delegation);
     if (isPresent) report(t("presence.nowAbsent", { name }), () => set(delegation.id, true));
     else report(t("presence.nowPresent", { name }), () => takeBack([delegation.id]));
@@ -62,7 +65,6 @@ export function Attendance() {
           />
         </div>
       )}
-      <Problem message={record.problem} />
       <ul className="seats" aria-label={t("delegations.title")}>
         {found.map((seat) => (
           <li key={seat.id} className="seat" data-absent={!seat.isPresent || undefined}>
