@@ -35,7 +35,7 @@ export async function readLastTakingPart(tx: EntityManager, roundTableId: string
  * The stored names of the events that show that their author takes part. What staff enter for a delegation has them as
  * its author. Questions and answers at a presentation are personal, and a refusal must not reveal them.
  */
-export const ACTS = [
+const ACTS = [
   "IDEA_POSTED",
   "IDEA_EDITED",
   "RANKING_ANSWERED",
