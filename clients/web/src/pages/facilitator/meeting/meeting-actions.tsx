@@ -23,7 +23,7 @@ import { HallScreenDialog } from "./hall-screen-dialog.js";
 import { RenameDialog } from "./rename-dialog.js";
 import { CloseSittingDialog, EndTodayDialog, SuspendDialog } from "./sitting-dialogs.js";
 import { useAgendaMoves } from "./use-agenda-moves.js";
-import { useEarlyCheckIns } from "../people/early-check-ins.js";
+import { useEarlyCheckIns } from "./early-check-ins.js";
 
 export function useMeetingActions(): ChairAction[] {
   const { roundTable } = useRoundTable();
