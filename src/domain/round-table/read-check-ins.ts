@@ -1,6 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { eventsOf } from "../../audit-trail/events-of.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
+import { dayOf } from "../conference/clock-times.rules.js";
 import type { CheckIn } from "./check-ins.rules.js";
 
 /** SQL condition: an attendance call has said that this presence record was a mistake. */
@@ -12,17 +13,19 @@ export const countsAsCheckIn = (record: string): string => `${record}.number % 2
 
 /** Returns the check-ins at a round table by the id of their delegation, oldest first. Seats that have ended count too. */
 export async function readCheckIns(tx: EntityManager, roundTableId: string): Promise<Map<string, CheckIn[]>> {
-  const rows: CheckIn[] = await tx.query(
+  const rows: (Omit<CheckIn, "isOfEarlierDay"> & { now: Date; timeZone: string })[] = await tx.query(
     `SELECT p.id, p.seat_id AS "seatId", p.delegation_id AS "delegationId", p.delegate_id AS "delegateId", p.number, p.at,
        coalesce(o.at, s.ended_at) AS "endedAt", p.source, ${isCorrected("p")} AS "isCorrected",
-       (p.at AT TIME ZONE c.time_zone)::date < (now() AT TIME ZONE c.time_zone)::date AS "isOfEarlierDay"
+       now() AS now, c.time_zone AS "timeZone"
      FROM seat s JOIN conference c ON c.id = s.conference_id JOIN delegation d ON d.id = s.delegation_id
      JOIN presence_record p ON p.seat_id = s.id AND p.number % 2 = 1
      LEFT JOIN presence_record o ON o.seat_id = s.id AND o.delegate_id = p.delegate_id AND o.number = p.number + 1
      WHERE s.round_table_id = $1 ORDER BY d.position, p.at, p.number`,
     [roundTableId],
   );
-  return groupBy(rows, ({ delegationId }) => delegationId);
+  const today = rows[0] && dayOf(rows[0].now, rows[0].timeZone);
+  const checkIns = rows.map((row) => ({ ...row, isOfEarlierDay: dayOf(row.at, row.timeZone) < today! }));
+  return groupBy(checkIns, ({ delegationId }) => delegationId);
 }
 
 /** Returns when each delegation last acted itself, or was eligible in a ballot, at a round table. */
