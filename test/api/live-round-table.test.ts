@@ -9,7 +9,7 @@ import { eventually } from "../support/eventually.js";
 import { LiveScreen, WITHOUT_REFRESH } from "../support/live-round-table/screen.js";
 import { newestOf, watchText } from "../support/live-text.js";
 import { metricOf } from "../support/metrics.js";
-import { followNotices } from "../support/notices.js";
+import { followNotices, noticesOf } from "../support/notices.js";
 import {
   asViceChair,
   followRoundTable,
@@ -181,6 +181,20 @@ describe("a change of the conference", () => {
       await eventually(() => notices.messages.some(({ data }) => data.myNotices.removedIds.includes(id)));
     },
   );
+
+  it("takes the notice of an edited idea from open screens when the idea is erased", async () => {
+    const own = await buildConference(server, { africanDelegations: 2 });
+    const { chair, heads, agendaItemId } = await openRoundTable(own);
+    const [author, supporter] = [...heads.values()];
+    const ideaId = await postIdea(author!, await openBreakout(chair, agendaItemId), "Few boats.");
+    await change(supporter!, "supportIdea", { ideaId, isSupported: true });
+    await change(author!, "editIdea", { ideaId, kind: "CHALLENGE", body: "No boats.", locale: "EN" });
+    const notices = await followNotices(supporter!);
+    const { id } = (await noticesOf(supporter!)).find(({ kind }) => kind === "IDEA_EDITED");
+    await change(await own.as("secretariat"), "eraseText", { textId: ideaId });
+    await eventually(() => notices.messages.some(({ data }) => data.myNotices.removedIds.includes(id)));
+    await supporter!.close();
+  });
 
   it("reaches round tables when it opens, gets another organisation and closes", async () => {
     const planned = await buildConference(server, { state: "PLANNED", africanDelegations: 1 });

@@ -3,6 +3,7 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import type { Client } from "../support/client.js";
+import { replaceWords } from "../support/drafting.js";
 import { openServer, type OpenServer } from "../support/server.js";
 import { change, read } from "../support/structure.js";
 import { chooseAction, showStep } from "./chair-page.js";
@@ -189,6 +190,15 @@ describeInBrowser("open pages while the structure changes", () => {
     const badges = await open(secretariatCode, `/conference/${conferenceId}/badges`);
     for (const page of [list, badges]) await expectText(page.locator("main"), "Uganda");
     await send("postComment", { recommendationId: textId, body: "Ours." }, undefined, members["UG"]!.client);
+    const { agendaItem } = await read(secretariat, "recommendation", textId, "agendaItem { id }");
+    const text = { agendaItemId: agendaItem.id, title: "Boats", text: "Recommends more boats." };
+    const { recommendation } = await send(
+      "proposeRecommendation",
+      text,
+      "recommendation { id }",
+      members["KE"]!.client,
+    );
+    const amendmentId = await replaceWords(members["UG"]!.client, recommendation.id, "more", "larger");
     await send("withdrawDelegation", { delegationId: members["UG"]!.delegationId });
     await join("BI", regions["East"]);
     for (const page of [list, badges]) {
@@ -201,6 +211,17 @@ describeInBrowser("open pages while the structure changes", () => {
     const reader = await open(members["KE"]!.code, `/table/${tables["East"]}/text/${textId}`, PHONE);
     await expectText(reader.locator("main"), /Uganda.*\d\d:\d\d[^]{0,30}Ours\./);
     await reader.close();
+    await send("checkIn", { roundTableId: tables["East"] }, undefined, members["RW"]!.client); // for the quorum
+    const voter = await open(members["KE"]!.code, `/table/${tables["East"]}`, PHONE);
+    const { ballot } = await send(
+      "openBallot",
+      { recommendationId: recommendation.id, amendmentId, mode: "RECORDED" },
+      "ballot { id }",
+    );
+    await expectText(voter.locator(".ballot .above"), /Amendment .*Uganda/);
+    await send("cancelBallot", { ballotId: ballot.id, reason: "Not now." });
+    await send("checkOut", { roundTableId: tables["East"] }, undefined, members["RW"]!.client);
+    await voter.close();
   });
 
   it("keeps the author of an idea whose seat ends, and drops its answer to the open straw poll", async () => {
