@@ -1,19 +1,23 @@
 // Covers: schema/schema.graphql domain/structure/ domain/personal-data/ domain/accreditation/ domain/split/
 // Covers: domain/conference/ domain/round-table/access.ts domain/joining/ extensions/mail/ clients/playground/inputs.mjs
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
+// Covers: domain/round-table/sitting.service.ts
+import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { slotAt } from "../support/bilaterals.js";
 import { postIdea } from "../support/breakout.js";
 import { buildConference } from "../support/conference.js";
+import { eventually } from "../support/eventually.js";
 import { TestProvider } from "../support/identity-provider.js";
 import { STEPS, type Step } from "../support/live-round-table/every-mutation.js";
 import { Player } from "../support/live-round-table/player.js";
+import { startRoundTable } from "../support/joining.js";
 import { LOG_LOCKS } from "../support/log-locks.mjs";
 import { rootFields } from "../support/published-schema.js";
+import { withRoundTableLocked } from "../support/round-table-lock.js";
 import { rulesWith } from "../support/rules.js";
 import { openServer, type OpenServer } from "../support/server.js";
 import { TestSmtpServer } from "../support/smtp-server.js";
-import { openMeeting, split } from "../support/split.js";
-import { change, idsByCode } from "../support/structure.js";
+import { bringBack, openMeeting, split } from "../support/split.js";
+import { change, idsByCode, outcomeOf, read } from "../support/structure.js";
 import { WEBHOOKS_ON } from "../support/webhooks.js";
 
 const [smtp, provider] = [new TestSmtpServer(), new TestProvider("https://rotunda.example.org/")];
@@ -21,7 +25,7 @@ let server: OpenServer;
 beforeAll(async () => {
   await smtp.start();
   const services = { ...smtp.environment(), ...(await provider.start()), ...WEBHOOKS_ON };
-  server = await openServer({ ...services, NODE_OPTIONS: LOG_LOCKS, LOG_LEVEL: "warn" });
+  server = await openServer({ ...services, NODE_OPTIONS: LOG_LOCKS, LOG_LEVEL: "debug" }); // for deadlocks
 });
 afterAll(async () => {
   await server?.close();
@@ -110,6 +114,52 @@ it("erasing and correcting the attendance race with splits, returns and resumpti
   }
   expect(server.logged.filter((line) => /deadlock/i.test(line))).toEqual([]);
 }, 300_000);
+
+/** The recorded locks do not tell a lock of the conference from a foreign key to it. So these wait for each other on purpose. */
+describe.each(["anonymisePerson", "enrolDelegates"])("%s, which locks the conference before round tables,", (name) => {
+  it.each(["openRoundTable", "resumeRoundTable", "closeConference"])("runs beside %s", async (other) => {
+    const { chair, join, conferenceId, roundTableId, agendaItemId } = await startRoundTable(server);
+    const [head] = await join("ZM", "FR");
+    const { myParticipation } = await read(head!, "conference", conferenceId, "myParticipation { id }");
+    if (other !== "openRoundTable") await change(chair, "openRoundTable", { roundTableId });
+    if (other === "resumeRoundTable") await change(chair, "suspendRoundTable", { roundTableId });
+    if (other === "closeConference") {
+      await split(chair, agendaItemId);
+      await bringBack(chair, agendaItemId);
+      await change(chair, "closeRoundTable", { roundTableId });
+    }
+    const rows = [{ country: "ZM", function: "DELEGATE", name: "Ada", externalId: "1" }];
+    const input =
+      name === "enrolDelegates" ? { conferenceId, rows, dryRun: false } : { participationId: myParticipation.id };
+    const start = server.logged.length;
+    const sent: Promise<unknown>[] = [];
+    await withRoundTableLocked(server, roundTableId, async (waits) => {
+      await waits(sent.push(change(chair, other, other === "closeConference" ? { conferenceId } : { roundTableId })));
+      sent.push(change(chair, name, input));
+      await untilWaiting(2);
+    });
+    await Promise.all(sent);
+    expect(server.logged.slice(start).filter((line) => /deadlock/i.test(line))).toEqual([]);
+  });
+});
+
+it("a conference does not close while a round table is being opened", async () => {
+  const { chair, join, conferenceId, roundTableId } = await startRoundTable(server);
+  await join("ZM", "FR");
+  const sent: Promise<unknown>[] = [];
+  await withRoundTableLocked(server, roundTableId, async (waits) => {
+    await waits(sent.push(change(chair, "openRoundTable", { roundTableId })));
+    sent.push(outcomeOf(chair, "closeConference", { conferenceId }));
+    await untilWaiting(2);
+  });
+  expect((await Promise.all(sent))[1]).toBe("ROUND_TABLES_OPEN");
+});
+
+/** Waits until this many statements of the server wait for any lock. */
+function untilWaiting(count: number): Promise<void> {
+  const sql = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
+  return eventually(async () => (await server.sql(sql)).length >= count);
+}
 
 /** The locks of a transaction, in one list for each statement. */
 type Locks = string[][];

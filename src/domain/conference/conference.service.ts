@@ -5,7 +5,7 @@ import { RoundTable, RoundTableState } from "../round-table/round-table.entity.j
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Conference, ConferenceState } from "./conference.entity.js";
 import { ConferenceClosedEvent, ConferenceOpenedEvent } from "./conference.events.js";
-import { lockConference, requireSecretariat } from "./lock-conference.js";
+import { holdStructure, lockConference, requireSecretariat } from "./lock-conference.js";
 
 /** Runs when something has changed that every round table shows of its conference. */
 export type ConferenceChangeHook = (tx: Transaction, conferenceId: string) => Promise<void>;
@@ -28,7 +28,9 @@ export class ConferenceService {
   /** Closes a conference. Rejected while one of its round tables is open or suspended. */
   close(viewer: Viewer, conferenceId: string): Promise<Conference> {
     return this.transactions.run(viewer, async (tx) => {
-      await this.onClose(tx, await requireSecretariat(tx, viewer, conferenceId, ACTION));
+      const id = await requireSecretariat(tx, viewer, conferenceId, ACTION);
+      await holdStructure(tx, id, "write"); // no round table opens meanwhile
+      await this.onClose(tx, id);
       const conference = await lockInState(tx, viewer, conferenceId, ConferenceState.IN_SESSION);
       const state = In([RoundTableState.OPEN, RoundTableState.SUSPENDED]);
       const open = await tx.findBy(RoundTable, { conferenceId: conference.id, state });

@@ -40,8 +40,9 @@ export async function requireSecretariat(
 
 /**
  * Keeps the structure of a conference as it is until the end of the transaction, for example the seats by which a
- * mutation finds its round tables. Only changes of the structure and erasures take it exclusively. It comes before all other locks,
- * so a mutation that holds it cannot deadlock with such a change, in whichever order it takes the others.
+ * mutation finds its round tables. Only changes of the structure, erasures and the close of the conference take it
+ * exclusively. It comes before all other locks, so a mutation that holds it cannot deadlock with those, in whichever order it
+ * takes the others. Who shares it locks the conference before round tables.
  */
 export async function holdStructure(
   tx: EntityManager,

@@ -3,6 +3,7 @@ import type { Transaction, Transactions } from "../../event-log/transactions.js"
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference, ConferenceState } from "../conference/conference.entity.js";
+import { holdOwnStructure } from "../conference/lock-conference.js";
 import { isMet, type QuorumCount } from "../conference/quorum.rules.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { REASONS } from "../error-reason.enums.js";
@@ -104,6 +105,8 @@ export class SittingService {
   ): Promise<RoundTable> {
     const id = requireId(roundTableId);
     return this.transactions.run(viewer, async (tx) => {
+      // A round table that is not open may open now, so the conference must not close meanwhile.
+      if (from !== OPEN) await holdOwnStructure(tx, viewer);
       const { roundTable, admission } = await lockRoundTable(tx, viewer, id, "write");
       requireChair(admission, "Running the sitting");
       if (roundTable.state !== from)
@@ -186,7 +189,7 @@ async function requireNoWorkDone(tx: EntityManager, { id, state }: RoundTable): 
 
 /**
  * Returns the count if the rules require a quorum for opening a sitting and too few delegations are present. Throws
- * `InvalidState` unless the conference is in session.
+ * `InvalidState` unless the conference is in session. Needs `holdStructure()`.
  */
 export async function lackingQuorum(tx: EntityManager, roundTable: RoundTable): Promise<QuorumCount | null> {
   const { ruleSetId } = await requireConferenceInSession(tx, roundTable);
@@ -197,10 +200,7 @@ export async function lackingQuorum(tx: EntityManager, roundTable: RoundTable): 
 }
 
 async function requireConferenceInSession(tx: EntityManager, roundTable: RoundTable): Promise<Conference> {
-  const conference = await tx.findOneOrFail(Conference, {
-    where: { id: roundTable.conferenceId },
-    lock: { mode: "pessimistic_read" },
-  });
+  const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
   if (conference.state !== ConferenceState.IN_SESSION)
     refuseState(
       "CONFERENCE_STATE",

@@ -1,15 +1,13 @@
 import type { Transaction } from "../../event-log/transactions.js";
-import { holdStructure } from "../conference/lock-conference.js";
 import type { Hooks } from "../domain-module.js";
 import { lockAllRoundTables } from "../round-table/access.js";
 import { endSitting } from "../round-table/sitting.service.js";
 
 /** A return leaves the regions suspended for the next split. Those that have no items of their own end with the conference. */
 export async function closeRegionsOfSplits(tx: Transaction, conferenceId: string, hooks: Hooks): Promise<void> {
-  await holdStructure(tx, conferenceId);
   if ((await idleRegionsOf(tx, conferenceId)).size === 0) return;
   const roundTables = await lockAllRoundTables(tx, conferenceId);
-  const idle = await idleRegionsOf(tx, conferenceId); // a chair may have resumed one before the lock
+  const idle = await idleRegionsOf(tx, conferenceId); // a chair may have changed one before the lock
   for (const roundTable of roundTables)
     if (idle.has(roundTable.id)) await endSitting(tx, roundTable, hooks.onSittingEnd);
 }
