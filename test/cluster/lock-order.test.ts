@@ -25,7 +25,7 @@ let server: OpenServer;
 beforeAll(async () => {
   await smtp.start();
   const services = { ...smtp.environment(), ...(await provider.start()), ...WEBHOOKS_ON };
-  server = await openServer({ ...services, NODE_OPTIONS: LOG_LOCKS, LOG_LEVEL: "debug" }); // for deadlocks
+  server = await openServer({ ...services, NODE_OPTIONS: LOG_LOCKS, LOG_LEVEL: "debug" }); // the level that logs deadlocks
 });
 afterAll(async () => {
   await server?.close();
@@ -115,7 +115,7 @@ it("erasing and correcting the attendance race with splits, returns and resumpti
   expect(server.logged.filter((line) => /deadlock/i.test(line))).toEqual([]);
 }, 300_000);
 
-/** The recorded locks do not tell a lock of the conference from a foreign key to it. So these wait for each other on purpose. */
+/** In the recorded locks, a lock of the conference looks like the check of a foreign key. So these tests force each race. */
 describe.each(["anonymisePerson", "enrolDelegates"])("%s, which locks the conference before round tables,", (name) => {
   it.each(["openRoundTable", "resumeRoundTable", "closeConference"])("runs beside %s", async (other) => {
     const { chair, join, conferenceId, roundTableId, agendaItemId } = await startRoundTable(server);

@@ -105,7 +105,7 @@ export class SittingService {
   ): Promise<RoundTable> {
     const id = requireId(roundTableId);
     return this.transactions.run(viewer, async (tx) => {
-      // A round table that is not open may open now, so the conference must not close meanwhile.
+      // Opening and resuming check that the conference is in session. This lock keeps it from closing before the commit.
       if (from !== OPEN) await holdOwnStructure(tx, viewer);
       const { roundTable, admission } = await lockRoundTable(tx, viewer, id, "write");
       requireChair(admission, "Running the sitting");
