@@ -102,6 +102,7 @@ describe("a translator", () => {
     });
     await expectSuccess(secretariat.mutate("removeStaff", { participationId }));
     expect(await readNode(room.chair, id, "RoundTable", "translators { id }")).toEqual({ translators: [] });
+    expect(await readNode(room.zambia, id, "RoundTable", "isTranslated")).toEqual({ isTranslated: false });
   });
 
   it("is assigned only by the secretariat; the staff can translate too, and delegates and observers cannot", async () => {

@@ -95,6 +95,8 @@ describe("a meeting without a certificate", () => {
       administrator: async () => administrator,
     });
     await table.join("ZM", "KE");
+    const obstacle = await table.chair.send("{ viewer { participations { conference { secretBallotObstacle } } } }");
+    expect(obstacle.data.viewer.participations).toEqual([{ conference: { secretBallotObstacle: "NO_CERTIFICATE" } }]);
     await expect(table.openBallot({ mode: "SECRET" })).rejects.toThrow(
       /MODE_NOT_AVAILABLE.*no certificate.*NO_CERTIFICATE/,
     );

@@ -7,6 +7,7 @@ import {
   waitsForCredentials,
   wouldBeTooLong,
 } from "../../clients/web/src/features/limits/limits.js";
+import { MAX_POLLS } from "../../src/domain/presentations/poll.service.js";
 import * as server from "../../src/domain/quotas.rules.js";
 import { MAX_AMENDED_PARAGRAPHS } from "../../src/domain/recommendation/amendments/amendment-limits.js";
 import { MAX_AMENDED_CHARACTERS } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
@@ -15,7 +16,11 @@ const isTooLong = (paragraphs: AmendedText["paragraphs"], amendment: Partial<Ame
   wouldBeTooLong({ paragraphs, amendment: { parent: null, pieces: [], changes: [], ...amendment } });
 
 it("knows the quotas of the server, and names those that leave no room", () => {
-  expect({ ...server.QUOTAS, openAmendments: server.AMENDMENT_QUOTAS.amendments.open }).toMatchObject(QUOTAS);
+  expect({
+    ...server.QUOTAS,
+    openAmendments: server.AMENDMENT_QUOTAS.amendments.open,
+    pollsOfPresentation: MAX_POLLS,
+  }).toMatchObject(QUOTAS);
   expect(fullQuotas({ privateDrafts: 20, textsOfRoundTable: 499 })).toEqual(["privateDrafts"]);
 });
 

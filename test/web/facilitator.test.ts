@@ -245,6 +245,28 @@ describeInBrowser("the facilitator page", () => {
     await context.close();
   });
 
+  it("turns off a secret ballot that the server would refuse, and says why", async () => {
+    const { server } = environment;
+    const [own] = await server.sql("SELECT id FROM key_directory");
+    const bindTo = (id: string) =>
+      server.sql(
+        `INSERT INTO key_directory (number, id, pepper_fingerprint, signing_key_fingerprint)
+         SELECT number + 1, $1, pepper_fingerprint, signing_key_fingerprint FROM key_directory ORDER BY number DESC LIMIT 1`,
+        [id],
+      );
+    await bindTo("00000000-0000-4000-8000-000000000001"); // as if another server had replaced the keys
+    try {
+      const { page, context } = await visitNewText("Not in secret");
+      await showStep(page, "Vote");
+      const settings = await openSettings(page);
+      await expectText(settings, "A secret ballot is not possible on this server");
+      await expectCount(settings.locator("option[value=SECRET]:disabled"), 1);
+      await context.close();
+    } finally {
+      await bindTo(own.id);
+    }
+  });
+
   it("takes one step for a double click, even if the next step is ready before its second half", async () => {
     const { page, context, textId } = await visitNewText("Pressed twice");
     await roundTable.castVotes(await roundTable.openBallot(textId), PRESENT);

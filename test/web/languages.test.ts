@@ -65,6 +65,14 @@ describeInBrowser("a room that shares no language", () => {
     await engine?.close();
   });
 
+  async function dismissTranslators(): Promise<void> {
+    const secretariat = await environment.client("demo-secretariat");
+    const { id: roundTableId } = room.table.demo;
+    const { translators } = await readNode(secretariat, roundTableId, "RoundTable", "translators { id }");
+    for (const { id: participationId } of translators)
+      await secretariat.mutate("assignTranslator", { roundTableId, participationId, isAssigned: false });
+  }
+
   it("goes from ideas to an adopted text with one translator, and each phone reads all of it in its language", async () => {
     const { table } = room;
     await table.nextItem();
@@ -82,15 +90,21 @@ describeInBrowser("a room that shares no language", () => {
           .first()
           .waitFor();
     };
-    const secretariat = await environment.client("demo-secretariat");
-    const { accessCode } = await addTranslator(environment.server, secretariat, conferenceId, table.demo.id, "Camille");
-    const { page: desk } = await environment.visit(accessCode, `/desk/${table.demo.id}`, LAPTOP);
     const { page: chair } = await table.visit("demo-facilitator-africa", LAPTOP);
     const dialog = chair.getByRole("dialog");
     const hall = await room.openHall();
 
-    // The question and the ideas
+    // The chair is told once that nobody translates
+    await dismissTranslators();
     await chair.locator(".new-question input").fill(QUESTION.en);
+    await expectText(chair.locator(".unreadable"), "Nobody translates here");
+    await button(chair, "Understood").click();
+    await expectCount(chair.locator(".unreadable"), 0);
+    const secretariat = await environment.client("demo-secretariat");
+    const { accessCode } = await addTranslator(environment.server, secretariat, conferenceId, table.demo.id, "Camille");
+    const { page: desk } = await environment.visit(accessCode, `/desk/${table.demo.id}`, LAPTOP);
+
+    // The question and the ideas
     await expectText(chair.locator(".unreadable"), /until they are translated: Arabic \(1 delegation\) and French/);
     await takeStep(chair, "Ask for ideas");
     await expectText(fr.locator(".translation-label"), "En anglais · traduction en attente");
@@ -238,7 +252,10 @@ describeInBrowser("a room that shares no language", () => {
     await table.openBreakout();
     await table.post("zm", OFFLINE.ar, { locale: "AR" });
     const { page: phone } = await table.visit("demo-delegate-ke", PHONE);
-    await expectText(idea(phone, OFFLINE.ar), "In Arabic · translation waiting");
+    const label = idea(phone, OFFLINE.ar).locator(".translation-label");
+    await expectText(label, "In Arabic · translation waiting · Ask for it first");
+    await dismissTranslators();
+    await expectText(label, /^In Arabic$/);
     // The page names its language again if the first request is lost.
     let tries = 0;
     await phone.route("**/graphql", (route) =>
@@ -254,6 +271,9 @@ describeInBrowser("a room that shares no language", () => {
     expect(engine.requests).toEqual([]);
     await button(page, "Turn it on").click();
     await expectText(idea(phone, pseudoTranslation({ text: OFFLINE.ar, to: "EN" })), "Machine translation from Arabic");
+    expect(await readNode(table.demo.chair, table.demo.id, "RoundTable", "isTranslated")).toEqual({
+      isTranslated: true,
+    });
 
     await table.nextItem();
     const presentationId = await openPresentation(table.demo.chair, table.itemId);

@@ -68,7 +68,7 @@ describeInBrowser("a text in the language of its readers", () => {
     const directions = `[...document.querySelectorAll(".brackets .paragraph-line")].map((one) => getComputedStyle(one).direction)`;
     expect(await arabic.evaluate(directions)).toEqual(["rtl", "ltr"]);
     await changeOn(arabic, "ثلاثة").waitFor();
-    await expectText(hall.locator(".drafting-paged"), /\[Invites[^]+\[ثلاثة[^]+Exhorte[^]+pas encore traduites/);
+    await expectText(hall.locator(".drafting-paged"), /\[Invites[^]+\[ثلاثة[^]+Exhorte[^]+pas traduites/);
 
     await room.table.asChair("agreeAmendment", { amendmentId: verb });
     await expectText(label.first(), "Traduction non actualisée");

@@ -96,7 +96,7 @@ describeInBrowser("regions that have their round tables", () => {
       await desk.getByRole("button", { name: "1 person is waiting" }).click();
       await confirm("Admit 1");
       await expectText(desk.getByRole("region", named("Africa")), /3\D+of\D+4\D+present/);
-      await confirm("Close");
+      await desk.getByRole("dialog").waitFor({ state: "detached" });
       expect(await presentAt(secretariat, africa)).toBe("BW KE ZM");
     });
 

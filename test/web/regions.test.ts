@@ -125,14 +125,14 @@ describeInBrowser("regions, from an empty meeting", () => {
       await room.join("BW");
       await chair.getByRole("button", { name: "1 person is waiting" }).click();
       await room.confirm("Admit 1");
-      await dialog.getByRole("button", { name: "Close" }).click();
+      await dialog.waitFor({ state: "detached" });
       await expectIn(room.phones[4]!, /Africa/);
       await expectText(cardOf("Africa"), /7\D+of\D+7\D+present/);
       await room.phones.pop()!.close();
       await room.join("GL");
       await chair.getByRole("button", { name: "1 person is waiting" }).click();
       await room.confirm("Admit 1");
-      await dialog.getByRole("button", { name: "Close" }).click();
+      await dialog.waitFor({ state: "detached" });
       await expectText(chair.locator(".split-wall > .notice"), /In no region that meets: \W*Greenland/);
       await expectText(room.phones[4]!.locator("main"), /is in no region that meets/);
       await room.phones.pop()!.close();

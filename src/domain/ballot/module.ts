@@ -38,7 +38,7 @@ import { KeyCleanupService } from "./secret/key-cleanup.service.js";
 import { SealingService } from "./secret/sealing.service.js";
 import { SecretVotingService } from "./secret/secret-voting.service.js";
 import { BallotSeal, SealedPaper } from "./secret/secret.entity.js";
-import { SecretBallotResolver } from "./secret/secret.resolver.js";
+import { SecretBallotObstacleResolver, SecretBallotResolver } from "./secret/secret.resolver.js";
 import { BallotEligibility, Vote, VoteRecord } from "./vote.entity.js";
 import { VotingService } from "./voting.service.js";
 import * as ballotEvents from "./ballot.events.js";
@@ -119,6 +119,7 @@ export const ballotModule: DomainModule = {
         new RecountResolver(),
         new DecisionRecountResolver(),
         new SecretBallotResolver(secretVoting, keys, sealing),
+        new SecretBallotObstacleResolver(sealing),
         new ProcedureMutations(
           new ConsensusService(transactions),
           new RollCallVoteService(transactions),

@@ -57,6 +57,12 @@ export class RoundTableStrawPollResolver {
   openStrawPoll(@Root() { id }: RoundTable, @Ctx() context: Context): Promise<StrawPoll | null> {
     return context.load(load.openStrawPollOf, id);
   }
+
+  @shareable
+  @FieldResolver(() => Int, { description: "How many straw polls it has had, with discarded ones. It can have 200." })
+  strawPollCount(@Root() { id }: RoundTable, @Ctx() context: Context): Promise<number> {
+    return context.load(load.strawPollCountOf, id);
+  }
 }
 
 @Resolver(() => AgendaItem)

@@ -23,6 +23,16 @@ export const answersOf = rowsBy(StrawPollAnswer, "strawPollId", {
   orderBy: "delegation.position",
 });
 
+export async function strawPollCountOf(reader: Reader, ids: readonly string[]): Promise<number[]> {
+  const rows: { id: string; count: number }[] = await reader.read((tx) =>
+    tx.query(
+      "SELECT round_table_id AS id, count(*)::int AS count FROM straw_poll WHERE round_table_id = ANY($1) GROUP BY 1",
+      [ids],
+    ),
+  );
+  return ids.map((id) => rows.find((row) => row.id === id)?.count ?? 0);
+}
+
 /** Returns the number of answers for each option. */
 export async function loadCounts(context: Context, poll: StrawPoll): Promise<number[]> {
   const rows = await context.load(countsOf, poll.id);

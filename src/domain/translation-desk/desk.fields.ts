@@ -3,6 +3,7 @@ import type { PolledSource } from "../../event-log/subscription.types.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
+import { shareable } from "../../platform/graphql/sharing.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import { participationById, participationIn } from "../conference/conference.loaders.js";
 import { mayManage } from "../conference/conference.policy.js";
@@ -13,7 +14,8 @@ import { roundTableById } from "../round-table/round-table.loaders.js";
 import { type DeskAccess, deskAccessOf, readDesks } from "./desk-access.js";
 import { DeskFeed } from "./desk-feed.service.js";
 import { TranslationDesk } from "./desk.types.js";
-import { assignmentsOf, translatorsOf } from "./queue.loaders.js";
+import type { EngineSettings } from "./engine/engine-settings.rules.js";
+import { assignmentsOf, consentOf, translatorsOf } from "./queue.loaders.js";
 
 const ROUND_TABLE = { description: "The round table." };
 
@@ -59,6 +61,20 @@ export class TranslationDeskResolver {
 
 @Resolver(() => RoundTable)
 export class RoundTableTranslatorsResolver {
+  constructor(private readonly engine: EngineSettings | null) {}
+
+  @shareable
+  @FieldResolver(() => Boolean, {
+    description:
+      "Whether it has a translator, or machine translation is on. Otherwise nobody is expected to translate, although its staff can. Until it is over, `RoundTableChangedEvent` follows a change.",
+  })
+  async isTranslated(@Root() { id, conferenceId }: RoundTable, @Ctx() context: Context): Promise<boolean> {
+    if ((await context.load(translatorsOf, id)).length > 0) return true;
+    return (
+      this.engine !== null && (await context.load(consentOf, conferenceId))?.destination === this.engine.destination
+    );
+  }
+
   @FieldResolver(() => [Participation], {
     nullable: true,
     description: "Its translators; null unless the viewer is one of them or belongs to its staff.",

@@ -40,7 +40,7 @@ export const translationDeskModule: DomainModule = {
         new DeskMutations(new DeskService(transactions)),
         new TextTranslationMutations(new TextTranslationService(transactions)),
         new TranslationDeskResolver(),
-        new RoundTableTranslatorsResolver(),
+        new RoundTableTranslatorsResolver(translationEngine),
         new TranslatorResolver(),
         new MachineTranslationResolver(new ConsentService(transactions, translationEngine)),
       ],

@@ -2,8 +2,9 @@ import type { EntityManager } from "typeorm";
 import type { Reader } from "../../platform/database/database.js";
 import { groupByKey } from "../../platform/graphql/context.js";
 import type { Locale } from "../../platform/graphql/locale.js";
-import { rowsBy } from "../../platform/graphql/row-loaders.js";
+import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { Translator } from "./desk.entity.js";
+import { TranslationConsent } from "./machine/machine.entity.js";
 import { readPassages } from "./read-passages.js";
 import { type Circumstances, keyOf, type Task, tasksOf } from "./tasks.rules.js";
 
@@ -88,5 +89,7 @@ export async function readerCountsOf(reader: Reader, roundTableIds: readonly str
 }
 
 export const translatorsOf = rowsBy(Translator, "roundTableId", { orderBy: "participation_id" });
+
+export const consentOf = rowBy(TranslationConsent, "conferenceId");
 
 export const assignmentsOf = rowsBy(Translator, "participationId", { orderBy: "round_table_id" });

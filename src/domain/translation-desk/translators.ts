@@ -1,8 +1,9 @@
 import type { FindOperator } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import type { Written } from "../../platform/database/written.js";
-import { acquireRoundTableLock } from "../round-table/access.js";
-import type { RoundTable } from "../round-table/round-table.entity.js";
+import { acquireRoundTableLock, isOver } from "../round-table/access.js";
+import { RoundTable } from "../round-table/round-table.entity.js";
+import { RoundTableChangedEvent } from "../structure/structure.events.js";
 import { TranslationClaim, Translator } from "./desk.entity.js";
 import { TranslatorAssignedEvent, TranslatorDismissedEvent } from "./desk.events.js";
 
@@ -16,7 +17,9 @@ export async function assignTranslator(
     "INSERT INTO translator (round_table_id, participation_id) VALUES ($1, $2) ON CONFLICT DO NOTHING RETURNING 1",
     [roundTableId, participationId],
   );
-  if (added.length > 0) tx.publish(TranslatorAssignedEvent, conferenceId, { roundTableId, participationId });
+  if (added.length === 0) return;
+  tx.publish(TranslatorAssignedEvent, conferenceId, { roundTableId, participationId });
+  if ((await tx.countBy(Translator, { roundTableId })) === 1) await publishIsTranslated(tx, roundTableId);
 }
 
 /** Gives a new round table the translators of the plenary, and its delegates the languages in which they read there. */
@@ -48,6 +51,12 @@ export async function dismissTranslators(
     await acquireRoundTableLock(tx, roundTableId, "write");
     for (const table of [Translator, TranslationClaim]) await tx.delete(table, { roundTableId, participationId });
     tx.publish(TranslatorDismissedEvent, conferenceId, { roundTableId, participationId });
+    if (!(await tx.existsBy(Translator, { roundTableId }))) await publishIsTranslated(tx, roundTableId);
   }
   return assignments.length > 0;
+}
+
+/** Tells the screens that `isTranslated` may have changed. A round table that is over may have a closed audit trail. */
+export async function publishIsTranslated(tx: Transaction, id: string): Promise<void> {
+  if (!isOver(await tx.findOneByOrFail(RoundTable, { id }))) tx.publish(RoundTableChangedEvent, id, {});
 }

@@ -17,6 +17,7 @@ import { countDifferingVoters, mayDisclose, MAX_DISCLOSED } from "./disclosure.r
 import { eligibleIds, lockDisclosure, voterIds, votersOfDisclosedBallots } from "./earlier-ballots.js";
 import { MissingKeysService } from "./missing-keys.service.js";
 import { BallotSeal } from "./secret.entity.js";
+import { SecretBallotObstacle } from "./secret.enums.js";
 import { recordSealFault } from "./seal-faults.js";
 
 // Clients of the API get these messages. They name commands without `commandLine()`, which can contain a path.
@@ -52,6 +53,11 @@ export class SealingService {
     readonly isUnencrypted = false,
   ) {
     this.missingKeys = new MissingKeysService(transactions, store, log);
+  }
+
+  async findObstacle(): Promise<SecretBallotObstacle | null> {
+    if (this.isUnencrypted) return SecretBallotObstacle.NO_CERTIFICATE;
+    return (await this.transactions.read((tx) => this.findProblem(tx))) ? SecretBallotObstacle.SERVER_SETTINGS : null;
   }
 
   /** Returns a sentence that says why this server cannot open secret ballots; null if it can. */

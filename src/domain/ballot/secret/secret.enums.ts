@@ -14,3 +14,18 @@ registerEnumType(SealState, {
     DESTROYED: { description: "The ballot is over, and the papers and the key are destroyed." },
   },
 });
+
+export enum SecretBallotObstacle {
+  NO_CERTIFICATE = "NO_CERTIFICATE",
+  SERVER_SETTINGS = "SERVER_SETTINGS",
+}
+registerEnumType(SecretBallotObstacle, {
+  name: "SecretBallotObstacle",
+  description: "Why a server refuses to open secret ballots.",
+  valuesConfig: {
+    NO_CERTIFICATE: { description: "It has no certificate, so others on the network could read the votes." },
+    SERVER_SETTINGS: {
+      description: "Its keys or its database cannot keep votes safe. The operator's command `doctor` names the cause.",
+    },
+  },
+});

@@ -7,6 +7,7 @@ import { confidential } from "../../../platform/monitoring/operation.js";
 import { guard, type Policy } from "../../../platform/graphql/policy.js";
 import { rowBy } from "../../../platform/graphql/row-loaders.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
+import { Conference } from "../../conference/conference.entity.js";
 import { ruleSetById } from "../../conference/conference.loaders.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { admissionOf } from "../../round-table/admission.policy.js";
@@ -19,7 +20,7 @@ import { describeDisclosure } from "./disclosure.rules.js";
 import { CHOICES, type SealingService } from "./sealing.service.js";
 import type { SecretVotingService } from "./secret-voting.service.js";
 import { BallotSeal } from "./secret.entity.js";
-import { SealState } from "./secret.enums.js";
+import { SealState, SecretBallotObstacle } from "./secret.enums.js";
 import { CastSecretVoteInput } from "./secret.inputs.js";
 import { BallotOption, Disclosure, SealedBox } from "./secret.types.js";
 import { signReceipt } from "./sign-receipt.js";
@@ -120,6 +121,19 @@ export class SecretBallotResolver {
     if (ballot.mode !== BallotMode.SECRET) return null;
     const mark = await ownEligibility(context, ballot);
     return mark?.hasVoted ? signReceipt(this.keys, ballot, mark.delegationId) : null;
+  }
+}
+
+@Resolver(() => Conference)
+export class SecretBallotObstacleResolver {
+  constructor(private readonly sealing: SealingService) {}
+
+  @FieldResolver(() => SecretBallotObstacle, {
+    nullable: true,
+    description: "Why the server that answers would refuse to open a secret ballot; null if it can hold one.",
+  })
+  secretBallotObstacle(): Promise<SecretBallotObstacle | null> {
+    return this.sealing.findObstacle();
   }
 }
 

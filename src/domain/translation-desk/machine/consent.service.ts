@@ -8,6 +8,7 @@ import { lockTranslations } from "../../translation/stored-translations.js";
 import { MachineTranslationSwitchedEvent } from "../desk.events.js";
 import { EngineFailure, concernsWholeEngine } from "../engine/engine-failure.rules.js";
 import type { EngineSettings } from "../engine/engine-settings.rules.js";
+import { publishIsTranslated } from "../translators.js";
 import { TranslationConsent } from "./machine.entity.js";
 import {
   type MachineTranslation,
@@ -55,6 +56,7 @@ export class ConsentService {
       for (const { id } of await tx.find(RoundTable, { where: { conferenceId }, order: { id: "ASC" } })) {
         await lockTranslations(tx, id);
         await dropJobs(tx, id);
+        await publishIsTranslated(tx, id);
       }
       if (destination !== null) await tx.insert(TranslationConsent, { conferenceId, destination });
       tx.publish(MachineTranslationSwitchedEvent, conferenceId, { destination });

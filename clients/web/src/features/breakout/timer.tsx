@@ -9,11 +9,17 @@ export function BreakoutTimer({ breakout }: { readonly breakout: Pick<Breakout, 
   const seconds = useSecondsUntil(breakout.timerEndsAt);
   if (breakout.timerEndsAt === null || seconds === null) return null;
   return (
-    <p className="breakout-timer" data-up={seconds === 0 || undefined}>
-      <span aria-live="polite">{t(seconds === 0 ? "breakout.timer.up" : "breakout.timer.left")}</span>{" "}
-      <strong role="timer" aria-live="off">
-        {minutes(seconds)}
-      </strong>
+    <p className="breakout-timer" data-up={seconds === 0 || undefined} aria-live="polite">
+      {seconds === 0 ? (
+        <strong>{t("breakout.timer.up")}</strong>
+      ) : (
+        <>
+          <span>{t("breakout.timer.left")}</span>{" "}
+          <strong role="timer" aria-live="off">
+            {minutes(seconds)}
+          </strong>
+        </>
+      )}
     </p>
   );
 }

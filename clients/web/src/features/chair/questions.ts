@@ -1,12 +1,13 @@
 /** What the round table can vote on, and what stands in the way. It follows the checks with which the server opens a ballot. */
 import { openAmendments } from "../../parts/text/voting-order.js";
+import { countBallots, QUOTAS } from "../limits/limits.js";
 import type { RoundTable, Text, TextDetails } from "./types.js";
 
 export type Subject = "AMENDMENT" | "TEXT" | "MOTION";
 
 /** Why the server would refuse a step, although it is the next one. */
 export type Obstacle =
-  "conference" | "draftingGroup" | "credentials" | "quorum" | "sponsors" | "operative" | "languages";
+  "conference" | "ballots" | "draftingGroup" | "credentials" | "quorum" | "sponsors" | "operative" | "languages";
 
 /** Returns what comes next on a text. "AGAIN": the last vote on that had no quorum, or the rules allow another round. */
 export function questionOn(text: TextDetails): "AGAIN" | "AMENDMENT" | "TEXT" | null {
@@ -31,6 +32,7 @@ export function ballotToRepeat(
 
 export function obstacleToBallot(roundTable: RoundTable, text: TextDetails, subject: Subject): Obstacle | null {
   const { ruleSet } = roundTable.conference;
+  if (countBallots(roundTable) >= QUOTAS.ballots) return "ballots";
   if (isWithGroup(text)) return "draftingGroup";
   if (!roundTable.seats.some(({ delegation }) => delegation.mayVote)) return "credentials";
   if (ruleSet.quorum.at.includes("OPEN_BALLOT") && !roundTable.quorum.isMet) return "quorum";

@@ -8,6 +8,7 @@ import { LoadingPage } from "../../parts/page-loading.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { MissingPage } from "../frame/missing-page.js";
+import { IsTranslatedContext } from "../translation/is-translated.js";
 import { type GoTo, type Place, usePlace } from "./place.js";
 import { currentItem, type Shown, shownWithDraft, usualChoice, whatIsShown } from "./shown.js";
 import type { Item, RoundTable, Seat } from "./types.js";
@@ -55,7 +56,9 @@ export function RoundTableProvider({ children }: { readonly children: ReactNode 
   }
   return (
     <TimesProvider conference={roundTable.conference}>
-      <RoundTableContext value={value}>{children}</RoundTableContext>
+      <IsTranslatedContext value={roundTable.isTranslated}>
+        <RoundTableContext value={value}>{children}</RoundTableContext>
+      </IsTranslatedContext>
     </TimesProvider>
   );
 }

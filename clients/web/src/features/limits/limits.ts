@@ -2,7 +2,14 @@
 import type { AmendmentKind, Credentials, DelegationKind } from "../../api/generated/types.js";
 
 export type Quota =
-  "textsOfRoundTable" | "privateDrafts" | "topicsOfBreakout" | "editorialCorrections" | "openAmendments";
+  | "textsOfRoundTable"
+  | "privateDrafts"
+  | "topicsOfBreakout"
+  | "editorialCorrections"
+  | "openAmendments"
+  | "ballots"
+  | "strawPolls"
+  | "pollsOfPresentation";
 
 export const QUOTAS: Readonly<Record<Quota, number>> = {
   textsOfRoundTable: 500,
@@ -10,6 +17,9 @@ export const QUOTAS: Readonly<Record<Quota, number>> = {
   topicsOfBreakout: 50,
   editorialCorrections: 200,
   openAmendments: 300,
+  ballots: 2_000,
+  strawPolls: 200,
+  pollsOfPresentation: 50,
 };
 
 /** How many things the page has loaded that count towards each quota. */
@@ -23,6 +33,12 @@ export function countTexts(roundTable: {
   readonly agendaItems: readonly { readonly recommendations: readonly unknown[] }[];
 }): number {
   return sum(roundTable.agendaItems.map((item) => item.recommendations.length));
+}
+
+export function countBallots(roundTable: {
+  readonly agendaItems: readonly { readonly recommendations: readonly { readonly ballots: readonly unknown[] }[] }[];
+}): number {
+  return sum(roundTable.agendaItems.flatMap((item) => item.recommendations.map(({ ballots }) => ballots.length)));
 }
 
 export interface AmendedText {

@@ -14,6 +14,8 @@ import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
 import { t } from "../../messages/messages.js";
+import { QUOTAS } from "../limits/limits.js";
+import { QuotaWarning } from "../limits/warnings.js";
 import { Label, useTranslated } from "../translation/translated.js";
 import { Results } from "./results.js";
 import { inWords, writtenPoll } from "./translated-poll.js";
@@ -38,10 +40,16 @@ export function PollControls({ presentation }: PollControlsProps) {
           <PollRow key={poll.id} poll={poll} />
         ))}
       </ul>
+      <QuotaWarning pollsOfPresentation={polls.length} />
       {isPreparing ? (
         <PrepareForm presentationId={presentation.id} onClose={() => setPreparing(false)} />
       ) : (
-        <button type="button" className="button is-small" onClick={() => setPreparing(true)}>
+        <button
+          type="button"
+          className="button is-small"
+          disabled={polls.length >= QUOTAS.pollsOfPresentation}
+          onClick={() => setPreparing(true)}
+        >
           {t("presentation.polls.prepare")}
         </button>
       )}

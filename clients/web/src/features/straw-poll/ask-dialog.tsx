@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useId, useRef, useState } from "react";
-import { FacilitatorOpenStrawPollDocument } from "../../api/generated/straw-polls.js";
+import { FacilitatorOpenStrawPollDocument, StrawPollCountDocument } from "../../api/generated/straw-polls.js";
 import type { StrawPollParagraphInput } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
@@ -7,8 +7,11 @@ import { Dialog } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { LanguageChoice, useWrittenLanguage, type WrittenLanguage } from "../../parts/language-choice.js";
+import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import type { Bracket } from "../drafting/labels.js";
+import { QUOTAS } from "../limits/limits.js";
+import { QuotaWarning } from "../limits/warnings.js";
 import { Wording } from "./parts.js";
 import { Unreadable } from "../translation/unreadable.js";
 import { useBracketTranslations } from "./use-bracket-translations.js";
@@ -40,11 +43,14 @@ export function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) 
   const [bracket, setBracket] = useState(paragraph?.brackets[0]);
   const translations = useBracketTranslations(paragraph, isOwn ? undefined : bracket);
   const [replaces] = useState(roundTable.openStrawPoll !== null);
+  const count = usePolledQuery(StrawPollCountDocument, { id: roundTable.id }, 0).data?.roundTable?.strawPollCount ?? 0;
+  const isFull = count >= QUOTAS.strawPolls;
   const button = useRef<HTMLButtonElement>(null);
   // Enter asks at once. This effect runs after that of the dialog, which puts the focus on the first field.
   useEffect(() => button.current?.focus(), []);
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
+    if (isFull) return;
     const input = {
       agendaItemId,
       idempotencyKey: open.key(),
@@ -70,7 +76,13 @@ export function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) 
           <button type="button" className="button" onClick={onClose}>
             {t("page.cancel")}
           </button>
-          <button ref={button} type="submit" form={form} className="button is-main" aria-disabled={open.isBusy}>
+          <button
+            ref={button}
+            type="submit"
+            form={form}
+            className="button is-main"
+            aria-disabled={open.isBusy || isFull}
+          >
             {t("strawPoll.send")}
           </button>
         </>
@@ -91,6 +103,7 @@ export function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) 
           typedIn={isOwn ? language.locale : bracket && locale()}
           alsoIn={translations.filter(({ options }) => options).map(({ locale }) => locale)}
         />
+        <QuotaWarning strawPolls={count} />
         {replaces && <p className="notice is-warning">{t("strawPoll.replaces")}</p>}
         <Problem message={open.problem} />
       </form>

@@ -117,7 +117,7 @@ export function RangeField({ value, onChange, type, min, max, ...field }: RangeF
   );
 }
 
-export type Option<Value extends string = string> = readonly [value: Value, label: string];
+export type Option<Value extends string = string> = readonly [value: Value, label: string, isOff?: boolean];
 
 interface SelectFieldProps<Value extends string> extends ValueProps<Value> {
   readonly options: readonly Option<Value>[];
@@ -135,8 +135,8 @@ export function SelectField<Value extends string>(props: SelectFieldProps<Value>
           value={value}
           onChange={({ target }) => onChange(target.value as Value)}
         >
-          {options.map(([one, label]) => (
-            <option key={one} value={one}>
+          {options.map(([one, label, isOff]) => (
+            <option key={one} value={one} disabled={isOff}>
               {label}
             </option>
           ))}

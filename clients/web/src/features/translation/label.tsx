@@ -2,8 +2,9 @@ import "./label.css";
 import type { ReactNode } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { isRightToLeft, language, t } from "../../messages/messages.js";
+import { useIsTranslated } from "./is-translated.js";
 
-/** `unchecked`: by a person, and not yet compared with the original. `waiting`: the reader gets the original. */
+/** `unchecked`: by a person, and not yet compared with the original. `waiting`: the reader gets the original, also where nobody translates. */
 export type TranslationState = "translated" | "unchecked" | "machine" | "outdated" | "waiting";
 
 interface TranslationLabelProps {
@@ -23,7 +24,8 @@ interface TranslationLabelProps {
 export function TranslationLabel(props: TranslationLabelProps) {
   const { state, from, showsOriginal = false, onToggle, tabIndex, children } = props;
   const isWaiting = state === "waiting";
-  const shown = showsOriginal && !isWaiting ? "original" : state;
+  const isTranslated = useIsTranslated();
+  const shown = isWaiting ? (isTranslated ? state : "none") : showsOriginal ? "original" : state;
   return (
     <p className="translation-label" data-state={shown} lang={language()} dir={isRightToLeft() ? "rtl" : "ltr"}>
       {(shown === "waiting" || shown === "outdated") && (

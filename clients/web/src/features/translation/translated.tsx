@@ -3,6 +3,7 @@ import { AskForTranslationDocument } from "../../api/generated/translations.js";
 import { locale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { writtenIn } from "../../parts/written-in.js";
+import { useIsTranslated } from "./is-translated.js";
 import { TranslationLabel } from "./label.js";
 import { isForeign, type Reading, readingOf, type Words, type Written } from "./reading.js";
 import { useTranslationsOf } from "./scope.js";
@@ -60,13 +61,16 @@ interface LabelProps {
 /** Says what has become of words in another language, and offers the original. */
 export function Label({ of, mayAsk = false, isHeading = false, tabIndex }: LabelProps): ReactNode {
   const { id, state, from, showsOriginal, isLoading } = of;
+  const isTranslated = useIsTranslated();
   // The empty line keeps the buttons below it in their place.
   if (isLoading && !isHeading && from) return <p className="translation-label" />;
   if (!state || !from) return null;
   const toggle = (): void => choose(`original ${id}`, !showsOriginal);
   return (
     <TranslationLabel state={state} from={from} showsOriginal={showsOriginal} onToggle={toggle} tabIndex={tabIndex}>
-      {mayAsk && (state === "waiting" || state === "outdated") && <AskFirst id={id} tabIndex={tabIndex} />}
+      {mayAsk && isTranslated && (state === "waiting" || state === "outdated") && (
+        <AskFirst id={id} tabIndex={tabIndex} />
+      )}
     </TranslationLabel>
   );
 }

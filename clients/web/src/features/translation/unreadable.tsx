@@ -1,4 +1,4 @@
-import { useMemo } from "react";
+import { type MouseEvent, useMemo } from "react";
 import { RoomLanguagesDocument } from "../../api/generated/room-languages.js";
 import type { Locale, RoomLanguagesSubscription } from "../../api/generated/types.js";
 import { Store } from "../../live/stores.js";
@@ -6,7 +6,9 @@ import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { list } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
+import { useDraft } from "../../parts/use-draft.js";
 import { useStore } from "../../parts/use-store.js";
+import { useIsTranslated } from "./is-translated.js";
 
 interface UnreadableProps {
   /** What the room is asked about: topics, a text or amendments. */
@@ -40,7 +42,9 @@ export function Unreadable(props: UnreadableProps) {
   const { typedIn } = props;
   const { roundTableId: id } = useFeed();
   const left = useUnreadable(props);
+  const isTranslated = useIsTranslated();
   if (!left?.length) return null;
+  if (!isTranslated) return <NobodyTranslates />;
   const readers = list(
     left.map(({ locale, readerCount: count }) =>
       t("translation.readers", { language: t(`language.${locale}`), count }),
@@ -54,6 +58,26 @@ export function Unreadable(props: UnreadableProps) {
           {t("translation.toDesk")}
         </a>
       )}
+    </p>
+  );
+}
+
+/** Takes the place of all these warnings, until the chair has read it. */
+function NobodyTranslates() {
+  const told = useDraft("told that nobody translates");
+  if (told.text) return null;
+  const dismiss = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
+    const around = currentTarget.closest("p")!.parentElement!;
+    around.tabIndex = -1;
+    around.focus({ preventScroll: true });
+    told.write("yes");
+  };
+  return (
+    <p className="notice unreadable" role="status">
+      {t("translation.nobody")}{" "}
+      <button type="button" className="button is-small is-plain" onClick={dismiss}>
+        {t("translation.understood")}
+      </button>
     </p>
   );
 }

@@ -1,6 +1,7 @@
 import "./delegate.css";
 import { Link } from "wouter";
 import { DelegateRoundTableDocument } from "../../api/generated/delegate.js";
+import { IsTranslatedContext } from "../../features/translation/is-translated.js";
 import { FeedProvider, TimesProvider, useFeed, useFeedState } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
 import { AccountMenu, StatusStrip } from "../../parts/status-strip.js";
@@ -54,7 +55,9 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
         </StatusStrip>
         <OtherPage words={t("moving.atSeat")} label={t("moving.lead")} />
         {viewer ? (
-          <DelegatePage viewer={viewer} linkedText={textId} />
+          <IsTranslatedContext value={viewer.roundTable.isTranslated}>
+            <DelegatePage viewer={viewer} linkedText={textId} />
+          </IsTranslatedContext>
         ) : (
           <main className="page">
             {error || data ? (

@@ -34,9 +34,9 @@ export function SplitScene({ roundTable }: { readonly roundTable: HallRoundTable
   return (
     <>
       <Head title={languages.map(({ t, language }) => ({ text: t("split.meeting"), language }))}>
-        {count !== null && count > 0 && <b>{number(count)}</b>}
+        {count !== null && <b>{count > 0 ? number(count) : t("split.minutesLeft", { count })}</b>}
         <br />
-        {count !== null && t("split.minutesLeft", { count })}
+        {count !== null && count > 0 && t("split.minutesLeft", { count })}
       </Head>
       {!data && error && <p>{causeOf(error)}</p>}
       <div className="hall-split">

@@ -12,7 +12,7 @@ import { useContinueAsSecretariat } from "../../parts/use-continue-as-secretaria
 import { useQuery } from "../../parts/use-query.js";
 import { StartForm } from "./start-form.js";
 
-const STAGES = ["start.hall", "start.scan", "start.admit"] as const;
+const STAGES = ["start.hall", "start.scan", "start.admit", "start.regions"] as const;
 const MOST_EARLIER = 3;
 
 /** The page on which an administrator, or the chair at the laptop of a meeting, starts a round table or goes on with one. */

@@ -8,6 +8,7 @@ import { isStandardMajority, majorityLabel } from "../../../parts/ballot/majorit
 import { useQuery } from "../../../parts/use-query.js";
 import { locale, t } from "../../../messages/messages.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { useSecretObstacle } from "../../../features/limits/use-secret-obstacle.js";
 import { Icon } from "../../../parts/icon.js";
 import type { TextDetails } from "../../../features/chair/types.js";
 
@@ -64,6 +65,10 @@ export function Terms(props: TermsProps) {
   const { terms, rules, ruleSet, isAnotherRound, onMode, onMajority, onVisibility, children } = props;
   const { mode, majority, tallyVisibility } = terms;
   const majorities = isAnotherRound ? [majority] : (rules?.majorities ?? [majority]);
+  const obstacle = useSecretObstacle(
+    useRoundTable().roundTable.conference.id,
+    rules?.modes.includes("SECRET") ?? false,
+  );
   return (
     <>
       <Choice
@@ -71,8 +76,14 @@ export function Terms(props: TermsProps) {
         kind="mode"
         value={mode}
         of={rules?.modes ?? [mode]}
+        off={obstacle && "SECRET"}
         onChoose={(one) => onMode(one as BallotMode)}
       />
+      {obstacle && (
+        <p className={mode === "SECRET" ? "notice is-warning" : "small quiet"} role="status">
+          {obstacle}
+        </p>
+      )}
       {mode !== "CONSENSUS" && (
         <Choice
           label={t("opening.majority")}
@@ -97,6 +108,10 @@ export function Terms(props: TermsProps) {
   );
 }
 
+/** Whether the server would refuse this mode. The rules can prescribe it, and only the chair may choose another. */
+export const useIsRefused = (mode: BallotMode): boolean =>
+  useSecretObstacle(useRoundTable().roundTable.conference.id, mode === "SECRET") !== null;
+
 /** The chair decides when a consensus is found and when the last delegation has been called. */
 export const hasDeadline = (mode: BallotMode): boolean => mode === "RECORDED" || mode === "SECRET";
 
@@ -116,11 +131,13 @@ interface ChoiceProps {
   readonly kind: string;
   readonly value: string;
   readonly of: readonly string[];
+  /** A value that cannot be chosen. */
+  readonly off?: string | null;
   readonly majorities?: readonly MajorityRule[];
   readonly onChoose: (value: string) => void;
 }
 
-function Choice({ label, kind, value, of, majorities = [], onChoose }: ChoiceProps) {
+function Choice({ label, kind, value, of, off, majorities = [], onChoose }: ChoiceProps) {
   const labelOf = (one: string): string =>
     kind === "majority"
       ? majorityLabel(
@@ -133,7 +150,7 @@ function Choice({ label, kind, value, of, majorities = [], onChoose }: ChoicePro
       {label}
       <select value={value} onChange={({ target }) => onChoose(target.value)}>
         {of.map((one) => (
-          <option key={one} value={one}>
+          <option key={one} value={one} disabled={one === off}>
             {labelOf(one)}
           </option>
         ))}

@@ -26,6 +26,7 @@ import {
   Terms,
   termsOf,
   useDeadline,
+  useIsRefused,
   useRules,
 } from "./ballot-terms.js";
 import { useChangedMeanwhile } from "./changed-meanwhile.js";
@@ -54,6 +55,8 @@ export function MotionDialog({ text, paragraphIds: first, onClose }: MotionDialo
   const [isChanging, change] = useState(false);
   const { ruleSet, rules, terms, setters, deadline } = useTerms(kind);
   const { mode, majority, tallyVisibility } = terms;
+  const isRefused = useIsRefused(mode);
+  if (isRefused && !isChanging) change(true);
   // The same key opens the same motion again only if the same values were chosen.
   const [keys] = useState(() => new Map<string, string>());
   const { notice, seenVersion } = useChangedMeanwhile(text);
@@ -76,7 +79,7 @@ export function MotionDialog({ text, paragraphIds: first, onClose }: MotionDialo
     const outcome = await open.run({ input: { ...input, idempotencyKey: keys.get(values)! } });
     if (hasOpened(input, outcome)) onClose();
   };
-  const isIncomplete = kind === "SEPARATE_VOTE" && chosen.length === 0;
+  const isOff = open.isBusy || isRefused || (kind === "SEPARATE_VOTE" && chosen.length === 0);
   return (
     <Dialog
       title={t("motions.title")}
@@ -91,7 +94,7 @@ export function MotionDialog({ text, paragraphIds: first, onClose }: MotionDialo
           <button type="button" className="button" onClick={onClose}>
             {t("page.cancel")}
           </button>
-          <button type="submit" form="motion" className="button is-main" disabled={open.isBusy || isIncomplete}>
+          <button type="submit" form="motion" className="button is-main" disabled={isOff}>
             {t(`opening.open.${mode}`)}
           </button>
         </>

@@ -9,6 +9,7 @@ import { type RoundTable, useRoundTable } from "../../../features/chair/round-ta
 import { nextText } from "../../../features/chair/situation.js";
 import type { TextDetails } from "../../../features/chair/types.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
+import { QUOTAS } from "../../../features/limits/limits.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
@@ -36,6 +37,7 @@ export function ObstacleStep({ obstacle }: { readonly obstacle: Obstacle }) {
     conference: myParticipation?.isSecretariat
       ? [t("action.setUp"), () => navigate(`/conference/${id}/set-up`)]
       : undefined,
+    ballots: undefined,
     credentials: [t("obstacle.why"), opening(NobodyMayVoteDialog, {})],
     quorum: [t("action.toPeople"), showPeople],
     languages: [t("action.translations"), () => openDesk(roundTable.id)],
@@ -54,6 +56,7 @@ export function ObstacleStep({ obstacle }: { readonly obstacle: Obstacle }) {
 }
 
 function sentenceOn(obstacle: Obstacle, text: TextDetails | null, { quorum, conference }: RoundTable): string {
+  if (obstacle === "ballots") return t("quota.ballots", { limit: QUOTAS.ballots });
   if (obstacle === "quorum")
     return t("obstacle.quorum", { present: quorum.presentCount, required: quorum.requiredCount });
   if (obstacle === "sponsors")

@@ -12,7 +12,7 @@ import { Dialog } from "../../../parts/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { References } from "../amendments/references.js";
 import { BallotRules, BallotSettings } from "./ballot-settings.js";
-import { useCurrentText } from "./ballot-terms.js";
+import { useCurrentText, useIsRefused } from "./ballot-terms.js";
 import { useChangedMeanwhile } from "./changed-meanwhile.js";
 import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
 import { useNewBallot } from "./use-new-ballot.js";
@@ -31,7 +31,9 @@ export function OpenBallotDialog({ text, amendmentId, mode: firstMode, onClose }
   const ballot = useNewBallot({ text, amendmentId }, firstMode);
   const { mode, previous, areKnown, question } = ballot.terms;
   const { quorum, seats } = useRoundTable().roundTable;
+  const isRefused = useIsRefused(mode);
   const [isChanging, change] = useState(question.text !== "");
+  if (isRefused && !isChanging) change(true);
   const amendment = text.amendments.find(({ id }) => id === amendmentId);
   const { notice, seenVersion } = useChangedMeanwhile(text);
   if (useNobodyMayVote()) return <NobodyMayVoteDialog onClose={onClose} />;
@@ -53,7 +55,12 @@ export function OpenBallotDialog({ text, amendmentId, mode: firstMode, onClose }
           <button type="button" className="button" onClick={onClose}>
             {t("page.cancel")}
           </button>
-          <button type="submit" form="opening" className="button is-main" disabled={ballot.isBusy || !areKnown}>
+          <button
+            type="submit"
+            form="opening"
+            className="button is-main"
+            disabled={ballot.isBusy || !areKnown || isRefused}
+          >
             {t(`opening.open.${mode}`)}
           </button>
         </>

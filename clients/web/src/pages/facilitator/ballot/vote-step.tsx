@@ -72,8 +72,10 @@ const PATIENCE = 15_000;
 
 /** Returns whether the dialog would warn of something; undefined until that is known. */
 function useHasWarnings({ text, amendmentId }: BallotSubject): boolean | undefined {
-  const { quorum, seats } = useRoundTable().roundTable;
-  const unreadable = useUnreadable({ subjectIds: [amendmentId ?? text.id] });
+  const { quorum, seats, isTranslated } = useRoundTable().roundTable;
+  const languages = useUnreadable({ subjectIds: [amendmentId ?? text.id] });
+  // Where nobody translates, there is nothing to wait for.
+  const unreadable = isTranslated ? languages : [];
   const { data, isCurrent } = useRoundTableQuery(
     AmendmentReferencesDocument,
     { id: amendmentId ?? "" },

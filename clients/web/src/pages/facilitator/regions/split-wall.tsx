@@ -1,5 +1,5 @@
 import "./split.css";
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect } from "react";
 import { SplitIntoRegionsDocument, SplitRegionsDocument } from "../../../api/generated/regions.js";
 import { PlainDialog } from "../../../features/chair/plain-dialog.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
@@ -100,8 +100,10 @@ function Latecomers() {
 
 function LatecomersDialog({ onClose }: Closable) {
   const joining = useJoining();
+  const count = joining?.requests.length ?? 0;
+  useEffect(() => void (count === 0 && onClose()), [count, onClose]);
   return (
-    <PlainDialog title={t("joining.waiting", { count: joining?.requests.length ?? 0 })} onClose={onClose}>
+    <PlainDialog title={t("joining.waiting", { count })} onClose={onClose}>
       {joining && <Waiting joining={joining} />}
       {joining && <AdmitButton joining={joining} />}
     </PlainDialog>

@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { StructureChangeRulesDocument } from "../../../api/generated/structure.js";
+import { useSecretObstacle } from "../../../features/limits/use-secret-obstacle.js";
 import { ChangeDialog } from "../../../features/structure/change-dialog.js";
 import type { Effect } from "../../../features/structure/effects.js";
 import { FieldGroup, type Option, RangeField, SelectField, Tick } from "../../../features/structure/field.js";
@@ -74,11 +75,16 @@ export function RulesDialog({ onClose }: Closable) {
 /** The rules for ballots, of all kinds of round tables or of one. */
 function BallotFields({ ruleSet, values: { bodies }, set }: FieldsProps & { readonly ruleSet: RuleSet }) {
   const [scope, setScope] = useState("");
+  const obstacle = useSecretObstacle(useStructure().conference.id);
   const chosen = bodies.filter(({ kind }) => scope === "" || kind === scope);
   const field = (key: BodyKey) => {
     const choices = choicesOf(key, ruleSet);
     const [value, ...others] = new Set(chosen.map((body) => String(body[key])));
-    const options = choices.map((one): Option => [String(one), labelOf(key, one, ruleSet)]);
+    const options = choices.map((one): Option => [
+      String(one),
+      labelOf(key, one, ruleSet),
+      one === "SECRET" && obstacle !== null,
+    ]);
     const choose = (text: string): void => {
       const choice = choices.find((one) => String(one) === text);
       if (choice === undefined) return;
@@ -110,6 +116,7 @@ function BallotFields({ ruleSet, values: { bodies }, set }: FieldsProps & { read
         />
       )}
       <div className="change-row">{BODY_KEYS.slice(0, 2).map(field)}</div>
+      {obstacle && <p className="small quiet">{obstacle}</p>}
       {BODY_KEYS.slice(2).map(field)}
     </FieldGroup>
   );
