@@ -1,5 +1,6 @@
 import { createTopic, openRanking, readNode } from "./breakout.js";
 import type { Client } from "./client.js";
+import { eventually } from "./eventually.js";
 import { startRoundTable } from "./joining.js";
 import type { TestServer } from "./server.js";
 import { change, read } from "./structure.js";
@@ -113,4 +114,23 @@ export async function attendedAt(client: Client, { roundTableId }: { roundTableI
   const { seats } = (await read(client, "roundTable", roundTableId, fields)).attendanceRecord;
   const codes = seats.flatMap((seat: any) => (seat.firstCheckedInAt ? seat.delegation.country.code : []));
   return [...new Set(codes)].sort().join(" ");
+}
+
+export const PLAN = { ideaMinutes: 15, priorityMinutes: 5, textMinutes: 20 };
+
+/** Lets the time of the present step run out in these regions. Returns at once; the server follows within a second. */
+export async function endTimeOf(server: Pick<TestServer, "sql">, ...regions: { breakoutId: string }[]): Promise<void> {
+  await server.sql(
+    "UPDATE breakout SET timer_ends_at = clock_timestamp() WHERE id = ANY($1) AND timer_ends_at IS NOT NULL",
+    [regions.map(({ breakoutId }) => breakoutId)],
+  );
+}
+
+export function waitForStep(
+  client: Client,
+  { breakoutId }: { breakoutId: string },
+  step: string | null,
+): Promise<void> {
+  const isThere = async () => (await read(client, "breakout", breakoutId, "plannedStep")).plannedStep === step;
+  return eventually(isThere, 30_000, `the step ${step}`);
 }

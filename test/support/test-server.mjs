@@ -30,6 +30,7 @@ await loadDemoIfWanted(config, infrastructure);
 const app = await createApp(config, infrastructure, log, {
   ...INTERVALS,
   closeDueBallots: 50,
+  advancePlans: 50,
   deleteBallotKeys: 200,
   ...JSON.parse(process.env.TEST_INTERVALS ?? "{}"),
 });

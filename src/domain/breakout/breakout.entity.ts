@@ -1,19 +1,21 @@
 import { Field, ID, ObjectType } from "type-graphql";
-import { Column, Entity, ForeignKey, PrimaryColumn, Unique } from "typeorm";
+import { Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import type { Locale, Translations } from "../../platform/graphql/locale.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import type { RunningPlan } from "./plan.types.js";
 
 @ObjectType({
   implements: Node,
   description:
-    "The work on an agenda item before there is a text: delegations post ideas, staff group them into topics, and delegations name their priorities. Everybody admitted to the round table can read it.",
+    "The work on an agenda item before there is a text: delegations post ideas, staff can group them into topics, and delegations name their priorities. Everybody admitted to the round table can read it.",
 })
 @guard(inherited)
 @shareable
 @Entity("breakout")
+@Index("breakout_with_plan", ["id"], { where: "plan IS NOT NULL" })
 @Unique(["agendaItemId"])
 @Unique(["id", "roundTableId"])
 @ForeignKey(() => AgendaItem, ["agendaItemId", "roundTableId"], ["id", "roundTableId"])
@@ -70,8 +72,12 @@ export class Breakout {
   @Field(() => Date, {
     nullable: true,
     description:
-      "When the time for ideas, or for an open ranking, is up; null if the chair has set no timer. Compare it with `serverTime`. Nothing closes then, and the value stays until the chair stops the timer, a ranking opens or closes, or the breakout closes.",
+      "When the time for ideas, or for an open ranking, is up; null if the chair has set no timer. Compare it with `serverTime`. Nothing closes then unless `plannedStep` is IDEAS or PRIORITIES, and the value stays until the chair stops the timer, a ranking opens or closes, or the breakout closes.",
   })
   @Column({ type: "timestamptz", nullable: true })
   timerEndsAt!: Date | null;
+
+  /** Set from a split with a plan until the breakout closes. It only pauses with its agenda item. */
+  @Column({ type: "jsonb", nullable: true })
+  plan!: RunningPlan | null;
 }

@@ -67,7 +67,7 @@ export class ShownInBreakoutEvent extends BreakoutEvent<{ shownIdeaId: string | 
 @roundTableEvent(
   "BREAKOUT_TIMER_CHANGED",
   actorForEveryone,
-  "The timer of a breakout was set, extended or stopped, also by a ranking or by the close. No event comes when the time is up.",
+  "The timer of a breakout was set, extended or stopped, also by a ranking, by the plan of a split or by the close. Without a plan, no event comes when the time is up.",
 )
 export class BreakoutTimerChangedEvent extends BreakoutEvent<{ timerEndsAt: string | null }> {
   @Field(() => Date, { nullable: true, description: "When the time is up; null if the timer was stopped." })
@@ -201,7 +201,11 @@ abstract class RankingEvent<More extends Payload = NoPayload> extends BreakoutEv
   }
 }
 
-@roundTableEvent("RANKING_OPENED", actorForEveryone, "The chair has asked the delegations for their priorities.")
+@roundTableEvent(
+  "RANKING_OPENED",
+  actorForEveryone,
+  "The chair, or the plan of a split, has asked the delegations for their priorities.",
+)
 export class RankingOpenedEvent extends RankingEvent<{ priorityCount: number }> {}
 
 @roundTableEvent("RANKING_ANSWERED", actorForStaff, "A delegation has named or changed its priorities.")

@@ -15,6 +15,7 @@ import { Breakout } from "./breakout.entity.js";
 import * as load from "./breakout.loaders.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { Idea } from "./idea.entity.js";
+import { PlannedStep, SplitPlan } from "./plan.types.js";
 import { PriorityReport } from "./priority-report.entity.js";
 import { Ranking } from "./ranking.entity.js";
 import { titleLocale } from "./title-locale.js";
@@ -76,6 +77,25 @@ export class BreakoutResolver {
   })
   questionLocale(@Root() { title, locale }: Breakout): Locale | null {
     return title === null ? null : locale;
+  }
+
+  @shareable
+  @FieldResolver(() => SplitPlan, {
+    nullable: true,
+    description: "The plan of the split; null without one, and while the breakout is closed.",
+  })
+  plan(@Root() { plan, isOpen }: Breakout): SplitPlan | null {
+    return isOpen ? plan : null;
+  }
+
+  @shareable
+  @FieldResolver(() => PlannedStep, {
+    nullable: true,
+    description:
+      "Where the region is in its `plan`; null without one, and after the priorities of a plan without a text. The step ends at `timerEndsAt`. Without a timer, the server leaves it to the chair.",
+  })
+  plannedStep(@Root() { plan, isOpen }: Breakout): PlannedStep | null {
+    return (isOpen && plan?.step) || null;
   }
 
   @shareable

@@ -45,8 +45,10 @@ export const reportById = rowBy(PriorityReport, "id");
 /** One of the reports of a ranking, which has several if it was reported again. */
 export const reportOfRanking = rowBy(PriorityReport, "rankingId");
 export const currentReportOf = rowBy(PriorityReport, "breakoutId", { where: "is_current" });
-export const reportedTopicById = rowBy(ReportedTopic, "id");
-export const reportedTopicsOf = rowsBy(ReportedTopic, "reportId", { orderBy: "position" });
+/** The topic of an idea that staff have withdrawn is blank. */
+const IS_NOT_BLANK = "(SELECT title <> '' FROM idea_topic WHERE id = reported_topic.topic_id)";
+export const reportedTopicById = rowBy(ReportedTopic, "id", { where: IS_NOT_BLANK });
+export const reportedTopicsOf = rowsBy(ReportedTopic, "reportId", { where: IS_NOT_BLANK, orderBy: "position" });
 
 /** Returns a batch function that counts rows. `from` is the SQL after FROM, in which `k.id` is the key. */
 function countBy(name: string, from: string) {

@@ -11,6 +11,7 @@ import { Breakout } from "./breakout.entity.js";
 import { BreakoutChangedEvent, BreakoutClosedEvent, BreakoutOpenedEvent } from "./breakout.events.js";
 import type { BreakoutSettingsInput, ChangeBreakoutInput, OpenBreakoutInput } from "./breakout.inputs.js";
 import { keysOf, lockBreakout, lockBreakoutRow } from "./lock-breakout.js";
+import { beginStep } from "./plan-steps.js";
 import { closeOpenRanking } from "./ranking.service.js";
 import { clearScreens } from "./screens.js";
 import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
@@ -86,14 +87,15 @@ async function openBreakout(tx: Transaction, breakout: Breakout, input: Breakout
   if (changes.title ?? changes.titleTranslations) await noteTypedTitle(tx, "breakout", breakout, settings.locale);
   await tx.update(Breakout, { id: breakout.id }, { ...changes, isOpen: true, resumesWithItem: false });
   tx.publish(BreakoutOpenedEvent, breakout.roundTableId, { ...keysOf(breakout), ...settings });
+  if (breakout.plan?.step) await beginStep(tx, { ...breakout, isOpen: true }, breakout.plan.step);
   return tx.findOneByOrFail(Breakout, { id: breakout.id });
 }
 
-/** Closes a locked breakout with its open ranking. */
+/** Closes a locked breakout with its open ranking, and ends its plan. */
 export async function closeBreakout(tx: Transaction, breakout: Breakout): Promise<void> {
   await clearScreens(tx, breakout);
-  await closeOpenRanking(tx, breakout);
-  await tx.update(Breakout, { id: breakout.id }, { isOpen: false, resumesWithItem: false });
+  await closeOpenRanking(tx, { ...breakout, plan: null });
+  await tx.update(Breakout, { id: breakout.id }, { isOpen: false, resumesWithItem: false, plan: null });
   if (breakout.isOpen) tx.publish(BreakoutClosedEvent, breakout.roundTableId, keysOf(breakout));
 }
 
@@ -103,7 +105,12 @@ async function createBreakout(tx: Transaction, { id: agendaItemId, roundTableId 
   return id;
 }
 
-async function changeSettings(tx: Transaction, breakout: Breakout, input: BreakoutSettingsInput): Promise<Breakout> {
+/** The breakout must be locked. */
+export async function changeSettings(
+  tx: Transaction,
+  breakout: Breakout,
+  input: BreakoutSettingsInput,
+): Promise<Breakout> {
   const { changes, settings } = readSettings(breakout, input);
   if (Object.keys(changes).length === 0) return breakout;
   if (changes.title ?? changes.titleTranslations) await noteTypedTitle(tx, "breakout", breakout, settings.locale);

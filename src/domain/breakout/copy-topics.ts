@@ -6,24 +6,27 @@ import { REPORTED_TOPIC_ROWS } from "./breakout.audit.js";
 import { reportedTopicsOf, topicsWithRemoved } from "./breakout.loaders.js";
 import { ArrangedRow, type PriorityReport, ReportedTopic } from "./priority-report.entity.js";
 import { removeRow } from "./priority-table.service.js";
-import type { Ranking } from "./ranking.entity.js";
+import type { RankedTopic } from "./ranking.entity.js";
 import { isDeleted } from "./ranking.rules.js";
 import { machineTitlesOf } from "./report-contents.js";
 import { followingTitles, type Titles } from "./row-titles.js";
 
 /**
- * Copies the result of a ranking into a new report. Deleted topics are left out, so that their words stay in the region.
- * A topic that the earlier report had stays in the row into which the secretariat has put it.
+ * Copies a result into a new report. Deleted topics and ideas that nobody chose are left out, so that their words stay in the
+ * region. A topic that the earlier report had stays in the row into which the secretariat has put it.
  */
 export async function copyTopics(
   tx: Transaction,
-  ranking: Ranking,
-  reportId: string,
+  ranked: readonly RankedTopic[],
+  { id: reportId, breakoutId, isBySupport }: PriorityReport,
   earlier: PriorityReport | null,
 ): Promise<void> {
-  const topics = (await findIn(tx, topicsWithRemoved, ranking.breakoutId))!;
+  const topics = (await findIn(tx, topicsWithRemoved, breakoutId))!;
   const placed = earlier ? (await findIn(tx, reportedTopicsOf, earlier.id))! : [];
-  const result = ranking.result!.filter(({ topicId }) => !isDeleted(topics, topicId));
+  const result = ranked.filter(({ topicId, count }) => {
+    const { title, ideaId } = topics.find(({ id }) => id === topicId)!;
+    return !isDeleted(topics, topicId) && title !== "" && (ideaId === null || count > 0 || isBySupport);
+  });
   const machineTitles = await machineTitlesOf(
     loadsIn(tx),
     result.map(({ topicId }) => topicId),
@@ -48,7 +51,11 @@ const NO_TITLES: Titles = { title: "", titleTranslations: {} };
  * The plenary reads the title of the row, so a mistake that was copied into it must go too. Without `after`, the row takes
  * the title of its next topic instead, or is removed if it has none.
  */
-async function retitleRow(tx: Transaction, before: ReportedTopic, after: ReportedTopic | undefined): Promise<void> {
+export async function retitleRow(
+  tx: Transaction,
+  before: ReportedTopic,
+  after: ReportedTopic | undefined,
+): Promise<void> {
   const row = await tx.findOneByOrFail(ArrangedRow, { id: before.rowId! });
   const others: Titles[] = await tx.query(
     `SELECT title, title_translations AS "titleTranslations" FROM reported_topic t JOIN priority_report r ON r.id = t.report_id

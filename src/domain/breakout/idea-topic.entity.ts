@@ -6,7 +6,10 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Breakout } from "./breakout.entity.js";
 
-@ObjectType({ implements: Node, description: "A group of ideas that the staff of a round table has formed." })
+@ObjectType({
+  implements: Node,
+  description: "What a ranking offers: a group of ideas that staff have formed, or one idea as it is.",
+})
 @guard(inherited)
 @shareable
 @Entity("idea_topic")
@@ -26,6 +29,16 @@ export class IdeaTopic {
 
   @Column({ type: "text" })
   title!: string;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "The id of the idea whose words the topic took as its title; null if staff have named it. If staff withdraw or erase that idea, the topic is deleted and its title is empty. Do not copy these words into a text, from which they cannot be erased.",
+  })
+  @Index()
+  @ForeignKey("idea")
+  @Column({ type: "uuid", nullable: true })
+  ideaId!: string | null;
 
   /** The language of `title`. */
   @Column({ type: "text" })

@@ -7,11 +7,21 @@ export class CreateIdeaTopicInput extends RetryableInput {
   @Field(() => ID, { description: "The breakout." })
   breakoutId!: string;
 
-  @Field(() => String, { description: "The title, up to 200 characters." })
-  title!: string;
+  @Field(() => String, {
+    nullable: true,
+    description: "The title, up to 200 characters. Send it or `titleFromIdeaId`.",
+  })
+  title?: string | null;
 
-  @Field(() => Locale, { description: "The language of the title." })
-  locale!: Locale;
+  @Field(() => Locale, { nullable: true, description: "The language of `title`, which needs it." })
+  locale?: Locale | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "An idea whose words and translations become the title. It moves into the topic, like `ideaIds`, and must be in `fromTopicId`, or else in no topic.",
+  })
+  titleFromIdeaId?: string | null;
 
   @Field(() => [ID], {
     nullable: true,
@@ -31,7 +41,7 @@ export class RenameIdeaTopicInput {
   @Field(() => ID, { description: "The topic." })
   topicId!: string;
 
-  @Field(() => String, { description: "The title, up to 200 characters." })
+  @Field(() => String, { description: "The title, up to 200 characters, or 500 for a topic with an `ideaId`." })
   title!: string;
 
   @Field(() => Locale, { description: "The language of the title." })

@@ -1,6 +1,7 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import type { Locale } from "../../platform/graphql/locale.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -18,10 +19,11 @@ import { requireStaff } from "./breakout.policy.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import type { CreateIdeaTopicInput, MoveIdeaInput, RenameIdeaTopicInput } from "./idea-topic.inputs.js";
 import { Idea } from "./idea.entity.js";
+import { insertTopicFrom } from "./ideas-as-topics.js";
 import { type BreakoutAccess, keysOf, lockBreakout, lockPart } from "./lock-breakout.js";
 import { removePriority } from "./ranking.service.js";
 import { show } from "./screens.js";
-import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
+import { MAX_IDEA_LENGTH, MAX_TITLE_LENGTH, titleForEvent, withTitle, writtenTitle } from "./titles.js";
 
 /**
  * Groups ideas. Several people do this at once, so each method changes one thing, and the id of a topic that was merged
@@ -32,43 +34,47 @@ export class IdeaTopicService {
 
   create(viewer: Viewer, input: CreateIdeaTopicInput): Promise<IdeaTopic> {
     const key = requireIdempotencyKey(input.idempotencyKey);
-    const { locale } = input;
-    const title = requireText("title", input.title, MAX_TITLE_LENGTH);
+    const naming = requireNaming(input);
     const wanted = (input.ideaIds ?? []).map(requireId);
     return this.transactions.run(viewer, async (tx) => {
       const access = await lockBreakout(tx, viewer, input.breakoutId);
-      const { id: breakoutId, roundTableId } = access.breakout;
+      const { breakout } = access;
+      const { id: breakoutId, roundTableId } = breakout;
       const id = uuidv7();
-      const values = { breakoutId, title, locale, wanted, from: input.fromTopicId ?? null };
+      const values = { breakoutId, ...naming, wanted, from: input.fromTopicId ?? null };
       const earlierId = await claimIdempotencyKey(tx, viewer, "createIdeaTopic", key, values, id);
       if (earlierId) return tx.findOneByOrFail(IdeaTopic, { id: earlierId });
       requireGrouping(access);
       const count = await tx.countBy(IdeaTopic, { breakoutId, isRemoved: false });
       requireRoom("QUOTA_REACHED", count, QUOTAS.topicsOfBreakout, "An item can have {quota} topics.");
       await limitRate(tx, access.admission, "ideas", RATES.ideas);
-      const fromId = await placeOf(tx, access.breakout, input.fromTopicId);
+      const fromId = await placeOf(tx, breakout, input.fromTopicId);
 
-      await tx.insert(IdeaTopic, { id, roundTableId, breakoutId, title, locale });
-      const moved: { id: string }[] = await tx.query(MOVE_IDEAS, [id, breakoutId, wanted, fromId]);
+      if ("title" in naming) await tx.insert(IdeaTopic, { id, roundTableId, breakoutId, ...naming });
+      else await insertTopicFrom(tx, breakout, await requireIdeaAt(tx, breakout, naming.ideaId, fromId), id);
+      const topic = await tx.findOneByOrFail(IdeaTopic, { id });
+      const moving = topic.ideaId ? [...wanted, topic.ideaId] : wanted;
+      const moved: { id: string }[] = await tx.query(MOVE_IDEAS, [id, breakoutId, moving, fromId]);
       const ideaIds = moved.map((idea) => idea.id);
-      const payload = { ...keysOf(access.breakout), topicId: id, title, locale, ideaIds };
+      const title = titleForEvent(topic, topic.title);
+      const payload = { ...keysOf(breakout), topicId: id, title, locale: topic.locale, ideaIds };
       tx.publish(events.IdeaTopicCreatedEvent, roundTableId, payload);
-      return tx.findOneByOrFail(IdeaTopic, { id });
+      return topic;
     });
   }
 
   rename(viewer: Viewer, input: RenameIdeaTopicInput): Promise<IdeaTopic> {
     const { locale } = input;
-    const title = requireText("title", input.title, MAX_TITLE_LENGTH);
     return this.transactions.run(viewer, async (tx) => {
       const { row: topic, ...access } = await lockPart(tx, viewer, topicById, input.topicId);
+      const title = requireText("title", input.title, topic.ideaId ? MAX_IDEA_LENGTH : MAX_TITLE_LENGTH);
       requireGrouping(access);
       requireNotRemoved(topic); // the title was meant for this topic, not for the one that it has become
       if (writtenTitle(topic, locale) === title) return topic;
 
       await noteTypedTitle(tx, "idea_topic", topic, locale);
       await tx.update(IdeaTopic, { id: topic.id }, withTitle(topic, locale, title));
-      const payload = { ...keysOf(access.breakout), topicId: topic.id, title, locale };
+      const payload = { ...keysOf(access.breakout), topicId: topic.id, title: titleForEvent(topic, title), locale };
       tx.publish(events.IdeaTopicRenamedEvent, topic.roundTableId, payload);
       return tx.findOneByOrFail(IdeaTopic, { id: topic.id });
     });
@@ -119,17 +125,42 @@ export class IdeaTopicService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: topic, ...access } = await lockPart(tx, viewer, topicById, topicId);
       requireGrouping(access);
-      if (topic.isRemoved) return access.breakout;
-
-      if (access.breakout.shownTopicId === topic.id) await show(tx, access.breakout, {});
-      await removePriority(tx, access, topic.id);
-      await tx.update(Idea, { topicId: topic.id }, { topicId: null });
-      await tx.update(IdeaTopic, { id: topic.id }, { isRemoved: true });
-      await forgetTranslations(tx, topic.roundTableId, [topic.id]);
-      tx.publish(events.IdeaTopicDeletedEvent, topic.roundTableId, { ...keysOf(access.breakout), topicId: topic.id });
+      if (!topic.isRemoved) await deleteTopic(tx, access, topic.id);
       return access.breakout;
     });
   }
+}
+
+export async function deleteTopic(tx: Transaction, access: BreakoutAccess, topicId: string): Promise<void> {
+  const { breakout } = access;
+  if (breakout.shownTopicId === topicId) await show(tx, breakout, {});
+  await removePriority(tx, access, topicId);
+  await tx.update(Idea, { topicId }, { topicId: null });
+  await tx.update(IdeaTopic, { id: topicId }, { isRemoved: true });
+  await forgetTranslations(tx, breakout.roundTableId, [topicId]);
+  tx.publish(events.IdeaTopicDeletedEvent, breakout.roundTableId, { ...keysOf(breakout), topicId });
+}
+
+function requireNaming({
+  title,
+  locale,
+  titleFromIdeaId,
+}: CreateIdeaTopicInput): { title: string; locale: Locale } | { ideaId: string } {
+  if (titleFromIdeaId != null && title != null)
+    refuseInput("VALUES_CONFLICT", "titleFromIdeaId", "Send a title or `titleFromIdeaId`, not both.");
+  if (titleFromIdeaId != null) return { ideaId: requireId(titleFromIdeaId) };
+  if (title == null) return refuseInput("VALUE_MISSING", "title", "Send a title or `titleFromIdeaId`.");
+  if (locale == null) return refuseInput("VALUE_MISSING", "locale", "Send the language of the title.");
+  return { title: requireText("title", title, MAX_TITLE_LENGTH), locale };
+}
+
+/** Otherwise two people who press at once would make two topics of one idea. */
+async function requireIdeaAt(tx: Transaction, breakout: Breakout, id: string, topicId: string | null): Promise<string> {
+  const idea = await findIn(tx, shownIdeaById, id);
+  if (idea?.breakoutId !== breakout.id) return refuse(new NotFound());
+  if (idea.topicId !== topicId)
+    refuseState("IDEA_MOVED", "MOVED", "Somebody has moved this idea meanwhile. It stays there.", [idea]);
+  return id;
 }
 
 const MOVE_IDEAS = `

@@ -12,10 +12,12 @@ import { notifyDelegations } from "../notices/notify-about-corrections.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseViewer } from "../refusals.js";
 import { type Admission, mayPreside } from "../round-table/admission.policy.js";
-import { requireNotOver } from "../round-table/access.js";
+import { findAdmission, requireNotOver } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
+import { findPlenaryId, lockWithPlenary } from "../round-table/lock-with-plenary.js";
 import { RoomQueue } from "../round-table/room-queue.js";
 import { copyTranslationsTo, forgetTranslations } from "../translation/stored-translations.js";
+import { blankTopicsOf } from "./blank-topics.js";
 import { IDEA_ROWS, IDEA_WORDING_ROWS } from "./breakout.audit.js";
 import { Breakout } from "./breakout.entity.js";
 import {
@@ -28,14 +30,14 @@ import {
 import { ideaById, supportsOf, wordingOf } from "./breakout.loaders.js";
 import { isStaff, memberDelegationOf, requireStaff } from "./breakout.policy.js";
 import { IdeaAuthors } from "./idea-authors.js";
+import { IdeaTopic } from "./idea-topic.entity.js";
 import { Idea, IdeaSupport } from "./idea.entity.js";
 import type { EditIdeaInput, PostIdeaInput } from "./idea.inputs.js";
 import { insertIdeas, insertWordings, type Wording } from "./insert-ideas.js";
 import { type BreakoutAccess, keysOf, lockPart, requireOpenBreakout } from "./lock-breakout.js";
 import { type PostedIdea, prepareIdeas, type SentIdea } from "./prepare-ideas.js";
 import { show } from "./screens.js";
-
-const MAX_BODY_LENGTH = 500;
+import { MAX_IDEA_LENGTH } from "./titles.js";
 
 /** Posts, edits and withdraws ideas. */
 export class IdeaService {
@@ -88,18 +90,31 @@ export class IdeaService {
     });
   }
 
-  /** Clients no longer get the idea, not even in old events. It is possible after the close, and safe to repeat. */
+  /**
+   * Clients no longer get the idea, not even in old events. It is possible after the close, and safe to repeat. A topic with its
+   * words stays if its own delegation withdraws it, because one delegation must not remove its region's first priority.
+   */
   withdraw(viewer: Viewer, ideaId: string): Promise<string> {
     return this.transactions.run(viewer, async (tx) => {
-      const { row: idea, breakout, admission } = await lockPart(tx, viewer, ideaById, ideaId);
+      await lockPlenaryForStaff(tx, viewer, requireId(ideaId));
+      const { row: idea, ...access } = await lockPart(tx, viewer, ideaById, ideaId);
+      const { breakout, admission } = access;
       if (!mayPreside(admission) && !(await mayEdit(tx, admission, idea)))
         refuseViewer("AUTHOR_ONLY", "Only its delegation, the chair or the secretariat may withdraw an idea.");
-      if (idea.withdrawnAt) return idea.id;
 
-      await withdrawIdea(tx, breakout, idea.id);
+      if (!idea.withdrawnAt) await withdrawIdea(tx, breakout, idea.id);
+      if (idea.delegationId !== memberDelegationOf(admission)) await blankTopicsOf(tx, access, [idea.id]);
       return idea.id;
     });
   }
+}
+
+/** What staff withdraw also leaves the plenary's table. */
+async function lockPlenaryForStaff(tx: Transaction, viewer: Viewer, ideaId: string): Promise<void> {
+  const seen = await findIn(tx, ideaById, ideaId);
+  const admission = seen && (await findAdmission(tx, viewer, seen.roundTableId));
+  if (!admission || !isStaff(admission) || !(await tx.existsBy(IdeaTopic, { ideaId }))) return;
+  await lockWithPlenary(tx, viewer, seen.roundTableId, await findPlenaryId(tx, seen.roundTableId));
 }
 
 export async function withdrawIdea(tx: Transaction, breakout: Breakout, ideaId: string): Promise<void> {
@@ -127,6 +142,7 @@ async function replaceIdea(tx: Transaction, breakout: Breakout, idea: Idea, dele
   const copy: Omit<Idea, NotCopied> = { id, delegationId, isEnteredByStaff: true, topicId, originalId };
   await insertIdeas(tx, breakout, [copy]);
   await tx.audit(IDEA_ROWS, { id });
+  await tx.update(IdeaTopic, { ideaId: idea.id }, { ideaId: id });
   const supports = (await findIn(tx, supportsOf, idea.id))!
     .filter((support) => support.delegationId !== delegationId)
     .map((support) => ({ ideaId: id, delegationId: support.delegationId }));
@@ -164,7 +180,7 @@ const isSameWording = (a: Wording, b: Wording): boolean =>
   a.kind === b.kind && a.body === b.body && a.locale === b.locale;
 
 function requireWording({ kind, body, locale }: Wording): Wording {
-  return { kind, body: requireText("body", body, MAX_BODY_LENGTH), locale };
+  return { kind, body: requireText("body", body, MAX_IDEA_LENGTH), locale };
 }
 
 async function mayEdit(tx: Transaction, admission: Admission, idea: Idea): Promise<boolean> {

@@ -36,6 +36,7 @@ import { IdeaResolver } from "./idea.fields.js";
 import { IdeaMutations } from "./idea.mutations.js";
 import { IdeaService } from "./idea.service.js";
 import { OwnIdeasResolver } from "./own-ideas.fields.js";
+import { PlanClockService } from "./plan-clock.service.js";
 import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.entity.js";
 import { PriorityReportService } from "./priority-report.service.js";
 import * as tableEvents from "./priority-table.events.js";
@@ -57,7 +58,7 @@ import { RankingService } from "./ranking.service.js";
 import { ReportableRankingResolver } from "./reportable.fields.js";
 import { AgendaItemUnreadResolver, UnreadIdeasResolver } from "./unread-ideas.fields.js";
 
-/** With hidden names, only staff learn who posted an idea. Other regions learn only the report. */
+/** With hidden names, only staff learn who posted an idea. Other regions learn only the report. No event has the words of an idea. */
 export const breakoutModule: DomainModule = {
   entities: [
     Breakout,
@@ -123,5 +124,6 @@ export const breakoutModule: DomainModule = {
       new ReportedTopicResolver(),
       new PriorityRowResolver(),
     ],
+    jobs: [{ name: "advancePlans", interval: 1_000, run: () => new PlanClockService(transactions).advanceDue() }],
   }),
 };

@@ -15,7 +15,7 @@ import { Ranking } from "./ranking.entity.js";
 @ObjectType({
   implements: Node,
   description:
-    "A copy of the ranked topics of a round table for the plenary, without ideas or names. People admitted to either of the two can read it.",
+    "A copy of the ranked topics of a round table for the plenary, without names. It has the words of an idea only as the title of a topic. People admitted to either of the two can read it.",
 })
 @guard(inherited)
 @shareable
@@ -68,6 +68,13 @@ export class PriorityReport {
   @Field(() => Int, { description: "The number of delegations that named priorities." })
   @Column({ type: "integer" })
   answerCount!: number;
+
+  @Field(() => Boolean, {
+    description:
+      "Whether nobody named priorities, and the return brought the three most supported ideas or topics instead. Their ranks then follow the support, and their counts are zero.",
+  })
+  @Column({ type: "boolean", default: false })
+  isBySupport!: boolean;
 
   @Field(() => Date, { description: "When the chair reported." })
   @Column({ type: "timestamptz", default: () => "now()" })

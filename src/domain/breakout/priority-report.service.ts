@@ -19,7 +19,8 @@ import { copyTopics } from "./copy-topics.js";
 import { keysOf, lockBreakoutRow } from "./lock-breakout.js";
 import { PriorityReport } from "./priority-report.entity.js";
 import { PriorityTableChangedEvent } from "./priority-table.events.js";
-import type { Ranking } from "./ranking.entity.js";
+import { addUnansweredRanking, rankBySupport } from "./rank-by-support.js";
+import type { RankedTopic, Ranking } from "./ranking.entity.js";
 import type { ReportPrioritiesInput } from "./ranking.inputs.js";
 import { countLimitedReports, headingsOf, isOutdated } from "./report-contents.js";
 
@@ -48,7 +49,8 @@ export class PriorityReportService {
       if (existing) await limitRate(tx, admission, "ideas", RATES.ideas);
       const count = await countLimitedReports(loadsIn(tx), plenaryId, breakout);
       requireRoom("QUOTA_REACHED", count, QUOTAS.reportsOfRoundTable, "A round table can report on {quota} items.");
-      return writeReport(tx, breakout, ranking, plenaryId);
+      if (!existing?.isBySupport) return writeReport(tx, breakout, ranking, plenaryId);
+      return writeReport(tx, breakout, ranking, plenaryId, (await findIn(tx, load.reportedTopicsOf, existing.id))!);
     });
   }
 }
@@ -66,15 +68,35 @@ export async function reportAnsweredRanking(tx: Transaction, breakout: Breakout,
   return true;
 }
 
+/**
+ * Reports the most supported ideas or topics of a breakout in which nobody has named priorities. Returns whether it has any.
+ * The caller must have closed the breakout, and locked the plenary for writing.
+ */
+export async function reportBySupport(tx: Transaction, breakout: Breakout, plenaryId: string): Promise<boolean> {
+  const result = await rankBySupport(tx, breakout);
+  if (result.length === 0) return false;
+  const ranking = (await findIn(tx, load.latestRankingOf, breakout.id)) ?? (await addUnansweredRanking(tx, breakout));
+  const existing = await findIn(tx, load.currentReportOf, breakout.id);
+  const placesOf = (topics: readonly RankedTopic[]): string => topics.map((t) => `${t.topicId} ${t.rank}`).join();
+  const isKnown =
+    existing?.isBySupport &&
+    placesOf((await findIn(tx, load.reportedTopicsOf, existing.id))!) === placesOf(result) &&
+    !(await isOutdated(loadsIn(tx), existing));
+  if (!isKnown) await writeReport(tx, breakout, ranking, plenaryId, result);
+  return true;
+}
+
 function findReport(tx: Transaction, rankingId: string): Promise<PriorityReport | null> {
   return tx.findOne(PriorityReport, { where: { rankingId }, order: { isCurrent: "DESC", id: "DESC" } });
 }
 
+/** `bySupport` stands in for the result of a ranking that nobody has answered. */
 async function writeReport(
   tx: Transaction,
   breakout: Breakout,
   ranking: Ranking,
   plenaryId: string,
+  bySupport?: readonly RankedTopic[],
 ): Promise<PriorityReport> {
   const { id: rankingId, roundTableId, priorityCount } = ranking;
   const earlier = await findIn(tx, load.currentReportOf, breakout.id);
@@ -90,13 +112,15 @@ async function writeReport(
     isCurrent: true,
     priorityCount,
     answerCount,
+    isBySupport: bySupport !== undefined,
     ...(await headingsOf(loadsIn(tx), breakout.id)),
   });
-  await copyTopics(tx, ranking, reportId, earlier);
+  const report = await tx.findOneByOrFail(PriorityReport, { id: reportId });
+  await copyTopics(tx, bySupport ?? ranking.result!, report, earlier);
   tx.publish(PrioritiesReportedEvent, roundTableId, { ...keysOf(breakout), rankingId, reportId, answerCount });
   tx.publish(PriorityTableChangedEvent, plenaryId, { change: "REPORT", reportId });
   if (earlier) await announceAfterResult(tx, breakout);
-  return tx.findOneByOrFail(PriorityReport, { id: reportId });
+  return report;
 }
 
 async function requireReportable(tx: Transaction, breakout: Breakout, rankingId: string): Promise<Ranking> {

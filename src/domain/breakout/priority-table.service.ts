@@ -16,11 +16,12 @@ import { lockRoundTable, lockRow, requireChair, requireNotOver, type RoundTableA
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { type RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { reportById, reportedTopicById } from "./breakout.loaders.js";
+import { IdeaTopic } from "./idea-topic.entity.js";
 import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.entity.js";
 import { PriorityTableChangedEvent, PriorityTableShownEvent } from "./priority-table.events.js";
 import type { CreatePriorityRowInput, RenamePriorityRowInput } from "./priority-table.inputs.js";
 import { loadTableWith } from "./priority-table.loaders.js";
-import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
+import { MAX_IDEA_LENGTH, MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 
 /** Arranges the plenary's tables of all regions. The methods that change rows return an id for `loadTableWith()`. */
 export class PriorityTableService {
@@ -37,7 +38,7 @@ export class PriorityTableService {
       const tableId = await tableOfTopics(tx, plenaryId, { id: In(topicIds.slice(0, 1)) });
       if (await claimIdempotencyKey(tx, viewer, "createPriorityRow", key, values, id)) return tableId;
       requireArranging(access);
-      const heading = await readHeading(tx, access.roundTable, input);
+      const heading = await readHeading(tx, access.roundTable, input, topicIds);
       const count = await countArrangedRows(tx, tableId);
       requireRoom("QUOTA_REACHED", count, QUOTAS.priorityRows, "The secretariat can arrange {quota} rows.");
       await addRow(tx, { id, roundTableId: plenaryId, ...heading }, topicIds);
@@ -47,14 +48,16 @@ export class PriorityTableService {
 
   renameRow(viewer: Viewer, input: RenamePriorityRowInput): Promise<string> {
     const rowId = requireId(input.rowId);
-    const title = requireText("title", input.title, MAX_TITLE_LENGTH);
     return this.transactions.run(viewer, async (tx) => {
       const { row, ...access } = await lockRow(tx, viewer, ArrangedRow, rowId, "write");
+      const hasIdea = await hasIdeaAmong(tx, { rowId });
+      const title = requireText("title", input.title, hasIdea ? MAX_IDEA_LENGTH : MAX_TITLE_LENGTH);
       requireArranging(access);
       const tableId = await tableOfTopics(tx, row.roundTableId, { rowId });
       if (writtenTitle(row, input.locale) === title) return tableId;
       await tx.update(ArrangedRow, { id: rowId }, withTitle(row, input.locale, title));
-      tx.publish(PriorityTableChangedEvent, row.roundTableId, { change: "ROW_RENAMED", rowId, title });
+      const payload = { change: "ROW_RENAMED", rowId, title: hasIdea ? "" : title } as const;
+      tx.publish(PriorityTableChangedEvent, row.roundTableId, payload);
       return tableId;
     });
   }
@@ -101,9 +104,10 @@ export class PriorityTableService {
 // The caller of the next four must have locked the plenary.
 
 export async function addRow(tx: Transaction, row: ArrangedRow, topicIds: string[]): Promise<void> {
-  const { id: rowId, roundTableId: plenaryId, title } = row;
+  const { id: rowId, roundTableId: plenaryId } = row;
   await tx.insert(ArrangedRow, row);
   for (const topicId of new Set(topicIds)) await place(tx, await findTopic(tx, topicId, plenaryId), rowId);
+  const title = (await hasIdeaAmong(tx, { rowId })) ? "" : row.title;
   tx.publish(PriorityTableChangedEvent, plenaryId, { change: "ROW_CREATED", rowId, topicIds, title });
 }
 
@@ -138,6 +142,12 @@ async function tableOfTopics(
   return report?.id ?? plenaryId;
 }
 
+/** A row with an idea can have its words as its title. So the title can be as long, and stays out of events. */
+async function hasIdeaAmong(tx: Transaction, where: FindOptionsWhere<ReportedTopic>): Promise<boolean> {
+  const topicIds = (await tx.findBy(ReportedTopic, where)).map(({ topicId }) => topicId);
+  return tx.existsBy(IdeaTopic, { id: In(topicIds), ideaId: Not(IsNull()) });
+}
+
 /** The quota holds for each table. */
 async function countArrangedRows(tx: Transaction, tableId: string): Promise<number> {
   const { rows } = await loadTableWith(loadsIn(tx), tableId);
@@ -160,11 +170,16 @@ async function readHeading(
   tx: Transaction,
   { conferenceId }: RoundTable,
   { title, locale, themeId }: CreatePriorityRowInput,
+  topicIds: readonly string[],
 ): Promise<Omit<ArrangedRow, "id" | "roundTableId">> {
   const theme = themeId == null ? null : await requirePublishedTheme(tx, conferenceId, requireId(themeId));
   if (title != null)
     return {
-      title: requireText("title", title, MAX_TITLE_LENGTH),
+      title: requireText(
+        "title",
+        title,
+        (await hasIdeaAmong(tx, { id: In(topicIds) })) ? MAX_IDEA_LENGTH : MAX_TITLE_LENGTH,
+      ),
       locale: locale ?? Locale.EN,
       titleTranslations: {},
       themeId: theme?.id ?? null,

@@ -3,7 +3,9 @@ import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for asking for priorities." })
 export class OpenRankingInput extends RetryableInput {
-  @Field(() => ID, { description: "The breakout. It must be open and have at least two topics." })
+  @Field(() => ID, {
+    description: "The breakout. It must be open and have at least two topics, after `includesIdeas`.",
+  })
   breakoutId!: string;
 
   @Field(() => Int, {
@@ -11,6 +13,13 @@ export class OpenRankingInput extends RetryableInput {
     description: "How many topics each delegation can name, from 1 to 10; 3 if omitted.",
   })
   priorityCount?: number | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "True first makes topics of the twelve most supported ideas that are in no topic, as far as the quota of topics allows. A tie goes to a delegation with no idea among them yet, unless names are hidden, and then to the earlier idea.",
+  })
+  includesIdeas?: boolean | null;
 }
 
 @InputType({ description: "Input for naming the priorities of a delegation." })

@@ -21,14 +21,19 @@ import { expectedCounts, latestRankingOf, rankingById, topicsWithRemoved } from 
 import { countedElsewhere } from "./counted-elsewhere.js";
 import { enterPriorities } from "./enter-priorities.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
+import { chooseIdeas, makeTopics } from "./ideas-as-topics.js";
 import { type BreakoutAccess, keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
+import { beginStep } from "./plan-steps.js";
+import { PlannedStep } from "./plan.types.js";
 import { preparePriorities } from "./prepare-priorities.js";
 import { Ranking, RankingAnswer } from "./ranking.entity.js";
 import type { NamePrioritiesInput, OpenRankingInput } from "./ranking.inputs.js";
 import { currentTopicIds, rankTopics } from "./ranking.rules.js";
 import { clearScreens } from "./screens.js";
 
+export const DEFAULT_PRIORITIES = 3;
 const MAX_PRIORITIES = 10;
+export const MIN_TOPICS = 2;
 
 /** Asks the delegations for their priorities, and counts them. */
 export class RankingService {
@@ -40,12 +45,14 @@ export class RankingService {
 
   open(viewer: Viewer, input: OpenRankingInput): Promise<Ranking> {
     const key = requireIdempotencyKey(input.idempotencyKey);
-    const priorityCount = input.priorityCount ?? 3;
+    const priorityCount = input.priorityCount ?? DEFAULT_PRIORITIES;
+    const { includesIdeas } = input;
     return this.transactions.run(viewer, async (tx) => {
       const { breakout, admission } = await lockBreakout(tx, viewer, input.breakoutId);
-      const { id: breakoutId, roundTableId } = breakout;
+      const breakoutId = breakout.id;
       const id = uuidv7();
-      const earlierId = await claimIdempotencyKey(tx, viewer, "openRanking", key, { breakoutId, priorityCount }, id);
+      const values = { breakoutId, priorityCount, ...(includesIdeas && { includesIdeas }) };
+      const earlierId = await claimIdempotencyKey(tx, viewer, "openRanking", key, values, id);
       if (earlierId) return tx.findOneByOrFail(Ranking, { id: earlierId });
       requireChair(admission, "Asking for priorities");
       if (priorityCount < 1 || priorityCount > MAX_PRIORITIES)
@@ -53,13 +60,15 @@ export class RankingService {
       requireOpenBreakout(breakout);
       const latest = await findIn(tx, latestRankingOf, breakoutId);
       if (latest && !latest.result) refuseState("RANKING_OPEN", "OPEN", "A ranking is open already.", [latest]);
-      if ((await tx.countBy(IdeaTopic, { breakoutId, isRemoved: false })) < 2)
-        refuseState("TOO_FEW_TOPICS", "EMPTY", "A ranking needs at least two topics. Group the ideas first.");
+      const ideaIds = includesIdeas ? await chooseIdeas(tx, breakout) : [];
+      if (ideaIds.length + (await tx.countBy(IdeaTopic, { breakoutId, isRemoved: false })) < MIN_TOPICS) {
+        const remedy = includesIdeas ? "Wait for more ideas." : "Send `includesIdeas`, or group the ideas first.";
+        refuseState("TOO_FEW_TOPICS", "EMPTY", `A ranking needs at least two topics. ${remedy}`);
+      }
       await limitRate(tx, admission, "ideas", RATES.ideas);
 
-      await clearScreens(tx, breakout);
-      await tx.insert(Ranking, { id, roundTableId, breakoutId, number: (latest?.number ?? 0) + 1, priorityCount });
-      tx.publish(RankingOpenedEvent, roundTableId, { ...keysOf(breakout), rankingId: id, priorityCount });
+      await makeTopics(tx, breakout, ideaIds);
+      await openRankingOf(tx, breakout, priorityCount, id);
       return tx.findOneByOrFail(Ranking, { id });
     });
   }
@@ -82,6 +91,21 @@ export class RankingService {
   }
 }
 
+/** The breakout must be locked and open, and have no open ranking. */
+export async function openRankingOf(
+  tx: Transaction,
+  breakout: Breakout,
+  priorityCount: number,
+  id: string = uuidv7(),
+): Promise<void> {
+  const { id: breakoutId, roundTableId } = breakout;
+  const number = ((await findIn(tx, latestRankingOf, breakoutId))?.number ?? 0) + 1;
+  await clearScreens(tx, breakout);
+  await tx.insert(Ranking, { id, roundTableId, breakoutId, number, priorityCount });
+  tx.publish(RankingOpenedEvent, roundTableId, { ...keysOf(breakout), rankingId: id, priorityCount });
+  await beginStep(tx, breakout, PlannedStep.PRIORITIES);
+}
+
 /** Closes the open ranking of a locked breakout, if it has one, and stores the result. */
 export async function closeOpenRanking(tx: Transaction, breakout: Breakout): Promise<void> {
   const ranking = await findIn(tx, latestRankingOf, breakout.id);
@@ -102,6 +126,7 @@ export async function closeOpenRanking(tx: Transaction, breakout: Breakout): Pro
     rankingId: id,
     result: result.map(({ topicId, rank, count }) => ({ topicId, rank, count })),
   });
+  await beginStep(tx, breakout, PlannedStep.TEXT);
   await announceAfterResult(tx, breakout);
 }
 

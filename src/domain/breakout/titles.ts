@@ -1,6 +1,8 @@
 import { languageTag, type Locale, type Translations } from "../../platform/graphql/locale.js";
 
 export const MAX_TITLE_LENGTH = 200;
+/** Also the limit of a title that has the words of an idea. */
+export const MAX_IDEA_LENGTH = 500;
 
 interface Titled {
   readonly title: string | null;
@@ -21,4 +23,9 @@ export function withTitle(
 /** Returns the title that was written in this language; undefined if there is none. */
 export function writtenTitle(row: Titled, locale: Locale): string | undefined {
   return row.locale === locale ? (row.title ?? undefined) : row.titleTranslations[languageTag(locale)];
+}
+
+/** The words of an idea can be erased, and an event cannot. So the events of its topic have an empty title. */
+export function titleForEvent({ ideaId }: { readonly ideaId: string | null }, title: string): string {
+  return ideaId === null ? title : "";
 }

@@ -3,7 +3,7 @@ import { VALID_API_TOKEN } from "../identity/api-token-viewers.js";
 import { ApiToken } from "../identity/api-token.entity.js";
 import { ApiTokenCreatedEvent } from "../identity/api-token.events.js";
 import { ALL_CONFERENCES, publishTokenEvent } from "../identity/api-token.service.js";
-import { insertPerson } from "./write-participations.js";
+import { insertProgram } from "./write-participations.js";
 
 /** Lets the tokens for all conferences open a new conference. */
 export async function addTokensForAllConferences(tx: Transaction, conferenceId: string): Promise<void> {
@@ -13,6 +13,9 @@ export async function addTokensForAllConferences(tx: Transaction, conferenceId: 
 }
 
 export async function addTokenToConference(tx: Transaction, apiToken: ApiToken, conferenceId: string): Promise<void> {
-  const program = await insertPerson(tx, conferenceId, apiToken.name, { isSecretariat: true, apiTokenId: apiToken.id });
+  const program = await insertProgram(tx, conferenceId, apiToken.name, {
+    isSecretariat: true,
+    apiTokenId: apiToken.id,
+  });
   await publishTokenEvent(tx, ApiTokenCreatedEvent, apiToken, program);
 }

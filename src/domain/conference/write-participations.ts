@@ -8,13 +8,22 @@ import { Participation } from "./participation.entity.js";
 type Details = Partial<Pick<Participation, "isSecretariat" | "isCredentialsOfficer" | "externalId">>;
 type NewPerson = Pick<Participation, "id" | "accountId" | "displayName"> & Details;
 
-/** Creates an account and its participation, also for a hall screen or an API token. */
-export async function insertPerson(
+type NewParticipation = Pick<Participation, "id" | "accountId" | "conferenceId">;
+
+/** Creates an account and its participation. */
+export async function insertPerson(tx: EntityManager, conferenceId: string, name: string): Promise<NewParticipation> {
+  const person = await insertProgram(tx, conferenceId, name);
+  await passOnAnnouncements(tx, conferenceId, [person.id]);
+  return person;
+}
+
+/** Like `insertPerson`, for a hall screen or an API token, which get no notices. */
+export async function insertProgram(
   tx: EntityManager,
   conferenceId: string,
   displayName: string,
   details: Partial<Pick<Participation, "isSecretariat" | "apiTokenId">> = {},
-): Promise<Pick<Participation, "id" | "accountId" | "conferenceId">> {
+): Promise<NewParticipation> {
   const person = { id: uuidv7(), accountId: uuidv7(), conferenceId };
   await tx.insert(Account, { id: person.accountId, conferenceId, displayName });
   await tx.insert(Participation, { ...person, ...details, displayName });
@@ -36,6 +45,21 @@ export async function insertPeople(
     tx,
     Participation,
     people.map(({ path, row }) => ({ path, row: { ...row, conferenceId } })),
+  );
+  await passOnAnnouncements(
+    tx,
+    conferenceId,
+    people.map(({ row }) => row.id),
+  );
+}
+
+/** Gives new people the announcements of a running split. The lock makes a withdrawal wait, so that it finds these notices. */
+async function passOnAnnouncements(tx: EntityManager, conferenceId: string, ids: readonly string[]): Promise<void> {
+  await tx.query(
+    `INSERT INTO notice (id, participation_id, kind, round_table_id, announcement_id, created_at)
+     SELECT gen_random_uuid(), person, 'ANNOUNCEMENT', a.round_table_id, a.id, a.made_at FROM unnest($2::uuid[]) person, (
+       SELECT * FROM announcement WHERE conference_id = $1 AND ends_with_split AND withdrawn_at IS NULL FOR SHARE) a`,
+    [conferenceId, ids],
   );
 }
 

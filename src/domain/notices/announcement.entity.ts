@@ -35,6 +35,12 @@ export class Announcement {
   @Column({ type: "jsonb" })
   texts!: Translations;
 
+  @Field(() => Boolean, {
+    description: "Whether it also reaches people who are admitted later, and ends with the split.",
+  })
+  @Column({ type: "boolean", default: false })
+  endsWithSplit!: boolean;
+
   @Field(() => Date, { description: "When it was made." })
   @Column({ type: "timestamptz", default: () => "now()" })
   madeAt!: Date;

@@ -18,6 +18,13 @@ export class MakeAnnouncementInput extends RetryableInput {
       "The text in one to four languages, up to 500 characters each. People whose language is missing read the first one.",
   })
   texts!: TranslationInput[];
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "Only while the regions meet: people who are admitted later get the announcement too, and returnToPlenary withdraws it.",
+  })
+  endsWithSplit?: boolean | null;
 }
 
 @InputType({ description: "Input for withdrawing an announcement." })

@@ -1,4 +1,5 @@
-import type { Transactions } from "../../event-log/transactions.js";
+import { IsNull, Not } from "typeorm";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { requireTranslations } from "../../platform/graphql/translations.js";
@@ -12,6 +13,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { findAdmission } from "../round-table/access.js";
+import { RoundTable } from "../round-table/round-table.entity.js";
 import { Announcement } from "./announcement.entity.js";
 import { AnnouncementMadeEvent, AnnouncementWithdrawnEvent } from "./announcement.events.js";
 import type { MakeAnnouncementInput } from "./announcement.inputs.js";
@@ -41,11 +43,14 @@ export class AnnouncementService {
       if (!originalLocale) return refuseInput("VALUE_MISSING", "texts", "Send the text in at least one language.");
 
       const id = uuidv7();
-      const values = { conferenceId, roundTableId, originalLocale, texts };
+      const { endsWithSplit } = input;
+      const values = { conferenceId, roundTableId, originalLocale, texts, ...(endsWithSplit && { endsWithSplit }) };
       const earlierId = await claimIdempotencyKey(tx, viewer, "makeAnnouncement", key, values, id);
       if (earlierId) return tx.findOneByOrFail(Announcement, { id: earlierId });
       if (state === ConferenceState.CLOSED)
         refuseState("CONFERENCE_STATE", state, "The conference is CLOSED.", [{ id: conferenceId }]);
+      if (endsWithSplit && !(await tx.existsBy(RoundTable, { conferenceId, splitItemId: Not(IsNull()) })))
+        refuseState("ROUND_TABLE_STATE", "NOT_SPLIT", "The regions are not meeting. Omit `endsWithSplit`.");
       const message = "A conference can have {quota} announcements, including withdrawn ones.";
       requireRoom(
         "TOO_MANY_ANNOUNCEMENTS",
@@ -77,12 +82,21 @@ export class AnnouncementService {
       }
       await lockConference(tx, viewer, own.conferenceId, "Withdrawing an announcement");
       const announcement = await tx.findOneByOrFail(Announcement, { id });
-      if (announcement.withdrawnAt) return announcement;
-
-      await tx.query("UPDATE announcement SET withdrawn_at = clock_timestamp() WHERE id = $1", [id]);
-      await tx.delete(Notice, { announcementId: id });
-      tx.publish(AnnouncementWithdrawnEvent, own.conferenceId, { announcementId: id });
+      if (!announcement.withdrawnAt) await withdrawAnnouncement(tx, announcement);
       return tx.findOneByOrFail(Announcement, { id });
     });
   }
+}
+
+/** The conference must be locked. */
+export async function withdrawAnnouncementsOfSplit(tx: Transaction, conferenceId: string): Promise<void> {
+  const where = { conferenceId, endsWithSplit: true, withdrawnAt: IsNull() };
+  for (const standing of await tx.find(Announcement, { where, order: { id: "ASC" } }))
+    await withdrawAnnouncement(tx, standing);
+}
+
+async function withdrawAnnouncement(tx: Transaction, { id, conferenceId }: Announcement): Promise<void> {
+  await tx.query("UPDATE announcement SET withdrawn_at = clock_timestamp() WHERE id = $1", [id]);
+  await tx.delete(Notice, { announcementId: id });
+  tx.publish(AnnouncementWithdrawnEvent, conferenceId, { announcementId: id });
 }

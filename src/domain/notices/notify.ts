@@ -101,16 +101,24 @@ export async function notifyAboutBilateralRequest(
   );
 }
 
-/** Tells everybody to whom an announcement is addressed, except the account that made it. */
+/**
+ * Tells everybody to whom an announcement is addressed, except the account that made it. For one that ends with the split,
+ * everybody gets a notice, which they can read from the moment that it concerns them.
+ */
 export async function notifyAboutAnnouncement(
   tx: EntityManager,
-  { id: announcementId, conferenceId, roundTableId }: Announcement,
+  { id: announcementId, conferenceId, roundTableId, endsWithSplit }: Announcement,
   accountId: string,
 ): Promise<void> {
-  const people: Pick<Notice, "participationId">[] = await tx.query(
-    `SELECT me.id AS "participationId" FROM ${audienceOf("$1", "$3::uuid")} WHERE me.account_id <> $2 AND ${IS_PERSON}`,
-    [conferenceId, accountId, roundTableId],
-  );
+  const people: Pick<Notice, "participationId">[] = endsWithSplit
+    ? await tx.query(
+        `SELECT me.id AS "participationId" FROM participation me WHERE conference_id = $1 AND account_id <> $2 AND ${IS_PERSON}`,
+        [conferenceId, accountId],
+      )
+    : await tx.query(
+        `SELECT me.id AS "participationId" FROM ${audienceOf("$1", "$3::uuid")} WHERE me.account_id <> $2 AND ${IS_PERSON}`,
+        [conferenceId, accountId, roundTableId],
+      );
   await addNotices(
     tx,
     people.map(({ participationId }) => ({

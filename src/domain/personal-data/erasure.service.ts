@@ -2,6 +2,7 @@ import type { Transaction, Transactions } from "../../event-log/transactions.js"
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { blankTopicsOf } from "../breakout/blank-topics.js";
 import { Idea } from "../breakout/idea.entity.js";
 import { idsOfIdea, withdrawIdea } from "../breakout/idea.service.js";
 import { lockBreakout } from "../breakout/lock-breakout.js";
@@ -14,6 +15,7 @@ import { AudienceQuestionChangedEvent } from "../presentations/presentation.even
 import { Comment } from "../comments/comment.entity.js";
 import { withdrawComment } from "../comments/comment.service.js";
 import { acquireRoundTableLock, lockRow } from "../round-table/access.js";
+import { findPlenaryId } from "../round-table/lock-with-plenary.js";
 import { eraseDraft } from "./erase-draft.js";
 import { eraseComments } from "./erase-comments.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
@@ -44,8 +46,8 @@ export class ErasureService {
 }
 
 /**
- * Takes the locks in the order of a change of the structure, but of the round tables only that of the text. It holds the
- * structure alone, because enrolling and anonymising share it, and lock the conference before round tables.
+ * Takes the locks in the order of a change of the structure, but of the round tables only that of the text, and for an idea the
+ * plenary, whose table can have its words. It holds the structure alone, because enrolling and anonymising share it, and lock the conference before round tables.
  */
 async function lockForErasure(
   tx: Transaction,
@@ -57,7 +59,9 @@ async function lockForErasure(
   await holdStructure(tx, seen.conferenceId, "write");
   const [text]: Text[] = await tx.query(TABLE_OF, [id, seen.conferenceId]);
   if (!text) return refuse(new NotFound());
-  await acquireRoundTableLock(tx, text.roundTableId, "write");
+  const plenaryId = text.table === "idea" ? await findPlenaryId(tx, text.roundTableId) : null;
+  for (const roundTableId of [text.roundTableId, plenaryId ?? []].flat().sort())
+    await acquireRoundTableLock(tx, roundTableId, "write");
   return { actor: await lockAsSecretariat(tx, viewer), text };
 }
 
@@ -87,9 +91,13 @@ const eraseQuestion: Eraser = async (tx, viewer, actor, id) => {
 
 const eraseIdea: Eraser = async (tx, viewer, actor, id) => {
   const idea = await tx.findOneByOrFail(Idea, { id });
-  const { breakout } = await lockBreakout(tx, viewer, idea.breakoutId);
+  const access = await lockBreakout(tx, viewer, idea.breakoutId);
   for (const rowId of await idsOfIdea(tx, idea)) {
-    if (!(await tx.findOneByOrFail(Idea, { id: rowId })).withdrawnAt) await withdrawIdea(tx, breakout, rowId);
+    if (!(await tx.findOneByOrFail(Idea, { id: rowId })).withdrawnAt) await withdrawIdea(tx, access.breakout, rowId);
+    await blankTopicsOf(tx, access, [rowId]);
+    const copies =
+      "UPDATE reported_topic SET title = $2 WHERE topic_id IN (SELECT id FROM idea_topic WHERE idea_id = $1)";
+    await tx.query(copies, [rowId, ERASED]);
     await tx.query("UPDATE idea_wording SET body = $2 WHERE idea_id = $1", [rowId, ERASED]);
     await recordStep(tx, actor, IDEA_ERASED, rowId);
   }

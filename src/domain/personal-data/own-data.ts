@@ -91,6 +91,7 @@ export const SECTIONS: readonly Section[] = [
     ["requestsToJoin", "join_request.participation_id", "country_code, organisation, asked_at, is_admitted"],
     ["appointments", "appointment.participation_id", `${ROUND_TABLE}, role, appointed_at, ended_at`],
     ["presiding", "round_table.presiding_id", "title AS round_table"],
+    ["callsForTheChair", "seat.called_by_id", `${ROUND_TABLE}, call_reason`],
     ["chairTaken", "chair_record.participation_id", `${ROUND_TABLE}, at`],
     ["inRealConference", "copied_person.participation_id", "original_id"],
     ["hallScreens", "hall_screen.participation_id", ROUND_TABLE],

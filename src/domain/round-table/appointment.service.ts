@@ -21,7 +21,7 @@ import { AdmissionEndedEvent, AdmissionGrantedEvent } from "./round-table.events
 import { withdrawDelegates } from "./withdraw-delegates.js";
 
 /** Runs when somebody was appointed, with the write lock of the round table. */
-export type AppointmentHook = (tx: Transaction, roundTableId: string) => Promise<void>;
+export type AppointmentHook = (tx: Transaction, roundTableId: string, role: AppointmentRole) => Promise<void>;
 
 /** Lets the secretariat appoint people, end appointments and remove people from delegations. */
 export class AppointmentService {
@@ -47,7 +47,7 @@ export class AppointmentService {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, id, "write");
       if (!admission.isSecretariat) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can appoint people.");
       const appointment = await appoint(tx, { roundTable, admission }, personId, role);
-      await this.onAppointment(tx, id);
+      await this.onAppointment(tx, id, role);
       return appointment;
     });
   }

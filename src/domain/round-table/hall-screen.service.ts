@@ -11,7 +11,7 @@ import {
 } from "../conference/conference.events.js";
 import { Participation } from "../conference/participation.entity.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
-import { insertPerson } from "../conference/write-participations.js";
+import { insertProgram } from "../conference/write-participations.js";
 import type { AccessCodeService, IssuedCode } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
@@ -107,7 +107,7 @@ export async function revokeHallScreens(
 async function screenOf(tx: EntityManager, { id, conferenceId }: RoundTable): Promise<Participation> {
   const known = await tx.findOneBy(HallScreen, { roundTableId: id });
   if (known) return tx.findOneByOrFail(Participation, { id: known.participationId });
-  const { id: participationId } = await insertPerson(tx, conferenceId, NAME);
+  const { id: participationId } = await insertProgram(tx, conferenceId, NAME);
   await tx.insert(HallScreen, { roundTableId: id, participationId, conferenceId });
   return tx.findOneByOrFail(Participation, { id: participationId });
 }

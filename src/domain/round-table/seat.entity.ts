@@ -4,8 +4,10 @@ import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Delegation, type DelegationKind } from "../conference/delegations/delegation.entity.js";
+import { Participation } from "../conference/participation.entity.js";
 import type { RoundTableKind } from "./round-table.entity.js";
 import { RoundTable } from "./round-table.entity.js";
+import type { CallReason } from "./seat.enums.js";
 
 @ObjectType({
   implements: Node,
@@ -59,6 +61,15 @@ export class Seat {
   @Field(() => Date, { nullable: true, description: "When the seat ended; null while the delegation has it." })
   @DeleteDateColumn({ type: "timestamptz" })
   endedAt!: Date | null;
+
+  /** Both are set while the delegation calls the chair. */
+  @Column({ type: "text", nullable: true })
+  callReason!: CallReason | null;
+
+  @Index()
+  @ForeignKey(() => Participation)
+  @Column({ type: "uuid", nullable: true })
+  calledById!: string | null;
 
   /**
    * Whether the delegation was present right after the check-in or check-out that returned this object. Unset in all others;

@@ -1,5 +1,7 @@
 import type { DomainModule } from "../domain-module.js";
 import { StructureService } from "../structure/structure.service.js";
+import { ChairCallsResolver } from "./chair-call.fields.js";
+import { ChairCallService, clearOffers } from "./chair-call.service.js";
 import { closeRegionsOfSplits } from "./close-regions-of-splits.js";
 import { leaveSplit } from "./leave-split.js";
 import * as splitEvents from "./split.events.js";
@@ -15,10 +17,11 @@ import { SplitMutations } from "./split.mutations.js";
 /** A split and a return consist of the usual steps with their events, and happen completely or not at all. */
 export const splitModule: DomainModule = {
   events: [splitEvents],
-  hooks: { onConferenceClose: closeRegionsOfSplits, onSittingEnd: leaveSplit },
+  hooks: { onConferenceClose: closeRegionsOfSplits, onSittingEnd: leaveSplit, onAppointment: clearOffers },
   create: ({ transactions, codes, hooks }) => ({
     resolvers: [
-      new SplitMutations(new StructureService(transactions, codes, hooks)),
+      new SplitMutations(new StructureService(transactions, codes, hooks), new ChairCallService(transactions)),
+      new ChairCallsResolver(),
       new SuggestedRegionsResolver(),
       new ConferenceSplitResolver(),
       new RegionSplitResolver(),

@@ -24,7 +24,7 @@ import { copyDesk } from "../translation-desk/translators.js";
 import { shareConsensus } from "./share-consensus.js";
 import type { SplitRegionInput } from "./split.inputs.js";
 
-/** Creates the regions and round tables that are missing. Returns the round tables that meet: those with a member. */
+/** Creates the regions and round tables that are missing. Returns the round tables that can begin: those with a member that do not meet yet. */
 export async function prepareRegions(
   change: StructureChange,
   plenary: RoundTable,
@@ -53,8 +53,9 @@ export async function prepareRegions(
       "No region can meet. Give a member a region with changeDelegation, or use reopenRoundTable for a region that is closed.",
       regional,
     );
-  await seatObservers(present, plenary, meeting);
-  return meeting;
+  const starting = meeting.filter(({ splitItemId }) => splitItemId === null);
+  await seatObservers(present, plenary, starting);
+  return starting;
 }
 
 /** A conference file seats only the members of a region. A member without a seat gets none, because it would get a vote. */

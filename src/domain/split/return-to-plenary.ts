@@ -4,11 +4,12 @@ import { Breakout } from "../breakout/breakout.entity.js";
 import { closeBreakout } from "../breakout/breakout.service.js";
 import { joinEqualTopics } from "../breakout/join-equal-topics.js";
 import { lockBreakoutRow } from "../breakout/lock-breakout.js";
-import { reportAnsweredRanking } from "../breakout/priority-report.service.js";
+import { reportAnsweredRanking, reportBySupport } from "../breakout/priority-report.service.js";
 import { showTable } from "../breakout/priority-table.service.js";
 import type { Hooks } from "../domain-module.js";
 import { forwardText } from "../forwarding/forwarding.service.js";
 import { requireNoAnnulment } from "../forwarding/require-no-annulment.js";
+import { withdrawAnnouncementsOfSplit } from "../notices/announcement.service.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { isItemOver, isOver } from "../round-table/access.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
@@ -18,6 +19,7 @@ import { checkedInAt, checkInDelegates, checkOutDelegates, checkOutEverybody } f
 import { openSitting, suspendSitting } from "../round-table/sitting.service.js";
 import { requireBallotsDeclared } from "../structure/affected-round-tables.js";
 import { publishToAll, type StructureChange } from "../structure/structure-change.js";
+import { clearCalls } from "./chair-call.service.js";
 import { findPlenaryItem } from "./find-plenary-item.js";
 import { namingRoundTable } from "./naming-round-table.js";
 import { SplitChangedEvent } from "./split.events.js";
@@ -31,9 +33,11 @@ export async function returnToPlenary(change: StructureChange, input: ReturnToPl
   const regionIds = regions.map(({ id }) => id);
   await requireBallotsDeclared(tx, regionIds);
   // Release 0.4.0 knows no splits, and can have resumed or closed the plenary.
-  const hasPriorities = !isOver(plenary) && (await bringWork(change, regions, plenary, item));
+  const hasPriorities = !isOver(plenary) && (await bringWork(change, regions, plenary, item, input));
   if (!isOver(plenary)) await bringPeople(tx, regions, plenary);
   for (const region of regions) if (!isOver(region)) await endMeeting(tx, region, hooks);
+  for (const { id } of regions) await clearCalls(tx, id);
+  await withdrawAnnouncementsOfSplit(tx, conference.id);
   await tx.update(RoundTable, { conferenceId: conference.id }, { splitItemId: null });
   if (plenary.state === RoundTableState.SUSPENDED) await openSitting(tx, plenary);
   if (hasPriorities) {
@@ -50,9 +54,14 @@ async function bringWork(
   regions: readonly RoundTable[],
   plenary: RoundTable,
   item: AgendaItem,
+  { bringsIdeas }: ReturnToPlenaryInput,
 ): Promise<boolean> {
   let hasPriorities = false;
-  for (const region of regions) hasPriorities = (await bringPriorities(tx, region, plenary)) || hasPriorities;
+  for (const region of regions) {
+    const breakout = await closeBreakoutOf(tx, region);
+    if (await reportAnsweredRanking(tx, breakout, plenary.id)) hasPriorities = true;
+    else if (bringsIdeas && (await reportBySupport(tx, breakout, plenary.id))) hasPriorities = true;
+  }
   const texts: Recommendation[] = [];
   for (const region of regions) texts.push(...(await lockAdoptedTexts(tx, region.splitItemId!)));
   await requireNoAnnulment(
@@ -68,12 +77,11 @@ async function bringWork(
   return hasPriorities;
 }
 
-/** Closes the ideas and the ranking of a region. Returns whether the plenary has its priorities then. */
-async function bringPriorities(tx: Transaction, region: RoundTable, plenary: RoundTable): Promise<boolean> {
+async function closeBreakoutOf(tx: Transaction, region: RoundTable): Promise<Breakout> {
   const { id } = await tx.findOneByOrFail(Breakout, { agendaItemId: region.splitItemId! });
   const breakout = await lockBreakoutRow(tx, id);
   await closeBreakout(tx, breakout);
-  return reportAnsweredRanking(tx, breakout, plenary.id);
+  return breakout;
 }
 
 function lockAdoptedTexts(tx: Transaction, agendaItemId: string): Promise<Recommendation[]> {

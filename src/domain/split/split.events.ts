@@ -1,12 +1,13 @@
 import { Field } from "type-graphql";
+import type { NoPayload } from "../../event-log/declared-event.js";
 import { actorForEveryone } from "../round-table/actor.policy.js";
-import { roundTableEvent } from "../round-table/round-table-event.js";
+import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
 import { StructureEvent } from "../structure/structure.events.js";
 
 @roundTableEvent(
   "SPLIT_CHANGED",
   actorForEveryone,
-  "The plenary has split by region, the regions have got another time, one of them was cancelled, or everybody is back. It is the last event of a split or a return. Query `Conference.myRoundTable` to learn where to go.",
+  "The plenary has split by region, the regions have got another time or question, one of them has begun or was cancelled, or everybody is back. It is the last event of a split or a return. Query `Conference.myRoundTable` to learn where to go.",
 )
 export class SplitChangedEvent extends StructureEvent<{ isSplit: boolean; plenaryItemId: string }> {
   @Field(() => Boolean, { description: "Whether the regions are meeting after this event." })
@@ -14,3 +15,6 @@ export class SplitChangedEvent extends StructureEvent<{ isSplit: boolean; plenar
     return this.payload.isSplit;
   }
 }
+
+@roundTableEvent("CHAIR_CALL_CHANGED", actorForEveryone, "`RoundTable.chairCalls` has changed.")
+export class ChairCallChangedEvent extends RoundTableEvent<NoPayload> {}

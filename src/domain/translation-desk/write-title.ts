@@ -5,6 +5,7 @@ import { Breakout } from "../breakout/breakout.entity.js";
 import { BreakoutChangedEvent, IdeaTopicRenamedEvent } from "../breakout/breakout.events.js";
 import { IdeaTopic } from "../breakout/idea-topic.entity.js";
 import { keysOf } from "../breakout/lock-breakout.js";
+import { titleForEvent } from "../breakout/titles.js";
 import { LENGTHS } from "../conference/structure.rules.js";
 import { AgendaChangedEvent } from "../programme/programme.events.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
@@ -26,9 +27,10 @@ export async function writeTitle(
   { locale, text }: { readonly locale: Locale; readonly text: string },
 ): Promise<void> {
   if (kind === PassageKind.TOPIC) {
-    const { breakoutId } = await tx.findOneByOrFail(IdeaTopic, { id });
+    const topic = await tx.findOneByOrFail(IdeaTopic, { id });
+    const [breakoutId, title] = [topic.breakoutId, titleForEvent(topic, text)];
     await tx.update(IdeaTopic, { id }, columns);
-    tx.publish(IdeaTopicRenamedEvent, roundTableId, { breakoutId, agendaItemId, topicId: id, title: text, locale });
+    tx.publish(IdeaTopicRenamedEvent, roundTableId, { breakoutId, agendaItemId, topicId: id, title, locale });
   }
   if (kind === PassageKind.BREAKOUT_QUESTION) {
     const breakout = await tx.findOneByOrFail(Breakout, { id });

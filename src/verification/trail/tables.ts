@@ -238,6 +238,10 @@ export const TABLES: readonly AuditedTable[] = [
     columns: split("id report_id topic_id title rank count"),
     hidden: ["title"],
     condition: `report_id IN (SELECT id FROM priority_report WHERE round_table_id IN ${ROUND_TABLES})`,
+    erasure: {
+      when: `topic_id IN (SELECT id FROM idea_topic WHERE idea_id IN (${recorded("IDEA_ERASED")}))`,
+      values: { title: ERASED },
+    },
   },
   {
     name: "conclusions",

@@ -1,0 +1,72 @@
+import { In } from "typeorm";
+import type { Transaction } from "../../event-log/transactions.js";
+import { Breakout } from "../breakout/breakout.entity.js";
+import type { BreakoutSettingsInput } from "../breakout/breakout.inputs.js";
+import { openBreakoutOf } from "../breakout/breakout.service.js";
+import { startPlan } from "../breakout/plan-steps.js";
+import type { SplitPlan } from "../breakout/plan.types.js";
+import type { Hooks } from "../domain-module.js";
+import { copyItemTo } from "../programme/agenda-change.service.js";
+import { isItemOver } from "../round-table/access.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { reopenItem, returnToAgenda, takeUpItem } from "../round-table/agenda.service.js";
+import { clearEarlyCheckIns } from "../round-table/early-check-ins.js";
+import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
+import { checkedInAt } from "../round-table/set-presence.js";
+import { lackingQuorum, openSitting } from "../round-table/sitting.service.js";
+import { requireBallotsDeclared } from "../structure/affected-round-tables.js";
+import { checkInAtRegions } from "../structure/check-in-at-regions.js";
+import type { StructureChange } from "../structure/structure-change.js";
+import { namingRoundTable } from "./naming-round-table.js";
+
+export interface RegionSettings extends BreakoutSettingsInput {
+  readonly plan: SplitPlan | null;
+  readonly clearsEarlyCheckIns?: boolean | null;
+}
+
+/** Checks in the people of these regions, and asks them for ideas on the item of the plenary. */
+export async function startRegions(
+  { tx, hooks, actor }: StructureChange,
+  item: AgendaItem,
+  regions: readonly RoundTable[],
+  settings: RegionSettings,
+): Promise<void> {
+  await requireBallotsDeclared(
+    tx,
+    regions.map(({ id }) => id),
+  );
+  if (settings.clearsEarlyCheckIns) for (const region of regions) await clearEarlyCheckIns(tx, region, actor.id);
+  await checkInAtRegions(tx, regions, await checkedInAt(tx, [item.roundTableId]));
+  const earlier = await breakoutsOfCopies(tx, item);
+  for (const region of regions)
+    await namingRoundTable(region, async () => {
+      const copy = await beginItem(tx, region, item, hooks);
+      const isNew = earlier.every(({ agendaItemId }) => agendaItemId !== copy.id);
+      const breakout = await openBreakoutOf(tx, copy, isNew ? settingsLike(earlier[0], settings) : settings);
+      if (settings.plan) await startPlan(tx, breakout, settings.plan);
+      await tx.update(RoundTable, { id: region.id }, { splitItemId: copy.id });
+    });
+}
+
+async function breakoutsOfCopies(tx: Transaction, { id }: AgendaItem): Promise<Breakout[]> {
+  const copies = await tx.findBy(AgendaItem, { plenaryItemId: id });
+  return tx.find(Breakout, { where: { agendaItemId: In(copies.map((copy) => copy.id)) }, order: { id: "ASC" } });
+}
+
+/** A region that first meets later than the others gets their question, and hides names if they do. */
+function settingsLike(other: Breakout | undefined, input: BreakoutSettingsInput): BreakoutSettingsInput {
+  if (!other) return input;
+  const asked = input.question == null ? { question: other.title, locale: other.locale } : input;
+  return { ...asked, hidesNames: input.hidesNames ?? other.hidesNames };
+}
+
+/** Opens the round table, and puts its copy of the item under discussion. If it lacks the quorum to open, the copy waits. */
+async function beginItem(tx: Transaction, region: RoundTable, item: AgendaItem, hooks: Hooks): Promise<AgendaItem> {
+  const copy = await copyItemTo(tx, region, item);
+  if (region.state === RoundTableState.SCHEDULED && (await lackingQuorum(tx, region))) {
+    await returnToAgenda(tx, copy.id);
+    return copy;
+  }
+  if (region.state !== RoundTableState.OPEN) await openSitting(tx, region);
+  return isItemOver(copy) ? reopenItem(tx, region, copy, hooks.onItemReopen) : takeUpItem(tx, copy);
+}
