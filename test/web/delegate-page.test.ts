@@ -145,6 +145,9 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     );
     await page.getByRole("combobox").selectOption("POINT_OF_ORDER");
     await page.getByRole("button", { name: "Request the floor" }).click();
+    await page.getByRole("button", { name: "Take it back" }).click();
+    await page.getByText("Nobody has the floor.").waitFor();
+    await page.getByRole("button", { name: "Request the floor" }).click();
     await page.getByRole("heading", { name: "You have the floor" }).waitFor();
     const { data } = await roundTable.chair.send("query S($id: ID!) { roundTable(id: $id) { speaker { id } } }", {
       id: roundTable.id,

@@ -111,7 +111,7 @@ describeInBrowser("regions, from an empty meeting", () => {
       await expectText(chair.locator(".split-wall > header"), /recovering stolen vehicles[^]*45 minutes left/);
       await sleeper.send("Page.setWebLifecycleState", { state: "active" });
       await france.goBack();
-      for (const phone of [kenya, zambia]) await expectIn(phone, /Africa · 4\d min left/);
+      for (const phone of [kenya, zambia]) await expectIn(phone, /Africa\s+4\d min left/);
       for (const phone of [france, germany]) await expectIn(phone, /Europe/);
       for (const phone of room.phones) expect(await clicksOn(phone)).toBe(0);
       await expectText(zambia.locator(".unsent-words"), TYPED);
@@ -134,10 +134,10 @@ describeInBrowser("regions, from an empty meeting", () => {
       await room.confirm("Admit 1");
       await dialog.waitFor({ state: "detached" });
       await expectText(chair.locator(".split-wall > .notice"), /In no region that meets: \W*Greenland/);
-      await expectText(room.phones[4]!.locator("main"), /is in no region that meets/);
+      await expectText(room.phones[4]!.locator("main"), /Your delegation has no region/);
       await room.phones.pop()!.close();
       await chair.getByRole("button", { name: "+ 5 minutes" }).click();
-      await expectIn(france, /Europe · (49|50) min left/);
+      await expectIn(france, /Europe\s+(49|50) min left/);
       await chair.getByLabel("Message to all regions").fill("Africa meets in room A.");
       await chair.keyboard.press("Enter");
       await expectText(germany.locator(".latest-notice"), /room A/);
@@ -270,7 +270,7 @@ describeInBrowser("regions, from an empty meeting", () => {
       await inspect(chair, "the plenary after the return");
       await inspect(france, "a phone after the return");
       await kenya.goBack();
-      await expectText(kenya.locator(".moved"), /Its votes do not appear on this page/);
+      await expectText(kenya.locator(".moved"), /The plenary is meeting/);
       await takeStep(kenya, "Go to the plenary");
     });
 

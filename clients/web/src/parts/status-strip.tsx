@@ -12,6 +12,7 @@ import { useSignOut } from "./use-sign-out.js";
 
 interface StatusStripProps {
   readonly title: string;
+  readonly note?: string | null;
   readonly titleMenu?: ReactNode;
   /** The role or the delegation of the user. */
   readonly who: string;
@@ -36,7 +37,8 @@ export interface MenuNotices {
  * The bar at the top: which page this is, whether the data is up to date and who is signed in. Its height never changes, so
  * nothing below it moves.
  */
-export function StatusStrip({ title, titleMenu, who, tools, menuEntries, notices, children }: StatusStripProps) {
+export function StatusStrip(props: StatusStripProps) {
+  const { title, note, titleMenu, who, tools, menuEntries, notices, children } = props;
   const label = (
     <>
       {who}
@@ -44,7 +46,7 @@ export function StatusStrip({ title, titleMenu, who, tools, menuEntries, notices
     </>
   );
   return (
-    <Strip title={title} titleMenu={titleMenu}>
+    <Strip title={title} note={note} titleMenu={titleMenu}>
       <ConnectionState />
       {children}
       {tools}

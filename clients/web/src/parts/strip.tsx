@@ -11,6 +11,8 @@ export const StripMenu = createContext<ReactNode>(null);
 interface StripProps {
   /** Where the user is: a conference or a round table. Without it, the strip shows the name of the product. */
   readonly title?: string | undefined;
+  /** Stands below the title, and is never cut. */
+  readonly note?: string | null | undefined;
   /** A short word beside the title. */
   readonly tag?: ReactNode;
   /** What can be done with the thing that the title names. */
@@ -24,14 +26,21 @@ interface StripProps {
  * The header of every page but the hall screen. The sign-in page loads it, so it must not import the GraphQL client.
  * clients/web/index.html shows the same header until the scripts have loaded.
  */
-export function Strip({ title = "Rotunda", tag, titleMenu, hasGroups, children }: StripProps) {
+export function Strip({ title = "Rotunda", note, tag, titleMenu, hasGroups, children }: StripProps) {
   return (
     <header className={hasGroups ? "strip has-groups" : "strip"}>
       <div className="strip-place">
         <Link className="strip-home" href="/">
           <img className="logo" src={logo} alt={t("page.home")} />
         </Link>
-        <span dir="auto">{title}</span>
+        {note ? (
+          <div className="strip-lines">
+            <span dir="auto">{title}</span>
+            <small>{note}</small>
+          </div>
+        ) : (
+          <span dir="auto">{title}</span>
+        )}
         {tag && <b className="strip-tag">{tag}</b>}
         {titleMenu}
       </div>

@@ -1,6 +1,15 @@
 import { focusedText } from "../../parts/text/focus.js";
 import type { BallotFacts, BreakoutFacts, SeatFacts, StrawPollFacts } from "./asked.js";
-import { type Ballot, isItsTurn, isOver, isTakingVotes, isVoting, type Viewer, whyNotVotingNow } from "./viewer.js";
+import {
+  type Ballot,
+  isItsTurn,
+  isOver,
+  isTakingVotes,
+  isVoting,
+  ownFloor,
+  type Viewer,
+  whyNotVotingNow,
+} from "./viewer.js";
 
 /** `viewer`: what `viewerIn` returns for the query `DelegateRoundTable`. */
 export function seatFacts(viewer: Viewer, isBeforeItsDay = false): SeatFacts {
@@ -11,7 +20,7 @@ export function seatFacts(viewer: Viewer, isBeforeItsDay = false): SeatFacts {
     mustCheckIn: seat?.isPresent === false && !isBeforeItsDay,
     isMember: seat !== undefined && delegation.kind === "MEMBER",
     isAdviser: viewer.function === "ADVISER",
-    speechId: roundTable.speaker?.delegation.id === delegation.id ? roundTable.speaker.id : undefined,
+    speechId: ownFloor(viewer).speechId,
     isVoting: isVoting(roundTable),
     draftedId: focusedText(roundTable)?.id,
   };

@@ -37,7 +37,7 @@ export interface SeatFacts {
   /** Whether the person belongs to a member delegation with a seat. */
   readonly isMember: boolean;
   readonly isAdviser: boolean;
-  /** The delegation's speech, if it has the floor. */
+  /** The delegation's speech, if it has the floor. A point of order asks nothing. */
   readonly speechId: string | undefined;
   /** Whether a ballot is open, or its result is not announced yet. */
   readonly isVoting: boolean;

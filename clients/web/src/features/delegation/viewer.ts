@@ -66,6 +66,12 @@ export function whyNotVotingNow(viewer: Viewer, ballot: Ballot): Key | null {
   return null;
 }
 
+/** Returns the speech or the point of order with which the delegation has the floor. */
+export function ownFloor({ roundTable: { speaker }, delegation }: Viewer): { speechId?: string; pointId?: string } {
+  if (speaker?.delegation.id !== delegation.id) return {};
+  return speaker.kind === "POINT_OF_ORDER" ? { pointId: speaker.id } : { speechId: speaker.id };
+}
+
 /** Returns whether the sitting has ended, so that nobody can check in, vote or speak. */
 export const isOver = ({ state }: RoundTable): boolean => state === "CLOSED" || state === "CANCELLED";
 

@@ -14,6 +14,7 @@ import { stanceOf } from "./drafting-state.js";
 import { CommentBar, Margin, Paragraphs } from "./laptop-sides.js";
 import { type Outline, type Passage, wordingOf } from "./outline.js";
 import { ChangeRow } from "./phone-change.js";
+import { Comments } from "./phone-passage.js";
 import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
 import { TitleNote } from "./reading.js";
 import type { TextStore } from "./use-drafting.js";
@@ -66,6 +67,7 @@ export function Laptop({ outline, store, viewer, read }: LaptopProps) {
             <TitleNote outline={outline} />
             <Corrected text={text} paragraphId={null} />
             <WaitingProposals proposals={proposalsAt(text, text.id)} viewer={viewer} textId={text.id} />
+            <Comments paragraphId={null} />
             <ol className="commented">
               {passages.map((passage) => (
                 <Row

@@ -191,8 +191,8 @@ export function commentLabel(passages: readonly Passage[], paragraphId: string):
   return passage ? t("comments.onParagraph", { number: numberIn(passage) }) : t("comments.onRemoved");
 }
 
-/** The number of comments and the newest one. They open from there. */
-function Comments({ paragraphId }: { readonly paragraphId: string }) {
+/** The number of comments on a paragraph, or with null on the whole text, and the newest one. They open from there. */
+export function Comments({ paragraphId }: { readonly paragraphId: string | null }) {
   const { threads: all, reading, names } = useDiscussion();
   const [isOpen, setOpen] = useState(false);
   const threads = all.get(paragraphId) ?? [];

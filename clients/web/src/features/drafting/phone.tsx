@@ -17,7 +17,7 @@ import { LatestCorrection } from "./latest-correction.js";
 import { Laptop } from "./laptop.js";
 import { type Outline, wordingOf } from "./outline.js";
 import { HasCurrentWords } from "./phone-change.js";
-import { PassageView } from "./phone-passage.js";
+import { Comments, PassageView } from "./phone-passage.js";
 import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
 import { TitleNote } from "./reading.js";
 import { type TextStore, useDrafting } from "./use-drafting.js";
@@ -136,6 +136,7 @@ function Title({ outline, viewer }: { readonly outline: Outline; readonly viewer
       <TitleNote outline={outline} />
       <Corrected text={text} paragraphId={null} />
       <WaitingProposals proposals={proposalsAt(text, text.id)} viewer={viewer} textId={text.id} />
+      <Comments paragraphId={null} />
     </>
   );
 }

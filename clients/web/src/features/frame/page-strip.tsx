@@ -10,6 +10,7 @@ import { Icon } from "../../parts/icon.js";
 import { AccountMenu } from "../../parts/status-strip.js";
 import { Strip } from "../../parts/strip.js";
 import { useQuery } from "../../parts/use-query.js";
+import { CallsElsewhere } from "../moving/calls-elsewhere.js";
 import { Bell } from "../notices/bell.js";
 
 interface PageStripProps {
@@ -30,7 +31,7 @@ export function PageStrip({ title }: PageStripProps) {
     variables: { id, locale: locale() },
     pause: id === "new",
   });
-  const ownConference = person?.viewer.participations[0]?.conference;
+  const { conference: ownConference, delegation } = person?.viewer.participations[0] ?? {};
   const navigation = data && navigationIn(data, route?.["*"] ?? "");
   return (
     <>
@@ -44,6 +45,7 @@ export function PageStrip({ title }: PageStripProps) {
         <PersonMenu name={person?.viewer.displayName ?? "…"} guide={navigation ? "secretariat" : "manual"} />
       </Strip>
       {navigation && <PageLinks {...navigation} />}
+      {ownConference && delegation && <CallsElsewhere conferenceId={ownConference.id} />}
     </>
   );
 }

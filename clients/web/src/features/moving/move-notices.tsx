@@ -12,6 +12,7 @@ interface MoveNoticesProps {
   readonly roundTable: MovingRoundTable & {
     readonly title: string;
     readonly room: string | null;
+    readonly splitItem: object | null;
     readonly region?: { readonly name: string } | null;
   };
   /** Whether a ballot is open, which goes first. */
@@ -28,6 +29,8 @@ export function MoveNotices({ roundTable, isVoting, greets }: MoveNoticesProps) 
   const close = (): void => changeMoves(conference.id, { arrivedAt: null });
   useEffect(() => void ((isVoting || !greets) && arrivedAt === id && close()));
   if (isVoting) return null;
+  // Whoever comes to a split plenary has lost their region, and the others are not back.
+  const isLeftOut = roundTable.kind === "PLENARY" && roundTable.splitItem !== null;
   return (
     <>
       {own && showsWay(roundTable, own, arrivedAt === own.id) && (
@@ -38,7 +41,9 @@ export function MoveNotices({ roundTable, isVoting, greets }: MoveNoticesProps) 
           </Link>
         </p>
       )}
-      {greets && arrivedAt === id && own?.id === id && <Arrival roundTable={roundTable} onClose={close} />}
+      {greets && arrivedAt === id && own?.id === id && !isLeftOut && (
+        <Arrival roundTable={roundTable} onClose={close} />
+      )}
       {left.map(({ name, roundTableId }) => roundTableId !== id && <LeftWords key={name} name={name} />)}
     </>
   );

@@ -39,6 +39,8 @@ export interface ReloadOptions {
   readonly interval?: number | undefined;
   /** For a page that shows only the name of this person. Corrections of other names do not reload it. */
   readonly participationId?: string;
+  /** A round table that the page follows by itself. Its events do not reload it. */
+  readonly followedId?: string | undefined;
 }
 
 /** Loads a page again after events of a conference. A person whom no round table admits gets none, and needs a timer. */
@@ -105,8 +107,9 @@ export function useReloadAfterChanges(options: ReloadOptions): void {
 
 function needsReload(
   event: ConferenceChangesSubscription["conferenceEvents"] | undefined,
-  { participationId }: ReloadOptions,
+  { participationId, followedId }: ReloadOptions,
 ): boolean {
+  if (followedId && event?.roundTable.id === followedId) return false;
   if (participationId && event?.__typename === "PersonRenamedEvent") return event.participationId === participationId;
   return !COMPLETE.test(event?.__typename ?? "");
 }

@@ -9,6 +9,7 @@ import { FloorScreen } from "./floor-screen.js";
 import { StrawPoll } from "./straw-poll.js";
 import { useShownStrawPollId } from "./use-shown-straw-poll-id.js";
 import { NowPanel } from "./now.js";
+import { PointOfOrder } from "./point-of-order.js";
 import { FloorLines, RoomLines } from "./room-lines.js";
 import {
   breakoutItem,
@@ -16,6 +17,7 @@ import {
   currentItem,
   draftedText,
   hasEnding,
+  ownFloor,
   type Viewer,
   whyNotVotingNow,
 } from "../../features/delegation/viewer.js";
@@ -24,6 +26,7 @@ import { Tabs } from "./tabs.js";
 import { TextTab, useShownText } from "./text-tab.js";
 import { useAsked } from "./use-asked.js";
 import { type Layout, useReading } from "./use-reading.js";
+import { BallotsElsewhere } from "../../features/moving/calls-elsewhere.js";
 import { MoveNotices } from "../../features/moving/move-notices.js";
 import { LatestNotice } from "../../features/notices/latest-notice.js";
 import { Agenda } from "./agenda.js";
@@ -48,7 +51,7 @@ export function DelegatePage({
   const isWide = layout !== "phone";
   const hasEnded = hasEnding(roundTable);
   const { tab, chosenText, hasView, readingDuring, go, stay } = useReading(roundTable, linkedText, layout);
-  const hasFloor = roundTable.speaker?.delegation.id === viewer.delegation.id;
+  const { speechId, pointId } = ownFloor(viewer);
   const showsNow = layout === "split" || tab === "now";
   const now = useRef<HTMLElement>(null);
   const { opened, newest } = useNotifications(viewer);
@@ -66,7 +69,7 @@ export function DelegatePage({
     go("text", id, true);
   };
   const showsFloor =
-    hasFloor && opened === null && (isWide || tab === "now" || readingDuring !== roundTable.speaker?.id);
+    speechId !== undefined && opened === null && (isWide || tab === "now" || readingDuring !== speechId);
   const call = asked.find(({ kind }) => kind !== "FLOOR" || !showsFloor);
   const greets = !hasEnded && !draftedText(roundTable);
   const tabs = <Tabs layout={layout} tab={tab} isAsked={call !== undefined} go={go} />;
@@ -78,11 +81,13 @@ export function DelegatePage({
           <FloorLines viewer={viewer} go={go} />
         </div>
       )}
+      {opened === null && <BallotsElsewhere here={roundTable} />}
       {showsFloor && <FloorScreen viewer={viewer} />}
       <main className="room" data-layout={layout} hidden={showsFloor && !isWide}>
         {!(hasEnded && showsNow) && <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>}
         <LatestNotice conferenceId={roundTable.conference.id} canVote={canVote} ballot={newest} />
         <MoveNotices roundTable={roundTable} isVoting={opened !== null} greets={greets} />
+        {pointId && <PointOfOrder id={pointId} key={pointId} />}
         {showsNow && (
           <section className="room-now" ref={now} tabIndex={-1}>
             {!hasEnded && <StrawPoll id={strawPollId} viewer={viewer} />}

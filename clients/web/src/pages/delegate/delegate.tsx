@@ -40,15 +40,14 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   useOwnChanges(viewer);
   useCountryChange(viewer);
   useMoving(viewer?.roundTable);
-  // The name of the region leaves room for the time.
   const place = (viewer?.roundTable.splitItem && viewer.roundTable.region?.name) ?? viewer?.roundTable.title;
-  const title = [place, useTimeLeft(viewer?.roundTable)].filter(Boolean).join(" · ");
+  const timeLeft = useTimeLeft(viewer?.roundTable);
   useReadingLanguage();
   if (viewer && (ended === "REVOKED" || ended === "NOT_FOUND")) return <SeatEnded viewer={viewer} />;
   return (
     <TimesProvider conference={viewer?.roundTable.conference}>
       <div className="delegate" data-phase-of-room={phase}>
-        <StatusStrip title={title} who={viewer ? nameOf(viewer.delegation) : "…"}>
+        <StatusStrip title={place ?? ""} note={timeLeft} who={viewer ? nameOf(viewer.delegation) : "…"}>
           {viewer && (
             <Bell conferenceId={viewer.roundTable.conference.id} ballotId={currentBallots(viewer.roundTable)[0]} />
           )}

@@ -12,10 +12,7 @@ import { currentItem, type Viewer } from "../../features/delegation/viewer.js";
 import { Confirmation } from "../../parts/confirmation.js";
 import { NewRuling } from "../../parts/ruling.js";
 
-/**
- * Tells the delegation that it has the floor. On a phone, it fills the screen. A point of order ends with the ruling of the
- * chair, so it has no button.
- */
+/** Tells the delegation that it has the floor for a speech. On a phone, it fills the screen. */
 export function FloorScreen({ viewer }: { readonly viewer: Viewer }) {
   const speaker = viewer.roundTable.speaker!;
   const end = useAction(DelegateEndSpeechDocument);
@@ -28,7 +25,7 @@ export function FloorScreen({ viewer }: { readonly viewer: Viewer }) {
   }, [speaker.id]);
   const next = nextSpeaker(viewer);
   const ruled = currentItem(viewer.roundTable)?.speakersList.lastRuling;
-  const mayEnd = speaker.state !== "CALLED" && speaker.kind !== "POINT_OF_ORDER";
+  const mayEnd = speaker.state !== "CALLED";
   return (
     <section className="floor-screen" aria-labelledby="your-floor">
       <div>
@@ -43,7 +40,7 @@ export function FloorScreen({ viewer }: { readonly viewer: Viewer }) {
         </p>
       </div>
       <div>
-        {ruled && speaker.kind !== "POINT_OF_ORDER" && <NewRuling ruled={ruled} />}
+        {ruled && <NewRuling ruled={ruled} />}
         {next && <p>{t("delegate.floor.after", { name: next })}</p>}
         {mayEnd && askedId === speaker.id && (
           <Confirmation

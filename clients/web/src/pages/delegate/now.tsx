@@ -12,7 +12,9 @@ import { BallotCard } from "./ballot-card.js";
 import { objectionDraft } from "./consensus.js";
 import { Breakout, UnsentOfBreakouts } from "./breakout.js";
 import { Coming } from "./coming.js";
+import { CommentCount } from "./comment-count.js";
 import { Ended } from "./ended.js";
+import { LeftOut } from "./region/left-out.js";
 import { CheckIn } from "./presence.js";
 import {
   breakoutItem,
@@ -74,7 +76,9 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
           {roundTable.resumesAt && t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}
         </p>
       )}
-      {isSplit && roundTable.conference.myRoundTable?.id === roundTable.id && <p>{t("split.waitHere")}</p>}
+      {isSplit && roundTable.conference.myRoundTable?.id === roundTable.id && (
+        <LeftOut delegationId={viewer.delegation.id} />
+      )}
       {!isVoting(roundTable) && ruling}
       {mustCheckIn && <CheckIn viewer={viewer} />}
       {coming && <Coming roundTable={roundTable} when={coming} />}
@@ -167,7 +171,8 @@ function WaitingTexts({ item, read }: { readonly item: Item } & Pick<NowProps, "
 }
 
 /** The item under discussion, when nothing is asked of the delegation. */
-function Discussion({ viewer: { roundTable }, read }: Pick<NowProps, "viewer" | "read">) {
+function Discussion({ viewer, read }: Pick<NowProps, "viewer" | "read">) {
+  const { roundTable } = viewer;
   const item = currentItem(roundTable);
   const textId = item && currentText(roundTable);
   return (
@@ -184,6 +189,7 @@ function Discussion({ viewer: { roundTable }, read }: Pick<NowProps, "viewer" | 
           {t("delegate.ballot.read")}
         </button>
       )}
+      {textId && <CommentCount textId={textId} viewer={viewer} key={textId} />}
     </section>
   );
 }

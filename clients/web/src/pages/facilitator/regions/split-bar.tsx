@@ -5,6 +5,7 @@ import { BoardContext } from "../../../features/breakout/board-context.js";
 import { usePanel } from "../../../features/chair/panel-context.js";
 import { useProgress } from "../../../features/chair/progress.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
+import { BallotsElsewhere } from "../../../features/moving/calls-elsewhere.js";
 import { OtherPage } from "../../../features/moving/other-page.js";
 import { useMoving } from "../../../features/moving/use-moving.js";
 import { useTimeLeft } from "../../../features/moving/use-time-left.js";
@@ -25,6 +26,7 @@ export function SplitBar({ showsWall }: { readonly showsWall: boolean }) {
       {roundTable.splitItem && !showsWall && <WayToWall />}
       {roundTable.kind === "REGIONAL" && <LeftBehind />}
       {hasSeat && <OwnSeat />}
+      {hasSeat && <BallotsElsewhere here={roundTable} />}
     </div>
   );
 }

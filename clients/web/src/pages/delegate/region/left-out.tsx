@@ -1,0 +1,21 @@
+import { DelegateRegionDocument } from "../../../api/generated/delegate.js";
+import { ofType } from "../../../live/event-subjects.js";
+import { locale, t } from "../../../messages/messages.js";
+import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+
+/** Says why a delegation stays in the plenary while the regions meet. */
+export function LeftOut({ delegationId }: { readonly delegationId: string }) {
+  const variables = { id: delegationId, locale: locale() };
+  const changedBy = ofType(/^(Split|Region)ChangedEvent/);
+  const delegation = useRoundTableQuery(DelegateRegionDocument, variables, { changedBy }).data?.node;
+  if (!delegation || !("region" in delegation)) return null;
+  const { region } = delegation;
+  const why = region
+    ? t(region.isMeeting ? "split.leftOut.noSeat" : "split.leftOut.notMeeting", { name: region.name })
+    : t("split.leftOut.none");
+  return (
+    <p role="status">
+      {why} {t("split.leftOut.followsBack")}
+    </p>
+  );
+}
