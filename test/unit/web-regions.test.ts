@@ -3,6 +3,7 @@ import { nextStep, type Situation } from "../../clients/web/src/features/chair/n
 import { mustMove, showsWay } from "../../clients/web/src/features/moving/destination.js";
 import { cardOf } from "../../clients/web/src/features/wall/card.js";
 import { planOf, regionsInput } from "../../clients/web/src/pages/facilitator/regions/plan.js";
+import { scheduleOf } from "../../clients/web/src/pages/facilitator/regions/schedule.js";
 
 describe("a page", () => {
   const place = (id: string, kind: string, state: string): any => ({ id, kind, state });
@@ -71,6 +72,7 @@ describe("the plan of a split", () => {
     withdrawnAt: null,
     country: { code, name: code },
     region: regionId ? { id: regionId } : null,
+    delegates: [{ withdrawnAt: null, participation: { id: `head ${code}`, displayName: code } }],
   });
   const suggested: any = ["AFRICA KE", "EUROPE FR"].map((words) => {
     const [code, ...countryCodes] = words.split(" ");
@@ -94,6 +96,44 @@ describe("the plan of a split", () => {
     const plan = planOf(conference, suggested, { moves: { KE: "EUROPE", ZM: null, FR: "a" }, newNames: [] }, "EN");
     expect([regionsInput(plan), plan.moved]).toEqual([null, [{ delegationId: "FR", regionId: "a" }]]);
     expect(plan.regions.map(({ memberCount }) => memberCount)).toEqual([3, 0]);
+  });
+
+  it("forgets a chosen lead whose country has moved, and keeps the lead that a region has", () => {
+    const appointments = [{ role: "VICE_CHAIR", participation: { id: "head FR" } }];
+    const regions = [
+      { id: "a", name: "a", roundTable: null },
+      { id: "b", name: "b", roundTable: { appointments } },
+    ];
+    const conference: any = { regions, delegations: [country("KE", "a"), country("FR", "b"), country("DE", "b")] };
+    const leadsAfter = (moves: Record<string, string>) =>
+      planOf(conference, suggested, { moves, newNames: [], leads: { a: "head KE", b: "head DE" } }, "EN").regions.map(
+        ({ lead, newLead }) => `${lead?.name} ${newLead?.name}`,
+      );
+    expect(leadsAfter({})).toEqual(["undefined KE", "FR undefined"]);
+    expect(leadsAfter({ KE: "b" })).toEqual(["undefined undefined", "FR undefined"]);
+  });
+
+  it.each([
+    [{}, { plan: { ideaMinutes: 15, priorityMinutes: 5, textMinutes: 20 }, minutes: 45, remaining: 5 }],
+    [
+      { text: null, total: "20" },
+      { plan: { textMinutes: null }, remaining: 0 },
+    ],
+    [
+      { ideas: "60", total: "" },
+      { fault: null, minutes: null, remaining: null },
+    ],
+    [{ ideas: "0" }, { fault: "step", step: "ideas" }],
+    [{ priorities: "" }, { fault: "step", step: "priorities" }],
+    [{ priorities: "1.5" }, { fault: "step", step: "priorities" }],
+    [
+      { text: "61", total: "100" },
+      { fault: "step", step: "text" },
+    ],
+    [{ total: "1441" }, { fault: "total" }],
+    [{ total: "39" }, { fault: "tooLong", sum: 40 }],
+  ])("reads the minutes %j", (typed, expected) => {
+    expect(scheduleOf({ total: "45", ideas: "15", priorities: "5", text: "20", ...typed })).toMatchObject(expected);
   });
 });
 

@@ -1,8 +1,8 @@
 // Covers: domain/split/ pages/facilitator/regions/ features/wall/ features/moving/ pages/secretariat/priorities/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
-import { agendaItemIds, openRanking, postIdea } from "../support/breakout.js";
-import { joiningAt } from "../support/joining.js";
+import { agendaItemIds, openRanking, postIdea, readNode } from "../support/breakout.js";
+import { joiningAt, startRoundTable } from "../support/joining.js";
 import { bringBack, declare, presentAt, proposeText, rank, split, voteFor } from "../support/split.js";
 import { step } from "../support/step.js";
 import { buildStructure, change } from "../support/structure.js";
@@ -60,7 +60,7 @@ describeInBrowser("regions that have their round tables", () => {
       await bringBack(secretariat, agendaItemId);
       await observer.waitForURL(`**/table/${tables.plenary}`);
       await chooseAction(desk, "Item", "Split by region …");
-      await dialog.getByText("Zambia").waitFor();
+      await dialog.getByRole("button", { name: /Zambia/ }).waitFor();
       expect(await hideNames.isChecked()).toBe(true);
       await confirm("Split into 2 regions");
       await expectCount(desk.locator("section.wall-card"), 2);
@@ -154,4 +154,50 @@ describeInBrowser("regions that have their round tables", () => {
       await expectAccessible(desk, "the tables");
     });
   }, 240_000);
+
+  it("get a plan, a lead and a latecomer from the dialog, which repeats an appointment that has failed", async () => {
+    const meeting = await startRoundTable(environment.server);
+    const { roundTableId, agendaItemId } = meeting;
+    await meeting.join("KE", "ZM", "FR");
+    await change(meeting.chair, "openRoundTable", { roundTableId });
+    await change(meeting.chair, "takeUpAgendaItem", { agendaItemId });
+    const { page } = await environment.visit(meeting.accessCode, `/table/${roundTableId}`, {
+      width: 1366,
+      height: 768,
+    });
+    const dialog = page.getByRole("dialog");
+    const [ideas, send] = [
+      dialog.getByRole("spinbutton", named("Ideas")),
+      dialog.getByRole("button", { name: /^Split into/ }),
+    ];
+    await page.locator(".ways").getByRole("button", { name: "Split by region" }).click();
+    await expectText(dialog, /5 remain for the vote[^]*Kenya, Zambia/);
+    await meeting.join("GH");
+    await expectText(dialog, "Ghana, Kenya, Zambia");
+
+    await ideas.fill("61");
+    await send.click();
+    await expectText(dialog.getByRole("alert"), "Ideas: give a whole number of minutes from 1 to 60.");
+    await ideas.fill("21");
+    await expectText(dialog.getByRole("alert"), "The steps take 46 minutes");
+    await expectAccessible(page, "wrong minutes");
+    await dialog.getByRole("radio", named("Priorities")).check();
+    await dialog.getByLabel("Who leads Africa?").selectOption({ index: 2 });
+    await dialog.getByRole("checkbox").check();
+    await expectText(dialog, "A lead sees who wrote each idea");
+
+    await page.route("**/graphql", (route) =>
+      route.request().postData()?.includes("AppointLeadAtSplit") ? route.abort() : route.continue(),
+    );
+    await send.click();
+    await expectText(dialog, /a lead was not appointed\s+Kenya/);
+    await page.unroute("**/graphql");
+    await dialog.getByRole("button", named("Appoint again")).click();
+    await expectCount(dialog, 0);
+    const fields = `regionalItems { breakout { plan { ideaMinutes priorityMinutes textMinutes } }
+      roundTable { seats { id } appointments { role } } }`;
+    const [africa] = (await readNode(meeting.chair, agendaItemId, "AgendaItem", fields)).regionalItems;
+    expect(africa.breakout.plan).toEqual({ ideaMinutes: 21, priorityMinutes: 5, textMinutes: null });
+    expect(africa.roundTable).toMatchObject({ seats: [{}, {}, {}], appointments: [{ role: "VICE_CHAIR" }] });
+  });
 });

@@ -103,7 +103,7 @@ describeInBrowser("regions, from an empty meeting", () => {
       await sleeper.send("Page.setWebLifecycleState", { state: "frozen" });
       await france.goto("about:blank");
       await chooseAction(chair, "Item", "Split by region …");
-      await dialog.getByText("Zambia").waitFor();
+      await dialog.getByRole("button", { name: /Zambia/ }).waitFor();
       await inspect(chair, "the split");
       await room.confirm("Split into 5 regions");
       await expectCount(chair.locator("section.wall-card"), 5);
@@ -299,6 +299,7 @@ describeInBrowser("regions, from an empty meeting", () => {
     await step("the next item is split again, with a country in another region", async () => {
       await chooseAction(chair, "Item", room.t("action.finishItem"));
       await chair.locator(".ways").getByRole("button", { name: "Split by region" }).click();
+      await dialog.getByRole("button", { name: /^Europe \d/ }).click();
       await dialog.locator("summary", { hasText: "France" }).click();
       await dialog.getByRole("button", named("Americas")).click();
       await expectText(dialog, /can read the earlier work of its new region/);

@@ -1,8 +1,18 @@
-import type { Locale, SplitPlanQuery, SplitRegionInput } from "../../../api/generated/types.js";
-import { sortByName } from "../../../parts/names.js";
+import type { Locale, SplitProposalQuery, SplitRegionInput } from "../../../api/generated/types.js";
+import { comma } from "../../../messages/formats.js";
+import { nameOf, sortByName } from "../../../parts/names.js";
 
-type Conference = NonNullable<SplitPlanQuery["conference"]>;
+type Conference = NonNullable<SplitProposalQuery["conference"]>;
 export type Delegation = Conference["delegations"][number];
+
+/** A delegate. The id is that of the participation. */
+export interface Person {
+  readonly id: string;
+  readonly name: string;
+  readonly delegation: Delegation;
+}
+
+export const labelOf = ({ name, delegation }: Person): string => nameOf(delegation) + comma() + name;
 
 /** A region in the dialog. */
 export interface PlannedRegion {
@@ -13,6 +23,12 @@ export interface PlannedRegion {
   readonly memberCount: number;
   /** Those that belong to it already, but have no seat at its round table. The split seats only observers. */
   readonly unseated: readonly Delegation[];
+  /** Who could lead it. */
+  readonly people: readonly Person[];
+  /** The delegate who leads it already. */
+  readonly lead: Person | undefined;
+  /** The delegate whom the user has chosen, if it has no lead. */
+  readonly newLead: Person | undefined;
   /** Whether its round table is closed or cancelled. */
   readonly isOver: boolean;
   /** What creates it; null if it exists. */
@@ -23,6 +39,8 @@ export interface PlannedRegion {
 export interface Choices {
   readonly moves: Readonly<Record<string, string | null>>;
   readonly newNames: readonly string[];
+  /** The id of a person by the key of a region. */
+  readonly leads?: Readonly<Record<string, string>>;
 }
 
 export interface Plan {
@@ -39,8 +57,8 @@ export interface Plan {
 /** Returns who goes where: into the conference's own regions or, if it has none, into the suggested ones. */
 export function planOf(
   { regions: own, delegations: all }: Conference,
-  suggested: SplitPlanQuery["suggestedRegions"],
-  { moves, newNames }: Choices,
+  suggested: SplitProposalQuery["suggestedRegions"],
+  { moves, newNames, leads }: Choices,
   locale: Locale,
 ): Plan {
   const isFirst = own.length === 0;
@@ -60,11 +78,16 @@ export function planOf(
   };
   const regions = empty.map((region) => {
     const inside = delegations.filter((delegation) => keyOf(delegation) === region.key);
-    const seats = own.find(({ id }) => id === region.key)?.roundTable?.seats;
+    const { seats, appointments } = own.find(({ id }) => id === region.key)?.roundTable ?? {};
     const hasNoSeat = ({ id }: Delegation): boolean => seats?.every((seat) => seat.delegation.id !== id) ?? false;
     const unseated = inside.filter((delegation) => usualKey(delegation) === region.key && hasNoSeat(delegation));
     const members = inside.filter((delegation) => delegation.kind === "MEMBER" && !unseated.includes(delegation));
-    return { ...region, delegations: inside, memberCount: members.length, unseated };
+    const people = members.flatMap(peopleOf);
+    const lead = people.find(({ id }) =>
+      appointments?.some(({ role, participation }) => role === "VICE_CHAIR" && participation.id === id),
+    );
+    const newLead = lead ? undefined : people.find(({ id }) => id === leads?.[region.key]);
+    return { ...region, delegations: inside, memberCount: members.length, unseated, people, lead, newLead };
   });
   const moved = isFirst ? [] : delegations.filter((delegation) => keyOf(delegation) !== usualKey(delegation));
   return {
@@ -88,14 +111,19 @@ export function regionsInput({ isFirst, regions }: Plan): SplitRegionInput[] | n
 export const mayStay = (isFirst: boolean, { kind, region }: Delegation): boolean =>
   isFirst || kind !== "MEMBER" || !region;
 
-type EmptyRegion = Omit<PlannedRegion, "delegations" | "memberCount" | "unseated">;
+const peopleOf = (delegation: Delegation): Person[] =>
+  delegation.delegates
+    .filter(({ withdrawnAt }) => withdrawnAt === null)
+    .map(({ participation }) => ({ id: participation.id, name: participation.displayName, delegation }));
+
+type EmptyRegion = Pick<PlannedRegion, "key" | "name" | "isOver" | "input">;
 
 function existingRegion({ id, name, roundTable }: Conference["regions"][number]): EmptyRegion {
   return { key: id, name, isOver: roundTable?.state === "CLOSED" || roundTable?.state === "CANCELLED", input: null };
 }
 
 function newRegions(
-  suggested: SplitPlanQuery["suggestedRegions"],
+  suggested: SplitProposalQuery["suggestedRegions"],
   newNames: readonly string[],
   locale: Locale,
 ): EmptyRegion[] {

@@ -1,11 +1,13 @@
 import { type FormEvent, useState } from "react";
-import { list, number } from "../../../messages/formats.js";
+import { comma, list, number } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { announceNow } from "../../../parts/announcer.js";
+import { Icon } from "../../../parts/icon.js";
 import { LimitedInput } from "../../../parts/limited-field.js";
 import { Menu } from "../../../parts/menu.js";
 import { nameOf, searchable } from "../../../parts/names.js";
-import { type Choices, type Delegation, mayStay, type Plan, type PlannedRegion } from "./plan.js";
+import { Select } from "../../../parts/select.js";
+import { type Choices, type Delegation, labelOf, mayStay, type Plan, type PlannedRegion } from "./plan.js";
 
 interface RegionRowsProps {
   readonly plan: Plan;
@@ -13,42 +15,49 @@ interface RegionRowsProps {
   readonly onChange: (choices: Choices) => void;
 }
 
-/** The regions with their countries. Pressing a country moves it. */
+/** The regions with their countries and leads. A row unfolds its countries, and pressing one moves it. */
 export function RegionRows({ plan, choices, onChange }: RegionRowsProps) {
+  const [unfolded, setUnfolded] = useState<readonly (string | null)[]>([]);
   const move = (delegation: Delegation, to: PlannedRegion | null): void => {
     onChange({ ...choices, moves: { ...choices.moves, [delegation.id]: to?.key ?? null } });
+    setUnfolded([...unfolded, to?.key ?? null]);
     announceNow(`${nameOf(delegation)}: ${to?.name ?? t("split.staying")}`);
     // The country is drawn anew in its other row.
     requestAnimationFrame(() => document.querySelector<HTMLElement>(`#country-${delegation.id} summary`)?.focus());
   };
-  const countries = (delegations: readonly Delegation[], from: PlannedRegion | null) => (
-    <ul>
-      {delegations.map((delegation) => (
-        <Country key={delegation.id} delegation={delegation} from={from} plan={plan} onMove={move} />
-      ))}
-    </ul>
-  );
+  const countriesOf = (region: PlannedRegion | null) => {
+    const key = region?.key ?? null;
+    const isUnfolded = unfolded.includes(key);
+    const toggle = (): void => setUnfolded(isUnfolded ? unfolded.filter((other) => other !== key) : [...unfolded, key]);
+    return <Countries region={region} plan={plan} isUnfolded={isUnfolded} onToggle={toggle} onMove={move} />;
+  };
+  const chooseLead = (key: string, id: string): void =>
+    onChange({ ...choices, leads: { ...choices.leads, [key]: id } });
   return (
     <>
-      <p className="small quiet">{t(plan.isFirst ? "split.unofficial" : "split.pressToMove")}</p>
       <div className="split-rows">
+        <header className="small quiet">
+          <span>{t(plan.isFirst ? "split.unofficial" : "split.pressToMove")}</span>
+          <span aria-hidden="true">{t("split.whoLeads")}</span>
+        </header>
         {plan.regions.map((region) => (
           <section key={region.key}>
             <h3>
-              <bdi>{region.name}</bdi> <span className="quiet">{number(region.delegations.length)}</span>
+              <bdi>{region.name}</bdi>
             </h3>
             <div>
-              {countries(region.delegations, region)}
+              {countriesOf(region)}
               <Warning region={region} />
               {plan.meeting.includes(region) && <Unseated region={region} kind="OBSERVER" />}
               {!region.isOver && <Unseated region={region} kind="MEMBER" />}
             </div>
+            {plan.meeting.includes(region) && <Lead region={region} onChoose={(id) => chooseLead(region.key, id)} />}
           </section>
         ))}
         {plan.staying.length > 0 && (
           <section>
             <h3>{t("split.staying")}</h3>
-            {countries(plan.staying, null)}
+            <div>{countriesOf(null)}</div>
           </section>
         )}
       </div>
@@ -57,6 +66,58 @@ export function RegionRows({ plan, choices, onChange }: RegionRowsProps) {
         <NewRegion plan={plan} onAdd={(name) => onChange({ ...choices, newNames: [...choices.newNames, name] })} />
       )}
     </>
+  );
+}
+
+/** How many names a folded row has. The style sheet cuts those that do not fit. */
+const FOLDED_NAMES = 12;
+
+interface CountriesProps extends Pick<CountryProps, "plan" | "onMove"> {
+  /** Null for those in no region. */
+  readonly region: PlannedRegion | null;
+  readonly isUnfolded: boolean;
+  readonly onToggle: () => void;
+}
+
+function Countries({ region, plan, isUnfolded, onToggle, onMove }: CountriesProps) {
+  const delegations = region?.delegations ?? plan.staying;
+  if (delegations.length === 0) return null;
+  const names = delegations.slice(0, FOLDED_NAMES).map(nameOf).join(comma());
+  return (
+    <>
+      <button type="button" className="split-fold" aria-expanded={isUnfolded} onClick={onToggle}>
+        <span className="unseen">{region?.name ?? t("split.staying")}</span>{" "}
+        <b className="number">{number(delegations.length)}</b>{" "}
+        <span className="small quiet">
+          {isUnfolded ? t("split.pressCountry") : names + (delegations.length > FOLDED_NAMES ? " …" : "")}
+        </span>
+        <Icon name="down" />
+      </button>
+      {isUnfolded && (
+        <ul>
+          {delegations.map((delegation) => (
+            <Country key={delegation.id} delegation={delegation} from={region} plan={plan} onMove={onMove} />
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+/** A lead that the region has already is changed on its card. */
+function Lead({ region, onChoose }: { readonly region: PlannedRegion; readonly onChoose: (id: string) => void }) {
+  const { name, people, lead, newLead } = region;
+  const options = people.map((person) => ({ value: person.id, label: labelOf(person) }));
+  return (
+    <label>
+      <span className="unseen">{t("lead.title", { name })}</span>
+      <Select
+        value={(lead ?? newLead)?.id ?? ""}
+        options={[{ value: "", label: t("split.noLead") }, ...options]}
+        disabled={lead !== undefined}
+        onChoose={onChoose}
+      />
+    </label>
   );
 }
 

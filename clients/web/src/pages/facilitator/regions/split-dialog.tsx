@@ -1,11 +1,11 @@
-import "./split.css";
+import "./split-dialog.css";
 import { type FormEvent, useEffect, useId, useState } from "react";
-import { MoveToRegionDocument, SplitIntoRegionsDocument, SplitPlanDocument } from "../../../api/generated/regions.js";
+import { SplitProposalDocument } from "../../../api/generated/split-dialog.js";
 import { useNewQuestion } from "../../../features/breakout/board-question.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useReportChange } from "../../../features/chair/undo.js";
+import { Unreadable } from "../../../features/translation/unreadable.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
 import { Dialog } from "../../../parts/dialog.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { LanguageChoice } from "../../../parts/language-choice.js";
@@ -13,40 +13,49 @@ import { LimitedInput } from "../../../parts/limited-field.js";
 import { Loading } from "../../../parts/loading.js";
 import { Problem } from "../../../parts/problem.js";
 import { useDraft } from "../../../parts/use-draft.js";
-import { usePolledQuery } from "../../../parts/use-polled-query.js";
-import { type Choices, type Plan, planOf, regionsInput } from "./plan.js";
+import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { type Choices, labelOf, type Plan, planOf } from "./plan.js";
 import { RegionRows } from "./region-rows.js";
+import { StepFields, TotalField, type TypedSchedule, useSchedule } from "./schedule-fields.js";
+import { type EarlierSplit, type FailedLead, type NewLead, useAppointing, useSplitting } from "./use-splitting.js";
 
 const NO_CHOICES = JSON.stringify({ moves: {}, newNames: [] } satisfies Choices);
 
 /** Everything is filled in, so one press splits. */
 export default function SplitDialog({ itemId, onClose }: { readonly itemId: string } & Closable) {
-  const { conference, splitItem } = useRoundTable().roundTable;
-  const form = useId();
   const report = useReportChange();
-  const { data, error, reload } = usePolledQuery(SplitPlanDocument, { id: conference.id, itemId, locale: locale() }, 0);
-  const stored = useDraft(`regions of ${conference.id}`, NO_CHOICES);
-  const choices = JSON.parse(stored.text) as Choices;
-  const plan = data?.conference && planOf(data.conference, data.suggestedRegions, choices, locale());
-  const copies = data?.node?.__typename === "AgendaItem" ? data.node.regionalItems : [];
-  const earlier: EarlierSplit = {
-    ...copies[0]?.breakout,
-    hasIdeas: copies.some(({ breakout }) => breakout?.ideaCount),
-  };
-  const { split, isBusy, problem } = useSplitting(itemId, earlier);
-  const isOvertaken = splitItem !== null && !isBusy;
-  useEffect(() => {
-    if (!isOvertaken) return;
-    report(t("split.already"), null);
-    onClose();
-  }, [isOvertaken, report, onClose]);
-  const submit = async (event: FormEvent): Promise<void> => {
-    event.preventDefault();
-    if (!plan || isBusy) return;
-    if (!(await split(plan))) return reload();
-    stored.remove();
+  const appoint = useAppointing();
+  const [failed, setFailed] = useState<readonly FailedLead[]>([]);
+  const finish = async (leads: readonly NewLead[]): Promise<void> => {
+    const left = await appoint(leads);
+    if (left.length > 0) return setFailed(left);
     report(t("split.done"), null);
     onClose();
+  };
+  if (failed.length > 0) return <FailedLeads leads={failed} onRetry={() => finish(failed)} onClose={onClose} />;
+  return <Proposal itemId={itemId} onSplit={finish} onClose={onClose} />;
+}
+
+interface ProposalProps extends Closable {
+  readonly itemId: string;
+  readonly onSplit: (leads: readonly NewLead[]) => Promise<void>;
+}
+
+function Proposal({ itemId, onSplit, onClose }: ProposalProps) {
+  const form = useId();
+  const { plan, earlier, stored, choices, error, refetch } = useProposal(itemId);
+  const typed = useSchedule(itemId);
+  const { split, isBusy, problem } = useSplitting(itemId, earlier);
+  useOvertaking(isBusy, onClose);
+  const submit = async (event: FormEvent<HTMLFormElement>): Promise<void> => {
+    event.preventDefault();
+    const { schedule, fields } = typed;
+    if (schedule.fault) return event.currentTarget.querySelector<HTMLElement>("[aria-invalid]")?.focus();
+    if (!plan || isBusy || !event.currentTarget.reportValidity()) return;
+    const leads = await split(plan, { plan: schedule.plan, minutes: schedule.minutes });
+    if (!leads) return refetch();
+    await onSplit(leads);
+    for (const field of [stored, ...Object.values(fields)]) field.remove();
   };
   return (
     <Dialog
@@ -55,7 +64,7 @@ export default function SplitDialog({ itemId, onClose }: { readonly itemId: stri
       onClose={onClose}
       actions={
         <>
-          <p className="split-hint small quiet">{t("split.phonesMove")}</p>
+          <p className="split-hint small quiet">{t("split.clock")}</p>
           <button type="button" className="button" onClick={onClose}>
             {t("page.cancel")}
           </button>
@@ -65,35 +74,51 @@ export default function SplitDialog({ itemId, onClose }: { readonly itemId: stri
         </>
       }
     >
-      <form id={form} className="form split-form" onSubmit={(event) => void submit(event)}>
-        <Question itemId={itemId} earlier={earlier} />
+      <form id={form} className="form split-form" noValidate onSubmit={(event) => void submit(event)}>
+        <Question earlier={earlier} typed={typed} />
       </form>
+      <Problem message={problem} />
       {earlier.hasIdeas && <p className="notice">{t("split.again")}</p>}
       {plan ? (
         <RegionRows plan={plan} choices={choices} onChange={(next) => stored.write(JSON.stringify(next))} />
       ) : (
-        <Loading error={error} retry={reload} />
+        <Loading error={error} retry={refetch} />
       )}
-      <Problem message={problem} />
+      <Names earlier={earlier} plan={plan} />
     </Dialog>
   );
 }
 
-const useMinutes = (itemId: string) => useDraft(`minutes of regions on ${itemId}`, "45");
-
-/** What the regions keep from an earlier split of the item. The first idea fixes the question, and whether names are hidden. */
-interface EarlierSplit {
-  readonly hasIdeas: boolean;
-  readonly question?: string | null;
-  readonly hidesNames?: boolean;
+/** It follows admissions: a delegation that is missing from the first split would get no region. */
+function useProposal(itemId: string) {
+  const { id } = useRoundTable().roundTable.conference;
+  const { data, error, refetch } = useRoundTableQuery(SplitProposalDocument, { id, itemId, locale: locale() });
+  const stored = useDraft(`regions of ${id}`, NO_CHOICES);
+  const choices = JSON.parse(stored.text) as Choices;
+  const plan = data?.conference ? planOf(data.conference, data.suggestedRegions, choices, locale()) : undefined;
+  const copies = data?.node?.__typename === "AgendaItem" ? data.node.regionalItems : [];
+  const earlier: EarlierSplit = {
+    ...copies[0]?.breakout,
+    hasIdeas: copies.some(({ breakout }) => breakout?.ideaCount),
+  };
+  return { plan, earlier, stored, choices, error, refetch };
 }
 
-function Question({ itemId, earlier }: { readonly itemId: string; readonly earlier: EarlierSplit }) {
+/** Closes the dialog when a colleague has split the plenary. */
+function useOvertaking(isBusy: boolean, onClose: () => void): void {
+  const report = useReportChange();
+  const isOvertaken = useRoundTable().roundTable.splitItem !== null && !isBusy;
+  useEffect(() => {
+    if (!isOvertaken) return;
+    report(t("split.already"), null);
+    onClose();
+  }, [isOvertaken, report, onClose]);
+}
+
+function Question({ earlier, typed }: { readonly earlier: EarlierSplit; readonly typed: TypedSchedule }) {
   const { hasIdeas } = earlier;
-  const { item } = useRoundTable();
-  const { question, language, names } = useNewQuestion(earlier.hidesNames);
-  const minutes = useMinutes(itemId);
-  const hidesNames = names.text === "hidden";
+  const { item, roundTable } = useRoundTable();
+  const { question, language } = useNewQuestion();
   return (
     <>
       <label>
@@ -108,68 +133,74 @@ function Question({ itemId, earlier }: { readonly itemId: string; readonly earli
           onChange={({ target }) => question.write(target.value)}
         />
       </label>
-      <label>
-        {t("split.minutes")}
-        <input
-          type="number"
-          min={1}
-          max={1440}
-          value={minutes.text}
-          onChange={({ target }) => minutes.write(target.value)}
-        />
-      </label>
+      <TotalField {...typed} />
       {!hasIdeas && question.text.trim() !== "" && <LanguageChoice language={language} />}
-      {!hasIdeas && (
+      <StepFields {...typed} />
+      {(!roundTable.isTranslated || question.text.trim() !== "") && <Unreadable typedIn={language.locale} />}
+    </>
+  );
+}
+
+function Names({ earlier, plan }: { readonly earlier: EarlierSplit; readonly plan: Plan | undefined }) {
+  const { names } = useNewQuestion(earlier.hidesNames);
+  const hidesNames = earlier.hasIdeas ? earlier.hidesNames : names.text === "hidden";
+  return (
+    <div className="form">
+      {!earlier.hasIdeas && (
         <label className="radio">
           <input type="checkbox" checked={hidesNames} onChange={() => names.write(hidesNames ? "shown" : "hidden")} />
           {t("action.hideNames")}
         </label>
       )}
-    </>
+      {hidesNames && plan?.meeting.some(({ lead, newLead }) => lead ?? newLead) && (
+        <p className="notice is-warning" role="status" ref={showWarning}>
+          {t("lead.warning")}
+        </p>
+      )}
+    </div>
   );
 }
 
-interface Splitting {
-  /** Resolves to whether the regions meet as asked. Then it stays busy. */
-  readonly split: (plan: Plan) => Promise<boolean>;
-  readonly isBusy: boolean;
-  readonly problem: string | null;
+const showWarning = (element: HTMLElement | null): void => element?.scrollIntoView({ block: "nearest" });
+
+interface FailedLeadsProps extends Closable {
+  readonly leads: readonly FailedLead[];
+  readonly onRetry: () => Promise<void>;
 }
 
-function useSplitting(agendaItemId: string, { hasIdeas, hidesNames }: EarlierSplit): Splitting {
-  const { question, language, names } = useNewQuestion(hidesNames);
-  const minutes = useMinutes(agendaItemId);
-  const [moving, splitting] = [useAction(MoveToRegionDocument), useAction(SplitIntoRegionsDocument)];
+function FailedLeads({ leads, onRetry, onClose }: FailedLeadsProps) {
   const [isBusy, setBusy] = useState(false);
-  const [hasMoved, setMoved] = useState(false);
-  const send = async (plan: Plan): Promise<boolean> => {
-    for (const input of plan.moved) {
-      if ((await moving.run({ input }))?.kind !== "done") return false;
-      setMoved(true);
-    }
-    const asked = hasIdeas ? "" : question.text.trim();
-    const input = {
-      agendaItemId,
-      regions: regionsInput(plan),
-      ...(asked && { question: asked, locale: language.locale }),
-      hidesNames: hasIdeas ? null : names.text === "hidden",
-      minutes: minutes.text === "" ? null : Number(minutes.text),
-      clearsEarlyCheckIns: true,
-    };
-    const outcome = await splitting.run({ input });
-    if (outcome?.kind !== "done") return false;
-    // The request also succeeds if that of a colleague has arrived a moment earlier.
-    const copy = outcome.success.agendaItem.regionalItems.find(({ roundTable }) => roundTable.splitItem);
-    if (input.hidesNames !== null && copy?.breakout?.hidesNames !== input.hidesNames) return false;
-    for (const field of [question, language, names, minutes]) field.remove();
-    return true;
-  };
-  const split = async (plan: Plan): Promise<boolean> => {
+  const retry = async (): Promise<void> => {
+    if (isBusy) return;
     setBusy(true);
-    const isDone = await send(plan);
-    if (!isDone) setBusy(false);
-    return isDone;
+    await onRetry();
+    setBusy(false);
   };
-  const problem = moving.problem ?? splitting.problem;
-  return { split, isBusy, problem: problem && hasMoved ? `${problem} ${t("split.movesStay")}` : problem };
+  return (
+    <Dialog
+      title={t("split.leadsFailed")}
+      onClose={onClose}
+      actions={
+        <>
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.close")}
+          </button>
+          <button type="button" className="button is-main" aria-disabled={isBusy} onClick={() => void retry()}>
+            {t("split.appointAgain")}
+          </button>
+        </>
+      }
+    >
+      {leads.map(({ person, message }) => (
+        <p key={person.id} role="alert">
+          <b>
+            <bdi>{labelOf(person)}</bdi>
+          </b>
+          <br />
+          {message}
+        </p>
+      ))}
+      <p className="quiet">{t("split.leadsLater")}</p>
+    </Dialog>
+  );
 }
