@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { type EntityManager, In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { FOREIGN_KEY_VIOLATION, sqlState } from "../../platform/database/errors.js";
 import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { requireTranslations } from "../../platform/graphql/translations.js";
@@ -10,13 +9,20 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { MOST } from "../conference/structure.rules.js";
 import { asJson, claimIdempotencyKey, findEarlierResult } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseInput, refuseState, requireRoom } from "../refusals.js";
-import { lockRoundTable, lockRow, requireChair, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
+import { refuseInput, requireRoom } from "../refusals.js";
+import {
+  acquireRoundTableLock,
+  isOver,
+  lockRoundTable,
+  lockRow,
+  requireChair,
+  requireNotOver,
+  type RoundTableAccess,
+} from "../round-table/access.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
-import { Poll, PollState } from "../presentations/poll.entity.js";
-import { Presentation, PresentationSpeaker, Slides } from "../presentations/presentation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import { forgetTranslations } from "../translation/stored-translations.js";
+import { followSource } from "./follow-source.rules.js";
+import { lockWithCopies } from "./lock-with-copies.js";
 import { noteAgendaTitle } from "./note-agenda-title.js";
 import { AgendaChangedEvent } from "./programme.events.js";
 import type {
@@ -26,6 +32,7 @@ import type {
   ChangeAgendaItemInput,
   RemoveAgendaItemInput,
 } from "./programme.inputs.js";
+import { removeItems } from "./remove-items.js";
 import { Sitting } from "./sitting.entity.js";
 
 /** Changes the agenda of a round table. `AgendaService` runs it during a sitting. */
@@ -36,11 +43,14 @@ export class AgendaChangeService {
   change(viewer: Viewer, input: ChangeAgendaInput): Promise<RoundTable> {
     const roundTableId = requireId(input.roundTableId);
     return this.transactions.run(viewer, async (tx) => {
+      await lockWithCopies(tx, viewer, roundTableId);
       const agenda = await lockAgenda(tx, viewer, roundTableId);
       const { agendaVersion } = agenda.roundTable;
       requireNotOver(agenda.roundTable);
       if (input.expectedVersion !== agendaVersion) refuse(new StaleVersion(agendaVersion));
-      return saveAgenda(tx, agenda, toItems(roundTableId, input.items, agenda.items));
+      const roundTable = await saveAgenda(tx, agenda, toItems(roundTableId, input.items, agenda.items));
+      await renameCopies(tx, agenda);
+      return roundTable;
     });
   }
 
@@ -62,6 +72,8 @@ export class AgendaChangeService {
   changeItem(viewer: Viewer, input: ChangeAgendaItemInput): Promise<AgendaItem> {
     const id = requireId(input.agendaItemId);
     return this.transactions.run(viewer, async (tx) => {
+      const seen = (await tx.findOneBy(AgendaItem, { id })) ?? refuse(new NotFound());
+      await lockWithCopies(tx, viewer, seen.roundTableId);
       const { row: earlier } = await lockRow(tx, viewer, AgendaItem, id, "write");
       const agenda = await lockAgenda(tx, viewer, earlier.roundTableId);
       requireNotOver(agenda.roundTable);
@@ -79,6 +91,7 @@ export class AgendaChangeService {
       if (titleTranslations == null) item.titleTranslations = earlier.titleTranslations;
       const others = agenda.items.filter((one) => one.id !== id);
       await saveAgenda(tx, agenda, withItemAt(others, item, input.position ?? earlier.position));
+      await renameCopies(tx, agenda);
       return tx.findOneByOrFail(AgendaItem, { id });
     });
   }
@@ -136,6 +149,24 @@ export async function renameItems(
   if (items.every(({ title }) => title !== before)) return;
   const renamed = items.map((item) => (item.title === before ? { ...item, ...titles } : item));
   await saveAgenda(tx, { roundTable, items }, renamed);
+}
+
+/** Lets the copies that splits have made follow the items of an agenda that was just saved. `before` is how it was. */
+async function renameCopies(tx: Transaction, before: LockedAgenda): Promise<void> {
+  const where = { plenaryItemId: In(before.items.map(({ id }) => id)) };
+  const saved = await itemsOf(tx, before.roundTable.id);
+  const copies = await tx.find(AgendaItem, { where, order: { roundTableId: "ASC" } });
+  for (const id of new Set(copies.map((copy) => copy.roundTableId))) {
+    await acquireRoundTableLock(tx, id, "write"); // held already, unless a split has just made the copy
+    const agenda = { roundTable: await tx.findOneByOrFail(RoundTable, { id }), items: await itemsOf(tx, id) };
+    const items = agenda.items.map((copy) => {
+      const [earlier, source] = [before.items, saved].map((all) => all.find((item) => item.id === copy.plenaryItemId));
+      const titles = earlier && source && followSource(copy, earlier, source);
+      return titles ? { ...copy, ...titles, titleLocale: source.titleLocale } : copy;
+    });
+    const isRenamed = items.some((item, index) => item !== agenda.items[index]);
+    if (isRenamed && !isOver(agenda.roundTable)) await saveAgenda(tx, agenda, items);
+  }
 }
 
 interface LockedAgenda {
@@ -231,34 +262,4 @@ async function requireSittings(tx: EntityManager, roundTableId: string, items: r
   const ids = new Set(items.flatMap(({ sittingId }) => sittingId ?? []));
   if (ids.size > 0 && (await tx.countBy(Sitting, { id: In([...ids]), roundTableId })) < ids.size)
     refuse(new NotFound());
-}
-
-/** Deletes items. Throws `InvalidState` for an item under discussion, and for one with a text, a speaker or questions. */
-export async function removeItems(tx: EntityManager, items: readonly AgendaItem[]): Promise<void> {
-  for (const item of items)
-    try {
-      if (item.state !== AgendaItemState.PENDING) refuseRemoval(item);
-      await deletePresentation(tx, item);
-      await tx.delete(AgendaItem, { id: item.id });
-      await forgetTranslations(tx, item.roundTableId, [item.id]);
-    } catch (error) {
-      if (sqlState(error) === FOREIGN_KEY_VIOLATION) refuseRemoval(item);
-      throw error;
-    }
-}
-
-/** Deletes the presentation of an item. Its foreign keys prevent it if somebody has asked a question, or if a poll was opened. */
-async function deletePresentation(tx: EntityManager, { id: agendaItemId }: AgendaItem): Promise<void> {
-  const presentation = await tx.findOneBy(Presentation, { agendaItemId });
-  if (!presentation) return;
-  const { id: presentationId } = presentation;
-  await tx.delete(Poll, { presentationId, state: PollState.PREPARED });
-  for (const part of [PresentationSpeaker, Slides]) await tx.delete(part, { presentationId });
-  await tx.delete(Presentation, { id: presentationId });
-}
-
-function refuseRemoval(item: AgendaItem): never {
-  const message =
-    "The agenda item is not PENDING, or a text, a speaker, a breakout, a question or a poll belongs to it. It cannot be removed.";
-  return refuseState("AGENDA_ITEM_IN_USE", item, message);
 }

@@ -1,8 +1,7 @@
 import { In } from "typeorm";
 import { InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct } from "../../platform/graphql/input.js";
-import { languageTag, Locale } from "../../platform/graphql/locale.js";
-import type { TranslationInput } from "../../platform/graphql/translations.js";
+import { languageTag } from "../../platform/graphql/locale.js";
 import { Refusal } from "../../platform/kernel/refusal.js";
 import { orderLanguage } from "../conference/delegations/delegation-order.rules.js";
 import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
@@ -14,7 +13,7 @@ import { refuseInput, refuseState } from "../refusals.js";
 import { isOver } from "../round-table/access.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
-import { addRegion } from "../structure/change-regions.js";
+import { addRegion, translationInputs } from "../structure/change-regions.js";
 import { addRoundTable, requireDelegations } from "../structure/change-round-tables.js";
 import { beginAndEndSeats } from "../structure/change-seats.js";
 import { requireLength } from "../structure/require-values.js";
@@ -77,7 +76,7 @@ async function suggestRegions({ tx, conference }: StructureChange): Promise<Spli
   return SUGGESTED_REGIONS.map(({ code, names }) => ({
     code,
     name: names.en,
-    nameTranslations: translationsOf(names),
+    nameTranslations: translationInputs(names),
     delegationIds: delegations.flatMap(({ id, countryCode }) => (suggestedRegionCode(countryCode) === code ? id : [])),
   }));
 }
@@ -124,17 +123,10 @@ async function addRoundTables(
   for (const { id: regionId, names, code } of regions) {
     if (!inhabited.has(regionId) || change.roundTables.some((roundTable) => roundTable.regionId === regionId)) continue;
     const title = names[main] ?? Object.values(names)[0] ?? code;
-    const { id } = await addRoundTable(present, { regionId, title, titleTranslations: translationsOf(names) });
+    const { id } = await addRoundTable(present, { regionId, title, titleTranslations: translationInputs(names) });
     await copyDesk(tx, plenary, id);
     present = await withPresentRoundTables(change);
   }
   if (present !== change) publishToAll(change, RoundTablesChangedEvent, {});
   return present;
-}
-
-function translationsOf(names: Readonly<Record<string, string>>): TranslationInput[] {
-  return Object.values(Locale).flatMap((locale) => {
-    const text = names[languageTag(locale)];
-    return text === undefined ? [] : { locale, text };
-  });
 }

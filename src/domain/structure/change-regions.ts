@@ -1,5 +1,6 @@
 import { Not } from "typeorm";
-import { languageTag } from "../../platform/graphql/locale.js";
+import { languageTag, Locale, type Translations } from "../../platform/graphql/locale.js";
+import type { TranslationInput } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { canonicalJson } from "../../platform/kernel/json.js";
 import { CONFERENCE_CONTENT } from "../conference/conference.audit.js";
@@ -9,7 +10,9 @@ import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, MOST, REGION_CODE } from "../conference/structure.rules.js";
 import { REASONS } from "../error-reason.enums.js";
+import { followSource, type Titles } from "../programme/follow-source.rules.js";
 import { refuseInput, refuseState, requireRoom } from "../refusals.js";
+import { changeRoundTable } from "./change-round-tables.js";
 import { regionCodeFor } from "./derive-codes.rules.js";
 import type { ChangeRegionInput, CreateRegionInput, RemoveRegionInput } from "./regions.inputs.js";
 import { requireCode, requireLine, requireLines } from "./require-values.js";
@@ -63,7 +66,32 @@ export async function changeRegion(change: StructureChange, input: ChangeRegionI
   await tx.auditChange(CONFERENCE_CONTENT, conference.id);
   await tx.update(Region, { id }, { code, names });
   publishToAll(change, RegionChangedEvent, { regionId: id });
+  await renameRoundTables(change, region, names);
   return { ...region, code, names };
+}
+
+/** A round table that is called as its region, as those of a split are, follows the new names. */
+async function renameRoundTables(
+  change: StructureChange,
+  { id, names: before }: Region,
+  after: Region["names"],
+): Promise<void> {
+  const main = orderLanguage(undefined, change.conference.workingLanguages.map(languageTag));
+  for (const roundTable of change.roundTables.filter(({ regionId }) => regionId === id)) {
+    const own = [main, ...Object.keys(before)].find((tag) => before[tag] === roundTable.title);
+    const titlesOf = (names: Region["names"]): Titles => ({ title: names[own!]!, titleTranslations: names });
+    const titles = own && followSource(roundTable, titlesOf(before), titlesOf(after));
+    if (!titles) continue;
+    const titleTranslations = translationInputs(titles.titleTranslations);
+    await changeRoundTable(change, { roundTableId: roundTable.id, title: titles.title, titleTranslations });
+  }
+}
+
+export function translationInputs(names: Translations): TranslationInput[] {
+  return Object.values(Locale).flatMap((locale) => {
+    const text = names[languageTag(locale)];
+    return text === undefined ? [] : { locale, text };
+  });
 }
 
 export async function removeRegion(change: StructureChange, input: RemoveRegionInput): Promise<void> {

@@ -8,7 +8,7 @@ import { Delegation, DelegationKind, TAKING_PART } from "../conference/delegatio
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, MOST, ROUND_TABLE_CODE } from "../conference/structure.rules.js";
 import { asJson } from "../identity/idempotency.js";
-import { removeItems } from "../programme/agenda-change.service.js";
+import { removeItems } from "../programme/remove-items.js";
 import { Sitting } from "../programme/sitting.entity.js";
 import { refuseInput, refuseState, requireRoom } from "../refusals.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
