@@ -1,5 +1,6 @@
 import { In, Not } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
+import { loadsIn } from "../../platform/graphql/row-loaders.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import { forgetTranslations } from "../translation/stored-translations.js";
 import { IdeaTopicRenamedEvent } from "./breakout.events.js";
@@ -9,6 +10,7 @@ import { deleteTopic } from "./idea-topic.service.js";
 import { type BreakoutAccess, keysOf } from "./lock-breakout.js";
 import { PriorityReport, ReportedTopic } from "./priority-report.entity.js";
 import { PriorityTableChangedEvent } from "./priority-table.events.js";
+import { loadTableWith } from "./priority-table.loaders.js";
 
 /**
  * Deletes the topics that have the words of these ideas, and takes the words out of them and out of the plenary's table. The
@@ -37,8 +39,9 @@ async function hideCopies(tx: Transaction, topicId: string): Promise<void> {
   for (const copy of await tx.find(ReportedTopic, { where: { topicId }, order: { id: "DESC" } })) {
     const { id: reportId, plenaryId } = await tx.findOneByOrFail(PriorityReport, { id: copy.reportId });
     await acquireRoundTableLock(tx, plenaryId, "write");
-    const placed = await tx.findOneByOrFail(ReportedTopic, { id: copy.id }); // its row can be gone by now
-    if (placed.rowId) await retitleRow(tx, placed, undefined);
+    // A row keeps its title when the topic is taken out of it.
+    const { rows } = await loadTableWith(loadsIn(tx), reportId);
+    for (const { id: rowId, isArranged } of rows) if (isArranged) await retitleRow(tx, { ...copy, rowId }, undefined);
     await tx.update(ReportedTopic, { id: copy.id }, { titleTranslations: {}, machineTitles: {}, rowId: null });
     tx.publish(PriorityTableChangedEvent, plenaryId, { change: "REPORT", reportId });
   }

@@ -7,7 +7,7 @@ import { reportedTopicsOf, topicsWithRemoved } from "./breakout.loaders.js";
 import { ArrangedRow, type PriorityReport, ReportedTopic } from "./priority-report.entity.js";
 import { removeRow } from "./priority-table.service.js";
 import type { RankedTopic } from "./ranking.entity.js";
-import { isDeleted } from "./ranking.rules.js";
+import { isDeleted, withoutBlankTopics } from "./ranking.rules.js";
 import { machineTitlesOf } from "./report-contents.js";
 import { followingTitles, type Titles } from "./row-titles.js";
 
@@ -23,9 +23,9 @@ export async function copyTopics(
 ): Promise<void> {
   const topics = (await findIn(tx, topicsWithRemoved, breakoutId))!;
   const placed = earlier ? (await findIn(tx, reportedTopicsOf, earlier.id))! : [];
-  const result = ranked.filter(({ topicId, count }) => {
-    const { title, ideaId } = topics.find(({ id }) => id === topicId)!;
-    return !isDeleted(topics, topicId) && title !== "" && (ideaId === null || count > 0 || isBySupport);
+  const result = withoutBlankTopics(topics, ranked).filter(({ topicId, count }) => {
+    const { ideaId } = topics.find(({ id }) => id === topicId)!;
+    return !isDeleted(topics, topicId) && (ideaId === null || count > 0 || isBySupport);
   });
   const machineTitles = await machineTitlesOf(
     loadsIn(tx),

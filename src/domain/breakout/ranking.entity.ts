@@ -50,11 +50,7 @@ export class Ranking {
   @Column({ type: "integer" })
   priorityCount!: number;
 
-  @Field(() => [RankedTopic], {
-    nullable: true,
-    description:
-      "All topics that existed at the close, the best rank first; null while the ranking is open. Later changes of the topics do not change it.",
-  })
+  /** Null while the ranking is open. */
   @Column({ type: "jsonb", nullable: true })
   result!: RankedTopic[] | null;
 

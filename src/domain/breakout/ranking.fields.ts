@@ -9,7 +9,7 @@ import { ownDelegationAt } from "./breakout.policy.js";
 import { countedElsewhere } from "./counted-elsewhere.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { RankedTopic, Ranking, type RankingAnswer } from "./ranking.entity.js";
-import { currentTopicIds, hasLostTopic } from "./ranking.rules.js";
+import { currentTopicIds, hasLostTopic, withoutBlankTopics } from "./ranking.rules.js";
 import { isOutdated } from "./report-contents.js";
 
 @Resolver(() => Ranking)
@@ -27,6 +27,16 @@ export class RankingResolver {
   })
   isOpen(@Root() ranking: Ranking): boolean {
     return ranking.result === null;
+  }
+
+  @shareable
+  @FieldResolver(() => [RankedTopic], {
+    nullable: true,
+    description:
+      "All topics that existed at the close, the best rank first; null while the ranking is open. Later changes of the topics do not change it, except that the topic of an idea that staff have withdrawn or erased is left out.",
+  })
+  async result(@Root() { result, breakoutId }: Ranking, @Ctx() context: Context): Promise<RankedTopic[] | null> {
+    return result && withoutBlankTopics(await context.load(load.topicsWithRemoved, breakoutId), result);
   }
 
   @shareable

@@ -17,6 +17,11 @@ export function rankTopics(topics: readonly Topic[], answers: readonly (readonly
   }));
 }
 
+/** The topic of an idea that staff have withdrawn is blank. The others keep their ranks. */
+export function withoutBlankTopics(topics: readonly IdeaTopic[], result: readonly RankedTopic[]): RankedTopic[] {
+  return result.filter(({ topicId }) => !topics.some(({ id, title }) => id === topicId && title === ""));
+}
+
 /** Whether a topic of this answer was deleted, also after a merge. An empty answer has lost all its topics. */
 export function hasLostTopic(topics: readonly Topic[], ids: readonly string[]): boolean {
   return ids.length === 0 || ids.some((id) => isDeleted(topics, id));

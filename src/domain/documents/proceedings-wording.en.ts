@@ -3,6 +3,10 @@ export const enProceedings = {
   "outcome.NO_CONSENSUS": "No consensus",
   "record.entered.VOTE": "Votes said aloud and entered by staff: {names}.",
   "attendance.withoutCheckIn": "Further delegations that named priorities without a check-in here: {count}.",
+  "priorities.bySupport":
+    "{name} named no priorities on “{question}”, and reported its most supported ideas. Their ranks follow the support.",
+  "record.bySupport": "No delegation named priorities. The most supported ideas were reported to the plenary on {at}.",
+  "record.supported": "Rank {rank}: “{title}”.",
   "priorities.missingRank": "A missing rank is that of a topic that was deleted afterwards.",
   "record.deletedTopic": "{title} (deleted afterwards)",
   "record.noPlace": "{name}: named by no delegation.",

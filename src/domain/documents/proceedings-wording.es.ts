@@ -4,6 +4,10 @@ export const esProceedings: typeof enProceedings = {
   "outcome.NO_CONSENSUS": "Sin consenso",
   "record.entered.VOTE": "Votos emitidos oralmente y registrados por el personal: {names}.",
   "attendance.withoutCheckIn": "Otras delegaciones que indicaron prioridades sin registrar aquí su presencia: {count}.",
+  "priorities.bySupport":
+    "{name}: no se nombraron prioridades sobre «{question}». Se comunicaron las ideas con más apoyo, ordenadas según ese apoyo.",
+  "record.bySupport": "Ninguna delegación nombró prioridades. Las ideas con más apoyo se comunicaron al pleno el {at}.",
+  "record.supported": "Puesto {rank}: «{title}».",
   "priorities.missingRank": "Un puesto que falta es el de un tema eliminado después.",
   "record.deletedTopic": "{title} (eliminado después)",
   "record.noPlace": "{name}: ninguna delegación lo nombró.",

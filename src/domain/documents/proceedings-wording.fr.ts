@@ -5,6 +5,11 @@ export const frProceedings: typeof enProceedings = {
   "record.entered.VOTE": "Votes exprimés oralement et saisis par le personnel\u00a0: {names}.",
   "attendance.withoutCheckIn":
     "Autres délégations ayant indiqué des priorités sans avoir signalé leur présence ici : {count}.",
+  "priorities.bySupport":
+    "{name}\u00a0: aucune priorité citée sur «\u00a0{question}\u00a0». Les idées les plus soutenues ont été transmises, classées selon leur soutien.",
+  "record.bySupport":
+    "Aucune délégation n’a cité de priorités. Les idées les plus soutenues ont été transmises à la plénière le {at}.",
+  "record.supported": "Rang {rank}\u00a0: «\u00a0{title}\u00a0».",
   "priorities.missingRank": "Un rang manquant est celui d’un thème supprimé par la suite.",
   "record.deletedTopic": "{title} (supprimé par la suite)",
   "record.noPlace": "{name}\u00a0: cité par aucune délégation.",

@@ -12,7 +12,7 @@ export interface BreakoutData extends Translated {
   readonly agendaItem: Titled & { readonly position: number; readonly roundTable: RoundTableData };
   readonly topics: readonly TopicData[];
   readonly ranking: RankingData | null;
-  readonly report: { readonly reportedAt: string } | null;
+  readonly report: { readonly reportedAt: string; readonly isBySupport: boolean } | null;
   readonly ideas: readonly IdeaData[];
 }
 
@@ -59,7 +59,7 @@ export const RANKING = `ranking { isReported priorityCount answerCount expectedC
 
 const BREAKOUT = parse(`query ($id: ID!, $locale: Locale!) {
   breakout(id: $id) {
-    question(locale: $locale) original: question ${TRANSLATIONS} isOpen hidesNames topics { ${TOPIC} } report { reportedAt }
+    question(locale: $locale) original: question ${TRANSLATIONS} isOpen hidesNames topics { ${TOPIC} } report { reportedAt isBySupport }
     agendaItem { position ${TITLES} roundTable { ${ROUND_TABLE} } }
     ${RANKING}
   }

@@ -92,6 +92,8 @@ export function rankingBlocks(
   { report }: Pick<BreakoutData, "report">,
   wording: Wording,
 ): Block[] {
+  if (isReported && report?.isBySupport)
+    return [{ kind: "paragraph", text: wording.text("record.bySupport", { at: wording.time(report.reportedAt) }) }];
   const blocks: Block[] = [{ kind: "paragraph", text: wording.text("record.ranking", counts) }];
   if (!result) return [...blocks, { kind: "paragraph", text: wording.text("breakout.rankingOpen") }];
   return [

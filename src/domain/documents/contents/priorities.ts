@@ -86,20 +86,21 @@ function tableOf(wording: Wording, { reports, rows }: PriorityTable, first: numb
     header: [wording.text("priorities.topic"), ...shown.map(({ name }) => name), wording.text("priorities.total")],
     rows: rows.map(({ title, machineTitle, cells, total }) => [
       withTranslation(title, byMachine(machineTitle), wording),
-      ...cells.slice(first, first + REGIONS_IN_TABLE).map(cellText),
+      ...cells.slice(first, first + REGIONS_IN_TABLE).map((cell, index) => cellText(cell, shown[index]!.isBySupport)),
       String(total),
     ]),
   };
 }
 
-function cellText(cell: Cell | null): string {
+function cellText(cell: Cell | null, isBySupport: boolean): string {
   if (!cell) return "–";
+  if (isBySupport) return String(cell.rank);
   return cell.count > 0 ? `${cell.rank} (${cell.count})` : "(0)";
 }
 
 export const PRIORITY_TABLES = `priorityTables {
   agendaItem { position title(locale: $locale) }
-  reports { name(locale: $locale) question(locale: $locale) answerCount }
+  reports { name(locale: $locale) question(locale: $locale) answerCount isBySupport }
   rows { title(locale: $locale) machineTitle(locale: $locale) total cells { topic: title(locale: $locale) rank count } }
 }`;
 
@@ -114,7 +115,7 @@ interface RoundTable extends RoundTableData {
 
 export interface PriorityTable {
   agendaItem: { position: number; title: string } | null;
-  reports: { name: string; question: string; answerCount: number }[];
+  reports: { name: string; question: string; answerCount: number; isBySupport: boolean }[];
   rows: {
     title: string;
     machineTitle: string | null;

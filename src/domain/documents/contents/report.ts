@@ -101,7 +101,7 @@ function adoptedBlocks(
 const PRIORITIES = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
     ${ROUND_TABLE} ${PRIORITY_TABLES}
-    agendaItems { position state title(locale: $locale) breakout { report { reportedAt } ${RANKING} } }
+    agendaItems { position state title(locale: $locale) breakout { report { reportedAt isBySupport } ${RANKING} } }
     summaryRecord(locale: $locale) { sections { title splitSentences { text } } }
   }
 }`);

@@ -3,6 +3,7 @@ import { textIn } from "../../../platform/graphql/locale.js";
 import * as load from "../../breakout/breakout.loaders.js";
 import { loadTableOfItem, loadTableOutsideSplits } from "../../breakout/priority-table.loaders.js";
 import type { PriorityTable } from "../../breakout/priority-table.types.js";
+import { withoutBlankTopics } from "../../breakout/ranking.rules.js";
 import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { type RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { agendaOf, copiesOfItem } from "../../round-table/round-table.loaders.js";
@@ -27,18 +28,18 @@ export async function breakoutSentences(
   };
   const sentences: SummarySentence[] = [{ source: breakout, text: wording.text("record.breakout", values) }];
   const ranking = await context.load(load.latestRankingOf, breakout.id);
-  if (ranking?.result) {
-    const places = await Promise.all(
-      ranking.result.map(async ({ topicId, rank, count }) => {
-        const topic = (await context.load(load.topicById, topicId))!;
-        const title = textIn(wording.locale, topic.title, topic.titleTranslations);
-        const isDeleted = topic.isRemoved && topic.mergedIntoId === null;
-        return placeSentence(wording, isDeleted ? wording.text("record.deletedTopic", { title }) : title, {
-          rank,
-          count,
-        });
-      }),
-    );
+  const report = await context.load(load.currentReportOf, breakout.id);
+  if (ranking?.result && !(report?.isBySupport && report.rankingId === ranking.id)) {
+    const topics = await context.load(load.topicsWithRemoved, breakout.id);
+    const places = withoutBlankTopics(topics, ranking.result).map(({ topicId, rank, count }) => {
+      const topic = topics.find(({ id }) => id === topicId)!;
+      const title = textIn(wording.locale, topic.title, topic.titleTranslations);
+      const isDeleted = topic.isRemoved && topic.mergedIntoId === null;
+      return placeSentence(wording, isDeleted ? wording.text("record.deletedTopic", { title }) : title, {
+        rank,
+        count,
+      });
+    });
     const answerCount = await context.load(load.answerCounts, ranking.id);
     const counts = { answerCount, expectedCount: ranking.expectedAtClose!, priorityCount: ranking.priorityCount };
     const entered = await enteredAnswers(context, wording, ranking);
@@ -47,9 +48,10 @@ export async function breakoutSentences(
       text: [wording.text("record.ranking", counts), ...places, ...entered].join(" "),
     });
   }
-  const report = await context.load(load.currentReportOf, breakout.id);
-  if (report)
-    sentences.push({ source: report, text: wording.text("record.reported", { at: wording.time(report.reportedAt) }) });
+  if (report) {
+    const key = report.isBySupport ? "record.bySupport" : "record.reported";
+    sentences.push({ source: report, text: wording.text(key, { at: wording.time(report.reportedAt) }) });
+  }
   return sentences;
 }
 
@@ -72,20 +74,20 @@ export async function priorityTableSentences(
   return [
     ...reports.map((source, index) => {
       const question = textIn(locale, source.question, source.questionTranslations);
-      const values = { name: names[index]!, question, answerCount: source.answerCount };
-      return {
-        source,
-        text: reportSentence(
-          wording,
-          values,
-          rows.map(({ cells }) => cells[index]),
-        ),
-      };
+      const { answerCount, isBySupport } = source;
+      const topics = rows.flatMap(({ cells }) => cells[index] ?? []).sort((a, b) => a.position - b.position);
+      const supported = (isBySupport ? topics : []).map(({ rank, title, titleTranslations }) =>
+        wording.text("record.supported", { rank, title: textIn(locale, title, titleTranslations) }),
+      );
+      const sentence = reportSentence(wording, { name: names[index]!, question, answerCount, isBySupport }, topics);
+      return { source, text: [sentence, ...supported].join(" ") };
     }),
     ...rows
       .filter(({ total }) => total > 0)
       .map(({ title, titleTranslations, total, cells }) => {
-        const places = cells.flatMap((cell, index) => (cell ? placeSentence(wording, names[index]!, cell) : []));
+        const places = cells.flatMap((cell, index) =>
+          cell && !reports[index]!.isBySupport ? placeSentence(wording, names[index]!, cell) : [],
+        );
         const text = wording.text("record.priority", { title: textIn(locale, title, titleTranslations), total });
         return { source: roundTable, text: [text, ...places].join(" ") };
       }),
