@@ -80,6 +80,7 @@ export const INPUTS = {
   askToJoin: { code: "<joiningCode>", countryCode: "KE", name: "Amina Otieno" },
   assignTranslator: { participationId: "<participationId>" },
   callAttendance: { entries: [{ delegationId: "<delegationId>", isPresent: true, note: "In the second row today." }] },
+  callChair: { reason: "HELP" },
   cancelBallot: { reason: "The wrong text was on the screen." },
   cancelRoundTable: { reason: "The region meets with the plenary." },
   castSecretVote: { idempotencyKey: "<a new UUID>" },
@@ -116,6 +117,7 @@ export const INPUTS = {
   changeRoundTable: { titleTranslations: [{ locale: "FR", text: "Table ronde du haut fleuve" }] },
   changeRules: { bodies: [{ majority: "TWO_THIRDS" }], dryRun: true },
   changeSeats: { unseatDelegationIds: ["<delegationId>"], dryRun: true },
+  changeSplit: { question: "What holds our bureaus back most?", minutes: 10 },
   changeStaff: { isSecretariat: true },
   changeVote: { choice: "ABSTAIN" },
   correctAmendment: {

@@ -1,18 +1,22 @@
-// Covers: domain/split/ domain/round-table/set-presence.ts domain/structure/check-in-at-regions.ts
+// Covers: domain/split/ domain/breakout/ domain/round-table/set-presence.ts domain/structure/check-in-at-regions.ts
 import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
-import { readNode } from "../support/breakout.js";
+import { postIdea, readNode } from "../support/breakout.js";
 import { Client } from "../support/client.js";
 import { type Cluster, startCluster } from "../support/cluster.js";
 import { runCommand } from "../support/command.js";
 import { eventually } from "../support/eventually.js";
+import { OwnServers } from "../support/own-postgres.js";
 import { recountAfter } from "../support/recount.js";
 import { withLock } from "../support/round-table-lock.js";
 import { OpenServer } from "../support/server.js";
 import {
   bringBack,
   declare,
+  endTimeOf,
   openMeeting,
+  PLAN,
   presentAt,
   proposeText,
   rank,
@@ -20,9 +24,10 @@ import {
   split,
   stateOf,
   voteFor,
+  waitForStep,
 } from "../support/split.js";
 import { step } from "../support/step.js";
-import { rowCounts } from "../support/stored-words.js";
+import { rowCounts, tablesWith } from "../support/stored-words.js";
 import { change, outcomeOf, read, signInAs } from "../support/structure.js";
 import { verifiedTrail, waitForCompleteTrail } from "../support/verified-trail.js";
 
@@ -153,4 +158,90 @@ it("two chairs on two nodes make one split and one return, and the conference ca
     expect(await remove("--confirm", /--confirm (\w+)/.exec((await remove()).out)![1]!)).toMatchObject({ code: 0 });
     expect(await server.sql("SELECT FROM round_table WHERE conference_id = $1", [conferenceId])).toEqual([]);
   });
+}, 180_000);
+
+/** Splits with a plan. Each region posts two ideas. */
+async function splitWithIdeas(at: OpenServer, first = "Ports") {
+  const meeting = await openMeeting(at, "ZM FR");
+  const { AFRICA: africa, EUROPE: europe } = await split(meeting.chair, meeting.agendaItemId, { plan: PLAN });
+  const ideaId = await postIdea(meeting.heads.ZM!, africa!.breakoutId, first);
+  await postIdea(meeting.heads.ZM!, africa!.breakoutId, "Fuel");
+  for (const body of ["Laws", "Fuel"]) await postIdea(meeting.heads.FR!, europe!.breakoutId, body);
+  return { ...meeting, africa: africa!, europe: europe!, ideaId };
+}
+
+async function expectEachStepOnce(at: OpenServer, { roundTableId }: { roundTableId: string }): Promise<void> {
+  const events = await at.sql(
+    "SELECT kind FROM live_event WHERE topic_id = $1 AND kind ~ '^(RANKING|IDEA_TOPIC)_' ORDER BY seq",
+    [roundTableId],
+  );
+  expect(events.map(({ kind }) => kind).join(" ")).toBe(
+    "IDEA_TOPIC_CREATED IDEA_TOPIC_CREATED RANKING_OPENED RANKING_CLOSED",
+  );
+}
+
+it("two nodes take each step of a plan once, also if one is killed in the middle of it", async () => {
+  const { chair, conferenceId, africa } = await splitWithIdeas(server);
+  /** Holds the step before its commit until both nodes have found it due. */
+  const withBothWaiting = (work: () => unknown) =>
+    withLock(
+      server,
+      "SELECT FROM live_topic WHERE topic_id = $1 FOR NO KEY UPDATE",
+      [africa.roundTableId],
+      async () => {
+        await endTimeOf(server, africa);
+        const waiting = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
+        await eventually(async () => (await server.sql(waiting)).length >= 2, 20_000, "both nodes at the step");
+        await work();
+      },
+    );
+
+  await withBothWaiting(() => undefined);
+  await waitForStep(chair, africa, "PRIORITIES");
+  await withBothWaiting(async () => {
+    cluster.nodes[1]!.signal("SIGKILL");
+    await cluster.nodes[1]!.exited;
+  });
+  await waitForStep(chair, africa, "TEXT");
+  await cluster.restart(1);
+  await expectEachStepOnce(server, africa);
+  await expectProved(conferenceId);
+}, 180_000);
+
+it("a plan goes on after a crash of PostgreSQL, during which its time has run out", async () => {
+  const servers = await OwnServers.create();
+  try {
+    const postgres = await servers.startPostgres();
+    const node = await servers.startNode(postgres.url);
+    const { chair, africa } = await splitWithIdeas(node);
+    await change(chair, "setBreakoutTimer", { breakoutId: africa.breakoutId, seconds: 2 });
+    await postgres.crash();
+    await sleep(2_000);
+    await postgres.restart();
+    const stepOf = () => read(chair, "breakout", africa.breakoutId, "plannedStep").catch(() => null);
+    await eventually(async () => (await stepOf())?.plannedStep === "PRIORITIES", 60_000, "the next step");
+    await endTimeOf(node, africa);
+    await waitForStep(chair, africa, "TEXT");
+    await expectEachStepOnce(node, africa);
+  } finally {
+    await servers.close();
+  }
+}, 180_000);
+
+it("an idea that the plenary had in its table is erased from all tables, and the audit trail still holds", async () => {
+  const { chair, conferenceId, agendaItemId, ideaId } = await splitWithIdeas(server, "Quagga smugglers");
+  await change(chair, "returnToPlenary", { agendaItemId, bringsIdeas: true });
+  await expectProved(conferenceId);
+  expect(await tablesWith(server, "quagga")).toEqual(["idea_topic", "idea_wording", "reported_topic"]);
+  await change(chair, "withdrawIdea", { ideaId });
+  await expectProved(conferenceId);
+  await change(chair, "eraseText", { textId: ideaId });
+  await waitForCompleteTrail(server, conferenceId);
+  expect(await tablesWith(server, "quagga")).toEqual([]);
+  expect(await runCommand(server, "audit", ["verify", conferenceId])).toMatchObject({ code: 0 });
+
+  const tamper =
+    "UPDATE reported_topic SET title = '[erased]' WHERE title = 'Laws' AND report_id IN (SELECT id FROM priority_report ORDER BY id DESC LIMIT 2)";
+  await server.sql(tamper);
+  expect((await verifiedTrail(server, conferenceId)).findings).toHaveLength(1);
 }, 180_000);

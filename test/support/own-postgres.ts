@@ -18,6 +18,8 @@ export interface OwnPostgres {
   readonly url: string;
   /** Ends it at once, without sending anything more to its standbys. */
   crash(): Promise<void>;
+  /** Starts it again after a crash. */
+  restart(): Promise<void>;
 }
 
 /** An address that leads to another port, like a virtual IP address or a DNS name. */
@@ -72,15 +74,19 @@ export class OwnServers {
     appendFileSync(join(data, "postgresql.conf"), [...fixed, `port=${port}`, ...primary, ...settings, ""].join("\n"));
     if (primaryPort) this.write(`${port}/standby.signal`, "");
     if (access) this.write(`${port}/pg_hba.conf`, access);
-    const { exited } = this.run(this.program("postgres"), "-D", data);
+    let exited: Promise<unknown>;
     const pidFile = (): string => readFileSync(join(data, "postmaster.pid"), "utf8");
     const isReady = (): Promise<boolean> => Promise.resolve().then(() => /^ready/m.test(pidFile()));
-    await eventually(() => isReady().catch(() => false), 60_000, "the start of PostgreSQL");
+    const restart = async (): Promise<void> => {
+      ({ exited } = this.run(this.program("postgres"), "-D", data));
+      await eventually(() => isReady().catch(() => false), 60_000, "the start of PostgreSQL");
+    };
+    await restart();
     const crash = async (): Promise<void> => {
       process.kill(Number(pidFile().split("\n")[0]), "SIGQUIT");
       await exited;
     };
-    return { port, url: urlAt(port), crash };
+    return { port, url: urlAt(port), crash, restart };
   }
 
   /** Starts a node of Rotunda. All nodes share their keys. */

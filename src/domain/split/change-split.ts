@@ -8,6 +8,7 @@ import { isOver } from "../round-table/access.js";
 import type { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { publishToAll, type StructureChange, withPresentRoundTables } from "../structure/structure-change.js";
+import { withCommonQuestion } from "./common-question.rules.js";
 import { findPlenaryItem } from "./find-plenary-item.js";
 import { prepareRegions } from "./prepare-regions.js";
 import { timeAfter } from "./split-times.js";
@@ -29,12 +30,7 @@ export async function changeSplit(change: StructureChange, input: ChangeSplitInp
   const changesTime = resumesAt !== null || (removesLimit === true && plenary.resumesAt !== null);
   if (changesTime) await tx.update(RoundTable, { id: plenary.id }, { resumesAt });
   const starting = input.startsRegions ? await prepareRegions(change, plenary, null) : [];
-  if (starting.length > 0) {
-    const others = await lockMeetingBreakouts(change);
-    const [like] = others;
-    const asked = { question: like?.title ?? null, locale: like?.locale ?? null };
-    await startRegions(change, item, starting, { ...asked, plan: others.find(({ plan }) => plan)?.plan ?? null });
-  }
+  if (starting.length > 0) await startLikeOthers(change, item, starting);
   const present = await withPresentRoundTables(change);
   if (question !== null)
     for (const breakout of await lockMeetingBreakouts(present))
@@ -42,6 +38,17 @@ export async function changeSplit(change: StructureChange, input: ChangeSplitInp
   if (changesTime || starting.length > 0 || question !== null)
     publishToAll(present, SplitChangedEvent, { isSplit: true, plenaryItemId: item.id });
   return item;
+}
+
+async function startLikeOthers(
+  change: StructureChange,
+  item: AgendaItem,
+  regions: readonly RoundTable[],
+): Promise<void> {
+  const others = await lockMeetingBreakouts(change);
+  const like = withCommonQuestion(others) ?? others[0];
+  const plan = others.find((other) => other.plan)?.plan ?? null;
+  await startRegions(change, item, regions, { question: like?.title ?? null, locale: like?.locale ?? null, plan });
 }
 
 async function lockMeetingBreakouts({ tx, roundTables }: StructureChange): Promise<Breakout[]> {

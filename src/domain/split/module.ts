@@ -4,6 +4,7 @@ import { ChairCallsResolver } from "./chair-call.fields.js";
 import { ChairCallService, clearOffers } from "./chair-call.service.js";
 import { closeRegionsOfSplits } from "./close-regions-of-splits.js";
 import { leaveSplit } from "./leave-split.js";
+import { SplitProgressResolver } from "./split-progress.fields.js";
 import * as splitEvents from "./split.events.js";
 import {
   AgendaItemSplitResolver,
@@ -26,6 +27,7 @@ export const splitModule: DomainModule = {
       new ConferenceSplitResolver(),
       new RegionSplitResolver(),
       new RoundTableSplitResolver(),
+      new SplitProgressResolver(),
       new AgendaItemSplitResolver(),
     ],
   }),

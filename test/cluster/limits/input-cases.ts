@@ -16,7 +16,7 @@ import { participationOf } from "../../support/delegations.js";
 import { adopt } from "../../support/plenary.js";
 import { expectSuccess, openPoll } from "../../support/presentation.js";
 import { publishedSchema, someValue } from "../../support/published-schema.js";
-import { openMeeting } from "../../support/split.js";
+import { openMeeting, PLAN, split } from "../../support/split.js";
 import { proposeText } from "../../support/texts.js";
 import { idsNeededBy, validInput, type Values } from "../../support/valid-input.js";
 import { accents, type Case, mutate, type Scene, times } from "./scene.js";
@@ -68,6 +68,11 @@ const EXCEPTIONS: Readonly<Record<string, (scene: Scene) => Prepared | Promise<P
     return { expectedVersion: data.conference.programmeVersion, sittings: [LUNCH] };
   },
   changeRules: () => ({ bodies: undefined }),
+  changeSplit: async ({ server }) => {
+    const { chair, agendaItemId } = await openMeeting(server, "ZM");
+    await split(chair, agendaItemId);
+    return { sender: chair, agendaItemId };
+  },
   correctReferences: () => ({ expectedVersion: 1 }),
   correctStrawPoll: () => POLL,
   createPriorityRow: ({ conference }) => ({ roundTableId: conference.roundTableIds.get("plenary") }),
@@ -106,7 +111,7 @@ const EXCEPTIONS: Readonly<Record<string, (scene: Scene) => Prepared | Promise<P
   setAgendaItemSources: () => ({ themeIds: [] }),
   splitByRegion: async ({ server }) => {
     const { chair, agendaItemId } = await openMeeting(server, "ZM");
-    return { sender: chair, agendaItemId, regions: [{ name: "North", delegationIds: [] }] };
+    return { sender: chair, agendaItemId, regions: [{ name: "North", delegationIds: [] }], plan: PLAN };
   },
   startRoundTable: ({ administrator }) => ({ sender: administrator }),
 };

@@ -1,5 +1,5 @@
 import "./split-scene.css";
-import { HallRegionsDocument } from "../../api/generated/hall.js";
+import { HallRegionsDocument, HallSplitProgressDocument } from "../../api/generated/hall.js";
 import { useHallLanguages } from "../../features/hall/hall-languages.js";
 import { PageNumber } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
@@ -8,16 +8,21 @@ import { locale, t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { nameOf, sortNames } from "../../parts/names.js";
 import { useMinutesLeft } from "../../parts/use-minutes-left.js";
+import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { Head, pagesOf, usePage } from "./breakout-parts.js";
 
 const REGIONS_ON_PAGE = 5;
 const NAMES_ON_PAGE = 12;
+/** The plenary gets no event of a region's step. */
+const PROGRESS_SECONDS = 5;
 
-/** Who goes where while the regions meet. The hall may read nothing of what they do. */
+/** The question, who goes where, and how many regions have their priorities. The hall may read nothing of their work. */
 export function SplitScene({ roundTable }: { readonly roundTable: HallRoundTable }) {
   const variables = { id: roundTable.conference.id, locale: locale() };
   const { data, error } = useRoundTableQuery(HallRegionsDocument, variables);
+  const progress = usePolledQuery(HallSplitProgressDocument, { id: roundTable.id }, PROGRESS_SECONDS).data?.roundTable
+    ?.splitProgress;
   const languages = useHallLanguages();
   const count = useMinutesLeft(roundTable.resumesAt);
   const regions = (data?.conference?.regions ?? [])
@@ -33,7 +38,13 @@ export function SplitScene({ roundTable }: { readonly roundTable: HallRoundTable
   const { shown, turn } = pages[page]!;
   return (
     <>
-      <Head title={languages.map(({ t, language }) => ({ text: t("split.meeting"), language }))}>
+      <Head
+        title={languages.map(({ t, language }) =>
+          progress?.[language]
+            ? { text: progress[language], language: undefined }
+            : { text: t("split.meeting"), language },
+        )}
+      >
         {count !== null && <b>{count > 0 ? number(count) : t("split.minutesLeft", { count })}</b>}
         <br />
         {count !== null && count > 0 && t("split.minutesLeft", { count })}
@@ -55,6 +66,11 @@ export function SplitScene({ roundTable }: { readonly roundTable: HallRoundTable
           </section>
         ))}
       </div>
+      {progress && (
+        <p className="hall-split-progress">
+          {t("split.progress", { count: progress.rankedCount, of: progress.regionCount })}
+        </p>
+      )}
       <PageNumber page={page} pages={pages.length} />
     </>
   );
