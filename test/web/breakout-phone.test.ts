@@ -114,12 +114,8 @@ describeInBrowser("a breakout on the delegate page", () => {
     await button(page, "The chair asks for ideas Answer").tap();
     await expectText(words(page).first(), "Meanwhile");
 
-    await page.getByLabel("Order of the ideas").selectOption("By support");
-    await table.asDelegate("gh", "supportIdea", { ideaId: ids[4], isSupported: true });
-    await idea(page, "Idea 5").getByText("1 has this too").waitFor();
-    await expectText(words(page).first(), "Idea 1");
-    await button(page, "Sort again").tap();
-    await expectText(words(page).first(), "Idea 5");
+    await table.asDelegate("gh", "supportIdea", { ideaId: ids[3], isSupported: true });
+    await idea(page, "Idea 4").getByText("1 has this too").waitFor();
     await table.createTopic("Borders", ids.slice(3, 5));
     await page.getByLabel("Order of the ideas").selectOption("By topic");
     await page

@@ -1,15 +1,30 @@
 // Covers: domain/split/ pages/delegate/ pages/round-table-page features/moving/ features/breakout/ features/drafting/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
-import { bringBack, declare, proposeText, split, voteFor } from "../support/split.js";
+import { postIdea, readNode } from "../support/breakout.js";
+import { bringBack, declare, proposeText, type RegionalItem, split, voteFor } from "../support/split.js";
 import { step } from "../support/step.js";
 import { change, read } from "../support/structure.js";
 import { expectUsable } from "./breakout-round-table.js";
 import { choose, send } from "./delegate-round-table.js";
-import { describeInBrowser, expectCount, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
+import {
+  describeInBrowser,
+  expectCount,
+  expectText,
+  expectTexts,
+  openEnvironment,
+  type TestEnvironment,
+} from "./environment.js";
 import { openPhoneMeeting } from "./phone-meeting.js";
 
 const LONG_NAME = "Working group on river patrols and landlocked countries";
+const PLAN = { ideaMinutes: 15, priorityMinutes: 5, textMinutes: 20 };
+const SENTENCES = [
+  ["EN", "Providers take months to answer our requests. "],
+  ["FR", "Les agents formés partent au bout d’un an. "],
+  ["ES", "Nuestra ley no admite las pruebas digitales. "],
+  ["AR", "انقطاع الكهرباء يوقف عمليات البحث لدينا. "],
+] as const;
 
 const button = (within: Page | Locator, name: string): Locator => within.getByRole("button", { name, exact: true });
 
@@ -17,6 +32,9 @@ describeInBrowser("phones while the regions meet", () => {
   let environment: TestEnvironment;
   beforeAll(async () => void (environment = await openEnvironment({ DEMO: "off" })));
   afterAll(() => environment?.close());
+
+  const endStep = ({ breakoutId }: RegionalItem): Promise<unknown> =>
+    environment.server.sql("UPDATE breakout SET timer_ends_at = clock_timestamp() WHERE id = $1", [breakoutId]);
 
   it("are called from every page, and say where their delegation stands", async () => {
     const meeting = await openPhoneMeeting(environment, "ZM KE CA US");
@@ -92,4 +110,155 @@ describeInBrowser("phones while the regions meet", () => {
         expect((await read(chair, "ballot", ballotId, "tally { for }")).tally.for).toBe(2);
       });
   }, 180_000);
+
+  it("lead through a plan that nobody operates", async () => {
+    const meeting = await openPhoneMeeting(environment, "ZM KE EG NG", { workingLanguages: ["EN", "FR", "ES", "AR"] });
+    const { chair, heads, agendaItemId, idOf, visit } = meeting;
+    const zambia = await visit("ZM");
+    const egypt = await visit("EG", { language: "ar" });
+    const nigeria = await visit("NG", { width: 1366, height: 768 });
+    const kenya = heads["KE"]!;
+    const regions = [{ name: "Africa", code: "AFRICA", delegationIds: ["ZM", "KE", "EG", "NG"].map(idOf) }];
+    const africa = (await split(chair, agendaItemId, { minutes: 45, plan: PLAN, regions })).AFRICA!;
+    const inspect = async (where: string): Promise<void> => {
+      for (const page of [zambia, egypt, nigeria]) await expectUsable(page, where);
+    };
+    const expectAt = (words: RegExp) => expectText(zambia.locator(".pace [aria-current=step]"), words);
+    const ideaIds: string[] = [];
+    const textIds: string[] = [];
+
+    await step("ideas have their minutes, and are not ordered by support", async () => {
+      for (let index = 0; index < 12; index += 1) {
+        const [locale, sentence] = SENTENCES[index % 4]!;
+        const body = `Idea ${index}. ${sentence.repeat(20)}`.slice(0, index < 8 ? 500 : 60).trim();
+        ideaIds.push(await postIdea(index % 2 ? kenya : heads["NG"]!, africa.breakoutId, body, { locale }));
+      }
+      await change(kenya, "supportIdea", { ideaId: ideaIds[0], isSupported: true });
+      await expectAt(/^Ideas · 1\d min$/);
+      await expectTexts(zambia.locator(".pace > :not([aria-current=step])"), ["Priorities", "Text", "Vote"]);
+      await zambia.getByText("Leading ideas reach the plenary, without names.").waitFor();
+      for (const page of [zambia, nigeria]) await expectText(page.locator(".idea-words").first(), "Idea 11.");
+      await inspect("ideas");
+    });
+
+    await step("a call outlasts a reload, and pressing again takes it back", async () => {
+      const calls = async () =>
+        (await read(chair, "roundTable", africa.roundTableId, "chairCalls { reason }")).chairCalls;
+      await zambia.locator(".strip summary").press("Enter");
+      await button(zambia, "Call the chair").press("Enter");
+      await expectText(zambia.locator(".own-request"), "Your delegation has called the chair.");
+      await zambia.reload();
+      await zambia.locator(".strip summary").click();
+      expect(await calls()).toEqual([{ reason: "HELP" }]);
+      await zambia.getByRole("button", { name: "Call the chair", pressed: true }).click();
+      await expectCount(zambia.locator(".own-request"), 0);
+      expect(await calls()).toEqual([]);
+    });
+
+    await step("the clock takes nothing from somebody who is typing", async () => {
+      await zambia.locator("textarea[name^=idea]").fill("Half a");
+      await endStep(africa);
+      await expectAt(/^Priorities · \d min$/);
+      await zambia.keyboard.type(" thought");
+      expect(await zambia.locator("textarea[name^=idea]").inputValue()).toBe("Half a thought");
+      await button(zambia, "Choose your priorities").click();
+    });
+
+    await step("twelve long ideas are folded, and can be read and chosen", async () => {
+      await expectCount(zambia.getByRole("checkbox"), 12);
+      const pick = zambia.locator(".pick", { hasText: "Idea 0." });
+      const folded = (await pick.boundingBox())!.height;
+      expect(folded).toBeLessThan(200);
+      await button(pick, "Read all").press("Enter");
+      await button(pick, "Show less").waitFor();
+      expect((await pick.boundingBox())!.height).toBeGreaterThan(folded);
+      for (const name of ["Idea 0.", "Idea 3.", "Idea 9."]) await zambia.getByRole("checkbox", { name }).press("Space");
+      await inspect("priorities");
+      await button(zambia, "Send 3 priorities").press("Enter");
+      await button(zambia, "Recorded").waitFor();
+      await endStep(africa);
+    });
+
+    await step("all that tie invite a text, and an erased idea vanishes", async () => {
+      await zambia.getByRole("heading", { name: /^What \W*Africa\W* chose$/ }).waitFor();
+      await expectAt(/^Text · \d+ min$/);
+      const invitations = zambia.getByRole("button", { name: /^Write a recommendation on this/ });
+      await expectCount(invitations, 3);
+      await change(chair, "withdrawIdea", { ideaId: ideaIds[3] });
+      for (const page of [zambia, egypt, nigeria]) await expectCount(page.locator(".ranked > li"), 11);
+      await expectCount(zambia.getByText("Idea 3."), 0);
+      await expectCount(invitations, 2);
+      await inspect("result");
+      await invitations.first().click();
+    });
+
+    await step("the form has no title from the idea, and stays when another text arrives", async () => {
+      const title = zambia.getByRole("textbox", { name: "Title" });
+      expect(await title.inputValue()).toBe("");
+      await title.fill("Faster replies");
+      textIds.push(await proposeText(kenya, africa, "Ports"));
+      await expectText(nigeria.locator(".drafting-sheet h2"), "Ports");
+      await inspect("one text");
+      const words = "Asks for one request form.\n\nUrges bureaus to answer within five days.";
+      await zambia.getByRole("textbox", { name: "Text" }).fill(words);
+      await zambia.locator("form [type=submit]").click();
+      await expectText(zambia.locator(".drafting-phone h2"), "Faster replies");
+      await expectText(nigeria.locator(".drafting-sheet h2"), "Ports");
+    });
+
+    await step("all texts take comments, changes and positions", async () => {
+      const long = "Invites members to share what they know about stolen cars. ".repeat(15);
+      for (const title of ["Courts", "Training", "Money"]) {
+        const input = { agendaItemId: africa.agendaItemId, title, text: `${long}The end of ${title}.` };
+        textIds.push((await change(kenya, "proposeRecommendation", input, "recommendation { id }")).recommendation.id);
+      }
+      await zambia.getByRole("button", { name: /^Paragraph 2/ }).click();
+      await button(zambia, "Propose a change").click();
+      await zambia.locator(".amendment-form textarea").first().fill("Urges bureaus to answer within 48 hours.");
+      await button(zambia, "Propose the change").click();
+      await nigeria.getByRole("button", { name: /^Faster replies.*1 change/ }).press("Enter");
+      await button(nigeria, "Support").click();
+      await egypt.getByRole("button", { name: /^Faster replies/ }).click();
+      await egypt.locator(".drafting-change button").last().click();
+      await expectText(zambia.locator(".drafting-change"), /2 support.*1 oppose/);
+      await inspect("five texts");
+      await zambia.getByRole("button", { name: /^Ports/ }).click();
+      await button(zambia, "Comment").click();
+      await zambia.locator("textarea[name^=comment]").fill("Which ports?");
+      await zambia.locator(".drafting-phone [type=submit]").click();
+      await expectText(nigeria.getByRole("button", { name: /^Ports/ }), /1 new/);
+      await button(zambia, "Show the priorities").click();
+      await zambia.locator(".ranked").waitFor();
+      await expectCount(zambia.getByRole("button", { name: /^Write a recommendation/ }), 0);
+      await button(zambia, "Show the texts").click();
+    });
+
+    await step("five ballots at once each have their words and their vote", async () => {
+      const fields = "recommendations { id amendments { id } }";
+      const { recommendations } = await readNode(chair, africa.agendaItemId, "AgendaItem", fields);
+      await change(heads["ZM"]!, "withdrawAmendment", { amendmentId: recommendations[1].amendments[0].id });
+      const ballotIds: string[] = [];
+      for (const { id } of recommendations) ballotIds.push(await voteFor(chair, [kenya, heads["NG"]!], id));
+      await expectCount(zambia.locator(".ballot .voted-text"), 5);
+      await expectAt(/^Vote$/);
+      await expectText(zambia.getByRole("region", { name: /^Vote 5 of 5/ }), "The end of Money.");
+      await inspect("five ballots");
+      for (const [index, ballotId] of ballotIds.entries()) {
+        const card = zambia.locator(`[data-id="${ballotId}"]`);
+        // The first cards have become short, so only the last ones are out of sight.
+        if (index > 2) await zambia.locator(".open-bar").click();
+        await card.locator(".choice").first().click();
+        await card.getByRole("button", { name: /^Send vote/ }).click();
+        await card
+          .getByText(/Recorded/)
+          .first()
+          .waitFor();
+        expect((await read(heads["ZM"]!, "ballot", ballotId, "myVote { choice }")).myVote).toEqual({ choice: "FOR" });
+        await zambia.evaluate("scrollTo(0, 0)");
+      }
+      for (const ballotId of ballotIds) await declare(chair, ballotId);
+      await expectText(zambia.locator(".region-waits"), "Your region has finished. Please wait for the others.");
+      await inspect("the end");
+    });
+  }, 300_000);
 });

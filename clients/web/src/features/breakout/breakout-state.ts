@@ -1,5 +1,6 @@
 import type {
   BreakoutEventsSubscription,
+  BreakoutPlanFragment,
   BreakoutQuery,
   BreakoutSettingsFragment,
   IdeaFieldsFragment,
@@ -42,8 +43,11 @@ export interface Shown {
   readonly id: string;
 }
 
+/** The plan of a split, and where the region is in it. */
+export type Plan = Readonly<Pick<BreakoutPlanFragment, "plan" | "plannedStep">>;
+
 /** A breakout as one viewer knows it. */
-export interface Breakout {
+export interface Breakout extends Plan {
   readonly id: string;
   readonly isOpen: boolean;
   readonly hidesNames: boolean;
@@ -84,10 +88,11 @@ export function breakoutOf(loaded: LoadedBreakout, ideas: readonly LoadedIdea[])
   return {
     id,
     ...settingsOf(loaded),
+    ...planOf(loaded),
     ideas: new Map(ideas.map((idea) => [idea.id, idea])),
     topics,
     removed: new Map(),
-    ranking,
+    ranking: withoutErased(ranking),
     shown: shownOf(loaded.shownIdea?.id, loaded.shownTopic?.id),
     timerEndsAt: loaded.timerEndsAt,
     ours: new Set(loaded.ourIdeaIds),
@@ -125,13 +130,14 @@ export function withEvents(breakout: Breakout, events: readonly BreakoutEvent[],
     if ("ranking" in event) applyRanking(copy, event, reader);
     if ("breakout" in event && "isOpen" in event.breakout) copy.isOpen = event.breakout.isOpen;
     if ("breakout" in event && "hidesNames" in event.breakout) Object.assign(copy, settingsOf(event.breakout));
+    if ("breakout" in event && "plan" in event.breakout) Object.assign(copy, planOf(event.breakout));
     if ("breakout" in event && "ranking" in event.breakout) copy.ranking = event.breakout.ranking;
     if (event.__typename === "IdeaTopicDeletedEvent" && event.breakout.ranking) {
       const { id: rankingId, answeredDelegationIds } = event.breakout.ranking;
       copy.answered = { rankingId, ids: answeredDelegationIds ?? [] };
     }
   }
-  return copy;
+  return { ...copy, ranking: withoutErased(copy.ranking) };
 }
 
 export const withOwnIdea =
@@ -216,6 +222,14 @@ const settingsOf = ({ isOpen, hidesNames, questionLocale, AR, EN, ES, FR }: Brea
   questionLocale,
   question: { AR, EN, ES, FR },
 });
+
+const planOf = ({ plan, plannedStep }: Plan): Plan => ({ plan, plannedStep });
+
+/** A closed result still names the topic of an erased idea, which has no words. */
+function withoutErased(ranking: Ranking | null): Ranking | null {
+  const result = ranking?.result?.filter(({ topic }) => topic.titles.some(({ title }) => title !== ""));
+  return ranking && result && result.length < ranking.result!.length ? { ...ranking, result } : ranking;
+}
 
 const shownOf = (ideaId: string | null | undefined, topicId: string | null | undefined): Shown | null =>
   ideaId ? { kind: "IDEA", id: ideaId } : topicId ? { kind: "TOPIC", id: topicId } : null;

@@ -73,7 +73,9 @@ export function IdeaGroups({ participant, groups }: GroupsProps) {
   return (
     <div className="idea-groups" data-topics={hasTopics || undefined}>
       {hasTopics ? (
-        groups.map((group) => <GroupCard key={group.topic?.id ?? ""} participant={participant} group={group} />)
+        groups.map((group, index) => (
+          <GroupCard key={group.topic?.id ?? groups.length - index} participant={participant} group={group} />
+        ))
       ) : (
         <IdeaList participant={participant} ideas={all} label={t("breakout.ideas")} />
       )}

@@ -1,3 +1,4 @@
+import type { ReactNode } from "react";
 import type { nameOf } from "../../parts/names.js";
 import type { SendAnswer } from "./answer-tracker.js";
 import type { Breakout, Change } from "./breakout-state.js";
@@ -22,4 +23,16 @@ export interface Participant {
   readonly mayRank: boolean;
   /** Whether the priorities of the delegation count in another region already. */
   readonly isCountedElsewhere?: boolean;
+  readonly region?: RegionWork | undefined;
+}
+
+/** What the page adds to the breakout of a region during a split. */
+export interface RegionWork {
+  readonly name: string;
+  /** Whether the item has a text, which ends the invitation to write one. */
+  readonly hasText: boolean;
+  /** Takes the place of the result. */
+  readonly texts: ReactNode;
+  /** Stays below the result. */
+  readonly foot: ReactNode;
 }

@@ -4,6 +4,7 @@ import { t } from "../../messages/messages.js";
 import { announce } from "../../parts/announcer.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { expectedAnswers, type Ranking, type Topic } from "./breakout-state.js";
+import { currentRanking } from "./current-ranking.js";
 import { ideaDraft } from "./draft-names.js";
 import { GroupCard, IdeaGroups, IdeaTools, ShownCard, useOrder } from "./idea-board.js";
 import { Stressed, useQuestion } from "./idea-parts.js";
@@ -23,32 +24,28 @@ interface ParticipationProps {
   readonly isWide?: boolean;
   /** Downloads the report. It stands below the result, and below the ideas after the end. */
   readonly report?: ReactNode;
-  /** What can be done with a topic of the result. */
-  readonly actionFor?: ((topic: Topic) => ReactNode) | undefined;
+  /** What can be done with a topic of the result, and for null with the whole result. */
+  readonly actionFor?: ((topic: Topic | null) => ReactNode) | undefined;
 }
 
 /** What the breakout asks of a delegation now: ideas, or priorities. After the ranking, its result. */
 export function Participation({ participant, isWide = false, report, actionFor }: ParticipationProps) {
-  const { breakout, item, seats, name, mayPost } = participant;
+  const { breakout, mayPost, region } = participant;
   const heading = useId();
-  // The ranking of an item that was put off stays open, but nobody can answer it.
-  const latest = breakout.isOpen || breakout.ranking?.result ? breakout.ranking : null;
+  const latest = currentRanking(breakout);
   const { showsIdeas, toggle, section } = useView(breakout.id, latest);
   const [order, setOrder] = useOrder(isWide);
   const steady = useSteadyGroups(section, breakout, order, isWide);
   const ranking = showsIdeas ? null : latest;
-  const question = useQuestion(breakout, item);
-  const asking = participant.isCountedElsewhere ? "breakout.rank.counted" : "breakout.rank.question";
-  const asked = ranking?.isOpen && t(asking, { count: ranking.priorityCount, name });
-  const other = latest?.isOpen ? "breakout.toPriorities" : "breakout.toResult";
+  const showsResult = ranking?.isOpen === false;
+  if (showsResult && region?.texts) return region.texts;
+  const toResult = region?.texts ? "inRegion.toTexts" : "breakout.toResult";
+  const other = latest?.isOpen ? "breakout.toPriorities" : toResult;
   const switchView = latest && (
     <button type="button" className={showsIdeas ? "button to-ranking" : "button is-plain"} onClick={toggle}>
       {t(showsIdeas ? other : "breakout.toIdeas")}
     </button>
   );
-  const figures = ranking
-    ? t("breakout.answered", { count: ranking.answerCount, of: expectedAnswers(ranking, seats) })
-    : breakout.ideas.size > 0 && t("breakout.ideaCount", { count: breakout.ideas.size });
   const hasSide = isWide && !ranking && steady.groups.length > 1;
   const shown = breakout.isOpen && <ShownCard participant={participant} shown={steady.shown} />;
   return (
@@ -56,35 +53,21 @@ export function Participation({ participant, isWide = false, report, actionFor }
       <div className="participation-main">
         <LinkedIdea participant={participant} />
         <UnsentIdeas participant={participant} />
-        <div className="participation-above">
-          <p>
-            {t("breakout.item", { number: item.position })}
-            {figures && (
-              <>
-                {" "}
-                · <Stressed text={figures} />
-              </>
-            )}
-          </p>
-          {breakout.isOpen && <BreakoutTimer breakout={breakout} />}
-        </div>
-        <h2 id={heading} tabIndex={-1} {...(!ranking && attributesOf(question.words))}>
-          {asked || (ranking ? t("breakout.result.title") : question.words.text)}
-        </h2>
-        {!ranking && question.label}
+        <Head id={heading} participant={participant} ranking={ranking} isWide={isWide} />
         {!isWide && shown}
         {ranking?.isOpen && (
           <Priorities participant={participant} ranking={ranking} key={ranking.id}>
             {switchView}
           </Priorities>
         )}
-        {ranking && !ranking.isOpen && <Result participant={participant} ranking={ranking} actionFor={actionFor} />}
+        {showsResult && <Result participant={participant} ranking={ranking} actionFor={actionFor} />}
         {!ranking?.isOpen && switchView}
         {!ranking && <IdeaTools steady={steady} section={section} order={order} setOrder={isWide ? null : setOrder} />}
         {!ranking && (
           <IdeaGroups participant={participant} groups={hasSide ? steady.groups.slice(0, -1) : steady.groups} />
         )}
         {!ranking?.isOpen && (ranking ?? !mayPost) && report}
+        {showsResult && region?.foot}
       </div>
       {isWide && (
         <Side shownId={steady.shown?.id}>
@@ -95,6 +78,52 @@ export function Participation({ participant, isWide = false, report, actionFor }
       {!ranking && mayPost && <NewIdea participant={participant} isWide={isWide} />}
     </section>
   );
+}
+
+interface HeadProps {
+  readonly id: string;
+  readonly participant: Participant;
+  /** Null while the ideas are shown. */
+  readonly ranking: Ranking | null;
+  readonly isWide: boolean;
+}
+
+/** The item, the figures, the time and the question. On a phone, the steps of a plan show the time. */
+function Head({ id, participant, ranking, isWide }: HeadProps) {
+  const { breakout, item, seats, region } = participant;
+  const question = useQuestion(breakout, item);
+  const figures = ranking
+    ? t("breakout.answered", { count: ranking.answerCount, of: expectedAnswers(ranking, seats) })
+    : breakout.ideas.size > 0 && t("breakout.ideaCount", { count: breakout.ideas.size });
+  const isLate = breakout.plan && breakout.plannedStep !== "IDEAS";
+  return (
+    <>
+      <div className="participation-above">
+        <p>
+          {t("breakout.item", { number: item.position })}
+          {figures && (
+            <>
+              {" "}
+              · <Stressed text={figures} />
+            </>
+          )}
+        </p>
+        {breakout.isOpen && (isWide || !breakout.plan) && <BreakoutTimer breakout={breakout} />}
+      </div>
+      <h2 id={id} tabIndex={-1} {...(!ranking && attributesOf(question.words))}>
+        {ranking ? headingOf(participant, ranking) : question.words.text}
+      </h2>
+      {!ranking && question.label}
+      {!ranking && region && <p className="small quiet">{t(isLate ? "inRegion.lateIdeas" : "inRegion.ideasGoOn")}</p>}
+    </>
+  );
+}
+
+function headingOf({ name, region, isCountedElsewhere }: Participant, ranking: Ranking): string {
+  const asking = isCountedElsewhere ? "breakout.rank.counted" : "breakout.rank.question";
+  if (ranking.isOpen) return t(asking, { count: ranking.priorityCount, name });
+  if (!region) return t("breakout.result.title");
+  return ranking.answerCount > 0 ? t("inRegion.chose", { name: region.name }) : t("inRegion.noAnswers");
 }
 
 /** What the chair shows, above the ideas in no topic. */
@@ -120,6 +149,7 @@ function Result({
         <InLine words={useQuestion(breakout, item).words} />
       </p>
       <UnsentTicks breakout={breakout} rankingId={ranking.id} />
+      {actionFor?.(null)}
       <RankingResult ranking={ranking} actionFor={actionFor} />
       {ranking.isReported && <p className="small quiet">{t("breakout.result.reported")}</p>}
     </>

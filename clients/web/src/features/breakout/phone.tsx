@@ -5,11 +5,13 @@ import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { useMarkIdeasRead } from "../unread/use-mark-read.js";
 import { NewText } from "../writing/lazy-writing.js";
-import { useView } from "../delegation/place.js";
+import { useView, type View } from "../delegation/place.js";
 import type { Item, Viewer } from "../delegation/viewer.js";
 import type { Topic } from "./breakout-state.js";
 import { titleOf } from "../../parts/topic-title.js";
 import { TranslationScope } from "../translation/scope.js";
+import { DraftButton } from "./draft-button.js";
+import type { RegionWork } from "./participant.js";
 import { Participation } from "./participation.js";
 import { useBreakout } from "./use-breakout.js";
 import { DiscussionDownloads } from "../files/discussion-downloads.js";
@@ -23,52 +25,31 @@ interface PhoneProps {
   readonly isSittingOver: boolean;
   /** Whether it has the whole width of a laptop. */
   readonly isWide?: boolean;
+  readonly region?: RegionWork | undefined;
   /** Called with the id of a text that the user has written. */
   readonly onSent: (textId: string) => void;
   /** Returns to the agenda, if the breakout was opened from there. */
   readonly onClose?: () => void;
 }
 
-/** The topic from which the user drafts a text, and the private draft once it is saved. */
-interface DraftedTopic {
-  readonly id: string;
-  readonly title: string;
-  readonly draftId?: string;
-}
-
 /** The breakout on the delegate page. */
-export function PhoneBreakout({ viewer, item, maySpeak, isSittingOver, isWide = false, onSent, onClose }: PhoneProps) {
+export function PhoneBreakout(props: PhoneProps) {
+  const { viewer, item, maySpeak, isSittingOver, isWide = false, region, onSent, onClose } = props;
   const { roundTable, delegation } = viewer;
   const { breakout, error, reload, change, sendAnswer, checkAnswer } = useBreakout(item, delegation.id);
   useEnteredPriorities(checkAnswer);
   useMarkIdeasRead(item.id, breakout?.ideas);
   const drafting = useView(`topic ${item.id}`);
-  const source = drafting.value && (JSON.parse(drafting.value) as DraftedTopic);
-  if (source)
-    return (
-      <Suspense fallback={<p>{t("page.loading")}</p>}>
-        <NewText
-          roundTable={roundTable}
-          item={item}
-          topic={source}
-          draftId={source.draftId}
-          onSaved={(draftId) => drafting.replace(JSON.stringify({ ...source, draftId }))}
-          onClose={drafting.close}
-          onSent={onSent}
-        />
-      </Suspense>
-    );
+  if (drafting.value) return <TextForm view={drafting} viewer={viewer} item={item} onSent={onSent} />;
   const isItemOver = isSittingOver || item.state === "CLOSED" || item.state === "DEFERRED";
   const isOpen = !isItemOver && breakout?.isOpen === true;
-  const draftButton = (topic: Topic) => (
-    <button
-      type="button"
-      className="button is-plain is-small"
-      aria-label={`${t("breakout.draft")}: ${titleOf(topic)}`}
-      onClick={() => drafting.open(JSON.stringify({ id: topic.id, title: titleOf(topic) }))}
-    >
-      {t("breakout.draft")}
-    </button>
+  const draftButton = (topic: Topic | null) => (
+    <DraftButton
+      breakout={breakout!}
+      topic={topic}
+      hasText={region?.hasText ?? false}
+      onPress={() => drafting.open(JSON.stringify(draftedFrom(topic)))}
+    />
   );
   return (
     <>
@@ -84,6 +65,7 @@ export function PhoneBreakout({ viewer, item, maySpeak, isSittingOver, isWide = 
               breakout,
               change,
               sendAnswer,
+              region,
               item,
               seats: roundTable.seats,
               name: nameOf(delegation),
@@ -100,6 +82,37 @@ export function PhoneBreakout({ viewer, item, maySpeak, isSittingOver, isWide = 
         <Loading error={error} retry={reload} />
       )}
     </>
+  );
+}
+
+/** The topic from which the user drafts a text, and the private draft once it is saved. */
+interface DraftedTopic {
+  /** Null for a text on no topic. */
+  readonly id: string | null;
+  readonly title: string;
+  readonly draftId?: string;
+}
+
+/** The words of an idea are no title: an idea can be erased, and a text that was voted on cannot. */
+const draftedFrom = (topic: Topic | null): DraftedTopic => ({
+  id: topic?.id ?? null,
+  title: topic && !topic.ideaId ? titleOf(topic) : "",
+});
+
+function TextForm({ view, viewer, item, onSent }: Pick<PhoneProps, "viewer" | "item" | "onSent"> & { view: View }) {
+  const source = JSON.parse(view.value!) as DraftedTopic;
+  return (
+    <Suspense fallback={<p>{t("page.loading")}</p>}>
+      <NewText
+        roundTable={viewer.roundTable}
+        item={item}
+        {...(source.id && { topic: { id: source.id, title: source.title } })}
+        draftId={source.draftId}
+        onSaved={(draftId) => view.replace(JSON.stringify({ ...source, draftId }))}
+        onClose={view.close}
+        onSent={onSent}
+      />
+    </Suspense>
   );
 }
 

@@ -6,9 +6,11 @@ import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { type Idea, ideasByTopic, type Ranking, type Topic } from "./breakout-state.js";
 import { titleOf } from "../../parts/topic-title.js";
-import { IdeaText, Stressed, TopicLabel, TopicTitle } from "./idea-parts.js";
+import { isLoneIdea } from "./idea-groups.js";
+import { IdeaText, Stressed, TopicLabel } from "./idea-parts.js";
 import type { Participant } from "./participant.js";
 import { useAuthors } from "./use-authors.js";
+import { useFoldedTitle } from "./use-folded-title.js";
 import { useTicks } from "./use-ticks.js";
 
 /** How many ideas of a topic are drawn at first, and how many more on request. */
@@ -114,6 +116,7 @@ interface TopicChoiceProps {
 
 function TopicChoice({ topic, ideas, authorOf, isChosen, toggle }: TopicChoiceProps) {
   const [limit, setLimit] = useState(0);
+  const { title, unfold } = useFoldedTitle(topic);
   const count = t("breakout.ideaCount", { count: ideas.length });
   const onChange = ({ currentTarget }: React.ChangeEvent<HTMLInputElement>): void => {
     // After a second refusal nothing is drawn, so nothing else would take the tick away.
@@ -123,11 +126,9 @@ function TopicChoice({ topic, ideas, authorOf, isChosen, toggle }: TopicChoicePr
     <div className="pick" data-chosen={isChosen || undefined}>
       <label>
         <input type="checkbox" checked={isChosen} disabled={!toggle} onChange={onChange} />
-        <span>
-          <TopicTitle topic={topic} />
-        </span>
+        {title}
       </label>
-      {ideas.length > 0 && (
+      {ideas.length > 0 && !isLoneIdea(topic, ideas) && (
         <button
           type="button"
           className="button is-plain"
@@ -138,6 +139,7 @@ function TopicChoice({ topic, ideas, authorOf, isChosen, toggle }: TopicChoicePr
           {count} <Icon name="down" />
         </button>
       )}
+      {unfold}
       <TopicLabel topic={topic} />
       {limit > 0 && (
         <ul>

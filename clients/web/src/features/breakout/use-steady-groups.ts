@@ -19,8 +19,8 @@ const LEAVING = ["pointerout", "focusin", "focusout", "scroll", "click"];
 const STRIP_HEIGHT = 56;
 
 /**
- * Keeps each idea at its place while the pointer or the focus is on the ideas, or a phone is scrolled. On a phone, an order
- * by support would change all the time, so it changes only on request.
+ * Keeps each idea at its place while the pointer or the focus is on the ideas, or a phone is scrolled. On a phone, the
+ * order by topic changes only on request.
  */
 export function useSteadyGroups(
   section: RefObject<HTMLElement | null>,

@@ -116,6 +116,10 @@ export function currentBallots(roundTable: RoundTable): readonly string[] {
   return current.filter(({ isAgreement }) => !isAgreement).map(({ id }) => id);
 }
 
+/** Returns them in the order of their cards. The ballots of a region open one after the other, and must not move the first. */
+export const ballotsInOrder = (roundTable: RoundTable): readonly string[] =>
+  regionalItem(roundTable) ? currentBallots(roundTable).toReversed() : currentBallots(roundTable);
+
 const ballotsOn = ({ recommendations }: Item) => recommendations.flatMap(({ ballots }) => ballots);
 
 /** Returns the agenda item under discussion. */
@@ -126,13 +130,21 @@ export const currentItem = ({ agendaItems }: RoundTable): Item | undefined =>
 export const draftedText = (roundTable: RoundTable): Item["recommendations"][number] | undefined =>
   isVoting(roundTable) ? undefined : focusedText(roundTable);
 
-/**
- * Returns the item under discussion if its breakout is open. A ballot and drafting go first. A region that lacks the quorum to
- * open collects ideas all the same.
- */
+/** Returns the item on which the room works. A region that lacks the quorum to open collects ideas all the same. */
+export const itemInHand = (roundTable: RoundTable): Item | undefined =>
+  roundTable.state === "SCHEDULED" ? regionalItem(roundTable) : currentItem(roundTable);
+
+/** Returns a region's copy of the item, while the regions meet. */
+export const regionalItem = ({ kind, agendaItems, splitItem }: RoundTable): Item | undefined =>
+  kind === "REGIONAL" ? agendaItems.find(({ id }) => id === splitItem?.id) : undefined;
+
+/** Returns whether the user leads a region while the regions meet. */
+export const isLead = ({ roundTable }: Viewer): boolean =>
+  roundTable.myAdmission.mayTakeChair && regionalItem(roundTable) !== undefined;
+
+/** Returns the item in hand if its breakout is open. A ballot and drafting go first. */
 export function breakoutItem(roundTable: RoundTable): Item | undefined {
-  const { state, agendaItems, splitItem } = roundTable;
-  const item = state === "SCHEDULED" ? agendaItems.find(({ id }) => id === splitItem?.id) : currentItem(roundTable);
+  const item = itemInHand(roundTable);
   return item?.breakout?.isOpen && !isVoting(roundTable) && !focusedText(roundTable) ? item : undefined;
 }
 

@@ -128,7 +128,7 @@ interface RowProps {
   readonly isShown: boolean;
   readonly choose: (id: string) => void;
   readonly viewer: Viewer;
-  /** The positions, which stand at this paragraph and at the one in focus. */
+  /** The positions, which stand at this paragraph and at the one in focus; without a focus, at all. */
   readonly children: ReactNode;
 }
 
@@ -148,7 +148,7 @@ function Row({ passage, outline, isShown, choose, viewer, children }: RowProps) 
         <Corrected text={outline.text} paragraphId={passage.id} />
       </div>
       {(passage.isAgreed || isInFocus) && <PassageState passage={passage} />}
-      {(isInFocus || isShown) && passage.changes.length > 0 && children}
+      {(isInFocus || isShown || !outline.focus) && passage.changes.length > 0 && children}
       <WaitingProposals proposals={proposalsAt(outline.text, passage.id)} viewer={viewer} />
     </li>
   );

@@ -57,6 +57,7 @@ export function PassageView({ passage, outline, store, viewer, amend, choose, ba
           passage={other}
           outline={outline}
           viewer={viewer}
+          store={store}
           onChoose={() => (leave(), choose(other.id))}
         />
       ));
@@ -98,11 +99,11 @@ export function PassageView({ passage, outline, store, viewer, amend, choose, ba
   );
 }
 
-type PassageProps = Pick<PassageViewProps, "passage" | "outline" | "viewer">;
+type PassageProps = Pick<PassageViewProps, "passage" | "outline" | "store" | "viewer">;
 
 /** The words with their brackets, the position of the delegation on each change, and the comments. */
-function Details({ passage, outline, store, viewer }: PassageProps & { readonly store: TextStore }) {
-  const { id, changes } = passage;
+function Details({ passage, outline, store, viewer }: PassageProps) {
+  const { id } = passage;
   return (
     <>
       <div className="drafting-passage commented">
@@ -110,19 +111,25 @@ function Details({ passage, outline, store, viewer }: PassageProps & { readonly 
       </div>
       <Corrected text={outline.text} paragraphId={id} />
       {passage.isAgreed && <PassageState passage={passage} />}
-      <ul className="drafting-changes">
-        {changes.map((change) => (
-          <ChangeRow key={change.amendment.id} change={change} textId={outline.text.id} store={store} viewer={viewer} />
-        ))}
-      </ul>
+      <Changes passage={passage} outline={outline} store={store} viewer={viewer} />
       <WaitingProposals proposals={proposalsAt(outline.text, id)} viewer={viewer} />
       <Comments paragraphId={id} key={id} />
     </>
   );
 }
 
-/** A tap on its words chooses it, as its button does. */
-function OtherPassage({ passage, outline, viewer, onChoose }: PassageProps & { readonly onChoose: () => void }) {
+function Changes({ passage, outline, store, viewer }: PassageProps) {
+  return (
+    <ul className="drafting-changes">
+      {passage.changes.map((change) => (
+        <ChangeRow key={change.amendment.id} change={change} textId={outline.text.id} store={store} viewer={viewer} />
+      ))}
+    </ul>
+  );
+}
+
+/** A tap on its words chooses it, as its button does. While no chair leads through the text, its changes ask for positions too. */
+function OtherPassage({ passage, outline, store, viewer, onChoose }: PassageProps & { readonly onChoose: () => void }) {
   const count = useDiscussion().threads.get(passage.id)?.flatMap(commentsIn).length ?? 0;
   return (
     <div className="drafting-other" aria-current={passage === outline.focus && "step"}>
@@ -137,6 +144,7 @@ function OtherPassage({ passage, outline, viewer, onChoose }: PassageProps & { r
         <Brackets passage={passage} outline={outline} hasLabel={false} />
       </div>
       <Corrected text={outline.text} paragraphId={passage.id} />
+      {!outline.focus && <Changes passage={passage} outline={outline} store={store} viewer={viewer} />}
       <WaitingProposals proposals={proposalsAt(outline.text, passage.id)} viewer={viewer} />
     </div>
   );

@@ -28,10 +28,10 @@ import { proposalsAt } from "../amendments/proposals-at.js";
 interface PhoneProps {
   readonly id: string;
   readonly viewer: Viewer;
-  /** The last ballot on the item. */
-  readonly ballotId: string | undefined;
+  /** The last ballot on the item, if this shows its result. */
+  readonly ballotId?: string | undefined;
   readonly isWide: boolean;
-  readonly cardOf: (ballotId: string) => ReactNode;
+  readonly cardOf?: (ballotId: string) => ReactNode;
   /** Shows a text with its versions and all its amendments. */
   readonly read: (textId: string) => void;
 }
@@ -45,7 +45,7 @@ export function PhoneDrafting({ id, viewer, ballotId, isWide, cardOf, read }: Ph
   if (showsResult)
     return (
       <>
-        {cardOf(ballotId!)}
+        {cardOf?.(ballotId!)}
         {outline && <Back outline={outline} onClick={leaveResult} />}
       </>
     );
@@ -91,7 +91,7 @@ function Reading({ outline, store, viewer }: { outline: Outline; store: TextStor
     requestAnimationFrame(() => section.current?.querySelector<HTMLElement>(heading)?.focus({ preventScroll: true }));
   };
   /** The paragraph that is kept in sight. Without one, the page begins at its top. */
-  const followedId = chosen === WHOLE_TEXT || amendedId ? null : shown.id;
+  const followedId = chosen === WHOLE_TEXT || amendedId || !(focus ?? chosen) ? null : shown.id;
   /** Positions need the room below the paragraph. */
   const block = shown.index > 0 && shown.changes.length > 0 ? "start" : "nearest";
   useEffect(() => {

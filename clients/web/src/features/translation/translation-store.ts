@@ -16,6 +16,9 @@ export type TranslationStore = Store<Translations, TranslationEventsSubscription
 
 const KINDS = [
   "TRANSLATIONS_CHANGED",
+  "IDEA_WITHDRAWN",
+  "IDEA_TOPIC_CREATED",
+  "IDEA_TOPIC_DELETED",
   "IDEA_TOPIC_RENAMED",
   "BREAKOUT_OPENED",
   "BREAKOUT_CHANGED",
@@ -32,7 +35,7 @@ export function createTranslationStore(api: Api, id: string, parent: Parent, int
   return new Store<Translations, TranslationEventsSubscription>({
     load: (signal, extend) => load(api, { id, parentId, into }, signal, extend),
     subscription: { subscribe: uncachedSubscribe(api), query: TranslationEventsDocument, variables },
-    apply: (before, events) => ({ ...before, bySubject: withTranslations(before.bySubject, events.flatMap(newIn)) }),
+    apply: (before, events) => ({ ...before, bySubject: withEvents(before.bySubject, events) }),
     spread: 2_000,
     interval: 200,
   });
@@ -59,6 +62,16 @@ async function load(
     if (!pageInfo.hasNextPage)
       return { data: { workingLanguages, bySubject: withTranslations(new Map(), all) }, cursor };
   }
+}
+
+/** The translations of an idea or a topic go with it, because it may have been erased. */
+function withEvents(before: BySubject, events: readonly TranslationEventsSubscription[]): BySubject {
+  const after = new Map(withTranslations(before, events.flatMap(newIn)));
+  for (const { roundTableEvents: event } of events) {
+    if ("ideaId" in event) after.delete(event.ideaId);
+    if ("deletedTopic" in event) after.delete(event.deletedTopic.id);
+  }
+  return after;
 }
 
 function newIn({ roundTableEvents: event }: TranslationEventsSubscription): readonly Translation[] {

@@ -76,7 +76,7 @@ function FirstWording(props: NewTextProps) {
       <Head back={item.title} heading={t("delegate.write.new")} onClose={props.onClose} />
       <QuotaWarning textsOfRoundTable={countTexts(props.roundTable)} privateDrafts={draftCount} />
       <LanguageChoice language={language} />
-      {source && <p className="small quiet">{t("writing.topic", { title: source.title })}</p>}
+      {source?.title && <p className="small quiet">{t("writing.topic", { title: source.title })}</p>}
       <TextFields title={title} text={text} locale={language.locale} topicId={source?.id ?? null} />
       <div className="slip">
         <p className="small quiet">{t("writing.privateWords")}</p>

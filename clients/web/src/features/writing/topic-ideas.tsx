@@ -33,7 +33,9 @@ export function TopicIdeas({ topicId, text }: TopicIdeasProps) {
   };
   return (
     <section className="topic-ideas" aria-labelledby={heading}>
-      <h2 id={heading}>{data ? t("writing.ideas.on", { title: titleOf(data.topic) }) : t("writing.ideas")}</h2>
+      <h2 id={heading}>
+        {data && !data.topic.ideaId ? t("writing.ideas.on", { title: titleOf(data.topic) }) : t("writing.ideas")}
+      </h2>
       {!data && <Loading error={error} retry={retry} />}
       {data && <p className="small quiet">{t(data.ideas.length > 0 ? "writing.ideas.hint" : "writing.ideas.none")}</p>}
       <ul>

@@ -10,7 +10,7 @@ import { AmendmentWords } from "../../features/translation/amendment-words.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { useBallot } from "../../features/delegation/ballot-query.js";
 import { Consensus } from "./consensus.js";
-import { type Ballot, isTakingVotes, type Viewer } from "../../features/delegation/viewer.js";
+import { type Ballot, isTakingVotes, regionalItem, type Viewer } from "../../features/delegation/viewer.js";
 import { takesReservations } from "../../parts/ballot/reservations.js";
 import { RecordedVote } from "./recorded-vote.js";
 import { Result } from "./result.js";
@@ -27,11 +27,13 @@ interface CardProps {
   readonly besideId: string | undefined;
   /** Whether a newer ballot stands above it. */
   readonly isBelowOther: boolean;
+  /** Its place among several open ballots. */
+  readonly place?: { readonly number: number; readonly count: number } | undefined;
   readonly read: (textId: string) => void;
 }
 
 /** One ballot: the question, the rules and the form to vote; afterwards the result. */
-export function BallotCard({ id, viewer, besideId, isBelowOther, read }: CardProps) {
+export function BallotCard({ id, viewer, besideId, isBelowOther, place, read }: CardProps) {
   const { session } = useApp();
   const { ballot, error, refetch } = useBallot(id);
   const heading = useId();
@@ -40,7 +42,17 @@ export function BallotCard({ id, viewer, besideId, isBelowOther, read }: CardPro
     if (isOver) voteSenderOf(session).close(id);
   }, [isOver, session, id]);
   return (
-    <section className="ballot" aria-labelledby={heading} data-state={ballot?.state}>
+    <section
+      className="ballot"
+      aria-labelledby={place ? `${heading}-place ${heading}` : heading}
+      data-id={id}
+      data-state={ballot?.state}
+    >
+      {place && (
+        <p id={`${heading}-place`} className="small quiet">
+          {t("delegate.ballot.numberOf", place)}
+        </p>
+      )}
       {ballot && (
         <div className="above">
           <Subject ballot={ballot} viewer={viewer} />
@@ -65,7 +77,9 @@ export function BallotCard({ id, viewer, besideId, isBelowOther, read }: CardPro
               {separatedLines(ballot) ?? ballot.recommendation.title}
             </p>
           )}
-          {!isOver && !besideId && !ballot.amendment && !ballot.motion && <VotedText ballot={ballot} />}
+          {!isOver && !besideId && !ballot.amendment && !ballot.motion && (
+            <VotedText ballot={ballot} isInRegion={regionalItem(viewer.roundTable) !== undefined} />
+          )}
           {ballot.motion && <p>{ballot.meaningOfYes}</p>}
           <ReadAndVote ballot={ballot} viewer={viewer} besideId={besideId} read={read} />
         </>

@@ -34,8 +34,9 @@ interface CallProps {
 
 /** The banner that leads to the most urgent thing that is asked, whenever that is not on the screen. */
 export function Call({ asked: { kind, id }, showsNow, hasView, showNow }: CallProps) {
-  const [words, verb, selector] = CALLS[kind];
-  const isBallot = selector === ".ballot";
+  const [words, verb, parts] = CALLS[kind];
+  const isBallot = parts === ".ballot";
+  const selector = isBallot ? `.ballot[data-id="${id}"]` : parts;
   const closesAt = useBallot(isBallot ? id : undefined).ballot?.closesAt;
   const isShown = useIsOutOfSight(selector, showsNow, hasView);
   // Ballots and the floor are announced on every tab.
@@ -45,7 +46,7 @@ export function Call({ asked: { kind, id }, showsNow, hasView, showNow }: CallPr
     showNow();
     requestAnimationFrame(() => {
       const part = document.querySelector<HTMLElement>(selector);
-      if (part && !isInSight(part)) part.scrollIntoView({ block: "center" });
+      if (part && !isInSight(part)) part.scrollIntoView({ block: isBallot ? "start" : "center" });
       const heading = (part?.closest(".participation") ?? part)?.querySelector<HTMLElement>("h2[tabindex]");
       const target = heading ?? document.querySelector<HTMLElement>(".room-now");
       target?.focus({ preventScroll: true });

@@ -10,6 +10,8 @@ import { StrawPoll } from "./straw-poll.js";
 import { useShownStrawPollId } from "./use-shown-straw-poll-id.js";
 import { NowPanel } from "./now.js";
 import { PointOfOrder } from "./point-of-order.js";
+import { CallState } from "./region/chair-call.js";
+import { RegionState } from "./region/region-state.js";
 import { FloorLines, RoomLines } from "./room-lines.js";
 import {
   breakoutItem,
@@ -18,6 +20,7 @@ import {
   draftedText,
   hasEnding,
   ownFloor,
+  regionalItem,
   type Viewer,
   whyNotVotingNow,
 } from "../../features/delegation/viewer.js";
@@ -71,6 +74,7 @@ export function DelegatePage({
   const showsFloor =
     speechId !== undefined && opened === null && (isWide || tab === "now" || readingDuring !== speechId);
   const call = asked.find(({ kind }) => kind !== "FLOOR" || !showsFloor);
+  const regional = regionalItem(roundTable);
   const greets = !hasEnded && !draftedText(roundTable);
   const tabs = <Tabs layout={layout} tab={tab} isAsked={call !== undefined} go={go} />;
   return (
@@ -87,9 +91,11 @@ export function DelegatePage({
         {!(hasEnded && showsNow) && <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>}
         <LatestNotice conferenceId={roundTable.conference.id} canVote={canVote} ballot={newest} />
         <MoveNotices roundTable={roundTable} isVoting={opened !== null} greets={greets} />
+        <CallState />
         {pointId && <PointOfOrder id={pointId} key={pointId} />}
         {showsNow && (
           <section className="room-now" ref={now} tabIndex={-1}>
+            {regional && <RegionState viewer={viewer} item={regional} />}
             {!hasEnded && <StrawPoll id={strawPollId} viewer={viewer} />}
             <ErrorBoundary>
               <NowPanel

@@ -12,6 +12,7 @@ import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { PageLoading } from "../../parts/page-loading.js";
 import { currentBallots, type Viewer, viewerIn } from "../../features/delegation/viewer.js";
 import { DelegatePage } from "./delegate-page.js";
+import { CallButtons, ChairCallContext, useChairCall } from "./region/chair-call.js";
 import { useCountryChange, useDelegateFeed, useOwnChanges } from "./use-delegate-feed.js";
 import { useReadingLanguage } from "./use-reading-language.js";
 import { OtherPage } from "../../features/moving/other-page.js";
@@ -42,31 +43,39 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   useMoving(viewer?.roundTable);
   const place = (viewer?.roundTable.splitItem && viewer.roundTable.region?.name) ?? viewer?.roundTable.title;
   const timeLeft = useTimeLeft(viewer?.roundTable);
+  const call = useChairCall(viewer);
   useReadingLanguage();
   if (viewer && (ended === "REVOKED" || ended === "NOT_FOUND")) return <SeatEnded viewer={viewer} />;
   return (
     <TimesProvider conference={viewer?.roundTable.conference}>
-      <div className="delegate" data-phase-of-room={phase}>
-        <StatusStrip title={place ?? ""} note={timeLeft} who={viewer ? nameOf(viewer.delegation) : "…"}>
-          {viewer && (
-            <Bell conferenceId={viewer.roundTable.conference.id} ballotId={currentBallots(viewer.roundTable)[0]} />
-          )}
-        </StatusStrip>
-        <OtherPage words={t("moving.atSeat")} label={t("moving.lead")} />
-        {viewer ? (
-          <IsTranslatedContext value={viewer.roundTable.isTranslated}>
-            <DelegatePage viewer={viewer} linkedText={textId} />
-          </IsTranslatedContext>
-        ) : (
-          <main className="page">
-            {error || data ? (
-              <p role="status">{error ? causeOf(error) : t("connection.notAdmitted")}</p>
-            ) : (
-              <PageLoading />
+      <ChairCallContext value={call}>
+        <div className="delegate" data-phase-of-room={phase}>
+          <StatusStrip
+            title={place ?? ""}
+            note={timeLeft}
+            who={viewer ? nameOf(viewer.delegation) : "…"}
+            menuEntries={<CallButtons />}
+          >
+            {viewer && (
+              <Bell conferenceId={viewer.roundTable.conference.id} ballotId={currentBallots(viewer.roundTable)[0]} />
             )}
-          </main>
-        )}
-      </div>
+          </StatusStrip>
+          <OtherPage words={t("moving.atSeat")} label={t("moving.lead")} />
+          {viewer ? (
+            <IsTranslatedContext value={viewer.roundTable.isTranslated}>
+              <DelegatePage viewer={viewer} linkedText={textId} />
+            </IsTranslatedContext>
+          ) : (
+            <main className="page">
+              {error || data ? (
+                <p role="status">{error ? causeOf(error) : t("connection.notAdmitted")}</p>
+              ) : (
+                <PageLoading />
+              )}
+            </main>
+          )}
+        </div>
+      </ChairCallContext>
     </TimesProvider>
   );
 }

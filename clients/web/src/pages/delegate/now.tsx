@@ -15,8 +15,10 @@ import { Coming } from "./coming.js";
 import { CommentCount } from "./comment-count.js";
 import { Ended } from "./ended.js";
 import { LeftOut } from "./region/left-out.js";
+import { RegionBreakout } from "./region/region-breakout.js";
 import { CheckIn } from "./presence.js";
 import {
+  ballotsInOrder,
   breakoutItem,
   currentBallots,
   currentItem,
@@ -26,6 +28,7 @@ import {
   isOver,
   isVoting,
   type Item,
+  regionalItem,
   type RoundTable,
   type Viewer,
 } from "../../features/delegation/viewer.js";
@@ -50,8 +53,6 @@ interface NowProps {
 /** What is asked of the delegation: to check in, to vote, to work on ideas or on a text, or to follow the discussion. */
 export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) {
   const { roundTable, seat } = viewer;
-  const { clock } = useApp();
-  const times = useTimes();
   const { texts } = useFeedState();
   const item = currentItem(roundTable);
   const drafted = draftedText(roundTable);
@@ -59,26 +60,25 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
   const { ids, leave } = useBallotCards(roundTable);
   const coming = useComingDay(roundTable);
   if (hasEnding(roundTable)) return <Ended roundTable={roundTable} read={read} />;
+  const OwnBreakout = asking === regionalItem(roundTable) ? RegionBreakout : Breakout;
   const mustCheckIn = !seat?.isPresent && !isOver(roundTable) && !coming;
-  const isSplit = roundTable.kind === "PLENARY" && roundTable.splitItem !== null;
   const ruled = item?.speakersList.lastRuling;
   const ruling = ruled && <NewRuling ruled={ruled} />;
   const cardOf = (id: string, index = 0) => (
     <ErrorBoundary key={id}>
-      <BallotCard id={id} viewer={viewer} besideId={besideId} isBelowOther={index > 0} read={read} />
+      <BallotCard
+        id={id}
+        viewer={viewer}
+        besideId={besideId}
+        isBelowOther={index > 0}
+        place={placeOf(roundTable, id)}
+        read={read}
+      />
     </ErrorBoundary>
   );
   return (
     <>
-      {roundTable.state === "SUSPENDED" && (
-        <p className="notice" role="status">
-          <strong>{t(isSplit ? "split.meeting" : "page.paused")}</strong>{" "}
-          {roundTable.resumesAt && t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}
-        </p>
-      )}
-      {isSplit && roundTable.conference.myRoundTable?.id === roundTable.id && (
-        <LeftOut delegationId={viewer.delegation.id} />
-      )}
+      {roundTable.state === "SUSPENDED" && !regionalItem(roundTable) && <Pause viewer={viewer} />}
       {!isVoting(roundTable) && ruling}
       {mustCheckIn && <CheckIn viewer={viewer} />}
       {coming && <Coming roundTable={roundTable} when={coming} />}
@@ -119,14 +119,36 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
       )}
       {/* Above a ballot, it would move the buttons. */}
       {isVoting(roundTable) && ruling}
-      {asking && <Breakout viewer={viewer} item={asking} isWide={isWhole} onSent={onSent} />}
+      {asking && <OwnBreakout viewer={viewer} item={asking} isWide={isWhole} read={read} onSent={onSent} />}
+    </>
+  );
+}
+
+/** Says until when the round table is suspended. */
+function Pause({ viewer: { roundTable, delegation } }: Pick<NowProps, "viewer">) {
+  const { clock } = useApp();
+  const times = useTimes();
+  const isSplit = roundTable.splitItem !== null;
+  return (
+    <>
+      <p className="notice" role="status">
+        <strong>{t(isSplit ? "split.meeting" : "page.paused")}</strong>{" "}
+        {roundTable.resumesAt && t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}
+      </p>
+      {isSplit && roundTable.conference.myRoundTable?.id === roundTable.id && <LeftOut delegationId={delegation.id} />}
     </>
   );
 }
 
 /** Returns the ballots that have a card until the next one opens. Drafting and a breakout take the place of a result. */
 export const shownBallots = (roundTable: RoundTable): readonly string[] =>
-  (draftedText(roundTable) ?? breakoutItem(roundTable)) ? [] : currentBallots(roundTable);
+  (draftedText(roundTable) ?? breakoutItem(roundTable)) ? [] : ballotsInOrder(roundTable);
+
+/** Returns the place of a ballot among several that are open. */
+function placeOf(roundTable: RoundTable, id: string): { number: number; count: number } | undefined {
+  const ids = ballotsInOrder(roundTable);
+  return ids.length > 1 && ids.includes(id) ? { number: ids.indexOf(id) + 1, count: ids.length } : undefined;
+}
 
 /**
  * Returns the ballots that have a card now. One stays while the user writes an objection or a reservation. A new result stands above a
@@ -181,7 +203,7 @@ function Discussion({ viewer, read }: Pick<NowProps, "viewer" | "read">) {
       <h2 id="asked" tabIndex={-1} dir="auto">
         {item?.title ?? t("delegate.now.noItem")}
       </h2>
-      {roundTable.state === "OPEN" && (
+      {roundTable.state === "OPEN" && (item ?? !regionalItem(roundTable)) && (
         <p className="quiet">{t(item && !textId ? "delegate.now.nothingYet" : "delegate.now.nothingWords")}</p>
       )}
       {textId && (

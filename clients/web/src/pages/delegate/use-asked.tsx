@@ -4,7 +4,7 @@ import { ballotFacts, seatFacts } from "../../features/delegation/asked-facts.js
 import { useBallot, useOwnSecretVote } from "../../features/delegation/ballot-query.js";
 import { useComingDay } from "../../features/delegation/coming-day.js";
 import { useReport, type WatcherProps } from "../../features/delegation/use-report.js";
-import { currentBallots, currentItem, type Viewer } from "../../features/delegation/viewer.js";
+import { ballotsInOrder, itemInHand, type Viewer } from "../../features/delegation/viewer.js";
 import { StrawPollWatcher } from "../../features/straw-poll/watcher.js";
 import { PresentationWatcher } from "../../features/presentation/watcher.js";
 import { DraftingWatcher } from "../../features/drafting/watcher.js";
@@ -19,8 +19,8 @@ export function useAsked(
   const [reported, setReported] = useState<Readonly<Record<string, Partial<Facts> | undefined>>>({});
   const report = useCallback<WatcherProps["report"]>((id, one) => setReported((all) => ({ ...all, [id]: one })), []);
   const seat = seatFacts(viewer, useComingDay(viewer.roundTable) !== null);
-  const item = currentItem(viewer.roundTable);
-  const ballotIds = currentBallots(viewer.roundTable);
+  const item = itemInHand(viewer.roundTable);
+  const ballotIds = ballotsInOrder(viewer.roundTable);
   const facts: Facts = Object.assign(seat, ...Object.values(reported), {
     ballots: ballotIds.flatMap((id) => reported[id]?.ballots ?? []),
   }) as Facts;

@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect } from "react";
 import {
+  DelegateChairCallsDocument,
   DelegateDetailsDocument,
   DelegateRoundTableDocument,
   DelegateSeatsDocument,
@@ -15,6 +16,7 @@ import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 
 const changesSeats = ofType(/^(Seats|Delegation)ChangedEvent/);
 const changesPlace = ofType(/^SplitChangedEvent/);
+const changesCalls = ofType(/^ChairCallChangedEvent/);
 const changesDetails = ofType(/^(Conference|Programme|Rules|RoundTable)ChangedEvent/);
 const changesFunctions = ofType(/^(DelegateFunctionChanged|HeadHandedOver)Event/);
 
@@ -27,6 +29,7 @@ export function useDelegateFeed(id: string): RoundTableFeed | null {
     const variables = { id: feed.roundTableId, locale: locale() };
     feed.queryAfter(changesSeats, DelegateSeatsDocument, variables);
     feed.queryAfter(changesDetails, DelegateDetailsDocument, variables);
+    feed.queryAfter(changesCalls, DelegateChairCallsDocument, { id: feed.roundTableId });
     feed.queryAfter(changesPlace, OwnRoundTableDocument, { locale: locale() });
   }, [feed]);
   return feed;

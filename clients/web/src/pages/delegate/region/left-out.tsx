@@ -1,5 +1,6 @@
 import { DelegateRegionDocument } from "../../../api/generated/delegate.js";
 import { ofType } from "../../../live/event-subjects.js";
+import { LONG_SPREAD } from "../../../live/round-table-feed.js";
 import { locale, t } from "../../../messages/messages.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 
@@ -7,7 +8,8 @@ import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 export function LeftOut({ delegationId }: { readonly delegationId: string }) {
   const variables = { id: delegationId, locale: locale() };
   const changedBy = ofType(/^(Split|Region)ChangedEvent/);
-  const delegation = useRoundTableQuery(DelegateRegionDocument, variables, { changedBy }).data?.node;
+  const delegation = useRoundTableQuery(DelegateRegionDocument, variables, { changedBy, spread: LONG_SPREAD }).data
+    ?.node;
   if (!delegation || !("region" in delegation)) return null;
   const { region } = delegation;
   const why = region
