@@ -58,7 +58,7 @@ export class IdeaMutations {
 
   @mutation(
     WithdrawIdea,
-    "Withdraws an idea, so that nobody can read it any more. Those who may change it may do this, and also the facilitator, a vice-chair and the secretariat.",
+    "Withdraws an idea, so that nobody can read it any more. Those who may change it may do this, and also the facilitator, a vice-chair and the secretariat. A topic with its words stays if its own delegation withdraws it. If staff do, also later, that topic is deleted and leaves results and reports.",
   )
   async withdrawIdea(@input(WithdrawIdeaInput) input: WithdrawIdeaInput, @currentViewer viewer: Viewer) {
     return WithdrawIdea.success({ ideaId: await this.ideas.withdraw(viewer, input.ideaId) });

@@ -93,7 +93,10 @@ export class ProgrammeMutations {
     return AddAgendaItem.success({ agendaItem: await this.agendas.addItem(viewer, input) });
   }
 
-  @mutation(ChangeAgendaItem, `Changes or moves one agenda item. ${FOR_CHAIRS}`)
+  @mutation(
+    ChangeAgendaItem,
+    `Changes or moves one agenda item. The copies that a split has made follow its title, unless they were renamed. ${FOR_CHAIRS}`,
+  )
   async changeAgendaItem(@input(ChangeAgendaItemInput) input: ChangeAgendaItemInput, @currentViewer viewer: Viewer) {
     return ChangeAgendaItem.success({ agendaItem: await this.agendas.changeItem(viewer, input) });
   }

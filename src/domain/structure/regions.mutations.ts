@@ -39,7 +39,10 @@ export class RegionMutations {
     );
   }
 
-  @mutation(ChangeRegion, `Changes the names or the code of a region. ${FOR_SECRETARIAT}`)
+  @mutation(
+    ChangeRegion,
+    `Changes the names or the code of a region. A round table that has its name follows. ${FOR_SECRETARIAT}`,
+  )
   async changeRegion(@input(ChangeRegionInput) input: ChangeRegionInput, @currentViewer viewer: Viewer) {
     return this.structure.change(viewer, [Region, input.regionId], async (change) =>
       ChangeRegion.success({ region: await changeRegion(change, input) }),
