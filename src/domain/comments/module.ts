@@ -12,6 +12,7 @@ import { commentById } from "./comment.loaders.js";
 import { CommentMutations } from "./comment.mutations.js";
 import { mayReadComment } from "./comment.policy.js";
 import { CommentService } from "./comment.service.js";
+import { FocusCommentsResolver } from "./focus-comments.fields.js";
 import { UnreadCommentsResolver } from "./unread-comments.fields.js";
 
 /** Threads have one level. The audit trail records each wording as a salted hash. */
@@ -32,6 +33,7 @@ export const commentsModule: DomainModule = {
       new UnreadCommentsResolver(),
       new CommentResolver(),
       new RecommendationCommentsResolver(),
+      new FocusCommentsResolver(),
     ],
   }),
 };
