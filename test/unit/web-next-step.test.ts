@@ -2,7 +2,7 @@ import { describe, expect, it } from "@jest/globals";
 import { nextItem, nextStep, type Situation } from "../../clients/web/src/features/chair/next-step.js";
 import { situationOf } from "../../clients/web/src/features/chair/situation.js";
 import { finishedStages, stageOf } from "../../clients/web/src/features/chair/stage.js";
-import { usualTerms } from "../../clients/web/src/pages/facilitator/ballot/usual-terms.js";
+import { usualTerms } from "../../clients/web/src/features/chair/usual-terms.js";
 
 /** An open sitting with nothing left to do. */
 const open: Situation = {

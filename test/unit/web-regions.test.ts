@@ -1,7 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { nextStep, type Situation } from "../../clients/web/src/features/chair/next-step.js";
 import { mustMove, showsWay } from "../../clients/web/src/features/moving/destination.js";
-import { cardOf } from "../../clients/web/src/features/wall/card.js";
 import { planOf, regionsInput } from "../../clients/web/src/pages/facilitator/regions/plan.js";
 import { scheduleOf } from "../../clients/web/src/pages/facilitator/regions/schedule.js";
 
@@ -134,75 +133,5 @@ describe("the plan of a split", () => {
     [{ total: "39" }, { fault: "tooLong", sum: 40 }],
   ])("reads the minutes %j", (typed, expected) => {
     expect(scheduleOf({ total: "45", ideas: "15", priorities: "5", text: "20", ...typed })).toMatchObject(expected);
-  });
-});
-
-describe("a card of the wall", () => {
-  const paragraph = (paragraphId: string, kind: string, text: string | null) => ({
-    paragraphId,
-    kind,
-    text,
-    number: "1",
-  });
-  const currentVersion = {
-    correctedParagraphs: [paragraph("a", "PREAMBULAR", "Noting"), paragraph("b", "OPERATIVE", null)],
-    original: [{ text: "Notant" }, { text: "Demande" }],
-  };
-  const region = (state: string, more: object = {}): any => ({
-    item: { recommendations: [{ id: "text", title: "Ports", state, currentVersion }] },
-    ideas: { breakout: { isOpen: true, ideaCount: 3 } },
-    ranking: { breakout: { topics: [], ranking: { isOpen: false } } },
-    ballots: { nodes: [] },
-    openBallots: [],
-    focus: null,
-    ...more,
-  });
-
-  it("quotes the first operative paragraph, in the original if it has no translation", () => {
-    expect(cardOf(region("PROPOSED"), true)).toMatchObject({ kind: "text", quote: { words: "Demande" } });
-  });
-
-  it("has the comments on the paragraph in focus and on the whole text, the newest first", () => {
-    const nodes = [
-      ["b", "other"],
-      ["a", "own"],
-      [null, "general"],
-      ["a", null],
-    ].map(([paragraphId, body]) => ({ paragraphId, body }));
-    const more = {
-      focus: { paragraphId: "a", recommendation: { id: "text", currentVersion } },
-      comments: { recommendations: [{ id: "text", comments: { nodes } }] },
-    };
-    expect(cardOf(region("PROPOSED", more), true)).toMatchObject({
-      quote: { words: "Noting" },
-      comments: [{ body: "general" }, { body: "own" }],
-    });
-  });
-
-  it("shows ideas that are newer than a text which the room does not discuss yet", () => {
-    const withIdea = (id: string) => ({
-      ranking: null,
-      ideas: { breakout: { isOpen: true, ideas: { nodes: [{ id }] } } },
-    });
-    expect(["a", "z"].map((id) => cardOf(region("PROPOSED", withIdea(id)), true).kind)).toEqual(["text", "ideas"]);
-  });
-
-  it.each([
-    ["ideas", "that came after the return", "1", "3"],
-    ["ranking", "of the last return until there is a new idea", "1", "0"],
-    ["ranking", "that came after the return", "3", "4"],
-  ])("shows the %s %s", (kind, _, rankingId, ideaId) => {
-    const more = {
-      ranking: { breakout: { ranking: { id: rankingId, isOpen: false }, report: { id: "2" } } },
-      ideas: { breakout: { isOpen: true, ideas: { nodes: [{ id: ideaId }] } } },
-    };
-    expect(cardOf(region("FORWARDED", more), true).kind).toBe(kind);
-  });
-
-  it("does not show a text that an earlier return has taken when the item is split again", () => {
-    expect([cardOf(region("FORWARDED"), true).kind, cardOf(region("FORWARDED"), false).kind]).toEqual([
-      "ranking",
-      "result",
-    ]);
   });
 });

@@ -16,6 +16,10 @@ export const filledButton = (page: Page, name: Name = /./): Locator =>
 /** Waits until the filled button has this meaning, and presses it. */
 export const takeStep = (page: Page, name: Name): Promise<void> => filledButton(page, name).click();
 
+/** Opens the dialog of the return. Its button is the filled one only when the regions have no other step. */
+export const askToReturn = (page: Page): Promise<void> =>
+  page.locator(".steps").getByRole("button", named("Bring everybody back …")).click();
+
 export const showStep = (page: Page, name: "Ideas" | "Priorities" | "Text" | "Vote"): Promise<void> =>
   page.locator(".stages").getByRole("button", { name }).click();
 

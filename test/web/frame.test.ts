@@ -140,7 +140,7 @@ describeInBrowser("the frame of the pages, the lobby and the secretariat's overv
       await postIdea(kenya, breakoutId, "Officers need training.");
       await expectText(wall, /ideas[^]*Kenya[^]*Officers need training[^]*Zambia/);
       await expectSuccess(kenya.mutate("postComment", { recommendationId: textId, body: "We agree.", locale: "EN" }));
-      await expectText(wall, /Drafting[^]*Kenya\s*We agree/);
+      await expectText(wall, /texts?[^]*Kenya\s*We agree/);
     });
     await step("the open ballot and its turnout", async () => {
       const ballotId = await africa.openBallot(textId);

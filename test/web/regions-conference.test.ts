@@ -6,7 +6,7 @@ import { joiningAt, startRoundTable } from "../support/joining.js";
 import { bringBack, declare, presentAt, proposeText, rank, split, voteFor } from "../support/split.js";
 import { step } from "../support/step.js";
 import { buildStructure, change } from "../support/structure.js";
-import { chooseAction, named, takeStep } from "./chair-page.js";
+import { askToReturn, chooseAction, named } from "./chair-page.js";
 import {
   describeInBrowser,
   expectAccessible,
@@ -107,7 +107,7 @@ describeInBrowser("regions that have their round tables", () => {
       await declare(secretariat, ballotId);
       await change(secretariat, "proposeAnnulment", { ballotId, reason: "Kenya could not vote." });
       await openRanking(secretariat, africa.breakoutId);
-      await takeStep(desk, "Bring everybody back …");
+      await askToReturn(desk);
       await expectText(dialog, /Africa\W* has a request to annul[^]*an earlier one goes[^]*Priorities.*Scanners/);
       await expectAccessible(desk, "the return");
       await confirm("Bring everybody back");

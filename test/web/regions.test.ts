@@ -8,7 +8,7 @@ import { joiningAt } from "../support/joining.js";
 import { endMeetings } from "../support/meeting.js";
 import { step } from "../support/step.js";
 import { change, read } from "../support/structure.js";
-import { chooseAction, named, takeStep } from "./chair-page.js";
+import { askToReturn, chooseAction, named, takeStep } from "./chair-page.js";
 import { choose, send } from "./delegate-round-table.js";
 import {
   describeInBrowser,
@@ -136,7 +136,9 @@ describeInBrowser("regions, from an empty meeting", () => {
       await expectText(chair.locator(".split-wall > .notice"), /In no region that meets: \W*Greenland/);
       await expectText(room.phones[4]!.locator("main"), /Your delegation has no region/);
       await room.phones.pop()!.close();
-      await chair.getByRole("button", { name: "+ 5 minutes" }).click();
+      await chair.locator(".split-time summary").click();
+      await chair.getByLabel("Minutes left").fill("50");
+      await chair.keyboard.press("Enter");
       await expectIn(france, /Europe\s+(49|50) min left/);
       await chair.getByLabel("Message to all regions").fill("Africa meets in room A.");
       await chair.keyboard.press("Enter");
@@ -235,7 +237,7 @@ describeInBrowser("regions, from an empty meeting", () => {
     });
 
     await step("the return waits for a vote, and lists what stays", async () => {
-      await takeStep(chair, "Bring everybody back …");
+      await askToReturn(chair);
       await expectText(dialog, /Africa\W* is still voting[^]*Port checks\W* is not decided[^]*1 idea is not ranked/);
       await room.confirm("Bring everybody back");
       await expectText(dialog.locator(".problem"), /Africa/);
@@ -251,7 +253,7 @@ describeInBrowser("regions, from an empty meeting", () => {
 
     await step("two clicks bring everybody back", async () => {
       await resetClicks();
-      await takeStep(chair, "Bring everybody back …");
+      await askToReturn(chair);
       await expectText(dialog, /Fast answers/);
       await room.confirm("Bring everybody back");
       await expectText(chair.locator("table.regions tbody tr").first(), /slow replies[^]*3$/i);
@@ -312,7 +314,7 @@ describeInBrowser("regions, from an empty meeting", () => {
     });
 
     await step("the end shows what each split has brought", async () => {
-      await takeStep(chair, "Bring everybody back …");
+      await askToReturn(chair);
       await expectText(dialog, /No region has priorities/);
       await room.confirm("Bring everybody back");
       await expectIn(kenya, /Heads of Bureaus/);

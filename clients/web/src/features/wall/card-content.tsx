@@ -1,33 +1,51 @@
-import type { ReactNode } from "react";
 import type { Locale, TranslatedWordsFragment } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
+import { enumLabel } from "../../parts/action.js";
 import { TallyBars } from "../../parts/ballot/tally-bars.js";
 import { Icon } from "../../parts/icon.js";
 import { rankOf } from "../../parts/rank.js";
 import { Pieces } from "../../parts/text/pieces.js";
-import { BreakoutIcon } from "../breakout/idea-parts.js";
 import { Place, varsOf } from "../priority-table/regions.js";
+import { expectedIn, isOnWholeText } from "../region-step/ballot-end.js";
+import { piecesOf, progressOf, subjectOf } from "../region-step/step-words.js";
 import { TranslationLabel } from "../translation/label.js";
 import { readingOf } from "../translation/reading.js";
-import { type Card, expectedIn, type Quote } from "./card.js";
+import type { Breakout, Card, Quote, Region, Text } from "./card.js";
+import { excerptOf } from "./excerpt.js";
 
 const SHOWN_TOPICS = 5;
 const SHOWN_COMMENTS = 2;
 
 type Of<Kind> = { readonly card: Extract<Card, { kind: Kind }> };
 
+interface CardContentProps {
+  readonly card: Card;
+  readonly region: Region;
+  readonly isSplit: boolean;
+}
+
 /** What a region says, ranks, drafts or votes on. */
-export function CardContent({ card, isSplit }: { readonly card: Card; readonly isSplit: boolean }) {
+export function CardContent({ card, region, isSplit }: CardContentProps) {
   switch (card.kind) {
     case "idle":
       return <p className="quiet">{t("wall.nothing")}</p>;
     case "ideas":
-      return <NewestIdeas card={card} />;
+      return <NewestIdeas card={card} breakout={region.plan!.breakout!} />;
     case "ranking":
       return <Topics card={card} />;
     case "text":
       return <Drafted card={card} />;
+    case "texts":
+      return <Titles rows={card.texts.map(rowOfText)} />;
+    case "change":
+      return <Changed heading={card.title} change={card.change} />;
+    case "votes":
+      return <Titles rows={card.ballots.map(rowOfBallot)} />;
+    case "results":
+      return (
+        <Titles rows={card.texts.map((text) => ({ ...rowOfText(text), words: enumLabel("textState", text.state) }))} />
+      );
     case "vote":
       return <Vote card={card} />;
     case "result":
@@ -36,18 +54,13 @@ export function CardContent({ card, isSplit }: { readonly card: Card; readonly i
 }
 
 /** Staff receive hidden names, but others easily see a wall. */
-function NewestIdeas({ card: { ideas } }: Of<"ideas">) {
+function NewestIdeas({ card: { ideas }, breakout }: Of<"ideas"> & { readonly breakout: Breakout }) {
   if (ideas.ideaCount === 0)
-    return <p className="quiet">{t(ideas.isOpen ? "board.step.waitForIdeas" : "wall.nothing")}</p>;
+    return <p className="quiet">{t(breakout.isOpen ? "board.step.waitForIdeas" : "wall.nothing")}</p>;
   return (
     <ul className="wall-said">
       {ideas.ideas.nodes.toReversed().map((idea) => (
-        <Said key={idea.id} words={idea} author={ideas.hidesNames ? undefined : idea.delegation?.name}>
-          <span className="idea-kind" data-kind={idea.kind}>
-            <BreakoutIcon name={idea.kind} />
-            <span className="unseen">{t(`breakout.kind.${idea.kind}`)}</span>
-          </span>
-        </Said>
+        <Said key={idea.id} words={idea} author={breakout.hidesNames ? undefined : idea.delegation?.name} />
       ))}
     </ul>
   );
@@ -61,19 +74,19 @@ interface SaidProps {
     readonly translations: readonly TranslatedWordsFragment[];
   };
   readonly author: string | undefined;
-  /** Stands before the author. */
-  readonly children?: ReactNode;
 }
 
 /** An idea or a comment, in the reader's language if it has been translated. */
-function Said({ words: { id, body, locale: written, translations }, author, children }: SaidProps) {
+function Said({ words: { id, body, locale: written, translations }, author }: SaidProps) {
   const { state, from, parts } = readingOf({ id, locale: written, texts: [body ?? ""] }, translations, locale());
   const { text, locale: shown } = parts[0]!;
   return (
     <li>
-      <p className="wall-author">
-        {children} <bdi>{author}</bdi>
-      </p>
+      {author && (
+        <p className="wall-author">
+          <bdi>{author}</bdi>
+        </p>
+      )}
       <p className="wall-words" dir="auto" lang={shown?.toLowerCase()}>
         {text}
       </p>
@@ -82,27 +95,60 @@ function Said({ words: { id, body, locale: written, translations }, author, chil
   );
 }
 
-/** An open ranking shows no counts, here as in the region. */
+/** An open ranking shows no counts, here as in the region. The topic of an erased idea has no title. */
 function Topics({ card: { ranking, topics } }: Of<"ranking">) {
-  if (!ranking.result)
-    return (
-      <ul className="wall-said">
-        {topics.slice(0, SHOWN_TOPICS).map(({ id, title }) => (
-          <li key={id} dir="auto">
-            {title}
-          </li>
-        ))}
-      </ul>
-    );
+  if (!ranking.result) return <Titles rows={topics.filter(({ title }) => title !== "")} />;
+  const chosen = ranking.result.filter(({ count, topic }) => count > 0 && topic.title !== "");
   return (
     <ol className="wall-topics">
-      {ranking.result.slice(0, SHOWN_TOPICS).map(({ rank, count, topic }) => (
+      {chosen.slice(0, SHOWN_TOPICS).map(({ rank, count, topic }) => (
         <li key={topic.id} style={varsOf({ share: count / Math.max(1, ranking.answerCount) })}>
-          <Place rank={rankOf({ rank, count })} top={1} /> <bdi>{topic.title}</bdi>{" "}
+          <Place rank={rankOf({ rank, count })} top={1} /> <bdi className="wall-words">{topic.title}</bdi>{" "}
           <b className="number">{number(count)}</b>
         </li>
       ))}
     </ol>
+  );
+}
+
+interface Row {
+  readonly id: string;
+  readonly title: string;
+  readonly words?: string;
+}
+
+const rowOfText = ({ id, correctedTitle }: Text): Row => ({ id, title: correctedTitle });
+
+const rowOfBallot = (ballot: Of<"votes">["card"]["ballots"][number]): Row => ({
+  id: ballot.id,
+  title: isOnWholeText(ballot) ? ballot.recommendation.correctedTitle : subjectOf(ballot),
+  words: progressOf(ballot),
+});
+
+/** The button may act on all rows, so they scroll instead of being cut. */
+function Titles({ rows }: { readonly rows: readonly Row[] }) {
+  return (
+    <ul className="wall-titles" tabIndex={0}>
+      {rows.map(({ id, title, words }) => (
+        <li key={id}>
+          <p className="wall-words" dir="auto">
+            {title}
+          </p>
+          {words && <p className="quiet">{words}</p>}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Changed({ heading, change }: { readonly heading: string; readonly change: Parameters<typeof piecesOf>[0] }) {
+  return (
+    <>
+      <h4 dir="auto">{heading}</h4>
+      <blockquote className="wall-change" dir="auto" tabIndex={0}>
+        <Pieces pieces={excerptOf(piecesOf(change))} />
+      </blockquote>
+    </>
   );
 }
 
@@ -135,32 +181,28 @@ function Drafted({ card: { quote, comments } }: Of<"text">) {
   );
 }
 
-function Vote({ card: { ballot, votes, quote } }: Of<"vote">) {
-  const { amendment, motion, mode } = ballot;
-  const pieces = amendment && (amendment.inLanguage?.pieces ?? amendment.pieces);
+function Vote({ card: { ballot, tally, quote } }: Of<"vote">) {
+  const { amendment, motion, mode, turnout } = ballot;
+  const heading = subjectOf(ballot);
   return (
     <>
-      {quote && !pieces && !motion ? (
-        <Quoted quote={quote} heading={t("wall.adopt", { title: quote.title })} />
+      {amendment && !motion ? (
+        <Changed heading={heading} change={amendment} />
+      ) : quote && !motion ? (
+        <Quoted quote={quote} heading={heading} />
       ) : (
-        <h4 dir="auto">{pieces && quote ? t("wall.change", { title: quote.title }) : ballot.question}</h4>
+        <h4 dir="auto">{heading}</h4>
       )}
-      {pieces && (
-        <blockquote className="wall-words" dir="auto">
-          <Pieces pieces={pieces} />
-        </blockquote>
-      )}
-      {votes && mode !== "CONSENSUS" && (
+      {turnout && mode !== "CONSENSUS" && (
         <div className="wall-last">
-          <TallyBars {...votes} expected={expectedIn(votes)} caption={t("tally.title")} />
+          <TallyBars turnout={turnout} tally={tally} expected={expectedIn(turnout)} caption={t("tally.title")} />
         </div>
       )}
     </>
   );
 }
 
-function Result({ card: { text, ballot, quote }, isSplit }: Of<"result"> & { readonly isSplit: boolean }) {
-  const decision = ballot?.decision;
+function Result({ card: { text, decision, quote }, isSplit }: Of<"result"> & { readonly isSplit: boolean }) {
   const isReady = text.state === "ADOPTED" && isSplit;
   const counts = decision?.tally ? t("ending.tally", decision.tally) : t("ending.secret");
   return (

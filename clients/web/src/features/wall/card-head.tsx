@@ -1,10 +1,13 @@
 import type { ReactNode } from "react";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
-import { turnoutSentence } from "../../parts/ballot/turnout.js";
 import { Countdown } from "../../parts/countdown.js";
 import { Icon, type IconName } from "../../parts/icon.js";
-import { type Card, expectedIn, type Region } from "./card.js";
+import { isAdopted } from "../chair/questions.js";
+import { expectedIn } from "../region-step/ballot-end.js";
+import { isUndecided } from "../region-step/region-step.js";
+import { progressOf } from "../region-step/step-words.js";
+import type { Card, Region } from "./card.js";
 import { Ring, type Share } from "./ring.js";
 
 interface Head {
@@ -15,11 +18,17 @@ interface Head {
   readonly shares: readonly Share[];
 }
 
+interface CardHeadProps {
+  readonly card: Card;
+  readonly region: Region;
+  /** Stands below the words. */
+  readonly children: ReactNode;
+}
+
 /** Where a region is, in a few words. The ring only repeats them. */
-export function CardHead({ card, region }: { readonly card: Card; readonly region: Region }) {
+export function CardHead({ card, region, children }: CardHeadProps) {
   const { title, words, centre, shares } = headOf(card, region);
-  const { state, quorum } = region;
-  const missing = quorum.requiredCount - quorum.presentCount;
+  const { state } = region;
   return (
     <div className="wall-head">
       <Ring shares={shares}>{centre}</Ring>
@@ -27,7 +36,7 @@ export function CardHead({ card, region }: { readonly card: Card; readonly regio
         <h3>{title}</h3>
         <p className="small quiet">{words}</p>
         {state !== "OPEN" && card.kind !== "idle" && <p className="small">{enumLabel("tableState", state)}</p>}
-        {!quorum.isMet && state !== "CLOSED" && <p className="small">{t("glance.missing", { count: missing })}</p>}
+        {children}
       </div>
     </div>
   );
@@ -40,7 +49,7 @@ const sharesOf = (count: number, of: number): Share[] => [
   ["none", of - count],
 ];
 
-function headOf(card: Card, { state, quorum: { presentCount: present, baseCount: base } }: Region): Head {
+function headOf(card: Card, { state, texts, quorum: { presentCount: present, baseCount: base } }: Region): Head {
   const presence = { words: t("wall.present", { present, base }), shares: sharesOf(present, base) };
   switch (card.kind) {
     case "idle":
@@ -53,18 +62,33 @@ function headOf(card: Card, { state, quorum: { presentCount: present, baseCount:
       return { title, words: t("wall.chosen", { count, of }), centre: icon("bars"), shares: sharesOf(count, of) };
     }
     case "text":
-      return { ...presence, title: t("wall.drafting"), centre: icon("pen") };
+    case "texts": {
+      const count = texts!.recommendations.filter(isUndecided).length;
+      return { ...presence, title: t("wall.texts", { count }), centre: icon("page") };
+    }
+    case "change": {
+      const title = t("wall.changes", { count: texts!.recommendations.flatMap((text) => text.votingOrder).length });
+      const count = card.change.supporterIds.length;
+      const of = Math.max(count, present);
+      return { title, words: t("wall.support", { count, of }), centre: icon("pen"), shares: sharesOf(count, of) };
+    }
     case "vote":
       return { ...presence, ...headOfVote(card) };
+    case "votes":
+      return { ...presence, title: t("wall.votes", { count: card.ballots.length }), centre: icon("ballot") };
     case "result": {
-      const isAdopted = card.text.state === "ADOPTED" || card.text.state === "FORWARDED";
-      const tally = card.ballot?.decision?.majority !== "CONSENSUS" && card.ballot?.decision?.tally;
+      const tally = card.decision?.majority !== "CONSENSUS" && card.decision?.tally;
       return {
         ...presence,
         ...(tally && { shares: sharesOfTally(tally) }),
-        title: isAdopted ? t("outcome.ADOPTED") : enumLabel("textState", card.text.state),
-        centre: icon(isAdopted ? "check" : "minus"),
+        title: isAdopted(card.text) ? t("outcome.ADOPTED") : enumLabel("textState", card.text.state),
+        centre: icon(isAdopted(card.text) ? "check" : "minus"),
       };
+    }
+    case "results": {
+      const count = card.texts.filter(isAdopted).length;
+      const title = t("wall.adopted", { count, of: card.texts.length });
+      return { ...presence, title, centre: icon(count > 0 ? "check" : "minus") };
     }
   }
 }
@@ -79,16 +103,13 @@ const sharesOfTally = (tally: Tally): Share[] => [
 
 function headOfVote({
   ballot,
-  votes,
+  tally,
 }: Extract<Card, { kind: "vote" }>): Pick<Head, "title" | "centre"> & Partial<Head> {
-  if (!votes) return { title: t("wall.voteClosed"), words: t("glance.result"), centre: icon("ballot") };
-  const centre = ballot.closesAt ? <Countdown until={ballot.closesAt} label={t("glance.closes")} /> : icon("ballot");
-  const title = t("wall.voteOpen");
-  if (ballot.mode === "CONSENSUS") return { title, words: t("mode.CONSENSUS"), centre };
-  const { voted, eligible } = votes.turnout;
-  const expected = expectedIn(votes);
-  const isRounded = ballot.mode === "SECRET" && voted < eligible;
-  const words = turnoutSentence({ voted, expected, isRounded });
-  const cast = votes.tally ? sharesOfTally(votes.tally) : [["voted", voted] as const];
-  return { title, words, centre, shares: [...cast, ["none", expected - voted]] };
+  const { turnout, closesAt, mode } = ballot;
+  if (!turnout) return { title: t("wall.voteClosed"), words: progressOf(ballot), centre: icon("ballot") };
+  const centre = closesAt ? <Countdown until={closesAt} label={t("glance.closes")} /> : icon("ballot");
+  if (mode === "CONSENSUS") return { title: t("mode.CONSENSUS"), words: progressOf(ballot), centre };
+  const cast = tally ? sharesOfTally(tally) : [["voted", turnout.voted] as const];
+  const shares = [...cast, ["none", expectedIn(turnout) - turnout.voted] as const];
+  return { title: t("wall.voteOpen"), words: progressOf(ballot), centre, shares };
 }

@@ -10,11 +10,18 @@ import { nameOf, sortByName } from "../../parts/names.js";
 import { Select } from "../../parts/select.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 
+interface LeadDialogProps extends Closable {
+  readonly id: string;
+  readonly name: string;
+  /** The participation of a delegate who has offered to lead. */
+  readonly offeredId?: string;
+}
+
 /** Makes a delegate the vice-chair of a region, in place of the delegate who has led it. */
-export function LeadDialog({ id, name, onClose }: { readonly id: string; readonly name: string } & Closable) {
+export function LeadDialog({ id, name, offeredId, onClose }: LeadDialogProps) {
   const { data, error, reload } = usePolledQuery(RegionPeopleDocument, { id, locale: locale() }, 0);
   const [appoint, end] = [useAction(SecretariatAppointDocument), useAction(SecretariatEndAppointmentDocument)];
-  const [picked, pick] = useState<string | null>(null);
+  const [picked, pick] = useState(offeredId);
   const { seats = [], appointments = [] } = data?.roundTable ?? {};
   const people = sortByName(seats, ({ delegation }) => delegation).flatMap(({ delegation }) =>
     delegation.delegates

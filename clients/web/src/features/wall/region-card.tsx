@@ -1,65 +1,57 @@
-import { useId, useMemo } from "react";
+import { type FocusEvent, useEffect, useId, useRef } from "react";
 import { Link } from "wouter";
-import { LiveRegionalSittingDocument, LiveRegionDocument } from "../../api/generated/regions.js";
-import type { LiveRegionSubscription } from "../../api/generated/types.js";
-import { Store } from "../../live/stores.js";
-import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { list } from "../../messages/formats.js";
-import { locale, t } from "../../messages/messages.js";
-import { useApp } from "../../parts/app-context.js";
+import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
-import { Loading } from "../../parts/loading.js";
-import { useStore } from "../../parts/use-store.js";
-import { type Stage, STAGES } from "../chair/stage.js";
 import { CardContent } from "./card-content.js";
 import { CardHead } from "./card-head.js";
-import { cardOf, finishedStagesOf, type Region, stageOfCard } from "./card.js";
+import { CardStep } from "./card-step.js";
+import { cardOf, type Pace, paceOf } from "./card.js";
 import { LeadDialog } from "./lead-dialog.js";
+import { RegionTime } from "./region-time.js";
+import type { Loaded, WallState } from "./use-wall.js";
 
-interface RegionCardProps {
-  readonly id: string;
-  readonly isSplit: boolean;
-  readonly mayAppoint: boolean;
+export interface RegionCardProps {
+  readonly loaded: Loaded;
+  readonly wall: WallState;
+  readonly mayLead: boolean;
 }
 
-/** One region on the wall. The server sends only what the viewer may read there. */
-export function RegionCard({ id, isSplit, mayAppoint }: RegionCardProps) {
-  const { api } = useApp();
+/** One region on the wall. */
+export function RegionCard({ loaded, wall, mayLead }: RegionCardProps) {
+  const { id, name, region, isSplit, guidance, store } = loaded;
   const heading = useId();
-  const store = useMemo(() => {
-    const query = isSplit ? LiveRegionDocument : LiveRegionalSittingDocument;
-    return new Store<LiveRegionSubscription>({
-      subscription: { subscribe: uncachedSubscribe(api), query, variables: { id, locale: locale() } },
-    });
-  }, [api, id, isSplit]);
-  const { data, error, isBehind, ended } = useStore(store);
-  const region = data?.table;
-  if (!region)
-    return (
-      <div className="wall-card is-loading">
-        <Loading error={error} retry={store.reload} />
-      </div>
-    );
-  const name = region.region?.name ?? region.title;
-  const card = cardOf(region, isSplit);
+  const keepingFocus = useKeepingFocus(heading);
+  const { isBehind, ended } = store.getState();
+  const card = cardOf(region, isSplit, guidance?.step);
+  const pace = paceOf(card, region);
+  const isAtVote = pace.some(({ stage, isCurrent }) => stage === "vote" && isCurrent);
   return (
-    <section className="wall-card" aria-labelledby={heading} data-card={card.kind}>
-      <h2 id={heading} dir="auto">
+    <section className="wall-card" aria-labelledby={heading} data-card={card.kind} {...keepingFocus}>
+      <h2 id={heading} dir="auto" tabIndex={-1}>
         {name}
       </h2>
-      <Steps stage={stageOfCard(card)} finished={finishedStagesOf(card, region)} />
+      <Steps pace={pace} />
       {(isBehind || ended) && (
         <p className="notice is-warning" role="status">
           {t("connection.outdated")}
         </p>
       )}
-      <CardHead card={card} region={region} />
+      <CardHead card={card} region={region}>
+        {isSplit && !isAtVote && <RegionTime loaded={loaded} now={wall.now} mayChange={mayLead} />}
+        {!isSplit && !region.quorum.isMet && region.state !== "CLOSED" && (
+          <p className="small">
+            {t("glance.missing", { count: region.quorum.requiredCount - region.quorum.presentCount })}
+          </p>
+        )}
+      </CardHead>
       <div className="wall-content">
-        <CardContent card={card} isSplit={isSplit} />
+        <CardContent card={card} region={region} isSplit={isSplit} />
       </div>
+      {guidance && <CardStep loaded={loaded} guidance={guidance} take={mayLead ? wall.take : null} />}
       <footer>
-        <Leads id={id} name={name} region={region} mayAppoint={mayAppoint} />
+        <Leads loaded={loaded} mayLead={mayLead} />
         <Link
           className="button is-small is-plain"
           href={`/table/${id}`}
@@ -72,26 +64,38 @@ export function RegionCard({ id, isSplit, mayAppoint }: RegionCardProps) {
   );
 }
 
-function Steps({ stage, finished }: { readonly stage: Stage | null; readonly finished: readonly Stage[] }) {
+/** A button goes with its step. The heading then takes the focus, so that the keyboard stays in the card. */
+function useKeepingFocus(headingId: string) {
+  const hasFocus = useRef(false);
+  useEffect(() => {
+    if (hasFocus.current && document.activeElement === document.body)
+      document.getElementById(headingId)?.focus({ preventScroll: true });
+  });
+  return {
+    onFocus: (): void => void (hasFocus.current = true),
+    onBlur: ({ relatedTarget }: FocusEvent): void => void (hasFocus.current = relatedTarget === null),
+  };
+}
+
+function Steps({ pace }: { readonly pace: readonly Pace[] }) {
   return (
     <ol className="wall-steps" aria-label={t("stage.title")}>
-      {STAGES.map((one) => (
-        <li key={one} aria-current={one === stage && "step"} data-finished={finished.includes(one) || undefined}>
-          {t(`stage.${one}`)}
+      {pace.map(({ stage, isCurrent, isFinished }) => (
+        <li key={stage} aria-current={isCurrent && "step"} data-finished={isFinished || undefined}>
+          {t(`stage.${stage}`)}
         </li>
       ))}
     </ol>
   );
 }
 
-function Leads(props: Omit<RegionCardProps, "isSplit"> & { readonly name: string; readonly region: Region }) {
-  const { id, name, region, mayAppoint } = props;
+function Leads({ loaded: { id, name, region }, mayLead }: Omit<RegionCardProps, "wall">) {
   const openDialog = useDialogs();
   const chairs = region.appointments.filter(({ role }) => role === "FACILITATOR");
   const leads = chairs.length > 0 ? chairs : region.appointments.filter(({ role }) => role === "VICE_CHAIR");
   const names = leads.map(({ participation }) => participation.delegation?.name ?? participation.displayName);
   const words = names.length > 0 ? t("wall.ledBy", { names: list(names) }) : null;
-  if (!mayAppoint || chairs.length > 0) return <p className="small quiet">{words}</p>;
+  if (!mayLead || chairs.length > 0) return <p className="small quiet">{words}</p>;
   const choose = (): void => openDialog((close) => <LeadDialog id={id} name={name} onClose={close} />);
   return (
     <button type="button" className="button is-small is-plain" onClick={choose}>

@@ -1,36 +1,45 @@
 import "./wall.css";
-import { useState } from "react";
+import "./card-step.css";
+import type { ReactNode } from "react";
+import { errorOf } from "../../live/stores.js";
 import { t } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
+import { Loading } from "../../parts/loading.js";
 import { RegionCard } from "./region-card.js";
-
-/** Each card is a live query, and a person can have ten different ones. */
-const CARDS_ON_PAGE = 8;
+import { CARDS_ON_PAGE, isLoaded, type WallState } from "./use-wall.js";
 
 interface WallProps {
-  /** The round tables. With `isSplit`, a card shows the item of the split, and otherwise the one under discussion. */
-  readonly regions: readonly { readonly id: string; readonly isSplit: boolean }[];
-  readonly mayAppoint: boolean;
+  readonly wall: WallState;
+  /** Whether the viewer may take steps and appoint leads in all regions. */
+  readonly mayLead: boolean;
+  /** Further cards, after those of the regions that meet. */
+  readonly children?: ReactNode;
 }
 
 /** Regions side by side, each with its step and its content. */
-export function Wall({ regions, mayAppoint }: WallProps) {
-  const [chosen, setPage] = useState(0);
-  const count = Math.ceil(regions.length / CARDS_ON_PAGE);
-  const page = Math.min(chosen, count - 1);
+export function Wall({ wall, mayLead, children }: WallProps) {
+  const { cards, count, page, setPage } = wall;
+  const pageCount = Math.ceil(count / CARDS_ON_PAGE);
   if (count === 0) return null;
   return (
     <>
       <div className="wall">
-        {regions.slice(page * CARDS_ON_PAGE, (page + 1) * CARDS_ON_PAGE).map(({ id, isSplit }) => (
-          <ErrorBoundary key={id}>
-            <RegionCard id={id} isSplit={isSplit} mayAppoint={mayAppoint} />
+        {cards.map((card) => (
+          <ErrorBoundary key={card.id}>
+            {isLoaded(card) ? (
+              <RegionCard loaded={card} wall={wall} mayLead={mayLead} />
+            ) : (
+              <div className="wall-card is-loading">
+                <Loading error={errorOf(card.store.getState().problem)} retry={card.store.reload} />
+              </div>
+            )}
           </ErrorBoundary>
         ))}
+        {children}
       </div>
-      {count > 1 && (
+      {pageCount > 1 && (
         <p className="row-of-buttons">
-          {Array.from({ length: count }, (_, index) => (
+          {Array.from({ length: pageCount }, (_, index) => (
             <button
               key={index}
               type="button"
@@ -38,10 +47,7 @@ export function Wall({ regions, mayAppoint }: WallProps) {
               aria-pressed={index === page}
               onClick={() => setPage(index)}
             >
-              {t("wall.page", {
-                first: index * CARDS_ON_PAGE + 1,
-                last: Math.min(regions.length, (index + 1) * CARDS_ON_PAGE),
-              })}
+              {t("wall.page", rangeOf(index, count))}
             </button>
           ))}
         </p>
@@ -49,3 +55,9 @@ export function Wall({ regions, mayAppoint }: WallProps) {
     </>
   );
 }
+
+/** Returns the numbers of the first and the last region on a page. */
+export const rangeOf = (page: number, count: number): { first: number; last: number } => ({
+  first: page * CARDS_ON_PAGE + 1,
+  last: Math.min(count, (page + 1) * CARDS_ON_PAGE),
+});

@@ -53,7 +53,7 @@ export default function Facilitator({ id }: { readonly id: string }) {
   );
 }
 
-/** Its areas never move. While the regions meet, the wall takes the place of steps, work and panel. */
+/** Its areas never move. While the regions meet, the wall takes the place of steps, work and panel, and has its own bar. */
 function Frame() {
   const { phase } = useFeedState();
   const { isOpen } = usePanel();
@@ -75,9 +75,9 @@ function Frame() {
           <StageBar />
           <Work />
           <SidePanel />
+          <StepBar />
         </>
       )}
-      <StepBar />
     </div>
   );
 }

@@ -14,7 +14,7 @@ import { majorityLabel } from "../../../parts/ballot/majority-label.js";
 import { useDraft } from "../../../parts/use-draft.js";
 import { hasDeadline, majorityFor, termsOf, useRules } from "./ballot-terms.js";
 import { trackOpenings } from "./track-openings.js";
-import { usualTerms } from "./usual-terms.js";
+import { usualTerms } from "../../../features/chair/usual-terms.js";
 
 export interface BallotSubject {
   readonly text: TextDetails;

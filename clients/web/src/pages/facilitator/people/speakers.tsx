@@ -5,7 +5,6 @@ import {
   FacilitatorPauseSpeakerDocument,
   FacilitatorRestoreInterventionDocument,
   FacilitatorResumeSpeakerDocument,
-  FacilitatorRuleOnPointOfOrderDocument,
   FacilitatorSkipSpeakerDocument,
   FacilitatorStartSpeakingDocument,
 } from "../../../api/generated/facilitator-actions.js";
@@ -15,10 +14,10 @@ import { useDialogs } from "../../../parts/dialog.js";
 import { Countdown } from "../../../parts/countdown.js";
 import { enumLabel, useAction } from "../../../parts/action.js";
 import { nameOf } from "../../../parts/names.js";
-import { ReasonDialog } from "../../../parts/reason-dialog.js";
 import { minutes } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { type Item, type RoundTable, useRoundTable } from "../../../features/chair/round-table-context.js";
+import { RulingDialog } from "../../../features/chair/ruling-dialog.js";
 import { currentItem } from "../../../features/chair/shown.js";
 import { useReportChange } from "../../../features/chair/undo.js";
 import { interruptedBy } from "../../../parts/interrupted.js";
@@ -152,27 +151,6 @@ function Ruling({ speaker }: { readonly speaker: Speaker }) {
         {t("speakers.reject")}
       </button>
     </p>
-  );
-}
-
-interface RulingDialogProps {
-  readonly interventionId: string;
-  readonly isUpheld: boolean;
-  readonly onClose: () => void;
-}
-
-function RulingDialog({ interventionId, isUpheld, onClose }: RulingDialogProps) {
-  const rule = useAction(FacilitatorRuleOnPointOfOrderDocument);
-  return (
-    <ReasonDialog
-      draft={`ruling ${interventionId}`}
-      title={t(isUpheld ? "speakers.uphold" : "speakers.reject")}
-      explanation={t("speakers.rulingWords")}
-      action={t("speakers.rule")}
-      problem={rule.problem}
-      onClose={onClose}
-      onConfirm={async (ruling) => (await rule.run({ input: { interventionId, isUpheld, ruling } }))?.kind === "done"}
-    />
   );
 }
 

@@ -1,5 +1,5 @@
 import "./split.css";
-import { useEffect, useRef } from "react";
+import { useEffect, useRef, useState } from "react";
 import { Link } from "wouter";
 import { BringEverybodyBackDocument, RegionsBeforeReturnDocument } from "../../../api/generated/regions.js";
 import { usePanel } from "../../../features/chair/panel-context.js";
@@ -7,43 +7,33 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useReportChange } from "../../../features/chair/undo.js";
 import { list } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { useFeed } from "../../../parts/app-context.js";
+import { useApp, useFeed } from "../../../parts/app-context.js";
 import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
-import { useWithdrawMessages } from "./message-to-all.js";
-import { type Copy, obstacleIn, resultsOf, unfinishedIn } from "./unfinished.js";
+import { useSend } from "../../../parts/use-send.js";
+import { type Fate, finishBallots, type OpenBallot, openBallotsIn, ReturnBallots } from "./return-ballots.js";
+import { type Copy, isDisputed, nameOfRegion, resultsOf, unfinishedIn } from "./unfinished.js";
 
 /** Lists what is unfinished first, then what comes back. The regions go on working, so it asks again every two seconds. */
 export default function ReturnDialog({ itemId, onClose }: { readonly itemId: string } & Closable) {
-  const { roundTable, goTo } = useRoundTable();
-  const { close } = usePanel();
-  const feed = useFeed();
-  const report = useReportChange();
-  const withdrawMessages = useWithdrawMessages();
+  const { roundTable } = useRoundTable();
+  const { clock } = useApp();
   const { data, error, reload } = usePolledQuery(RegionsBeforeReturnDocument, { id: itemId, locale: locale() }, 2);
-  const action = useAction(BringEverybodyBackDocument);
+  const [fate, setFate] = useState<Fate | null>(null);
   const isOver = roundTable.splitItem?.id !== itemId;
   useEffect(() => void (isOver && onClose()), [isOver, onClose]);
   const all = data?.node?.__typename === "AgendaItem" ? data.node.regionalItems : undefined;
   const copies = all?.filter(({ id, roundTable: { splitItem } }) => splitItem?.id === id);
-  // A refusal goes with its cause.
-  const obstacles = copies?.map(obstacleIn).filter(Boolean).join() ?? "";
-  const lastObstacles = useRef(obstacles);
-  useEffect(() => {
-    if (action.problem && lastObstacles.current && lastObstacles.current !== obstacles) action.reset();
-    lastObstacles.current = obstacles;
-  });
+  const ballots = openBallotsIn(copies ?? [], clock.now());
+  const disputed = copies?.filter(isDisputed) ?? [];
+  const action = useReturn(itemId, disputed.length > 0);
   const send = async (): Promise<null> => {
-    if (!copies || (await action.run({ input: { agendaItemId: itemId } }))?.kind !== "done") return null;
-    void withdrawMessages();
-    report(t("return.done"), null);
-    close();
-    goTo({});
-    feed.restart(); // the dialog closes with the new state, so that no step in between can be pressed
+    // The return would be refused, so no ballot must end for it.
+    if (copies) await action.run(disputed.length > 0 ? [] : ballots, fate).finally(reload);
     return null;
   };
+  const countedIds = ballots.filter(({ isReady }) => isReady || fate === "close").map(({ ballot }) => ballot.id);
   return (
     <FormDialog
       title={t("split.bringBack")}
@@ -52,28 +42,64 @@ export default function ReturnDialog({ itemId, onClose }: { readonly itemId: str
       onSend={send}
       onClose={onClose}
     >
-      {copies ? <Regions copies={copies} /> : <Loading error={error} retry={reload} />}
+      {disputed.map((copy) => (
+        <Disputed key={copy.id} copy={copy} />
+      ))}
+      <ReturnBallots ballots={ballots} fate={fate} onChoose={setFate} />
+      {copies ? <Regions copies={copies} countedIds={countedIds} /> : <Loading error={error} retry={reload} />}
     </FormDialog>
   );
 }
 
-const nameOf = ({ roundTable: { region, title } }: Copy): string => region?.name ?? title;
+/** Ends the open ballots, and then the split. */
+function useReturn(agendaItemId: string, hasDispute: boolean) {
+  const { goTo } = useRoundTable();
+  const { close } = usePanel();
+  const feed = useFeed();
+  const report = useReportChange();
+  const send = useSend();
+  const isRunning = useRef(false);
+  const [state, setState] = useState({ isBusy: false, problem: null as string | null });
+  // A refusal goes with its cause.
+  useEffect(() => void (hasDispute || setState((earlier) => ({ ...earlier, problem: null }))), [hasDispute]);
+  const bringBack = async (): Promise<string | null> => {
+    const outcome = await send(BringEverybodyBackDocument, { input: { agendaItemId, bringsIdeas: true } });
+    if (outcome.kind !== "done") return outcome.message;
+    report(t("return.done"), null);
+    close();
+    goTo({});
+    feed.restart(); // the dialog closes with the new state, so that no step in between can be pressed
+    return null;
+  };
+  const run = async (ballots: readonly OpenBallot[], fate: Fate | null): Promise<void> => {
+    if (isRunning.current) return;
+    isRunning.current = true;
+    setState({ isBusy: true, problem: null });
+    const problem = (await finishBallots(send, ballots, fate)) ?? (await bringBack());
+    isRunning.current = false;
+    setState({ isBusy: false, problem });
+  };
+  return { ...state, run };
+}
 
-function Regions({ copies }: { readonly copies: readonly Copy[] }) {
-  const unfinished = copies.filter((copy) => unfinishedIn(copy).length > 0);
-  const finished = copies.filter((copy) => resultsOf(copy).length > 0);
+function Regions({ copies, countedIds }: { readonly copies: readonly Copy[]; readonly countedIds: readonly string[] }) {
+  const regions = copies.map((copy) => ({
+    id: copy.id,
+    name: nameOfRegion(copy),
+    unfinished: unfinishedIn(copy, countedIds),
+    results: resultsOf(copy, countedIds),
+  }));
+  const behind = regions.filter(({ unfinished }) => unfinished.length > 0);
+  const hasResults = regions.some(({ results }) => results.length > 0);
   return (
     <>
-      {copies.map((copy) => (
-        <Voting key={copy.id} copy={copy} />
-      ))}
-      {unfinished.length > 0 && (
+      {behind.length > 0 && (
         <section className="notice is-warning return-list">
           <h3>{t("return.unfinished")}</h3>
           <ul>
-            {unfinished.map((copy) => (
-              <li key={copy.id}>
-                <b dir="auto">{nameOf(copy)}</b> {unfinishedIn(copy).join(" ")}
+            {behind.map(({ id, name, unfinished }) => (
+              <li key={id}>
+                <b dir="auto">{name}</b> {unfinished.join(" ")}
               </li>
             ))}
           </ul>
@@ -81,28 +107,28 @@ function Regions({ copies }: { readonly copies: readonly Copy[] }) {
         </section>
       )}
       <section className="return-list">
-        <h3>{t(finished.length > 0 ? "return.results" : "return.noResults")}</h3>
-        <ul>
-          {finished.map((copy) => (
-            <li key={copy.id}>
-              <b dir="auto">{nameOf(copy)}</b> {list(resultsOf(copy))}
-            </li>
-          ))}
-        </ul>
+        <h3>{t(hasResults ? "return.results" : "return.noResults")}</h3>
+        {hasResults && (
+          <ul>
+            {regions.map(({ id, name, results }) => (
+              <li key={id}>
+                <b dir="auto">{name}</b> {results.length > 0 ? list(results) : t("return.nothing")}
+              </li>
+            ))}
+          </ul>
+        )}
       </section>
       <p className="small quiet">{t("return.words")}</p>
     </>
   );
 }
 
-/** A vote keeps everybody waiting, so this leads to it. */
-function Voting({ copy }: { readonly copy: Copy }) {
-  const obstacle = obstacleIn(copy);
-  if (!obstacle) return null;
-  const name = nameOf(copy);
+/** A request to annul a vote keeps everybody waiting, so this leads to it. */
+function Disputed({ copy }: { readonly copy: Copy }) {
+  const name = nameOfRegion(copy);
   return (
     <p className="notice is-wrong return-voting">
-      {t(obstacle, { name })}
+      {t("return.annulment", { name })}
       <Link className="button is-small" href={`/table/${copy.roundTable.id}`}>
         {t("glance.enter", { table: name })}
       </Link>

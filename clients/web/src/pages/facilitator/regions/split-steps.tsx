@@ -4,16 +4,20 @@ import { NextButton } from "../../../features/chair/next-button.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { t } from "../../../messages/messages.js";
-import { MessageToAll } from "./message-to-all.js";
 
 const ReturnDialog = lazy(() => import("./return-dialog.js"));
 
-/** The filled button of the plenary while the regions meet. */
+/** Returns a function that opens the dialog of the return. */
+export function useAskToReturn(): () => void {
+  return useOpening()(ReturnDialog, { itemId: useRoundTable().roundTable.splitItem?.id ?? "" });
+}
+
+/** The filled button of the plenary while the regions meet, if the page shows something else than the wall. */
 export function BringBackStep() {
-  const { conference, splitItem } = useRoundTable().roundTable;
-  const ask = useOpening()(ReturnDialog, { itemId: splitItem!.id });
+  const { conference } = useRoundTable().roundTable;
+  const ask = useAskToReturn();
   if (!conference.myParticipation?.isSecretariat) return <NextButton label={t("split.awaitSecretariat")} />;
-  return <NextButton label={`${t("split.bringBack")} …`} note={<MessageToAll />} onPress={ask} />;
+  return <NextButton label={`${t("split.bringBack")} …`} onPress={ask} />;
 }
 
 /** The filled button of a region that has finished. */

@@ -1,38 +1,47 @@
 import type { RegionsBeforeReturnQuery } from "../../../api/generated/types.js";
-import { type Key, t } from "../../../messages/messages.js";
+import { isOnWholeText } from "../../../features/region-step/ballot-end.js";
+import { t } from "../../../messages/messages.js";
 
 export type Copy = Extract<RegionsBeforeReturnQuery["node"], { __typename: "AgendaItem" }>["regionalItems"][number];
 
-/** Returns why the server would refuse the return because of this region; null if it would not. */
-export function obstacleIn({ roundTable, adopted }: Copy): Key | null {
-  const [ballot] = roundTable.undeclared.nodes;
-  if (ballot) return ballot.state === "CLOSED" ? "return.notAnnounced" : "return.voting";
-  const isDisputed = adopted.some(({ ballots }) =>
-    ballots.some(({ state, annulment }) => annulment && state !== "ANNULLED"),
-  );
-  return isDisputed ? "return.annulment" : null;
-}
+export const nameOfRegion = ({ roundTable: { region, title } }: Copy): string => region?.name ?? title;
 
-/** Returns a sentence for each thing that the return would end, or leave in the region. */
-export function unfinishedIn({ breakout, recommendations, roundTable }: Copy): string[] {
+/** Whether somebody has asked to annul the vote on an adopted text. The server then refuses the return. */
+export const isDisputed = ({ adopted }: Copy): boolean =>
+  adopted.some(({ ballots }) => ballots.some(({ state, annulment }) => annulment && state !== "ANNULLED"));
+
+/** Returns a sentence for each thing that the return would end, or leave in the region. `countedIds`: the ballots that it counts. */
+export function unfinishedIn(copy: Copy, countedIds: readonly string[]): string[] {
+  const { breakout, recommendations, roundTable } = copy;
   const { ranking, answeredRanking, ideaCount = 0, topics = [] } = breakout ?? {};
-  const undecided = recommendations.filter(({ state }) => ["DRAFT", "PROPOSED", "UNDER_CONSIDERATION"].includes(state));
+  const counted = countedTexts(copy, countedIds);
+  const undecided = recommendations.filter(
+    ({ id, state }) =>
+      ["DRAFT", "PROPOSED", "UNDER_CONSIDERATION"].includes(state) && !counted.some((text) => text.id === id),
+  );
   // Delegations rank topics, so an idea outside of them is in no ranking.
-  const ranked = answeredRanking ? topics.reduce((sum, topic) => sum + topic.ideaCount, 0) : 0;
+  const unranked = answeredRanking ? ideaCount - topics.reduce((sum, topic) => sum + topic.ideaCount, 0) : 0;
   return [
     ...undecided.map(({ title }) => t("return.undecided", { title })),
     ranking?.isOpen && t("return.rankingOpen", { count: ranking.answerCount, of: ranking.expectedCount }),
     answeredRanking && answeredRanking.id !== ranking?.id && t("return.earlierRanking"),
-    ideaCount > ranked && t("return.unranked", { count: ideaCount - ranked }),
+    unranked > 0 && t("return.unranked", { count: unranked }),
     roundTable.openStrawPoll && t("return.pollOpen"),
   ].filter((sentence) => typeof sentence === "string");
 }
 
 /** Returns what goes to the plenary. */
-export function resultsOf({ breakout, recommendations }: Copy): string[] {
-  const adopted = recommendations.filter(({ state }) => state === "ADOPTED");
+export function resultsOf(copy: Copy, countedIds: readonly string[]): string[] {
+  const { answeredRanking, ideaCount = 0 } = copy.breakout ?? {};
+  const adopted = copy.recommendations.filter(({ state }) => state === "ADOPTED");
   return [
-    ...(breakout?.answeredRanking ? [t("stage.priorities")] : []),
+    ...(answeredRanking ? [t("stage.priorities")] : ideaCount > 0 ? [t("return.bySupport")] : []),
     ...adopted.map(({ title }) => t("return.text", { title })),
+    ...countedTexts(copy, countedIds).map((text) => t("return.ifAdopted", { title: text.correctedTitle })),
   ];
 }
+
+const countedTexts = ({ roundTable }: Copy, countedIds: readonly string[]) =>
+  roundTable.ballots.nodes
+    .filter((ballot) => isOnWholeText(ballot) && countedIds.includes(ballot.id))
+    .map(({ recommendation }) => recommendation);

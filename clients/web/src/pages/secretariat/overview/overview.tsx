@@ -18,6 +18,7 @@ import { shareSubscription } from "./share-subscription.js";
 import { TaskGroup, type TaskGroupProps } from "./task-group.js";
 import { findTasks, groupTasks } from "./tasks.js";
 import type { Conference, Delegation } from "../parts/types.js";
+import { useWall } from "../../../features/wall/use-wall.js";
 import { Wall } from "../../../features/wall/wall.js";
 import { ReopenButton } from "../../../features/structure/reopen-button.js";
 
@@ -37,6 +38,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
   const found = roundTables?.flatMap(({ id }) => sittings.get(id) ?? []) ?? [];
   const isSecretariat = Boolean(conference.myParticipation?.isSecretariat);
   const splitPlenary = isSecretariat && found.find(({ isSplit, isOnWall }) => isSplit && !isOnWall);
+  const wall = useWall(found.filter(({ isOnWall }) => isOnWall));
   const isComplete = people !== null && found.length === roundTables?.length;
   return (
     <>
@@ -57,7 +59,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
           </Link>
         </p>
       )}
-      <Wall regions={found.filter(({ isOnWall }) => isOnWall)} mayAppoint={isSecretariat} />
+      <Wall wall={wall} mayLead={isSecretariat} />
       {roundTables && roundTables.length > 0 && (
         <div className="sheet">
           <table className="list glance">

@@ -1,20 +1,39 @@
-import type { BallotMode, TallyVisibility } from "../../../api/generated/types.js";
-import type { RoundTable, TextDetails } from "../../../features/chair/types.js";
+import type { BallotMode, BallotState, Outcome, TallyVisibility } from "../../api/generated/types.js";
 
-interface Terms {
+export interface Terms {
   readonly mode: BallotMode;
   /** Undefined: that of the rules. */
   readonly majority: string | undefined;
   readonly tallyVisibility: TallyVisibility;
 }
 
-type Rules = RoundTable["conference"]["ruleSet"]["bodies"][number];
+interface Rules {
+  readonly mode: BallotMode;
+  readonly modes: readonly BallotMode[];
+  readonly majorities: readonly string[];
+  readonly tallyVisibility: TallyVisibility;
+}
+
+interface EarlierBallot {
+  readonly state: BallotState;
+  readonly mode: BallotMode;
+  readonly tallyVisibility: TallyVisibility;
+  readonly isAgreement: boolean;
+  readonly motion?: object | null;
+  readonly amendment: { readonly id: string } | null;
+  readonly majorityRule: { readonly name: string } | null;
+  readonly decision: { readonly outcome: Outcome } | null;
+}
 
 /**
  * Returns the terms with which a ballot begins: those of the last vote on the same question, also of a cancelled one, so that a
  * secret ballot does not become a recorded one. Otherwise those of the rules, but after an objection no consensus.
  */
-export function usualTerms({ ballots }: TextDetails, amendmentId: string | null, rules: Rules | undefined): Terms {
+export function usualTerms(
+  { ballots }: { readonly ballots: readonly EarlierBallot[] },
+  amendmentId: string | null,
+  rules: Rules | undefined,
+): Terms {
   const last = ballots.findLast(
     ({ motion, isAgreement, amendment }) => !motion && !isAgreement && (amendment?.id ?? null) === amendmentId,
   );

@@ -1,0 +1,187 @@
+import type { LiveRegionStepSubscription, Locale } from "../../api/generated/types.js";
+import { type Terms, usualTerms } from "../chair/usual-terms.js";
+import { canEnd, type RunningBallot, runningIn } from "./ballot-end.js";
+
+export type Region = LiveRegionStepSubscription["table"];
+export type Text = NonNullable<Region["texts"]>["recommendations"][number];
+type Position = NonNullable<Region["positions"]>["recommendations"][number]["amendments"][number];
+/** An open amendment, with the positions on it. */
+export type Change = Text["votingOrder"][number]["amendment"] & Position;
+
+export type RegionStep =
+  | { readonly kind: "open"; readonly roundTableId: string; readonly agendaItemId: string }
+  | { readonly kind: "resume"; readonly roundTableId: string }
+  | { readonly kind: "takeUp"; readonly agendaItemId: string }
+  | { readonly kind: "ask"; readonly breakoutId: string; readonly lastRankingId: string | null }
+  | { readonly kind: "closeRanking"; readonly rankingId: string }
+  | { readonly kind: "agree"; readonly text: Text; readonly change: Change }
+  | { readonly kind: "voteOnChange"; readonly text: Text; readonly change: Change; readonly terms: Terms }
+  | { readonly kind: "voteOnTexts"; readonly questions: readonly { readonly text: Text; readonly terms: Terms }[] }
+  | { readonly kind: "end"; readonly ballots: readonly RunningBallot[] };
+
+/** What the chair should know beside the step. */
+export type Note =
+  | { readonly kind: "quorum" | "needsWording" | "ready" | "canEnd"; readonly count: number }
+  | { readonly kind: "unopposed" | "opposed" | "contested"; readonly change: Change }
+  | { readonly kind: "sponsors"; readonly has: number; readonly required: number }
+  | { readonly kind: "languages"; readonly languages: readonly Locale[] }
+  | { readonly kind: "tooFewIdeas" | "noAnswers" | "noText" | "undecided" | "objectionTime" | "rollCall" | "ended" };
+
+export interface Guidance {
+  readonly step: RegionStep | null;
+  /** Whether the region cannot go on without the chair. Otherwise the step would come early. */
+  readonly isWaiting: boolean;
+  /** Whether the step needs a look at this region, so that the button for all regions leaves it out. */
+  readonly needsCare: boolean;
+  /** What the delegates are still to send. */
+  readonly awaited: "ideas" | "priorities" | "texts" | "votes" | null;
+  readonly notes: readonly Note[];
+}
+
+const NOTHING: Guidance = { step: null, isWaiting: false, needsCare: false, awaited: null, notes: [] };
+
+/** Returns what comes next in a region of a split. `now` is the server's time, in milliseconds. */
+export function regionStep(region: Region, now: number): Guidance {
+  const { id: roundTableId, state, plan: item, quorum, conference } = region;
+  if (!item || state === "CLOSED" || state === "CANCELLED") return NOTHING;
+  if (region.ballots.nodes.length > 0) return ballotStep(runningIn(region), now);
+  // Somebody has chosen each of these states, so only that region's button ends them.
+  if (state === "SUSPENDED") return { ...NOTHING, step: { kind: "resume", roundTableId }, needsCare: true };
+  if (item.state === "PENDING" && state === "OPEN")
+    return { ...NOTHING, step: { kind: "takeUp", agendaItemId: item.id }, needsCare: true };
+  if (item.state === "CLOSED" || item.state === "DEFERRED") return { ...NOTHING, notes: [{ kind: "ended" }] };
+  if (state === "SCHEDULED" && (quorum.isMet || !conference.ruleSet.quorum.at.includes("OPEN_SITTING")))
+    return { ...NOTHING, step: { kind: "open", roundTableId, agendaItemId: item.id }, isWaiting: true };
+  const guidance = priorityStep(region, now) ?? textStep(region, now);
+  if (quorum.isMet) return guidance;
+  return {
+    ...guidance,
+    notes: [{ kind: "quorum", count: quorum.requiredCount - quorum.presentCount }, ...guidance.notes],
+  };
+}
+
+export const isUndecided = ({ state }: Pick<Text, "state">): boolean =>
+  state === "PROPOSED" || state === "UNDER_CONSIDERATION";
+
+function ballotStep(ballots: readonly RunningBallot[], now: number): Guidance {
+  const ready = ballots.filter((ballot) => canEnd(ballot, now));
+  if (ready.length > 0) {
+    const count = ready.filter(({ state }) => state !== "CLOSED").length;
+    const notes: Note[] = count > 0 ? [{ kind: "canEnd", count }] : [];
+    return { ...NOTHING, step: { kind: "end", ballots: ready }, isWaiting: true, notes };
+  }
+  const votes = ballots.filter(({ mode }) => mode !== "CONSENSUS");
+  if (votes.length === 0) return { ...NOTHING, awaited: "votes", notes: [{ kind: "objectionTime" }] };
+  const notes: Note[] = votes.some(({ mode }) => mode === "ROLL_CALL") ? [{ kind: "rollCall" }] : [];
+  return { ...NOTHING, step: { kind: "end", ballots: votes }, needsCare: true, awaited: "votes", notes };
+}
+
+/** Null if the region is past its priorities. */
+function priorityStep(region: Region, now: number): Guidance | null {
+  const { id: breakoutId = "", isOpen, plannedStep, timerEndsAt } = region.plan?.breakout ?? {};
+  const ranking = region.ranking?.breakout?.ranking;
+  const hasClock = Boolean(plannedStep && timerEndsAt);
+  const isDue = !hasClock && isTimeUp(region, now);
+  if (ranking?.isOpen) {
+    const haveAllAnswered = ranking.answerCount > 0 && ranking.answerCount >= ranking.expectedCount;
+    const isWaiting = isDue || (!hasClock && haveAllAnswered);
+    return { ...NOTHING, step: { kind: "closeRanking", rankingId: ranking.id }, isWaiting, awaited: "priorities" };
+  }
+  const texts = textsOf(region);
+  if (!isOpen || (plannedStep ? plannedStep !== "IDEAS" : ranking || texts.length > 0)) return null;
+  const { ideaCount = 0, topics = [] } = region.ideas?.breakout ?? {};
+  const ungrouped = ideaCount - topics.reduce((sum, topic) => sum + topic.ideaCount, 0);
+  if (topics.length + ungrouped >= 2) {
+    const step = { kind: "ask", breakoutId, lastRankingId: ranking?.id ?? null } as const;
+    return { ...NOTHING, step, isWaiting: isDue, awaited: "ideas" };
+  }
+  return texts.length > 0 ? null : { ...NOTHING, awaited: "ideas", notes: [{ kind: "tooFewIdeas" }] };
+}
+
+function textStep(region: Region, now: number): Guidance {
+  const { plan, plannedStep } = region.plan?.breakout ?? {};
+  const texts = textsOf(region);
+  const undecided = texts.filter(isUndecided);
+  const isUp = isTimeUp(region, now);
+  if (undecided.length > 0) {
+    // A plan without a text has no time for one.
+    const isWaiting = plannedStep ? plannedStep === "TEXT" && isUp : Boolean(plan) || isUp;
+    // Without the quorum, nothing can be agreed, and a vote would decide nothing.
+    if (!region.quorum.isMet) return { ...NOTHING, isWaiting };
+    return { ...NOTHING, ...(changeStep(region, undecided) ?? voteStep(region, undecided)), isWaiting };
+  }
+  if (texts.length > 0) return NOTHING;
+  const notes: Note[] = region.ranking?.breakout?.ranking?.answerCount === 0 ? [{ kind: "noAnswers" }] : [];
+  if (plannedStep !== "TEXT") return { ...NOTHING, notes };
+  return { ...NOTHING, isWaiting: isUp, awaited: isUp ? null : "texts", notes: [...notes, { kind: "noText" }] };
+}
+
+function changeStep(region: Region, texts: readonly Text[]): Partial<Guidance> | null {
+  const text = texts.find(({ votingOrder }) => votingOrder.length > 0);
+  if (!text) return null;
+  const { amendment } = text.votingOrder[0]!;
+  const positions = region.positions?.recommendations.flatMap(({ amendments }) => amendments);
+  const change = { ...amendment, ...positions!.find(({ id }) => id === amendment.id)! };
+  const wording = wordingNotes(texts);
+  if (change.canBeAgreed)
+    return { step: { kind: "agree", text, change }, notes: [{ kind: "unopposed", change }, ...wording] };
+  const isOpposed = change.opponentIds.length > 0;
+  const terms = termsOf(region, text, change.id, isOpposed);
+  const notes: Note[] = [{ kind: isOpposed ? "opposed" : "contested", change }, ...wording];
+  return { step: { kind: "voteOnChange", text, change, terms }, notes };
+}
+
+/** A vote drops the proposals that wait for their wording, and the same question again may fail again. Such texts come last. */
+function voteStep(region: Region, texts: readonly Text[]): Partial<Guidance> {
+  const obstacles = texts.map((text) => obstacleTo(region, text));
+  const possible = texts
+    .filter((_, index) => !obstacles[index])
+    .map((text) => ({ text, terms: termsOf(region, text, null, false) }));
+  const plain = possible.filter(
+    ({ text, terms }) => text.waitingProposals.length === 0 && !undecidedModes(text).includes(terms.mode),
+  );
+  const questions = plain.length > 0 ? plain : possible;
+  const notes: Note[] = [...wordingNotes(texts), ...obstacles.filter((note) => note !== null).slice(0, 1)];
+  if (questions.some(({ text }) => undecidedModes(text).length > 0)) notes.push({ kind: "undecided" });
+  if (plain.length > 0) notes.push({ kind: "ready", count: plain.length });
+  const step = questions.length > 0 ? ({ kind: "voteOnTexts", questions } as const) : null;
+  return { step, needsCare: step !== null && plain.length === 0, notes };
+}
+
+/** Without a lead, nobody in the region can tell agreement from inattention. So the delegations vote, as they do on what is opposed. */
+function termsOf(region: Region, text: Text, amendmentId: string | null, isOpposed: boolean): Terms {
+  const rules = rulesOf(region);
+  const hasLead = region.appointments.some(({ role }) => role === "FACILITATOR" || role === "VICE_CHAIR");
+  const wantsVote = !hasLead || (isOpposed && rules?.mode === "CONSENSUS");
+  const isRecorded = wantsVote && rules?.modes.includes("RECORDED");
+  return usualTerms(text, amendmentId, isRecorded ? { ...rules!, mode: "RECORDED" } : rules);
+}
+
+function obstacleTo(region: Region, { isChairsText, sponsors, currentVersion }: Text): Note | null {
+  const required = region.conference.ruleSet.minimumSponsors;
+  if (!isChairsText && sponsors.length < required) return { kind: "sponsors", has: sponsors.length, required };
+  const languages = currentVersion.languages
+    .filter(({ conformity }) => conformity !== "ORIGINAL" && conformity !== "CONFORMED")
+    .map(({ locale }) => locale);
+  return rulesOf(region)?.hasLanguageGate && languages.length > 0 ? { kind: "languages", languages } : null;
+}
+
+function wordingNotes(texts: readonly Text[]): Note[] {
+  const count = texts.flatMap(({ waitingProposals }) => waitingProposals).length;
+  return count > 0 ? [{ kind: "needsWording", count }] : [];
+}
+
+/** Returns the modes in which an undecided text was put to the region already. */
+const undecidedModes = ({ ballots }: Text): string[] =>
+  ballots.filter(({ state, amendment }) => state === "DECLARED" && !amendment).map(({ mode }) => mode);
+
+/** When an item is split again, what the first return took to the plenary does not count. */
+const textsOf = ({ texts }: Region): Text[] =>
+  texts?.recommendations.filter(({ state }) => state !== "FORWARDED") ?? [];
+
+const rulesOf = ({ conference }: Region) => conference.ruleSet.bodies.find(({ kind }) => kind === "REGIONAL");
+
+function isTimeUp({ plan }: Region, now: number): boolean {
+  const endsAt = plan?.breakout?.timerEndsAt;
+  return Boolean(endsAt) && Date.parse(endsAt!) <= now;
+}

@@ -1,0 +1,62 @@
+import { t } from "../../messages/messages.js";
+import { useApp } from "../../parts/app-context.js";
+import { Dialog } from "../../parts/dialog.js";
+import type { Closable } from "../../parts/form-dialog.js";
+import { canEnd } from "./ballot-end.js";
+import type { RegionStep } from "./region-step.js";
+import { progressOf, subjectOf } from "./step-words.js";
+
+interface StepDialogProps extends Closable {
+  /** The label of the button that was pressed. */
+  readonly label: string;
+  /** The steps as they were then, so that the user confirms nothing else. A region has no name on its own page. */
+  readonly steps: readonly { readonly name?: string; readonly step: RegionStep }[];
+  readonly onConfirm: () => void;
+}
+
+/** Asks once before votes on whole texts are closed, and before a vote drops a proposal. */
+export function StepDialog({ label, steps, onConfirm, onClose }: StepDialogProps) {
+  const title = label.replace(/ …$/, "");
+  const confirm = (): void => {
+    onClose();
+    onConfirm();
+  };
+  return (
+    <Dialog
+      title={title}
+      onClose={onClose}
+      actions={
+        <>
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.cancel")}
+          </button>
+          <button type="button" className="button is-main" onClick={({ detail }) => detail < 2 && confirm()}>
+            {title}
+          </button>
+        </>
+      }
+    >
+      {steps.map(({ name, step }, index) => (
+        <div key={index}>
+          {name && <b dir="auto">{name}</b>}
+          <Effects step={step} />
+        </div>
+      ))}
+      <p className="small quiet">{t("close.forGood")}</p>
+    </Dialog>
+  );
+}
+
+function Effects({ step }: { readonly step: RegionStep }) {
+  const { clock } = useApp();
+  if (step.kind === "voteOnTexts") {
+    const count = step.questions.flatMap(({ text }) => text.waitingProposals).length;
+    return <p className="notice is-warning">{t("proposals.before.vote", { count })}</p>;
+  }
+  if (step.kind !== "end") return null;
+  return step.ballots.map((ballot) => (
+    <p key={ballot.id} className={canEnd(ballot, clock.now()) ? undefined : "notice is-warning"}>
+      <bdi>{subjectOf(ballot)}</bdi> <span className="quiet">{progressOf(ballot)}</span>
+    </p>
+  ));
+}

@@ -1,0 +1,54 @@
+import { type ReactNode, useMemo, useState } from "react";
+import { LiveRegionStepDocument } from "../../api/generated/region-step.js";
+import type { LiveRegionStepSubscription } from "../../api/generated/types.js";
+import { Store } from "../../live/stores.js";
+import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
+import { locale, t } from "../../messages/messages.js";
+import { useApp } from "../../parts/app-context.js";
+import { useStore } from "../../parts/use-store.js";
+import { regionStep } from "./region-step.js";
+import { StepDialog } from "./step-dialog.js";
+import { asksFirst, labelOf, sentenceOf } from "./step-words.js";
+import { useServerTime } from "./use-server-time.js";
+import { useSteps } from "./use-steps.js";
+
+export interface LeadStep {
+  /** The label of the button or, without `run`, what the region waits for. */
+  readonly label: string;
+  /** Takes the step, or asks first. Null if there is none. */
+  readonly run: (() => void) | null;
+  /** Whether the region cannot go on without this step. Otherwise it would come early. */
+  readonly isWaiting: boolean;
+  /** What the lead should know, such as "A change needs wording". */
+  readonly notes: readonly string[];
+  readonly isBusy: boolean;
+  /** Why the step has failed. */
+  readonly problem: string | null;
+  /** The confirmation while it is open. The caller must render it. */
+  readonly dialog: ReactNode;
+}
+
+/** Follows the next step of the region that the user leads; null while it loads. */
+export function useRegionStep(id: string): LeadStep | null {
+  const { api } = useApp();
+  const store = useMemo(() => {
+    const variables = { id, locale: locale() };
+    return new Store<LiveRegionStepSubscription>({
+      subscription: { subscribe: uncachedSubscribe(api), query: LiveRegionStepDocument, variables },
+    });
+  }, [api, id]);
+  const region = useStore(store).data?.table;
+  const now = useServerTime();
+  const { take, attemptAt } = useSteps();
+  const [dialog, setDialog] = useState<ReactNode>(null);
+  if (!region) return null;
+  const { step, isWaiting, awaited, notes } = regionStep(region, now);
+  const { isBusy, problem } = attemptAt(id, step);
+  const shown = { isWaiting, notes: notes.map(sentenceOf), isBusy, problem, dialog };
+  if (!step) return { ...shown, label: awaited ? t(`regionStep.await.${awaited}`) : t("split.awaitReturn"), run: null };
+  const label = labelOf(step, isWaiting);
+  const send = (): void => void take(id, step);
+  const ask = (): void =>
+    setDialog(<StepDialog label={label} steps={[{ step }]} onConfirm={send} onClose={() => setDialog(null)} />);
+  return { ...shown, label, run: asksFirst(step) ? ask : send };
+}

@@ -1,0 +1,117 @@
+import { useState } from "react";
+import {
+  BoardExtendBreakoutTimerDocument,
+  BoardSetBreakoutTimerDocument,
+  BoardStopBreakoutTimerDocument,
+} from "../../api/generated/breakout-board.js";
+import { minutes } from "../../messages/formats.js";
+import { t } from "../../messages/messages.js";
+import type { Outcome } from "../../parts/action.js";
+import { Icon } from "../../parts/icon.js";
+import { Menu } from "../../parts/menu.js";
+import { Problem } from "../../parts/problem.js";
+import { type Send, useSend } from "../../parts/use-send.js";
+import type { Loaded } from "./use-wall.js";
+
+const STEP_MINUTES = 2;
+const STEP_SECONDS = 60 * STEP_MINUTES;
+/** The most that one mutation sets or adds. */
+const MAX_SECONDS = 3600;
+const ICONS = { more: "plus", less: "minus", stop: "pause" } as const;
+
+type TimeChange = keyof typeof ICONS;
+
+interface Clock {
+  readonly name: string;
+  readonly breakoutId: string;
+  /** Null while it is stopped. */
+  readonly secondsLeft: number | null;
+}
+
+/** Returns the clock of a region's step; null if the region has neither a plan nor a timer. */
+export function clockOf({ name, region: { plan, state } }: Loaded, now: number): Clock | null {
+  const { id: breakoutId = "", isOpen, plannedStep, timerEndsAt } = plan?.breakout ?? {};
+  if (!isOpen || !(plannedStep ?? timerEndsAt) || (state !== "OPEN" && state !== "SCHEDULED")) return null;
+  const secondsLeft = timerEndsAt ? Math.max(0, Math.round((Date.parse(timerEndsAt) - now) / 1000)) : null;
+  return { name, breakoutId, secondsLeft };
+}
+
+interface RegionTimeProps {
+  readonly loaded: Loaded;
+  readonly now: number;
+  readonly mayChange: boolean;
+}
+
+/** The time of a region's step, with the menu that changes it there. */
+export function RegionTime({ loaded, now, mayChange }: RegionTimeProps) {
+  const [problem, setProblem] = useState<string | null>(null);
+  const clock = clockOf(loaded, now);
+  if (!clock) return null;
+  const { secondsLeft } = clock;
+  const step = loaded.region.plan?.breakout?.plannedStep ?? "TEXT";
+  const words = secondsLeft
+    ? t(`wall.time.${step}`, { time: minutes(secondsLeft) })
+    : t(secondsLeft === 0 ? "wall.time.up" : "wall.time.stopped");
+  return (
+    <div className="wall-time" data-up={secondsLeft === 0 || undefined}>
+      {mayChange ? (
+        <Menu label={words}>{() => <TimeChoices clocks={[clock]} onProblem={setProblem} />}</Menu>
+      ) : (
+        <p>{words}</p>
+      )}
+      <Problem message={problem} />
+    </div>
+  );
+}
+
+interface TimeChoicesProps {
+  readonly clocks: readonly Clock[];
+  /** Gets null before each change. */
+  readonly onProblem: (message: string | null) => void;
+}
+
+/** The entries of a menu that change the time of the step in some regions. Each acts on the clocks that it fits. */
+export function TimeChoices({ clocks, onProblem }: TimeChoicesProps) {
+  const send = useSend();
+  const apply = (change: TimeChange, wanted: readonly Clock[]): void => {
+    onProblem(null);
+    for (const clock of wanted)
+      void changeTime(send, clock, change).then((outcome) => {
+        if (outcome.kind !== "done") onProblem(t("wall.inRegion", { name: clock.name, message: outcome.message }));
+      });
+  };
+  const running = clocks.filter(({ secondsLeft }) => secondsLeft !== null);
+  const isStopped = running.length === 0;
+  // More time for all must not start a clock that the chair has stopped.
+  const fitting: Record<TimeChange, readonly Clock[]> = {
+    more: isStopped ? clocks : running,
+    less: running.filter(({ secondsLeft }) => secondsLeft! > STEP_SECONDS),
+    stop: running,
+  };
+  return (["more", "less", "stop"] as const)
+    .filter((change) => fitting[change].length > 0)
+    .map((change) => (
+      <button key={change} type="button" className="button is-plain" onClick={() => apply(change, fitting[change])}>
+        <Icon name={ICONS[change]} />{" "}
+        {t(isStopped ? "wall.time.start" : `wall.time.${change}`, { count: STEP_MINUTES })}
+      </button>
+    ));
+}
+
+async function changeTime(
+  send: Send,
+  { breakoutId, secondsLeft }: Clock,
+  change: TimeChange,
+): Promise<Outcome<unknown>> {
+  const set = (seconds: number) => send(BoardSetBreakoutTimerDocument, { input: { breakoutId, seconds } });
+  const extend = (seconds: number) => send(BoardExtendBreakoutTimerDocument, { input: { breakoutId, seconds } });
+  if (change === "stop") return send(BoardStopBreakoutTimerDocument, { input: { breakoutId } });
+  if (secondsLeft === null) return set(STEP_SECONDS);
+  if (change === "more") return extend(STEP_SECONDS);
+  // The step of the text inherits unused time, so it can have more than an hour.
+  const wanted = secondsLeft - STEP_SECONDS;
+  let outcome: Outcome<unknown> = await set(Math.min(wanted, MAX_SECONDS));
+  for (let rest = wanted - MAX_SECONDS; rest > 0 && outcome.kind === "done"; rest -= MAX_SECONDS)
+    outcome = await extend(Math.min(rest, MAX_SECONDS));
+  return outcome;
+}
