@@ -114,7 +114,7 @@ describe("free text and the audit trail", () => {
     const delegationIds = [(await idsByCode(server, conferenceId))("ZM")];
     const regions = [{ name: TEXT, nameTranslations: TRANSLATIONS, delegationIds }];
     await send(chair, "splitByRegion", { agendaItemId, regions, question: TEXT });
-    await send(chair, "changeSplit", { agendaItemId, question: `${TEXT}?` });
+    await send(chair, "changeSplit", { agendaItemId, question: TEXT, locale: "FR" });
     await send(chair, "returnToPlenary", { agendaItemId });
     splitId = conferenceId;
   }
