@@ -1,10 +1,11 @@
 // Covers: domain/split/ pages/delegate/ pages/round-table-page features/moving/ features/breakout/ features/drafting/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
-import { postIdea, readNode } from "../support/breakout.js";
+import { agendaItemIds, postIdea, readNode } from "../support/breakout.js";
+import { rulesWith } from "../support/rules.js";
 import { bringBack, declare, proposeText, type RegionalItem, split, voteFor } from "../support/split.js";
 import { step } from "../support/step.js";
-import { change, read } from "../support/structure.js";
+import { buildStructure, change, read } from "../support/structure.js";
 import { expectUsable } from "./breakout-round-table.js";
 import { choose, send } from "./delegate-round-table.js";
 import {
@@ -125,7 +126,6 @@ describeInBrowser("phones while the regions meet", () => {
     };
     const expectAt = (words: RegExp) => expectText(zambia.locator(".pace [aria-current=step]"), words);
     const ideaIds: string[] = [];
-    const textIds: string[] = [];
 
     await step("ideas have their minutes, and are not ordered by support", async () => {
       for (let index = 0; index < 12; index += 1) {
@@ -196,7 +196,7 @@ describeInBrowser("phones while the regions meet", () => {
       const title = zambia.getByRole("textbox", { name: "Title" });
       expect(await title.inputValue()).toBe("");
       await title.fill("Faster replies");
-      textIds.push(await proposeText(kenya, africa, "Ports"));
+      await proposeText(kenya, africa, "Ports");
       await expectText(nigeria.locator(".drafting-sheet h2"), "Ports");
       await inspect("one text");
       const words = "Asks for one request form.\n\nUrges bureaus to answer within five days.";
@@ -210,7 +210,7 @@ describeInBrowser("phones while the regions meet", () => {
       const long = "Invites members to share what they know about stolen cars. ".repeat(15);
       for (const title of ["Courts", "Training", "Money"]) {
         const input = { agendaItemId: africa.agendaItemId, title, text: `${long}The end of ${title}.` };
-        textIds.push((await change(kenya, "proposeRecommendation", input, "recommendation { id }")).recommendation.id);
+        await change(kenya, "proposeRecommendation", input);
       }
       await zambia.getByRole("button", { name: /^Paragraph 2/ }).click();
       await button(zambia, "Propose a change").click();
@@ -261,4 +261,145 @@ describeInBrowser("phones while the regions meet", () => {
       await inspect("the end");
     });
   }, 300_000);
+
+  it("give a lead one strip, from the appointment to the return", async () => {
+    const meeting = await openPhoneMeeting(environment, "ZM KE EG CA");
+    const { chair, heads, agendaItemId, idOf, personOf, visit } = meeting;
+    const [zambia, egypt] = [await visit("ZM"), await visit("EG", { language: "ar" })];
+    const regions = [
+      { name: "Africa", code: "AFRICA", delegationIds: ["ZM", "KE", "EG"].map(idOf) },
+      { name: "North", code: "NORTH", delegationIds: [idOf("CA")] },
+    ];
+    const africa = (await split(chair, agendaItemId, { minutes: 45, plan: PLAN, regions })).AFRICA!;
+    const { roundTableId } = africa;
+    const kenya = heads["KE"]!;
+    const strip = zambia.getByRole("region", { name: "You lead" });
+    const appoint = async (country: string): Promise<string> => {
+      const input = { roundTableId, participationId: await personOf(country), role: "VICE_CHAIR" };
+      return (await change(chair, "appoint", input, "appointment { id }")).appointment.id;
+    };
+    const takeStep = async (name: string | RegExp): Promise<void> => {
+      await strip.getByRole("button", { name, disabled: false }).press("Enter");
+    };
+    const inspect = async (where: string): Promise<void> => {
+      for (const page of [zambia, egypt]) await expectUsable(page, where);
+    };
+
+    await step("an appointment keeps the page and what is typed, and so does its end", async () => {
+      await zambia.locator("textarea[name^=idea]").fill("Half a thought");
+      await change(heads["ZM"]!, "callChair", { roundTableId, reason: "OFFER_TO_LEAD" });
+      await expectText(zambia.locator(".own-request"), "Your delegation has offered to lead.");
+      const appointmentId = await appoint("ZM");
+      await strip.waitFor();
+      await expectCount(zambia.locator(".own-request"), 0);
+      expect(await zambia.evaluate("document.activeElement.value")).toBe("Half a thought");
+      await change(chair, "endAppointment", { appointmentId });
+      await expectCount(strip, 0);
+      await button(zambia, "Post this challenge").click();
+      await expectText(zambia.locator(".idea-words"), "Half a thought");
+      for (const country of ["ZM", "EG"]) await appoint(country);
+    });
+
+    await step("the button is quiet until the lead has chosen", async () => {
+      await postIdea(kenya, africa.breakoutId, "Ports have no scanners.");
+      await takeStep("Ask for priorities now");
+      await zambia.getByRole("checkbox", { name: "Ports" }).check();
+      await strip.getByRole("button", { name: "Close the ranking now" }).waitFor();
+      await expectCount(strip.locator(".is-main"), 0);
+      await inspect("a lead chooses");
+      await button(zambia, "Send 1 priority").click();
+      await expectCount(strip.locator(".is-main"), 1);
+    });
+
+    await step("the menu leads to the chair's page, and a reload stays on either", async () => {
+      await strip.locator("summary").press("Enter");
+      await button(zambia, "Chair’s page").click();
+      await zambia.reload();
+      await button(zambia.locator(".facilitator"), "My delegation").click();
+      await zambia.reload();
+      await takeStep("Close the ranking now");
+    });
+
+    await step("the strip agrees a change and takes the text through its vote", async () => {
+      await zambia.getByRole("button", { name: /^Write a recommendation on this/ }).waitFor();
+      await inspect("a lead at the result");
+      await proposeText(kenya, africa, "Ports");
+      await button(zambia, "Propose a change").click();
+      await zambia.locator(".amendment-form textarea").first().fill("Urges members to check cars at borders.");
+      await button(zambia, "Propose the change").click();
+      await strip.getByRole("button", { name: /^Agree on .*borders/ }).waitFor();
+      await inspect("a lead at the text");
+      await takeStep(/^Agree on/);
+      await takeStep("Vote on the text");
+      await zambia.locator(".choice").first().waitFor();
+      const [{ id: ballotId }] = (await read(chair, "roundTable", roundTableId, "openBallots { id }")).openBallots;
+      await expectCount(strip.locator(".is-main"), 0);
+      await inspect("a lead votes");
+      await choose(zambia, "FOR");
+      await send(zambia);
+      for (const head of [kenya, heads["EG"]!]) await change(head, "castVote", { ballotId, choice: "FOR" });
+      await takeStep("Close the vote …");
+      await button(zambia.getByRole("dialog"), "Close the vote").click();
+      await expectText(strip, "Waiting for the other regions");
+      await expectText(zambia.locator(".region-waits"), "Your region has finished");
+      await inspect("a lead waits");
+    });
+
+    await step("a region that is suspended or closed waits, and the return ends the strip", async () => {
+      await change(heads["ZM"]!, "suspendRoundTable", { roundTableId });
+      await expectText(zambia.locator(".region-waits"), "Your region has paused");
+      await change(heads["ZM"]!, "resumeRoundTable", { roundTableId });
+      await change(heads["ZM"]!, "closeRoundTable", { roundTableId });
+      await zambia.locator(".ended").waitFor();
+      await expectText(zambia.locator(".region-waits"), "Please wait for the others");
+      await inspect("a closed region");
+      await bringBack(chair, agendaItemId);
+      await zambia.waitForURL(`**/table/${meeting.roundTableId}`);
+      await zambia.getByText("Everybody is back together", { exact: true }).waitFor();
+      await expectCount(strip, 0);
+    });
+  }, 180_000);
+
+  it("say what is true without answers, without a quorum, and at the end of a plan without a text", async () => {
+    const quorum = { numerator: 1, denominator: 2, strict: true, at: ["OPEN_SITTING"] };
+    const options = { furtherItems: 2, rules: rulesWith({ code: "OPENING", quorum }) };
+    const { conference, secretariat, tables } = await buildStructure(environment.server, options);
+    const [, firstId, secondId] = (await agendaItemIds(secretariat, tables.plenary)) as [string, string, string];
+    const zambia = await conference.as("head-zm");
+    for (const head of ["zm", "ca", "us"])
+      await change(await conference.as(`head-${head}`), "checkIn", { roundTableId: tables.plenary });
+    await change(secretariat, "openRoundTable", { roundTableId: tables.plenary });
+    const { page } = await environment.visit(conference.codes.get("head-zm")!, `/table/${tables.plenary}`, {
+      width: 360,
+    });
+    const rankUnanswered = async (agendaItemId: string, plan: object): Promise<RegionalItem> => {
+      const africa = (await split(secretariat, agendaItemId, { plan })).AFRICA!;
+      for (const body of ["Ports", "Courts"]) await postIdea(zambia, africa.breakoutId, body);
+      await endStep(africa);
+      await page.getByRole("checkbox", { name: "Ports" }).waitFor();
+      await endStep(africa);
+      await page.getByRole("heading", { name: "Nobody named priorities" }).waitFor();
+      return africa;
+    };
+
+    const africa = await rankUnanswered(firstId, PLAN);
+    await expectText(page.locator(".region-waits"), /lacks its quorum \(1 of 2\).*only once the chair has opened/);
+    await expectUsable(page, "no answers and no quorum");
+    await button(page, "Write a recommendation").click();
+    await page.getByRole("textbox", { name: "Title" }).fill("Scanners");
+    await page.getByRole("textbox", { name: "Text" }).fill("Asks for scanners.");
+    await button(page, "Save as a private draft").click();
+    await page.getByRole("heading", { name: "Private draft" }).waitFor();
+    await change(await conference.as("head-ke"), "checkIn", { roundTableId: africa.roundTableId });
+    await change(secretariat, "openRoundTable", { roundTableId: africa.roundTableId });
+    await change(secretariat, "takeUpAgendaItem", { agendaItemId: africa.agendaItemId });
+    await button(page, "Propose the text").click();
+    await expectText(page.locator(".drafting-phone h2"), "Scanners");
+
+    await bringBack(secretariat, firstId);
+    await rankUnanswered(secondId, { ideaMinutes: 5, priorityMinutes: 5 });
+    await expectTexts(page.locator(".pace > li"), ["Ideas", "Priorities"]);
+    await expectText(page.locator(".region-waits"), "Please wait for the others");
+    await expectCount(page.getByRole("button", { name: /recommendation|Draft a text/ }), 0);
+  }, 120_000);
 });

@@ -204,6 +204,8 @@ describeInBrowser("regions, from an empty meeting", () => {
         const ideaIds = [await postIdea(people.get("GH")!, africa.breakoutId, `We suffer from this: ${title}.`)];
         await createTopic(staff, africa.breakoutId, title, { ideaIds });
       }
+      await kenya.locator(".lead-strip summary").click();
+      await kenya.getByRole("button", { name: "Chair’s page" }).click();
       await expectText(kenya.locator(".facilitator .latest-notice"), /room A/);
       await takeStep(kenya, "Ask for priorities");
       await expectText(kenya.locator(".own-seat[data-asked]"), /has not chosen its priorities/);
@@ -212,6 +214,7 @@ describeInBrowser("regions, from an empty meeting", () => {
       await kenya.getByRole("checkbox", { name: "Slow replies" }).check();
       await kenya.getByRole("button", { name: /^Send/ }).click();
       await expectText(cardOf("Africa"), /1\D+of\D+7\D+have chosen/);
+      await kenya.locator(".lead-strip summary").click();
       await kenya.getByRole("button", { name: "Chair’s page" }).click();
       await takeStep(kenya, /^Close the ranking/);
       await kenya
@@ -246,9 +249,11 @@ describeInBrowser("regions, from an empty meeting", () => {
       const { id } = await regionOf(people.get("GH")!);
       const { openBallots } = await read(staff, "roundTable", id, "openBallots { id }");
       await change(staff, "closeBallot", { ballotId: openBallots[0].id });
-      await kenya.getByRole("button", { name: "Chair’s page" }).click();
-      await takeStep(kenya, room.t("steps.announce"));
-      await expectText(kenya.locator(".next-step"), "Waiting for the other regions");
+      await kenya
+        .locator(".lead-strip")
+        .getByRole("button", { name: room.t("steps.announce") })
+        .click();
+      await expectText(kenya.locator(".lead-strip"), "Waiting for the other regions");
     });
 
     await step("two clicks bring everybody back", async () => {
@@ -310,7 +315,7 @@ describeInBrowser("regions, from an empty meeting", () => {
       await expectIn(france, /Americas/);
       await expectIn(germany, /Europe/);
       await expectText(cardOf("Africa"), /0 ideas[^]*Kenya/);
-      await expectText(kenya.locator(".next-step"), "Waiting for ideas");
+      await expectText(kenya.locator(".lead-strip"), "Priorities need at least two ideas");
     });
 
     await step("the end shows what each split has brought", async () => {

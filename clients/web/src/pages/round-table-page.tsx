@@ -1,5 +1,6 @@
-import { lazy, Suspense, useEffect, useState } from "react";
+import { lazy, Suspense, useEffect, useRef, useState } from "react";
 import { MyAdmissionDocument } from "../api/generated/session.js";
+import type { MyAdmissionQuery } from "../api/generated/types.js";
 import { tryToStore } from "../api/try-to-store.js";
 import { t } from "../messages/messages.js";
 import { causeOf } from "../parts/failure.js";
@@ -35,7 +36,7 @@ export function RoundTablePage(props: {
     if (!admission) return;
     setPage(admission.standing === "STAFF" ? "facilitator" : admission.standing === "DELEGATE" ? "delegate" : "hall");
   }, [admission]);
-  const [isAtSeat, change] = useOwnSeat(id);
+  const [isAtSeat, change] = useOwnSeat(id, data?.roundTable);
   const hasBoth = page === "facilitator" && Boolean(admission?.delegation);
   const shown = hasBoth && isAtSeat ? "delegate" : page;
   // Without a boundary here, this component would be suspended too, and send its query again afterwards.
@@ -71,15 +72,24 @@ export function RoundTablePage(props: {
   );
 }
 
-/** Returns whether the user has chosen the delegation's page, and a function that changes this. A reload keeps it. */
-function useOwnSeat(id: string): readonly [boolean, () => void] {
-  const [seatAt, setSeatAt] = useState(() => sessionStorage.getItem(SEAT_KEY));
+/**
+ * Returns whether staff with a seat are on the delegation's page, and a function that changes this. A reload keeps it. The
+ * lead of a region starts there in each split, and stays until the return has moved the page.
+ */
+function useOwnSeat(id: string, roundTable: MyAdmissionQuery["roundTable"] | undefined): readonly [boolean, () => void] {
+  const ledItemId = useRef<string | null>(null);
+  if (roundTable?.splitItem && isViceChairOfRegion(roundTable)) ledItemId.current = roundTable.splitItem.id;
+  const place = ledItemId.current ?? id;
+  const [changedAt, setChangedAt] = useState(() => sessionStorage.getItem(SEAT_KEY));
   const change = (): void => {
-    const next = seatAt === id ? "" : id;
+    const next = changedAt === place ? "" : place;
     tryToStore(sessionStorage, SEAT_KEY, next);
-    setSeatAt(next);
+    setChangedAt(next);
   };
-  return [seatAt === id, change];
+  return [(ledItemId.current !== null) !== (changedAt === place), change];
 }
+
+const isViceChairOfRegion = ({ kind, myAdmission, facilitator, conference }: NonNullable<MyAdmissionQuery["roundTable"]>): boolean =>
+  kind === "REGIONAL" && myAdmission.mayTakeChair && facilitator?.id !== conference.myParticipation?.id;
 
 const SEAT_KEY = "rotunda.own-seat";

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, useSyncExternalStore } from "react";
+import { lazy, Suspense, useEffect, useRef, useState, useSyncExternalStore } from "react";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { t } from "../../messages/messages.js";
 import { Call } from "./call.js";
@@ -19,11 +19,13 @@ import {
   currentItem,
   draftedText,
   hasEnding,
+  isLead,
   ownFloor,
   regionalItem,
   type Viewer,
   whyNotVotingNow,
 } from "../../features/delegation/viewer.js";
+import type { Asked } from "../../features/delegation/asked.js";
 import { useOwnEvents } from "../../features/delegation/ballot-query.js";
 import { Tabs } from "./tabs.js";
 import { TextTab, useShownText } from "./text-tab.js";
@@ -33,6 +35,9 @@ import { BallotsElsewhere } from "../../features/moving/calls-elsewhere.js";
 import { MoveNotices } from "../../features/moving/move-notices.js";
 import { LatestNotice } from "../../features/notices/latest-notice.js";
 import { Agenda } from "./agenda.js";
+
+// Few delegates lead, and their steps need much of the chair's code.
+const LeadStrip = lazy(() => import("./region/lead-strip.js"));
 
 const WIDE = matchMedia("(min-width: 1024px)");
 const watchWide = (watcher: () => void): (() => void) => {
@@ -131,9 +136,15 @@ export function DelegatePage({
           showNow={() => layout !== "split" && go("now")}
         />
       )}
+{isLead(viewer) && <Leading roundTableId={roundTable.id} asked={asked} />}
       {layout === "phone" && tabs}
     </>
   );
+}
+
+function Leading({ roundTableId, asked }: { readonly roundTableId: string; readonly asked: readonly Asked[] }) {
+  const isAsked = asked.some(({ kind }) => kind === "VOTE" || kind === "PRIORITIES");
+  return <ErrorBoundary><Suspense><LeadStrip roundTableId={roundTableId} isAsked={isAsked} /></Suspense></ErrorBoundary>;
 }
 
 function useLayout(roundTable: Viewer["roundTable"]): Layout {

@@ -10,13 +10,14 @@ import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { PageLoading } from "../../parts/page-loading.js";
-import { currentBallots, type Viewer, viewerIn } from "../../features/delegation/viewer.js";
+import { currentBallots, isLead, type Viewer, viewerIn } from "../../features/delegation/viewer.js";
 import { DelegatePage } from "./delegate-page.js";
 import { CallButtons, ChairCallContext, useChairCall } from "./region/chair-call.js";
 import { useCountryChange, useDelegateFeed, useOwnChanges } from "./use-delegate-feed.js";
 import { useReadingLanguage } from "./use-reading-language.js";
 import { OtherPage } from "../../features/moving/other-page.js";
 import { useMoving } from "../../features/moving/use-moving.js";
+import { useStayingAsDelegate } from "../../features/moving/use-staying-as-delegate.js";
 import { useTimeLeft } from "../../features/moving/use-time-left.js";
 import { Bell } from "../../features/notices/bell.js";
 
@@ -40,6 +41,7 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   const viewer = data && viewerIn(data);
   useOwnChanges(viewer);
   useCountryChange(viewer);
+  useStayingAsDelegate(viewer?.roundTable.myAdmission.standing === "STAFF");
   useMoving(viewer?.roundTable);
   const place = (viewer?.roundTable.splitItem && viewer.roundTable.region?.name) ?? viewer?.roundTable.title;
   const timeLeft = useTimeLeft(viewer?.roundTable);
@@ -60,7 +62,7 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
               <Bell conferenceId={viewer.roundTable.conference.id} ballotId={currentBallots(viewer.roundTable)[0]} />
             )}
           </StatusStrip>
-          <OtherPage words={t("moving.atSeat")} label={t("moving.lead")} />
+          {viewer && !isLead(viewer) && <OtherPage words={t("moving.atSeat")} label={t("moving.lead")} />}
           {viewer ? (
             <IsTranslatedContext value={viewer.roundTable.isTranslated}>
               <DelegatePage viewer={viewer} linkedText={textId} />

@@ -1,4 +1,4 @@
-import { use, useEffect, useState } from "react";
+import { use, useState } from "react";
 import { Link } from "wouter";
 import { FacilitatorOwnVoteDocument } from "../../../api/generated/facilitator.js";
 import { BoardContext } from "../../../features/breakout/board-context.js";
@@ -8,10 +8,10 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { BallotsElsewhere } from "../../../features/moving/calls-elsewhere.js";
 import { OtherPage } from "../../../features/moving/other-page.js";
 import { useMoving } from "../../../features/moving/use-moving.js";
+import { useStayingAsDelegate } from "../../../features/moving/use-staying-as-delegate.js";
 import { useTimeLeft } from "../../../features/moving/use-time-left.js";
 import { ofBallot } from "../../../live/event-subjects.js";
 import { t } from "../../../messages/messages.js";
-import { useFeed, useFeedState } from "../../../parts/app-context.js";
 import { Icon } from "../../../parts/icon.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 
@@ -76,7 +76,7 @@ function OwnSeat() {
     { pause: id === null, changedBy: ofBallot(id, /^Admitted/) },
   );
   const timeLeft = useTimeLeft(roundTable);
-  useStayingAsDelegate();
+  useStayingAsDelegate(true);
   const ownId = roundTable.myAdmission.delegation!.id;
   const hasVoted =
     data?.ballot?.hasVoted || ballot?.eligibleDelegations.some((one) => one.delegation.id === ownId && one.hasVoted);
@@ -91,11 +91,4 @@ function OwnSeat() {
   return (
     <OtherPage words={t(keepsVote ? "moving.leads" : "moving.hasSeat")} note={timeLeft} label={t("moving.toSeat")} />
   );
-}
-
-/** The end of an appointment ends the subscription. With the seat, the user is still admitted, and gets the delegate page. */
-function useStayingAsDelegate(): void {
-  const feed = useFeed();
-  const isRevoked = useFeedState().ended === "REVOKED";
-  useEffect(() => void (isRevoked && feed.restart()), [feed, isRevoked]);
 }
