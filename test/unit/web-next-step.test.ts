@@ -19,12 +19,12 @@ const open: Situation = {
 const ballot = (state: "OPEN" | "LOCKING" | "CLOSED", mode: "RECORDED" | "CONSENSUS" | "ROLL_CALL" = "RECORDED") => ({
   ballot: { state, mode },
 });
-const breakout = (ideaCount: number, topicCount: number, ranking: "OPEN" | "CLOSED" | "REPORTED" | null = null) => ({
+const breakout = (ideaCount: number, choiceCount: number, ranking: "OPEN" | "CLOSED" | "REPORTED" | null = null) => ({
   stage: ranking ? ("priorities" as const) : ("ideas" as const),
   breakout: {
     isOpen: true,
     ideaCount,
-    topicCount,
+    choiceCount,
     ranking: ranking && { isOpen: ranking === "OPEN", isReported: ranking === "REPORTED", canBeReported: true },
   },
 });
@@ -42,9 +42,9 @@ it.each([
 
 const WAITING_TEXT = { question: "AMENDMENT", isTextWaiting: true, hasText: true } as const;
 const EMPTY = { stage: "ideas", isItemEmpty: true } as const;
-const stopped = (ideaCount: number, topicCount = 2) => ({
+const stopped = (ideaCount: number, choiceCount = 2) => ({
   ...EMPTY,
-  breakout: { ...breakout(ideaCount, topicCount).breakout, isOpen: false },
+  breakout: { ...breakout(ideaCount, choiceCount).breakout, isOpen: false },
 });
 
 describe("the filled button", () => {
@@ -79,7 +79,7 @@ describe("the filled button", () => {
     ["the ideas load", { stage: "ideas", breakout: "LOADING" }, null],
     ["they load behind a text", { breakout: "LOADING", question: "TEXT" }, "vote"],
     ["there is no idea yet", { ...breakout(0, 2), ...WAITING_TEXT }, "waitForIdeas"],
-    ["there are fewer than two topics", breakout(9, 1), "groupIdeas"],
+    ["there is only one thing to choose", breakout(1, 1), "waitForIdeas"],
     ["there is no ranking yet", breakout(9, 2), "askForPriorities"],
     ["ideas are no longer taken", stopped(9), "askForPriorities"],
     ["the ranking is open", { ...breakout(0, 2, "OPEN"), draft: "WAITING" }, "closeRanking"],

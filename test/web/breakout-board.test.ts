@@ -5,7 +5,7 @@ import { openRanking } from "../support/breakout.js";
 import { ask, openPoll, openPresentation } from "../support/presentation.js";
 import { messagesOf } from "../support/web-catalogues.js";
 import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
-import { chooseAction, openMenu, showStep, showTab, takeStep, undo } from "./chair-page.js";
+import { chooseAction, openMenu, openSettings, showStep, showTab, takeStep, undo } from "./chair-page.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
 import {
   describeInBrowser,
@@ -104,8 +104,8 @@ describeInBrowser("the board of a breakout", () => {
     await expectIdeasInSight(page, 12);
     await expectCount(button(await openMenu(page, "Question"), "Show names"), 0);
     for (const title of ["Borders", "Formation des enquêteurs", "Slow replies"]) {
-      await chooseAction(page, "Question", "New topic");
-      await expectValue(() => page.locator(":focus").getAttribute("aria-label"), "Title of the new topic");
+      await chooseAction(page, "Question", "New topic …");
+      await page.getByLabel("Title of the new topic").and(page.locator(":focus")).waitFor();
       await page.keyboard.type(`${title}\n`);
       await page.getByRole("heading", { name: title }).waitFor();
     }
@@ -113,9 +113,11 @@ describeInBrowser("the board of a breakout", () => {
     expect(topics.map(({ titles }: any) => titles)).toEqual(["EN", "FR", "EN"].map((locale) => [{ locale }]));
     for (const [index, ideaId] of ideaIds.slice(0, 9).entries())
       await table.asChair("moveIdea", { ideaId, topicId: topics[Math.floor(index / 3)].id });
-    await page.getByText("3 ideas are in no topic").waitFor();
+    await page.getByText("To choose from: 3 topics and 3 ideas.").waitFor();
     await page.mouse.move(0, 0);
     await expectIdeasInSight(page, 12);
+    await (await openSettings(page)).getByLabel("Also rank the most supported ideas").uncheck();
+    await page.getByText("3 ideas are in no topic").waitFor();
     await takeStep(page, "Ask for priorities");
     await page.getByText("0 of 30 have answered").waitFor();
     const { ranking } = await table.read("ranking { id }");
@@ -143,6 +145,64 @@ describeInBrowser("the board of a breakout", () => {
     expect(queries.slice(loadedCount).filter((name) => !isOfAgenda(name))).toEqual(["Translations"]);
   });
 
+  it("ranks ideas as they are, keeps their words out of a text's title, and forgets one that staff withdraw", async () => {
+    await table.openBreakout();
+    const long = `Our laboratory is closed. ${"Samples wait for months at the port. ".repeat(12)}`.trim();
+    const ideaIds: string[] = [];
+    for (const words of [...SHORT_IDEAS, "Fuel is short.", long]) ideaIds.push(await table.post("ke", words));
+    await table.asDelegate("gh", "supportIdea", { ideaId: ideaIds.at(-1), isSupported: true });
+    const { page } = await table.visit(CHAIR, { width: 1366, height: 768 });
+    await page.getByText("To choose from: the most supported ideas (12 of 14).").waitFor();
+    await button(page, "See the list").click();
+    await page.getByText("Ideas that are left out: 2").click();
+    await button(page.getByRole("listitem").filter({ hasText: "Fuel is short." }), "Rank it too").click();
+    await page.getByText("To choose from: 1 topic and the most supported ideas (12 of 13).").waitFor();
+    await expectUsable(page, "what will be ranked");
+    await takeStep(page, "Ask for priorities");
+    await page.getByText("0 of 30 have answered").waitFor();
+    const { topics, ranking } = await table.read("topics { id title ideaId } ranking { id }");
+    expect(topics.map(({ title }: any) => title)).toEqual(["Fuel is short.", long, ...SHORT_IDEAS.slice(0, 11)]);
+    expect(topics[0].ideaId).toBe(ideaIds.at(-2));
+
+    await table.asDelegate("ke", "namePriorities", { rankingId: ranking.id, topicIds: [topics[1].id] });
+    await table.asChair("closeRanking", { rankingId: ranking.id });
+    await table.asChair("reportPriorities", { rankingId: ranking.id });
+    await expectText(page.locator(".steps"), /On “.?Our laboratory is closed.{20,60} ….?”/);
+    await takeStep(page, "Write a text");
+    const title = page.getByLabel("Title", { exact: true });
+    await expectValue(() => title.inputValue(), (await table.read("agendaItem { title }")).agendaItem.title);
+    await undo(page);
+    await expectCount(page.locator(".ranked > li"), 13);
+    await table.asChair("withdrawIdea", { ideaId: ideaIds.at(-1) });
+    await expectCount(page.locator(".ranked > li"), 12);
+  });
+
+  it("groups several ideas at once, the similar ones first, and names a topic after an idea", async () => {
+    await table.openBreakout();
+    for (const words of SHORT_IDEAS) await table.post("ke", words);
+    const { page } = await table.visit(CHAIR, LAPTOP);
+    const dialog = page.getByRole("dialog");
+    const first = dialog.locator(".idea-choice").first();
+    await chooseAction(page, "Question", "New topic …");
+    await dialog.getByLabel("Title of the new topic").fill("Training");
+    await expectText(first, "Trainers leave");
+    await dialog.getByLabel("Title of the new topic").fill("");
+    await dialog.getByLabel("Courts release the cars too early.").check();
+    await button(dialog, "Create the topic").click();
+
+    await chooseAction(page, "Courts release the cars too early.", "Add ideas …");
+    await expectText(first, "Recovered cars stay listed");
+    await expectCount(dialog.getByRole("checkbox", { checked: true }), 0);
+    await expectUsable(page, "the choice of ideas");
+    await first.click();
+    await dialog.getByLabel("We have no forensic laboratory.").check();
+    await button(dialog, "Add the ticked ideas").click();
+    await expectText(page.locator(".last-change"), /Ideas moved to .*: 2 of 2\./);
+    await expectCount(wordsIn(page, "Courts release the cars too early."), 3);
+    await undo(page);
+    await expectCount(wordsIn(page), 11);
+  });
+
   it("groups with the keyboard alone, and undoes a move", async () => {
     await table.openBreakout();
     for (const words of ["Third", "Second", "First"]) await table.post("ke", words);
@@ -156,7 +216,7 @@ describeInBrowser("the board of a breakout", () => {
     await expectTexts(page.getByRole("option"), [
       "Borders",
       "Éducation",
-      "New topic",
+      "Make it a topic",
       "Show on all screens",
       "Withdraw the idea …",
     ]);
@@ -295,7 +355,7 @@ describeInBrowser("the board of a breakout", () => {
     await table.post("ke", "Offline posts");
     const textId = await table.demo.propose(table.itemId, "ke", "Connect the posts");
     const { page } = await table.visit(CHAIR, LAPTOP);
-    await expectText(step(page), "Group the ideas");
+    await expectText(step(page), "Waiting for ideas");
     const ballotId = await table.demo.openBallot(textId);
     await expectText(step(page), "Close the vote");
     await table.asChair("cancelBallot", { ballotId, reason: "Too early." });
@@ -304,7 +364,7 @@ describeInBrowser("the board of a breakout", () => {
     await chooseAction(page, "Question", "Stop taking ideas");
     await expectText(step(page), "Vote on the text");
     await button(page, "Undo").click();
-    await expectText(step(page), "Group the ideas");
+    await expectText(step(page), "Waiting for ideas");
     await chooseAction(page, "Question", "Stop taking ideas");
     await expectText(step(page), "Vote on the text");
     await showStep(page, "Ideas");

@@ -48,8 +48,7 @@ function useDemoServer(): { server: ServerProcess; origin: string } {
 
 /** Presses the next step, and the filled button of its dialog. Like a chair, it first lets the room answer. */
 async function pressFilledButton(page: Page, before: readonly string[]): Promise<string> {
-  // The simulation groups the ideas.
-  const button = page.locator('.next-step .is-main[aria-disabled="false"]', { hasNotText: "Group the ideas" });
+  const button = page.locator('.next-step .is-main[aria-disabled="false"]');
   const dialog = page.locator("dialog[open]");
   const problem = page.locator(".problem:not(:empty)");
   const label = await button.innerText();

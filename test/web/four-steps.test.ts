@@ -116,7 +116,7 @@ describeInBrowser("the chair's four steps, from an empty meeting", () => {
         const loose = chair.locator(".ungrouped .idea");
         for (const index of ideas.keys()) {
           await expectCount(loose, ideas.length - index);
-          await (index < 2 ? room.takeStep(t("board.step.groupIdeas")) : room.press(loose.first()));
+          await room.press(loose.first());
           await chair.locator(".move-menu input:focus").waitFor();
           await chair.keyboard.type(`${topics[(index + 1) % 2]}\n`);
         }

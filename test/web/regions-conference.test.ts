@@ -158,7 +158,7 @@ describeInBrowser("regions that have their round tables", () => {
   it("get a plan, a lead and a latecomer from the dialog, which repeats an appointment that has failed", async () => {
     const meeting = await startRoundTable(environment.server);
     const { roundTableId, agendaItemId } = meeting;
-    await meeting.join("KE", "ZM", "FR");
+    const [kenya] = await meeting.join("KE", "ZM", "FR");
     await change(meeting.chair, "openRoundTable", { roundTableId });
     await change(meeting.chair, "takeUpAgendaItem", { agendaItemId });
     const { page } = await environment.visit(meeting.accessCode, `/table/${roundTableId}`, {
@@ -194,10 +194,24 @@ describeInBrowser("regions that have their round tables", () => {
     await page.unroute("**/graphql");
     await dialog.getByRole("button", named("Appoint again")).click();
     await expectCount(dialog, 0);
-    const fields = `regionalItems { breakout { plan { ideaMinutes priorityMinutes textMinutes } }
-      roundTable { seats { id } appointments { role } } }`;
+    const fields = `regionalItems { breakout { id plan { ideaMinutes priorityMinutes textMinutes } }
+      roundTable { id seats { id } appointments { role } } }`;
     const [africa] = (await readNode(meeting.chair, agendaItemId, "AgendaItem", fields)).regionalItems;
     expect(africa.breakout.plan).toEqual({ ideaMinutes: 21, priorityMinutes: 5, textMinutes: null });
     expect(africa.roundTable).toMatchObject({ seats: [{}, {}, {}], appointments: [{ role: "VICE_CHAIR" }] });
+
+    await step("the board shows the timer as the plan's", async () => {
+      await page.goto(`${environment.origin}/en/table/${africa.roundTable.id}`);
+      await expectText(page.locator(".board-timer"), /Priorities begin in\s+2\d:/);
+    });
+
+    await step("the table says that a region has not ranked", async () => {
+      await postIdea(kenya!, africa.breakout.id, "Our ports have no scanners.");
+      await change(meeting.chair, "returnToPlenary", { agendaItemId, bringsIdeas: true });
+      await page.goto(`${environment.origin}/en/table/${roundTableId}`);
+      const table = page.locator("table.regions");
+      await expectText(table, /Africa\s+Not ranked[^]*no scanners[^]*1\s+by support/);
+      expect(await table.innerText()).not.toContain("0");
+    });
   });
 });

@@ -7,7 +7,7 @@ import { type Breakout, nodesOf } from "./state.js";
 export function breakoutActivities(scene: Scene): Activity[] {
   const breakout = scene.item?.breakout;
   if (!breakout?.isOpen) return [];
-  // Without topics, the first idea would make "New topic" the next step of a visitor.
+  // Without the topics of the story, a visitor would rank the first ideas as they are, and no text would fit.
   const awaitsTopics = scene.isChairedByVisitor && breakout.topics.length < 2 && breakout.ideas.edges.length === 0;
   return [
     { name: "ideas", seconds: 1.4, actions: breakout.ranking || awaitsTopics ? [] : postIdeas(scene, breakout) },

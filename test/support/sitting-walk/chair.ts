@@ -200,11 +200,10 @@ const BUTTONS: Record<string, Button> = {
   })),
   hidePriorities: sends("showPriorityTable", (page) => ({ ...ofItem(page), isShown: false })),
   waitForIdeas: () => ({}),
-  groupIdeas: sends("createIdeaTopic", ({ breakout }) => ({ breakoutId: breakout.id, title: "Topic", locale: "EN" })),
   askForPriorities: (page) => ({
     moves: [
       ...(page.breakout.isOpen ? [] : [["openBreakout", ofItem(page)] as const]),
-      ["openRanking", { breakoutId: page.breakout.id, priorityCount: 1 }],
+      ["openRanking", { breakoutId: page.breakout.id, priorityCount: 1, includesIdeas: true }],
       ...uncovering(page),
     ],
     chooses: null,

@@ -13,12 +13,13 @@ import { useRoundTable } from "../chair/round-table-context.js";
 import { useAct } from "../chair/use-act.js";
 import { openingWith } from "../chair/use-opening.js";
 import { BoardContext, useBoardDialogs } from "./board-context.js";
+import { boardSituation } from "./board-situation.js";
 import { TimerDialog } from "./board-timer.js";
 import type { Topic } from "./breakout-state.js";
+import { AddIdeasDialog, NewTopicDialog } from "./grouping-dialogs.js";
 import { AloudDialog, TakePartDialog } from "./idea-dialogs.js";
 import { EndDialog, IdeaFilesDialog, OpenRankingDialog, QuestionDialog, ReportDialog } from "./step-dialogs.js";
-import { DeleteDialog, MergeDialog, RenameDialog, SplitDialog } from "./topic-dialogs.js";
-import { useGrouping } from "./use-grouping.js";
+import { DeleteDialog, MergeDialog, RenameDialog } from "./topic-dialogs.js";
 import { useOpenIdeas } from "./use-open-ideas.js";
 import { useShowing } from "./use-showing.js";
 
@@ -30,7 +31,6 @@ export function useQuestionActions(): ChairAction[] {
   const needs = useNeeds();
   const { act, send, report } = useAct();
   const opening = openingWith(useBoardDialogs());
-  const { createTopic } = useGrouping();
   const openIdeas = useOpenIdeas();
   const { id: breakoutId = "", isOpen, hidesNames, ideas, ranking } = board?.breakout ?? {};
   const asked = needs.notOver ?? unless(board, "notAsked");
@@ -41,7 +41,7 @@ export function useQuestionActions(): ChairAction[] {
   };
   const name = delegation?.kind === "MEMBER" && nameOf(delegation);
   return [
-    action("newTopic", asked, () => (showStage("ideas"), createTopic())),
+    action("newTopic", asked, () => (showStage("ideas"), opening(NewTopicDialog, {})())),
     action("ideaAloud", taking, opening(AloudDialog, {})),
     ...(name ? [action("takePart", taking, opening(TakePartDialog, { name }), { name })] : []),
     action("changeQuestion", needs.chair ?? taking, opening(QuestionDialog, {})),
@@ -58,7 +58,8 @@ export function useQuestionActions(): ChairAction[] {
 
 /** What can be done with the ranking. A lone round table has nothing to send or to compare. */
 export function usePriorityActions(): ChairAction[] {
-  const { ranking, topics = [] } = use(BoardContext)?.breakout ?? {};
+  const breakout = use(BoardContext)?.breakout;
+  const ranking = breakout?.ranking;
   const { roundTable, item, goTo } = useRoundTable();
   const needs = useNeeds();
   const { act } = useAct();
@@ -77,7 +78,7 @@ export function usePriorityActions(): ChairAction[] {
   return [
     action(
       ranking ? "rankAgain" : "rank",
-      leads ?? closed ?? unless(topics.length >= 2, "fewTopics"),
+      leads ?? closed ?? unless(breakout && boardSituation(breakout).choiceCount >= 2, "fewChoices"),
       opening(OpenRankingDialog, {}),
     ),
     ...whileOpen,
@@ -105,12 +106,13 @@ export function useTopicActions(): (topic: Topic | undefined) => ChairAction[] {
     const props = { topic: topic! };
     const isShown = topic && board!.breakout.shown?.id === topic.id;
     return [
+      action("addIdeas", lack ?? unless(board!.groups.get(null)!.length, "allGrouped"), opening(AddIdeasDialog, props)),
       action("renameTopic", lack, opening(RenameDialog, props)),
       action("mergeTopic", lack ?? unless(board!.breakout.topics.length > 1, "fewTopics"), opening(MergeDialog, props)),
       action(
         "splitTopic",
         lack ?? unless(board!.groups.get(topic!.id)!.length > 1, "fewIdeas"),
-        opening(SplitDialog, props),
+        opening(NewTopicDialog, { from: topic! }),
       ),
       action(
         isShown ? "hide" : "show",

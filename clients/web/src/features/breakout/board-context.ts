@@ -1,4 +1,4 @@
-import { createContext, type Dispatch, type SetStateAction, use } from "react";
+import { createContext, use } from "react";
 import type { Item } from "../chair/round-table-context.js";
 import { useDialogsOn } from "../chair/use-opening.js";
 import type { SendAnswer } from "./answer-tracker.js";
@@ -18,9 +18,6 @@ export interface BoardState {
   readonly mayGroup: boolean;
   /** Whether the user can show ideas and topics, and set the timer. */
   readonly mayLead: boolean;
-  /** The new topic whose title has the cursor. */
-  readonly namedTopicId: string | null;
-  readonly nameTopic: Dispatch<SetStateAction<string | null>>;
   /** The ideas that this user has moved or entered. They do not wait behind "2 new". */
   readonly placed: Set<string>;
 }

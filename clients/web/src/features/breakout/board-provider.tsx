@@ -46,7 +46,6 @@ function useCurrentReport({ breakout, reload }: LiveBreakout): void {
 function useBoardState({ breakout, change, sendAnswer }: LiveBreakout): BoardState | null {
   const { roundTable, mayPreside, item } = useRoundTable();
   const { seats, state } = roundTable;
-  const [namedTopicId, nameTopic] = useState<string | null>(null);
   const [placed] = useState(() => new Set<string>());
   const authorOf = useAuthors(seats, breakout?.ideas);
   const groups = useMemo(() => breakout && ideasByTopic(breakout), [breakout]);
@@ -65,8 +64,6 @@ function useBoardState({ breakout, change, sendAnswer }: LiveBreakout): BoardSta
     authorOf,
     mayGroup,
     mayLead,
-    namedTopicId,
-    nameTopic,
     placed,
   };
 }

@@ -10,11 +10,12 @@ import { InlineAction } from "../chair/inline-action.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { usePriorityActions } from "./board-actions.js";
+import { BoardChoices } from "./board-choices.js";
 import { BoardContext, useBoard } from "./board-context.js";
 import { LoadingBoard } from "./board-provider.js";
 import { BoardTimer } from "./board-timer.js";
 import { awaitedSeats, expectedAnswers, type Ranking } from "./breakout-state.js";
-import { Stressed, TopicTitle } from "./idea-parts.js";
+import { Stressed } from "./idea-parts.js";
 import { usePrioritiesAloud } from "./priorities-aloud.js";
 import { RankingResult } from "./ranking-result.js";
 
@@ -23,28 +24,19 @@ export function BoardRanking() {
   const board = use(BoardContext);
   const { item } = useRoundTable();
   const ranking = board?.breakout.ranking;
-  const topics = board?.breakout.topics ?? [];
   return (
     <section className="board-ranking" aria-labelledby="board-ranking">
       <header className="lead">
-        <h1 id="board-ranking">{t("board.rank.title")}</h1>
+        <h1 id="board-ranking" tabIndex={-1}>
+          {t("board.rank.title")}
+        </h1>
         <ActionMenu subject={t("stage.priorities")} actions={usePriorityActions()} />
         {ranking?.isOpen && <BoardTimer />}
       </header>
       {ranking && <Answers ranking={ranking} />}
       {item?.breakout && !board && <LoadingBoard />}
-      {!ranking && !item?.showsPriorityTable && (
-        <p className="quiet">{t(topics.length < 2 ? "board.rank.needsTopics" : "board.rank.notAsked")}</p>
-      )}
-      {(!ranking || ranking.isOpen) && (
-        <ul className="ranking-topics">
-          {topics.map((topic) => (
-            <li key={topic.id}>
-              <TopicTitle topic={topic} />
-            </li>
-          ))}
-        </ul>
-      )}
+      {!item?.breakout && !item?.showsPriorityTable && <p className="quiet">{t("board.rank.needsTwo")}</p>}
+      {board && (!ranking || ranking.isOpen) && <BoardChoices />}
     </section>
   );
 }

@@ -3,5 +3,6 @@ import type { Breakout } from "./breakout-state.js";
 
 /** Returns what decides the chair's next step in a breakout. */
 export function boardSituation({ isOpen, ideas, topics, ranking }: Breakout): BreakoutSituation {
-  return { isOpen, ideaCount: ideas.size, topicCount: topics.length, ranking };
+  const ungrouped = [...ideas.values()].filter(({ topic }) => !topic);
+  return { isOpen, ideaCount: ideas.size, choiceCount: topics.length + ungrouped.length, ranking };
 }

@@ -4,10 +4,10 @@ import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
 import { t } from "../../messages/messages.js";
 import { Problem } from "../../parts/problem.js";
 import { Select } from "../../parts/select.js";
-import { titleOf } from "../../parts/topic-title.js";
+import { shortTitleOf, textTitleOn } from "../../parts/topic-title.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { NextButton } from "../chair/next-button.js";
-import { usePanel } from "../chair/panel-context.js";
+import { useProgress } from "../chair/progress.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useAct } from "../chair/use-act.js";
 import { openingWith } from "../chair/use-opening.js";
@@ -15,30 +15,32 @@ import { useNewDraft } from "../writing/use-new-draft.js";
 import { BoardContext, useBoard, useBoardDialogs } from "./board-context.js";
 import { expectedAnswers, type Topic } from "./breakout-state.js";
 import { CloseRankingDialog, ReportDialog } from "./step-dialogs.js";
-import { useGrouping } from "./use-grouping.js";
 import { useOpenRanking } from "./use-open-ranking.js";
 
-/** Opens the menu of the first idea without a topic. */
-export function GroupIdeasStep() {
-  const { createTopic } = useGrouping();
-  const { close } = usePanel();
-  const group = (): unknown => {
-    close();
-    const idea = document.querySelector<HTMLElement>(".ungrouped .idea");
-    return idea ? requestAnimationFrame(() => idea.click()) : createTopic();
-  };
-  return (
-    <NextButton
-      label={t("board.step.groupIdeas")}
-      note={<p className="quiet">{t("board.rank.needsTopics")}</p>}
-      onPress={group}
-    />
-  );
+export function WaitForIdeasStep() {
+  const note = useBoard().breakout.ideas.size > 0 && <p className="quiet">{t("board.rank.needsTwo")}</p>;
+  return <NextButton label={t("board.step.waitForIdeas")} note={note} />;
 }
 
 export function AskForPrioritiesStep() {
-  const { count, field, warnings, open, problem } = useOpenRanking();
-  const note = problem ? <Problem message={problem} /> : warnings;
+  const { count, field, contents, warning, open, problem } = useOpenRanking();
+  const { showStage } = useProgress();
+  const isListed = useRoundTable().place.stage === "priorities";
+  const note = problem ? (
+    <Problem message={problem} />
+  ) : (
+    <>
+      <p className="quiet">
+        {contents}{" "}
+        {!isListed && (
+          <button type="button" className="button is-plain is-small" onClick={() => showStage("priorities")}>
+            {t("board.rank.see")}
+          </button>
+        )}
+      </p>
+      {warning}
+    </>
+  );
   return (
     <NextButton
       label={t("board.step.askForPriorities")}
@@ -85,9 +87,9 @@ export function WriteTextStep() {
   const topics = all.toSorted((a, b) => rankOf(a) - rankOf(b));
   const [topicId = first[0]?.topic.id ?? "", choose] = useState<string>();
   const topic = topics.find(({ id }) => id === topicId);
-  const title = topic ? titleOf(topic) : item!.title;
+  const title = topic ? shortTitleOf(topic) : item!.title;
   const options = [
-    ...topics.map((other) => ({ value: other.id, label: titleOf(other) })),
+    ...topics.map((other) => ({ value: other.id, label: shortTitleOf(other) })),
     { value: "", label: t("writing.noTopic") },
   ];
   return (
@@ -95,7 +97,7 @@ export function WriteTextStep() {
       label={t("steps.writeText")}
       summary={topics.length > 0 ? t("steps.writeOn", { title }) : undefined}
       note={problem ? <Problem message={problem} /> : first.length > 1 && <p>{t("board.sharedRank")}</p>}
-      onPress={() => begin(item!.id, title, topic?.id ?? null)}
+      onPress={() => begin(item!.id, textTitleOn(topic, item!), topic?.id ?? null)}
     >
       <label>
         {t("writing.fromTopic")}

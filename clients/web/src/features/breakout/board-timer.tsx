@@ -14,6 +14,7 @@ import { action, type ChairAction, unless, useNeeds } from "../chair/actions.js"
 import { useReportChange } from "../chair/undo.js";
 import { useAct } from "../chair/use-act.js";
 import { BoardContext, useBoard } from "./board-context.js";
+import type { Breakout } from "./breakout-state.js";
 import { BreakoutTimer } from "./timer.js";
 
 const USUAL_MINUTES = { ideas: 10, ranking: 3 };
@@ -23,14 +24,19 @@ const MAX_MINUTES = 60;
 export function BoardTimer() {
   const { breakout } = useBoard();
   const actions = useTimerActions();
-  if (breakout.timerEndsAt === null) return null;
+  const { timerEndsAt, plannedStep } = breakout;
+  if (timerEndsAt === null)
+    return isRunByClock(breakout) && <p className="board-timer small quiet">{t("board.timer.byHand")}</p>;
   return (
     <div className="board-timer">
-      <BreakoutTimer breakout={breakout} />
+      <BreakoutTimer breakout={breakout} label={plannedStep ? t(`board.timer.plan.${plannedStep}`) : undefined} />
       <ActionMenu subject={t("menu.timer")} actions={actions} />
     </div>
   );
 }
+
+/** Whether the end of a timer moves the region on. */
+const isRunByClock = ({ plannedStep }: Breakout): boolean => plannedStep === "IDEAS" || plannedStep === "PRIORITIES";
 
 export function useTimerActions(): ChairAction[] {
   const board = use(BoardContext);
@@ -63,7 +69,8 @@ function useStop(): () => Promise<void> {
 }
 
 export function TimerDialog({ onClose }: Closable) {
-  const { id: breakoutId, ranking } = useBoard().breakout;
+  const { breakout } = useBoard();
+  const { id: breakoutId, ranking } = breakout;
   const set = useAction(BoardSetBreakoutTimerDocument);
   const step = ranking?.isOpen ? "ranking" : "ideas";
   const [minutes, setMinutes] = useState(String(USUAL_MINUTES[step]));
@@ -87,7 +94,7 @@ export function TimerDialog({ onClose }: Closable) {
           onChange={({ target }) => (setMinutes(target.value), set.reset())}
         />
       </label>
-      <p className="small quiet">{t("board.timer.words")}</p>
+      <p className="small quiet">{t(isRunByClock(breakout) ? "board.timer.planWords" : "board.timer.words")}</p>
     </FormDialog>
   );
 }

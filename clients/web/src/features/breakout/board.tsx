@@ -1,4 +1,6 @@
 import { t } from "../../messages/messages.js";
+import { isLong } from "../../parts/topic-title.js";
+import { useHeld } from "../../parts/use-held.js";
 import { ActionMenu } from "../chair/action-menu.js";
 import { attributesOf } from "../translation/translated.js";
 import { useMarkIdeasRead } from "../unread/use-mark-read.js";
@@ -17,10 +19,14 @@ export function Board() {
   const { breakout, item } = useBoard();
   const { ideas, topics, isOpen } = breakout;
   useMarkIdeasRead(item.id, ideas);
+  const hasLongIdeas = useHeld(
+    [...ideas.values()].filter(({ body }) => isLong(body)).length > ideas.size / 3,
+    () => document.querySelector(".board-columns:is(:hover, :focus-within)") !== null,
+  );
   const label = t("board.notGrouped");
   const empty = ideas.size > 0 ? "board.allGrouped" : isOpen ? "board.phonesAsk" : "breakout.noIdeas";
   return (
-    <div className="board">
+    <div className="board" data-long={hasLongIdeas || undefined}>
       <Lead />
       {breakout.ranking?.isReportOutdated && <ReportAgain rankingId={breakout.ranking.id} />}
       <div className="board-columns" data-has-topics={topics.length > 0 || undefined}>

@@ -2,7 +2,7 @@ import { type KeyboardEvent, useEffect, useId, useLayoutEffect, useRef, useState
 import { isRightToLeft, t } from "../../messages/messages.js";
 import type { Closable } from "../../parts/form-dialog.js";
 import { searchable } from "../../parts/names.js";
-import { titleOf } from "../../parts/topic-title.js";
+import { shortTitleOf, titleOf } from "../../parts/topic-title.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useBoard, useBoardDialogs } from "./board-context.js";
 import type { Idea } from "./breakout-state.js";
@@ -21,6 +21,8 @@ interface MoveMenuProps extends Closable {
 interface Choice {
   readonly key: string;
   readonly label: string;
+  /** What typed letters are looked for in, if that is more than the label. */
+  readonly words?: string;
   readonly run: () => unknown;
   /** Whether the idea stays in its list. */
   readonly stays?: boolean;
@@ -93,15 +95,20 @@ function useChoices(idea: Idea, typed: string): readonly Choice[] {
   const openDialog = useBoardDialogs();
   /** The choices keep their places while somebody else adds or merges topics. */
   const [topics] = useState(breakout.topics.filter(({ id }) => id !== idea.topic?.id));
-  const matches = ({ label }: Choice): boolean => searchable(label).includes(searchable(typed));
+  const matches = ({ label, words = label }: Choice): boolean => searchable(words).includes(searchable(typed));
   // Enter after the title of a new topic, such as "Screen", must not put the idea before the room.
   const beginsWithTyped = ({ label }: Choice): boolean => searchable(label).startsWith(searchable(typed));
-  const toTopics = topics.map((topic) => ({ key: topic.id, label: titleOf(topic), run: () => move(idea, topic) }));
+  const toTopics = topics.map((topic) => ({
+    key: topic.id,
+    label: shortTitleOf(topic),
+    words: titleOf(topic),
+    run: () => move(idea, topic),
+  }));
   const edit = (): void => openDialog((close) => <EditDialog idea={idea} onClose={close} />);
   const withdraw = (): void => openDialog((close) => <WithdrawDialog idea={idea} onClose={close} />);
-  const untitled = { key: "new", label: t("board.newTopic"), run: () => createTopic(idea) };
+  const isTopic = breakout.topics.some(({ id, ideaId }) => ideaId === idea.id && id === idea.topic?.id);
   const others: readonly Choice[] = [
-    untitled,
+    ...(isTopic ? [] : [{ key: "new", label: t("board.makeTopic"), run: () => createTopic(idea) }]),
     ...(idea.topic ? [{ key: "none", label: t("board.notGrouped"), run: () => move(idea, null) }] : []),
     ...(mayLead ? [{ key: "show", ...showing, stays: true }] : []),
     ...(idea.isEnteredByStaff && breakout.isOpen

@@ -28,7 +28,8 @@ export function OpenRankingDialog({ onClose }: Closable) {
   return (
     <FormDialog title={title} label={title} action={ranking} onSend={ranking.open} onClose={onClose}>
       {ranking.field}
-      {ranking.warnings}
+      <p>{ranking.contents}</p>
+      {ranking.warning}
       {breakout.ranking && <p>{t(splitItem ? "board.rank.replacesInSplit" : "board.rank.replaces")}</p>}
     </FormDialog>
   );

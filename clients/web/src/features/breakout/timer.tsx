@@ -4,8 +4,13 @@ import { t } from "../../messages/messages.js";
 import { useSecondsUntil } from "../../parts/countdown.js";
 import type { Breakout } from "./breakout-state.js";
 
+interface BreakoutTimerProps {
+  readonly breakout: Pick<Breakout, "timerEndsAt">;
+  readonly label?: string | undefined;
+}
+
 /** The time that is left for ideas or for the ranking. Screen readers announce only its end. */
-export function BreakoutTimer({ breakout }: { readonly breakout: Pick<Breakout, "timerEndsAt"> }) {
+export function BreakoutTimer({ breakout, label = t("breakout.timer.left") }: BreakoutTimerProps) {
   const seconds = useSecondsUntil(breakout.timerEndsAt);
   if (breakout.timerEndsAt === null || seconds === null) return null;
   return (
@@ -14,7 +19,7 @@ export function BreakoutTimer({ breakout }: { readonly breakout: Pick<Breakout, 
         <strong>{t("breakout.timer.up")}</strong>
       ) : (
         <>
-          <span>{t("breakout.timer.left")}</span>{" "}
+          <span>{label}</span>{" "}
           <strong role="timer" aria-live="off">
             {minutes(seconds)}
           </strong>

@@ -1,30 +1,30 @@
 import { t } from "../../messages/messages.js";
-import { titleOf } from "../../parts/topic-title.js";
+import { shortTitleOf } from "../../parts/topic-title.js";
 import { ActionMenu } from "../chair/action-menu.js";
 import { useTopicActions } from "./board-actions.js";
 import { useBoard } from "./board-context.js";
 import { BoardList } from "./board-list.js";
 import type { Topic } from "./breakout-state.js";
 import { TopicLabel, TopicTitle } from "./idea-parts.js";
-import { TitleField } from "./title-field.js";
 
 export function TopicCard({ topic }: { readonly topic: Topic }) {
-  const { mayGroup, namedTopicId } = useBoard();
+  const { mayGroup, breakout } = useBoard();
   const actionsOf = useTopicActions();
+  const isRepeatedBelow = breakout.ideas.get(topic.ideaId ?? "")?.topic?.id === topic.id;
   const heading = (
-    <div className="topic-heading">
+    <div className="topic-heading" data-cut={isRepeatedBelow || undefined}>
       <h2>
         <TopicTitle topic={topic} />
       </h2>
-      <TopicLabel topic={topic} />
+      {!isRepeatedBelow && <TopicLabel topic={topic} />}
     </div>
   );
   return (
     <BoardList
       topic={topic}
-      label={titleOf(topic)}
-      title={namedTopicId === topic.id ? <TitleField topic={topic} /> : heading}
-      menu={<ActionMenu subject={titleOf(topic)} actions={actionsOf(topic)} />}
+      label={shortTitleOf(topic)}
+      title={heading}
+      menu={<ActionMenu subject={shortTitleOf(topic)} actions={actionsOf(topic)} />}
       empty={t(mayGroup ? "board.emptyTopic" : "breakout.noIdeas")}
     />
   );

@@ -5,10 +5,11 @@ import {
   BoardMergeIdeaTopicsDocument,
   BoardMoveIdeaDocument,
 } from "../../api/generated/breakout-board.js";
+import type { CreateIdeaTopicInput, Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { idempotencyKey } from "../../parts/action.js";
 import { detectLanguage } from "../../parts/detect-language.js";
-import { titleOf } from "../../parts/topic-title.js";
+import { shortTitleOf } from "../../parts/topic-title.js";
 import { useSend } from "../../parts/use-send.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
@@ -19,8 +20,12 @@ import type { Idea, Topic } from "./breakout-state.js";
 export interface Grouping {
   /** `idea` must be as the user saw it. If somebody else has moved it since, the server refuses. */
   readonly move: (idea: Idea, to: Topic | null) => Promise<void>;
-  /** Without a title, the topic gets a number, and the cursor goes to its title. */
-  readonly createTopic: (idea?: Idea, title?: string) => Promise<void>;
+  /** Moves ideas that are in no topic. One that cannot be moved does not hold back the others. */
+  readonly moveAll: (ideas: readonly Idea[], to: Topic) => Promise<void>;
+  /** Without a title, the topic gets the words of the idea. */
+  readonly createTopic: (idea: Idea, title?: string) => Promise<void>;
+  /** Says that a topic was created. Undo gives its ideas back. */
+  readonly reportCreated: (topicId: string, fromTopicId: string | null) => void;
 }
 
 /** The idempotency keys of new topics whose request got no response, by input. A retry does not create a second topic. */
@@ -42,34 +47,53 @@ export function useGrouping(): Grouping {
     if (fromId === toId) return;
     const outcome = await moveBetween(idea.id, fromId, toId);
     if (outcome.kind !== "done") return report(outcome.message, null);
-    const topic = to ? titleOf(to) : t("board.notGrouped");
+    const topic = to ? shortTitleOf(to) : t("board.notGrouped");
     report(t("board.moved", { name: board.authorOf(idea) ?? "?", topic }), () => moveBetween(idea.id, toId, fromId));
   };
-  const createTopic: Grouping["createTopic"] = async (idea, typed) => {
-    const { breakout, nameTopic } = board;
-    const title = typed || freeTitle(breakout.topics);
-    const fromTopicId = idea?.topic?.id ?? null;
-    const ideaIds = idea ? [idea.id] : [];
-    const locale = detectLanguage(typed ?? "", writingLanguage(roundTable));
-    const input = { breakoutId: breakout.id, title, locale, ideaIds, fromTopicId };
-    const request = JSON.stringify(input);
-    const key = unanswered.get(request) ?? idempotencyKey();
-    unanswered.set(request, key);
-    const outcome = await send(BoardCreateIdeaTopicDocument, { input: { ...input, idempotencyKey: key } });
-    if (outcome.kind !== "unanswered") unanswered.delete(request);
-    if (outcome.kind !== "done") return report(outcome.message, null);
-    const topicId = outcome.success.topic.id;
-    if (!typed) nameTopic(topicId);
+  const moveAll: Grouping["moveAll"] = async (ideas, to) => {
+    if (ideas.length === 0) return;
+    const outcomes = await Promise.all(ideas.map(({ id }) => moveBetween(id, null, to.id)));
+    const moved = ideas.filter((_, index) => outcomes[index]!.kind === "done");
+    const problem = outcomes.find((outcome) => outcome.kind !== "done")?.message;
+    if (moved.length === 0) return report(problem!, null);
+    const done = t("board.add.done", { count: moved.length, of: ideas.length, topic: shortTitleOf(to) });
+    report(problem ? `${done} ${problem}` : done, async () => {
+      const undone = await Promise.all(moved.map(({ id }) => moveBetween(id, to.id, null)));
+      return undone.find(({ kind }) => kind !== "done") ?? undone[0]!;
+    });
+  };
+  const reportCreated: Grouping["reportCreated"] = (topicId, fromTopicId) =>
     report(t("board.created"), () =>
       fromTopicId
         ? send(BoardMergeIdeaTopicsDocument, { input: { topicId, intoTopicId: fromTopicId } })
         : send(BoardDeleteIdeaTopicDocument, { input: { topicId } }),
     );
+  const createTopic: Grouping["createTopic"] = async (idea, typed = "") => {
+    const fromTopicId = idea.topic?.id ?? null;
+    const naming = namingOf(typed, detectLanguage(typed, writingLanguage(roundTable)), [idea], idea);
+    const input = { breakoutId: board.id, ...naming, ideaIds: [idea.id], fromTopicId };
+    const request = JSON.stringify(input);
+    const key = unanswered.get(request) ?? idempotencyKey();
+    unanswered.set(request, key);
+    const outcome = await send(BoardCreateIdeaTopicDocument, { input: { ...input, idempotencyKey: key } });
+    if (outcome.kind !== "unanswered") unanswered.delete(request);
+    if (outcome.kind === "done") reportCreated(outcome.success.topic.id, fromTopicId);
+    else report(outcome.message, null);
   };
-  return { move, createTopic };
+  return { move, moveAll, createTopic, reportCreated };
 }
 
-function freeTitle(topics: readonly Topic[], number = topics.length + 1): string {
-  const title = t("board.numberedTopic", { number });
-  return topics.some((topic) => titleOf(topic) === title) ? freeTitle(topics, number + 1) : title;
+/**
+ * Returns what names a new topic: the typed title, or else the words of `first`. The pasted words of one of `ideas` are not sent as
+ * a title, because an erasure of the idea would not reach them.
+ */
+export function namingOf(
+  title: string,
+  locale: Locale,
+  ideas: readonly Idea[],
+  first: Idea | undefined,
+): Pick<CreateIdeaTopicInput, "title" | "locale" | "titleFromIdeaId"> {
+  const plain = (words: string): string => words.replace(/\s+/g, " ").trim();
+  const source = title ? ideas.find(({ body }) => plain(body) === plain(title)) : first;
+  return source ? { titleFromIdeaId: source.id } : { title, locale };
 }

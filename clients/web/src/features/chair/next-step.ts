@@ -57,7 +57,8 @@ export interface Situation {
 export interface BreakoutSituation {
   readonly isOpen: boolean;
   readonly ideaCount: number;
-  readonly topicCount: number;
+  /** How many topics and ideas in no topic there are. */
+  readonly choiceCount: number;
   readonly ranking: { readonly isOpen: boolean; readonly isReported: boolean; readonly canBeReported: boolean } | null;
 }
 
@@ -73,7 +74,7 @@ export type SittingStep =
   | "nextItem"
   | "closeSitting";
 export type BallotStep = "callNext" | "adoptByConsensus" | "closeVote" | "countdown" | "announce";
-export type BreakoutStep = "waitForIdeas" | "groupIdeas" | "askForPriorities" | "closeRanking" | "reportPriorities";
+export type BreakoutStep = "waitForIdeas" | "askForPriorities" | "closeRanking" | "reportPriorities";
 export type TextStep = "toText" | "openDraft" | "discuss" | "forward" | "nextText";
 
 /** "drafting": the paragraph on the screens decides, in `draftingStep()`. */
@@ -151,7 +152,7 @@ function stepThatBegins(
     case "ideas":
       return breakout?.isOpen || breakout?.ideaCount || breakout?.ranking ? null : "askForIdeas";
     case "priorities":
-      return breakout && !breakout.ranking && breakout.topicCount >= 2 ? "askForPriorities" : null;
+      return breakout && !breakout.ranking && breakout.choiceCount >= 2 ? "askForPriorities" : null;
     case "text":
       return situation.stage === "vote" ? null : (textStep(situation) ?? "writeText");
     case "vote":
@@ -160,13 +161,13 @@ function stepThatBegins(
 }
 
 function breakoutStep(situation: Situation, breakout: BreakoutSituation | undefined): Step | null {
-  const { ranking, isOpen, ideaCount = 0, topicCount = 0 } = breakout ?? {};
+  const { ranking, isOpen, ideaCount = 0, choiceCount = 0 } = breakout ?? {};
   if (ranking?.canBeReported && !ranking.isReported && !situation.split) return "reportPriorities";
   if (ranking) return situation.hasText || situation.draft ? null : "writeText";
   if (situation.showsPriorities) return null;
-  if (ideaCount > 0 && topicCount >= 2) return "askForPriorities";
-  if (ideaCount > 0) return isOpen ? "groupIdeas" : "writeText";
+  if (ideaCount > 0 && choiceCount >= 2) return "askForPriorities";
   if (isOpen) return "waitForIdeas";
+  if (ideaCount > 0) return "writeText";
   return situation.isItemEmpty ? "askForIdeas" : null;
 }
 

@@ -69,9 +69,9 @@ function rankingsOf({ id, agendaItems, priorityTables }: RoundTable): Ranking[] 
   return [...own, ...ofRegions];
 }
 
-/** Equal counts share a rank. A topic that nobody named is no priority. */
+/** Equal counts share a rank. A topic that nobody named is no priority, and that of an erased idea has no title. */
 function highest(sorted: readonly (Titled & { readonly count: number })[]): Ranking["topics"] {
   return sorted
     .map((topic) => ({ ...topic, rank: sorted.findIndex(({ count }) => count === topic.count) + 1 }))
-    .filter(({ rank, count }) => rank <= LAST_RANK && count > 0);
+    .filter(({ rank, count, title }) => rank <= LAST_RANK && count > 0 && title !== "");
 }

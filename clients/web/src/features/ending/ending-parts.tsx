@@ -3,13 +3,14 @@ import type { AdoptedWordingFragment } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
+import { isLong } from "../../parts/topic-title.js";
 import { Marks } from "../translation/marks.js";
 import type { Agreed, Ranking, Titled } from "./agreed.js";
 
 /** The first priorities of an item, or of all regions. */
 export function RankedTopics({ ranking: { title, topics, answerCount } }: { readonly ranking: Ranking }) {
   return (
-    <div className="ending-ranking">
+    <div className="ending-ranking" data-long={topics.some((topic) => isLong(topic.title)) || undefined}>
       <h3>
         <bdi>{title}</bdi>
       </h3>

@@ -10,7 +10,8 @@ import { type Agreed, agreedAt, type Text } from "./agreed.js";
 const SHORT_TEXT = 6;
 
 /** These can follow the close. */
-const CHANGES = /^(Corrigendum|Translation|BallotAnnulled|DecisionDeclared|Recommendation|PriorityTable)/;
+const CHANGES =
+  /^(Corrigendum|Translation|BallotAnnulled|DecisionDeclared|Recommendation|PriorityTable|IdeaTopic(Deleted|Renamed))/;
 
 /** Loads what a round table agreed, and keeps it current. */
 export function useAgreed(id: string): {

@@ -4,6 +4,7 @@ import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { rankOf } from "../../parts/rank.js";
+import { isLong } from "../../parts/topic-title.js";
 
 export type Table = NonNullable<PriorityTableFieldsFragment["priorityTable"]>;
 type Row = Table["rows"][number];
@@ -17,6 +18,11 @@ export const filledRows = ({ rows }: Table): Row[] => rows.filter(({ cells }) =>
 
 /** A region can report on several questions. */
 export const regionCount = ({ reports }: Table): number => new Set(reports.map(({ name }) => name)).size;
+
+/** The title of a row can be a whole idea. */
+const hasLongTitles = ({ rows }: Table): boolean => rows.some((row) => isLong(shownTitleOf(row)));
+
+export const shownTitleOf = ({ machineTitle, title }: Row): string => machineTitle ?? title;
 
 interface RegionsProps {
   readonly table: Table;
@@ -32,6 +38,7 @@ export function Regions({ table, rows = filledRows(table), reports = table.repor
       className="regions"
       role="table"
       aria-label={t("priorities.title")}
+      data-long={hasLongTitles(table) || undefined}
       style={varsOf({ columns: reports.length })}
     >
       <thead>
@@ -67,7 +74,8 @@ function TableRow({
   readonly row: Row;
   readonly reports: readonly Report[];
 }) {
-  const title = row.machineTitle ?? row.title;
+  const title = shownTitleOf(row);
+  const isCounted = row.cells.some((cell, column) => cell && !table.reports[column]!.isBySupport);
   const isShared = row.cells.length > 1 && row.cells.every((cell) => cell && (rankOf(cell) ?? Infinity) <= TOP_RANKS);
   return (
     <tr role="row" data-shared={isShared || undefined}>
@@ -88,7 +96,7 @@ function TableRow({
             <ReportName table={table} report={report} />
           </span>
           <div className="regions-cell">
-            <Cell cell={row.cells[table.reports.indexOf(report)]} of={report.answerCount} />
+            <Cell cell={row.cells[table.reports.indexOf(report)]} report={report} />
           </div>
         </td>
       ))}
@@ -96,7 +104,7 @@ function TableRow({
         <span className="regions-label" aria-hidden="true">
           {t("priorities.together")}
         </span>
-        <b className="number">{number(row.total)}</b>
+        {isCounted ? <b className="number">{number(row.total)}</b> : <Nothing label={t("priorities.notRanked")} />}
       </td>
     </tr>
   );
@@ -108,18 +116,29 @@ function ReportName({ table, report }: { readonly table: Table; readonly report:
     <>
       <b dir="auto">{report.name}</b>
       {isAmbiguous && <small dir="auto">{report.question}</small>}
+      {report.isBySupport && <small>{t("priorities.notRanked")}</small>}
     </>
   );
 }
 
-function Cell({ cell, of }: { readonly cell: Row["cells"][number] | undefined; readonly of: number }) {
-  if (!cell)
+function Nothing({ label }: { readonly label: string }) {
+  return (
+    <p>
+      <span className="quiet" aria-hidden="true">
+        –
+      </span>
+      <span className="unseen">{label}</span>
+    </p>
+  );
+}
+
+function Cell({ cell, report }: { readonly cell: Row["cells"][number] | undefined; readonly report: Report }) {
+  const of = report.answerCount;
+  if (!cell) return <Nothing label={t("priorities.noTopic")} />;
+  if (report.isBySupport)
     return (
-      <p>
-        <span className="quiet" aria-hidden="true">
-          –
-        </span>
-        <span className="unseen">{t("priorities.noTopic")}</span>
+      <p style={varsOf({ diameter: 0 })}>
+        <Place rank={cell.rank} top={0} /> <span className="regions-count is-words">{t("priorities.bySupport")}</span>
       </p>
     );
   return (
@@ -136,7 +155,7 @@ function Cell({ cell, of }: { readonly cell: Row["cells"][number] | undefined; r
 export function Place({ rank, top }: { readonly rank: number | null; readonly top: number }) {
   if (rank === null) return <span className="rank-disc" data-empty />;
   return (
-    <span className="rank-disc" data-top={rank <= top || undefined} data-first={rank === 1 || undefined}>
+    <span className="rank-disc" data-top={rank <= top || undefined} data-first={(rank === 1 && top > 0) || undefined}>
       <span className="unseen">{t("priorities.rank")} </span>
       {number(rank)}
     </span>

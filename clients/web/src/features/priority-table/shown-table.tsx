@@ -47,7 +47,8 @@ export function PageTable({ table }: { readonly table: Table }) {
   return (
     <div className="regions-frame">
       <p className="small quiet">
-        {table.answerCount} {t("priorities.answered", { count: table.answerCount })}. {t("priorities.key.rank")}.
+        {table.answerCount} {t("priorities.answered", { count: table.answerCount })}. {t("priorities.key.rank")}{" "}
+        {table.reports.some(({ isBySupport }) => isBySupport) && t("priorities.key.bySupport")}
       </p>
       <Regions table={table} />
     </div>

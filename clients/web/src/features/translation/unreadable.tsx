@@ -1,4 +1,4 @@
-import { type MouseEvent, useMemo } from "react";
+import { type MouseEvent, useMemo, useRef } from "react";
 import { RoomLanguagesDocument } from "../../api/generated/room-languages.js";
 import type { Locale, RoomLanguagesSubscription } from "../../api/generated/types.js";
 import { Store } from "../../live/stores.js";
@@ -41,7 +41,9 @@ export function useUnreadable({ subjectIds = [], paragraphId, typedIn, alsoIn = 
 export function Unreadable(props: UnreadableProps) {
   const { typedIn } = props;
   const { roundTableId: id } = useFeed();
-  const left = useUnreadable(props);
+  const known = useRef<ReturnType<typeof useUnreadable>>(undefined);
+  // The warning stays in its place while that for other subjects loads.
+  const left = (known.current = useUnreadable(props) ?? known.current);
   const isTranslated = useIsTranslated();
   if (!left?.length) return null;
   if (!isTranslated) return <NobodyTranslates />;

@@ -12,7 +12,7 @@ import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { writingLanguage } from "../chair/writing-language.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
-import { titleOf } from "../../parts/topic-title.js";
+import { shortTitleOf, textTitleOn } from "../../parts/topic-title.js";
 import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
 import { type Item, useRoundTable } from "../chair/round-table-context.js";
 import { changesText } from "../chair/text-query.js";
@@ -41,7 +41,7 @@ export function ChairsTextDialog({ item: first, onClose }: Closable & { readonly
   });
   const topics = data?.node && "topics" in data.node ? data.node.topics : [];
   const topic = topics.find(({ id }) => id === topicId);
-  const title = typed ?? (topic ? titleOf(topic) : item.title);
+  const title = typed ?? textTitleOn(topic, item);
   const draft = useNewDraft();
   const send = () => draft.begin(item.id, title.trim(), topic?.id ?? null);
   const paste = useFormattedPaste(title, setTitle);
@@ -62,7 +62,7 @@ export function ChairsTextDialog({ item: first, onClose }: Closable & { readonly
             value={topic?.id ?? ""}
             options={[
               { value: "", label: t("writing.noTopic") },
-              ...topics.map((one) => ({ value: one.id, label: titleOf(one) })),
+              ...topics.map((one) => ({ value: one.id, label: shortTitleOf(one) })),
             ]}
             onChoose={setTopicId}
           />

@@ -15,7 +15,7 @@ import { numberIn } from "../../features/drafting/labels.js";
 import { useAnswerAloud } from "../../features/straw-poll/answer-aloud.js";
 import { t } from "../../messages/messages.js";
 import { openAmendments } from "../../parts/text/voting-order.js";
-import { titleOf } from "../../parts/topic-title.js";
+import { shortTitleOf } from "../../parts/topic-title.js";
 import { useBallot } from "./ballot/ballot-panel.js";
 import { useObjectionAloud, useReservationAloud } from "./ballot/consensus-aloud.js";
 import { useVoteActions } from "./ballot/vote-actions.js";
@@ -55,7 +55,10 @@ export function useAllActions(): ActionGroup[] {
     },
     { home: t("menu.item"), actions: [...useItemActions(), useAnswerAloud()] },
     { home: t("menu.question"), actions: [...ofQuestion, ...useTimerActions()] },
-    ...orNone(topics).map((topic) => ({ home: topic ? titleOf(topic) : t("stage.ideas"), actions: ofTopic(topic) })),
+    ...orNone(topics).map((topic) => ({
+      home: topic ? shortTitleOf(topic) : t("stage.ideas"),
+      actions: ofTopic(topic),
+    })),
     {
       home: t("stage.priorities"),
       actions: [

@@ -3,7 +3,7 @@ import { AskForIdeasStep } from "../../features/breakout/board-question.js";
 import {
   AskForPrioritiesStep,
   CloseRankingStep,
-  GroupIdeasStep,
+  WaitForIdeasStep,
   ReportPrioritiesStep,
   WriteTextStep,
 } from "../../features/breakout/board-steps.js";
@@ -75,8 +75,7 @@ const BUTTONS: Readonly<Record<Exclude<Step, "download">, () => ReactNode>> = {
   closePoll: () => <SittingButton step="closePoll" />,
   closeStrawPoll: () => <CloseStep />,
   askForIdeas: () => <AskForIdeasStep />,
-  waitForIdeas: () => <NextButton label={t("board.step.waitForIdeas")} />,
-  groupIdeas: () => <GroupIdeasStep />,
+  waitForIdeas: () => <WaitForIdeasStep />,
   askForPriorities: () => <AskForPrioritiesStep />,
   closeRanking: () => <CloseRankingStep />,
   reportPriorities: () => <ReportPrioritiesStep />,

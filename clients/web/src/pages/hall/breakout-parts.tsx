@@ -1,5 +1,6 @@
 import "./breakout-scenes.css";
 import "./breakout-pages.css";
+import "./long-titles.css";
 import { type ReactNode, useEffect, useState } from "react";
 import { isRightToLeft, type Language } from "../../messages/messages.js";
 import { varsOf } from "../../features/priority-table/regions.js";
@@ -13,6 +14,9 @@ export interface Wording {
   readonly language: Language | undefined;
 }
 
+/** Only the words of an idea are longer. */
+const LONGEST_TITLE = 200;
+
 /** The first wording large, the others small below it. Identical texts are shown once, and long ones smaller. */
 export function Wordings({ wordings }: { readonly wordings: readonly Wording[] }) {
   const [first, ...others] = wordings.filter(
@@ -20,7 +24,7 @@ export function Wordings({ wordings }: { readonly wordings: readonly Wording[] }
   );
   if (!first) return null;
   return (
-    <span className="hall-wordings">
+    <span className="hall-wordings" data-long={first.text.length > LONGEST_TITLE || undefined}>
       <span style={varsOf({ letters: first.text.length })}>
         <InLanguage {...first} />
       </span>

@@ -3,7 +3,14 @@ import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
-import { filledRows, Place, regionCount, Regions, type Table } from "../../features/priority-table/regions.js";
+import {
+  filledRows,
+  Place,
+  regionCount,
+  Regions,
+  shownTitleOf,
+  type Table,
+} from "../../features/priority-table/regions.js";
 import { useLiveTable } from "../../features/priority-table/use-live-table.js";
 import { Head, pagesOf, usePage } from "./breakout-parts.js";
 import { type HallLanguage, useHallLanguages } from "../../features/hall/hall-languages.js";
@@ -11,6 +18,8 @@ import { PageNumber } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 
 const ROWS_ON_PAGE = 6;
+/** A longer title takes the height of two or three rows. */
+const LETTERS_IN_ROW = 170;
 const REPORTS_ON_PAGE = 8;
 
 /** The plenary's table of all regions. It stays while somebody speaks, because the speeches are about it. */
@@ -28,7 +37,7 @@ export function RegionsScene({ roundTable }: { readonly roundTable: HallRoundTab
 }
 
 function Pages({ table, languages }: { readonly table: Table; readonly languages: readonly HallLanguage[] }) {
-  const pages = pagesOf(filledRows(table), ROWS_ON_PAGE).flatMap((rows) =>
+  const pages = pagesOfRows(filledRows(table)).flatMap((rows) =>
     pagesOf(table.reports, REPORTS_ON_PAGE).map((reports) => ({ rows, reports })),
   );
   const page = usePage(pages.length);
@@ -48,9 +57,25 @@ function Pages({ table, languages }: { readonly table: Table; readonly languages
           <Place rank={1} top={1} /> {t("priorities.key.rank")}
         </li>
         <li>{t("priorities.key.size")}</li>
+        {table.reports.some(({ isBySupport }) => isBySupport) && <li>{t("priorities.key.bySupport")}</li>}
         <li>– {t("priorities.noTopic")}</li>
       </ul>
       <PageNumber page={page} pages={pages.length} />
     </>
   );
+}
+
+function pagesOfRows(rows: Table["rows"]): Table["rows"][] {
+  const pages: Table["rows"][number][][] = [[]];
+  let used = 0;
+  for (const row of rows) {
+    const height = Math.min(3, Math.ceil(shownTitleOf(row).length / LETTERS_IN_ROW));
+    if (used + height > ROWS_ON_PAGE) {
+      pages.push([]);
+      used = 0;
+    }
+    pages.at(-1)!.push(row);
+    used += height;
+  }
+  return pages;
 }

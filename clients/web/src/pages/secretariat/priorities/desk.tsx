@@ -128,8 +128,11 @@ function ReportPanel({ desk, report }: { readonly desk: Desk; readonly report: D
         <bdi>{name}</bdi>
       </h3>
       <p className="small quiet">
-        <bdi>{report.question}</bdi> · {answerCount} {t("priorities.answered", { count: answerCount })} ·{" "}
-        {times.moment(reportedAt)}
+        <bdi>{report.question}</bdi> ·{" "}
+        {report.isBySupport
+          ? t("priorities.notRanked")
+          : `${answerCount} ${t("priorities.answered", { count: answerCount })}`}{" "}
+        · {times.moment(reportedAt)}
       </p>
       <ul>
         {report.topics.map((topic) => {
@@ -140,9 +143,11 @@ function ReportPanel({ desk, report }: { readonly desk: Desk; readonly report: D
               <p>
                 <bdi>{topic[locale()]}</bdi>
                 <span className="small quiet">
-                  {rankOf(topic) === null
-                    ? t("priorities.desk.notChosen")
-                    : t("priorities.desk.result", { rank: topic.rank, count: topic.count, of: answerCount })}
+                  {report.isBySupport
+                    ? t("priorities.desk.bySupport", { rank: topic.rank })
+                    : rankOf(topic) === null
+                      ? t("priorities.desk.notChosen")
+                      : t("priorities.desk.result", { rank: topic.rank, count: topic.count, of: answerCount })}
                   {row && ` · ${t("priorities.desk.inRow", { title: row.title })}`}
                 </span>
               </p>
