@@ -35,18 +35,19 @@ export async function measureBusyMinute(venue: Venue): Promise<void> {
   }
 }
 
-/** `first` runs before the minute, and counts towards its cost. */
+/** `first` runs before the minute and `beside` during it. Both count towards its cost. */
 export async function playBusyMinute(
   venue: Venue,
   rooms: readonly Room[],
   name: string,
-  first?: () => Promise<unknown>,
+  { first, beside }: Partial<Record<"first" | "beside", () => Promise<unknown>>> = {},
 ): Promise<{ cost: Cost; delays: Venue["quietTaps"] }> {
   const busy = rooms.map((room) => new Taps(venue, room));
   const textIds = await Promise.all(rooms.map((room) => room.proposeText()));
   const cost = await venue.cluster.costOf(name, async () => {
     await first?.();
-    await Promise.all(busy.map((taps, index) => playMinute(venue, taps, textIds[index]!, index / rooms.length)));
+    const minutes = busy.map((taps, index) => playMinute(venue, taps, textIds[index]!, index / rooms.length));
+    await Promise.all([...minutes, beside?.()]);
   });
   for (const taps of busy) await taps.finish();
   return { cost, delays: busy.flatMap(({ delays }) => delays) };
@@ -128,6 +129,6 @@ function discussionOf({ minute, countries }: Plan, room: Room): { kind: Exclude<
 }
 
 /** Returns a number from 0 to 1 that looks random, and is the same in every run. */
-function momentOf({ seating }: Room, kind: string, index: number): number {
+export function momentOf({ seating }: Room, kind: string, index: number): number {
   return createHash("sha256").update(`${seating.ref} ${kind} ${index}`).digest().readUInt32BE() / 2 ** 32;
 }

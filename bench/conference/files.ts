@@ -71,7 +71,7 @@ const RULES = {
   majority: "SIMPLE",
   tallyVisibility: "LIVE",
   languageGate: false,
-  modes: ["RECORDED"],
+  modes: ["RECORDED", "CONSENSUS"],
   majorities: ["SIMPLE"],
 };
 const RULE_SET = {

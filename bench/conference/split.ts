@@ -6,6 +6,8 @@ import type { Venue } from "./venue.js";
 import { measureWall } from "./wall.js";
 
 const AGENDA = "query ($id: ID!) { roundTable(id: $id) { agendaItems { id } } }";
+/** The ideas stay open during all busy minutes. */
+const STEPS = { ideaMinutes: 30, priorityMinutes: 5, textMinutes: 10 };
 
 /** The phones arrive at a plenary, move to their regions, work there with and without the wall, and come back. */
 export async function measureSplit(venue: Venue): Promise<void> {
@@ -30,7 +32,7 @@ export async function measureSplit(venue: Venue): Promise<void> {
   report("arrival at the plenary", arrival, 0);
 
   const agendaItemId = await goToSecondItem(plenary);
-  await move("split", "SplitIntoRegions", { agendaItemId, question: "What holds us back?", minutes: 30 });
+  await move("split", "SplitIntoRegions", { agendaItemId, question: "What holds us back?", minutes: 45, plan: STEPS });
   const rooms: Room[] = [];
   for (const seating of seatings.split.regions) {
     const phones = plenary.phones.filter((_, index) => seating.people.includes(plenary.seating.people[index]!));

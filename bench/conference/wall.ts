@@ -1,14 +1,19 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Device } from "../device.js";
 import { sum } from "../statistics.js";
-import { playBusyMinute } from "./busy-minute.js";
-import type { Room } from "./room.js";
+import { momentOf, playBusyMinute } from "./busy-minute.js";
+import type { Room, WithId } from "./room.js";
 import type { Venue } from "./venue.js";
 
 type Minute = Record<"cpu" | "server" | "postgres" | "updates", number>;
 
 /** For the first result of each card. */
 const MOST_WAITS = 200;
+/** How often the wall asks for its messages in a minute. */
+const POLLS = 12;
+/** The share of the minute in which the delegations support an amendment. */
+const SUPPORTING = 0.9;
+const VERSION = "query ($id: ID!) { recommendation(id: $id) { currentVersion { number } } }";
 
 /** Compares busy minutes of the regions with and without the secretariat's wall. Opening it counts each time. */
 export async function measureWall(
@@ -31,7 +36,14 @@ export async function measureWall(
     };
     const state = isOpen ? "open" : "closed";
     await venue.cluster.renewTokens();
-    const { cost } = await playBusyMinute(venue, rooms, `wall ${state}`, isOpen ? openWall : undefined);
+    const { cost } = await playBusyMinute(venue, rooms, `wall ${state}`, {
+      first: async () => isOpen && openWall(),
+      beside: () =>
+        Promise.all([
+          ...rooms.map((room) => amend(venue, room)),
+          isOpen && pollMessages(venue, secretariat, rooms[0]!),
+        ]),
+    });
     for (const stop of stops) stop();
     if (isOpen && Math.min(...updates) < 2) throw new Error("A card of the wall has not followed its region.");
     minutes[state].push({ ...cost, updates: sum(updates) });
@@ -41,6 +53,35 @@ export async function measureWall(
     const values = { ...mean, toClosed: mean.cpu / meanOf(minutes.closed).cpu };
     venue.measurements.push({ table: "The wall: a busy minute, times in s", labels: { wall }, values });
   }
+}
+
+/** A delegation proposes a new paragraph, all others support it during the minute, and the chair agrees it. */
+async function amend({ plan }: Venue, room: Room): Promise<void> {
+  const [proposer, ...others] = room.heads as [Device, ...Device[]];
+  const recommendationId = room.place.textId;
+  const { currentVersion } = await proposer.request<{ currentVersion: { number: number } }>(VERSION, {
+    id: recommendationId,
+  });
+  const expectedVersion = currentVersion.number;
+  const text = `Asks for report number ${expectedVersion}.`;
+  const input = { recommendationId, expectedVersion, kind: "ADD", paragraphKind: "OPERATIVE", text };
+  const { amendment } = await proposer.mutate<{ amendment: WithId }>("DraftingEnterAmendment", input);
+  const amendmentId = amendment.id;
+  await Promise.all(
+    others.map(async (phone, index) => {
+      await sleep(SUPPORTING * momentOf(room, "position", index) * plan.minute.milliseconds);
+      await phone.mutate("DraftingTakePosition", { amendmentId, stance: "SUPPORT" });
+    }),
+  );
+  await room.chair.device.mutate("StepAgreeAmendment", { amendmentId, expectedVersion });
+}
+
+async function pollMessages({ plan }: Venue, secretariat: Device, { place }: Room): Promise<void> {
+  for (let poll = 0; poll < POLLS; poll += 1)
+    await Promise.all([
+      secretariat.send("MessagesToRegions", { id: place.conferenceId, locale: secretariat.locale }),
+      sleep(plan.minute.milliseconds / POLLS),
+    ]);
 }
 
 function meanOf(minutes: readonly Minute[]): Minute {
