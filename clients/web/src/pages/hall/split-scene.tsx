@@ -21,8 +21,8 @@ const PROGRESS_SECONDS = 5;
 export function SplitScene({ roundTable }: { readonly roundTable: HallRoundTable }) {
   const variables = { id: roundTable.conference.id, locale: locale() };
   const { data, error } = useRoundTableQuery(HallRegionsDocument, variables);
-  const progress = usePolledQuery(HallSplitProgressDocument, { id: roundTable.id }, PROGRESS_SECONDS).data?.roundTable
-    ?.splitProgress;
+  const polled = usePolledQuery(HallSplitProgressDocument, { id: roundTable.id }, PROGRESS_SECONDS);
+  const { splitProgress: progress, splitItem } = polled.data?.roundTable ?? {};
   const languages = useHallLanguages();
   const count = useMinutesLeft(roundTable.resumesAt);
   const regions = (data?.conference?.regions ?? [])
@@ -39,11 +39,10 @@ export function SplitScene({ roundTable }: { readonly roundTable: HallRoundTable
   return (
     <>
       <Head
-        title={languages.map(({ t, language }) =>
-          progress?.[language]
-            ? { text: progress[language], language: undefined }
-            : { text: t("split.meeting"), language },
-        )}
+        title={languages.map(({ t, language }) => {
+          const question = progress?.[language] ?? splitItem?.[language];
+          return question ? { text: question, language: undefined } : { text: t("split.meeting"), language };
+        })}
       >
         {count !== null && <b>{count > 0 ? number(count) : t("split.minutesLeft", { count })}</b>}
         <br />
