@@ -1,9 +1,10 @@
 import { spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { CommandResult } from "./command.js";
 import { eventually } from "./eventually.js";
+import { sql } from "./own-postgres.js";
 import { programFile } from "./quick.mjs";
 
 /** `rotunda meeting` in a process of its own, on 127.0.0.1. */
@@ -68,6 +69,15 @@ export function runForMeeting(
   environment: Record<string, string> = {},
 ): Promise<CommandResult> {
   return spawnProgram(words, { MEETING: "on", DATA_DIR: dataDir, ...environment }).result;
+}
+
+/** The embedded database of a running meeting, for example to move a deadline. */
+export function databaseOf({ dataDir }: Meeting): {
+  sql: (text: string, values?: readonly unknown[]) => Promise<any[]>;
+} {
+  const port = readFileSync(join(dataDir, "postgres/cluster/postmaster.pid"), "utf8").split("\n")[3];
+  const password = readFileSync(join(dataDir, "postgres/password"), "utf8").trim();
+  return { sql: (text, values) => sql(`postgresql://rotunda:${password}@127.0.0.1:${port}/rotunda`, text, values) };
 }
 
 /** Returns the link to the form in the output of `rotunda meeting`, and its code. */
