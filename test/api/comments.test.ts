@@ -44,6 +44,27 @@ async function delegationIdOf(client: Client): Promise<string> {
 }
 
 describe("a comment on a paragraph", () => {
+  it("stays among the latest on the paragraph in focus, however many follow on others", async () => {
+    const text = await newText();
+    const [, , focused, other] = text.paragraphIds;
+    const latest = async (client: Client): Promise<string> => {
+      const { data } = await client.send(`{ roundTable(id: "${africa.id}") { focus { latestComments { body } } } }`);
+      return data.roundTable.focus.latestComments.map(({ body }) => body).join(" ");
+    };
+    const parentId = await post(kenya!, text, { paragraphId: focused, body: "own", audience: "PUBLIC" });
+    await post(zambia!, text, { parentId, body: "reply" });
+    await post(zambia!, text, { body: "whole", audience: "BODY" });
+    await change(zambia!, "withdrawComment", { commentId: await post(zambia!, text, { paragraphId: focused }) });
+    await post(zambia!, text, { parentId: await post(nigeria!, text, { paragraphId: other, body: "1" }), body: "2" });
+    for (const body of ["3", "4", "5"]) await post(nigeria!, text, { paragraphId: other, body });
+
+    await change(africa.chair, "focusParagraph", { recommendationId: text.id, paragraphId: focused });
+    expect([await latest(kenya!), await latest(observer!)]).toEqual(["own reply whole", "own reply"]);
+    await change(africa.chair, "focusParagraph", { recommendationId: text.id });
+    expect(await latest(kenya!)).toBe("1 2 3 4 5");
+    await change(africa.chair, "endFocus", { roundTableId: africa.id });
+  });
+
   it("follows the paragraph through versions, and keeps its quotation when the words or the paragraph are gone", async () => {
     const text = await newText();
     const [, , access, share, report] = text.paragraphIds;

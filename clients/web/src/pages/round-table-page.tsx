@@ -76,7 +76,10 @@ export function RoundTablePage(props: {
  * Returns whether staff with a seat are on the delegation's page, and a function that changes this. A reload keeps it. The
  * lead of a region starts there in each split, and stays until the return has moved the page.
  */
-function useOwnSeat(id: string, roundTable: MyAdmissionQuery["roundTable"] | undefined): readonly [boolean, () => void] {
+function useOwnSeat(
+  id: string,
+  roundTable: MyAdmissionQuery["roundTable"] | undefined,
+): readonly [boolean, () => void] {
   const ledItemId = useRef<string | null>(null);
   if (roundTable?.splitItem && isViceChairOfRegion(roundTable)) ledItemId.current = roundTable.splitItem.id;
   const place = ledItemId.current ?? id;
@@ -89,7 +92,12 @@ function useOwnSeat(id: string, roundTable: MyAdmissionQuery["roundTable"] | und
   return [(ledItemId.current !== null) !== (changedAt === place), change];
 }
 
-const isViceChairOfRegion = ({ kind, myAdmission, facilitator, conference }: NonNullable<MyAdmissionQuery["roundTable"]>): boolean =>
+const isViceChairOfRegion = ({
+  kind,
+  myAdmission,
+  facilitator,
+  conference,
+}: NonNullable<MyAdmissionQuery["roundTable"]>): boolean =>
   kind === "REGIONAL" && myAdmission.mayTakeChair && facilitator?.id !== conference.myParticipation?.id;
 
 const SEAT_KEY = "rotunda.own-seat";

@@ -29,8 +29,12 @@ export function Calls({ loaded, mayAnswer }: CallsProps) {
       {speaker?.kind === "POINT_OF_ORDER" && (
         <li>
           <span>{t("wall.pointOfOrder", { name: speaker.delegation.name })}</span>
-          {mayAnswer && <Answer label={t("wall.uphold")} name={speaker.delegation.name} onPress={rule(true)} />}
-          {mayAnswer && <Answer label={t("wall.reject")} name={speaker.delegation.name} onPress={rule(false)} />}
+          {mayAnswer && (
+            <p>
+              <Answer label={t("wall.uphold")} name={speaker.delegation.name} onPress={rule(true)} />
+              <Answer label={t("wall.reject")} name={speaker.delegation.name} onPress={rule(false)} />
+            </p>
+          )}
         </li>
       )}
       {chairCalls.map((call) => (
@@ -59,8 +63,12 @@ function Call({ call, loaded, mayAnswer }: CallsProps & { readonly call: Region[
   return (
     <li>
       <span>{t(isOffer ? "wall.offers" : "wall.calls", { name })}</span>
-      {mayAnswer && isOffer && <Answer label={t("wall.accept")} name={name} onPress={accept} />}
-      {mayAnswer && <Answer label={t(isOffer ? "wall.decline" : "wall.done")} name={name} onPress={clear} />}
+      {mayAnswer && (
+        <p>
+          {isOffer && <Answer label={t("wall.accept")} name={name} onPress={accept} />}
+          <Answer label={t(isOffer ? "wall.decline" : "wall.done")} name={name} onPress={clear} />
+        </p>
+      )}
       <Problem message={appoint.problem ?? end.problem} />
     </li>
   );

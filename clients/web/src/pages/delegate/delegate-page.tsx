@@ -136,7 +136,7 @@ export function DelegatePage({
           showNow={() => layout !== "split" && go("now")}
         />
       )}
-{isLead(viewer) && <Leading roundTableId={roundTable.id} asked={asked} />}
+      {isLead(viewer) && <Leading roundTableId={roundTable.id} asked={asked} />}
       {layout === "phone" && tabs}
     </>
   );
@@ -144,7 +144,13 @@ export function DelegatePage({
 
 function Leading({ roundTableId, asked }: { readonly roundTableId: string; readonly asked: readonly Asked[] }) {
   const isAsked = asked.some(({ kind }) => kind === "VOTE" || kind === "PRIORITIES");
-  return <ErrorBoundary><Suspense><LeadStrip roundTableId={roundTableId} isAsked={isAsked} /></Suspense></ErrorBoundary>;
+  return (
+    <ErrorBoundary>
+      <Suspense>
+        <LeadStrip roundTableId={roundTableId} isAsked={isAsked} />
+      </Suspense>
+    </ErrorBoundary>
+  );
 }
 
 function useLayout(roundTable: Viewer["roundTable"]): Layout {

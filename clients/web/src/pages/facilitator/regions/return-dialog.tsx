@@ -5,7 +5,6 @@ import { BringEverybodyBackDocument, RegionsBeforeReturnDocument } from "../../.
 import { usePanel } from "../../../features/chair/panel-context.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useReportChange } from "../../../features/chair/undo.js";
-import { list } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
 import { useApp, useFeed } from "../../../parts/app-context.js";
 import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
@@ -112,7 +111,7 @@ function Regions({ copies, countedIds }: { readonly copies: readonly Copy[]; rea
           <ul>
             {regions.map(({ id, name, results }) => (
               <li key={id}>
-                <b dir="auto">{name}</b> {results.length > 0 ? list(results) : t("return.nothing")}
+                <b dir="auto">{name}</b> {results.length > 0 ? results.join(" · ") : t("return.nothing")}
               </li>
             ))}
           </ul>

@@ -13,14 +13,14 @@ export const isDisputed = ({ adopted }: Copy): boolean =>
 /** Returns a sentence for each thing that the return would end, or leave in the region. `countedIds`: the ballots that it counts. */
 export function unfinishedIn(copy: Copy, countedIds: readonly string[]): string[] {
   const { breakout, recommendations, roundTable } = copy;
-  const { ranking, answeredRanking, ideaCount = 0, topics = [] } = breakout ?? {};
+  const { plan, ranking, answeredRanking, ideaCount = 0, topics = [] } = breakout ?? {};
   const counted = countedTexts(copy, countedIds);
   const undecided = recommendations.filter(
     ({ id, state }) =>
       ["DRAFT", "PROPOSED", "UNDER_CONSIDERATION"].includes(state) && !counted.some((text) => text.id === id),
   );
-  // Delegations rank topics, so an idea outside of them is in no ranking.
-  const unranked = answeredRanking ? ideaCount - topics.reduce((sum, topic) => sum + topic.ideaCount, 0) : 0;
+  // Delegations rank topics, so an idea outside of them is in no ranking. A plan ranks only the leading ideas on purpose.
+  const unranked = answeredRanking && !plan ? ideaCount - topics.reduce((sum, topic) => sum + topic.ideaCount, 0) : 0;
   return [
     ...undecided.map(({ title }) => t("return.undecided", { title })),
     ranking?.isOpen && t("return.rankingOpen", { count: ranking.answerCount, of: ranking.expectedCount }),

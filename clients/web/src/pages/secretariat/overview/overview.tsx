@@ -38,7 +38,6 @@ export function Overview({ conference }: { readonly conference: Conference }) {
   const found = roundTables?.flatMap(({ id }) => sittings.get(id) ?? []) ?? [];
   const isSecretariat = Boolean(conference.myParticipation?.isSecretariat);
   const splitPlenary = isSecretariat && found.find(({ isSplit, isOnWall }) => isSplit && !isOnWall);
-  const wall = useWall(found.filter(({ isOnWall }) => isOnWall));
   const isComplete = people !== null && found.length === roundTables?.length;
   return (
     <>
@@ -59,7 +58,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
           </Link>
         </p>
       )}
-      <Wall wall={wall} mayLead={isSecretariat} />
+      <Regions regions={found.filter(({ isOnWall }) => isOnWall)} mayLead={isSecretariat} />
       {roundTables && roundTables.length > 0 && (
         <div className="sheet">
           <table className="list glance">
@@ -156,4 +155,9 @@ function useTransport(id: string) {
     const reload = (): void => void queryServer(api.urql, SecretariatRoundTablesDocument, { id }, Infinity);
     return shareSubscription(api, id, reload);
   }, [api, id]);
+}
+
+/** The wall renders every second, which the table need not do. */
+function Regions({ regions, mayLead }: { readonly regions: readonly WatchedSitting[]; readonly mayLead: boolean }) {
+  return <Wall wall={useWall(regions)} mayLead={mayLead} />;
 }
