@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import { createTopic, openBreakout, postIdea, readNode } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
+import { runCommand } from "../support/command.js";
 import { docxParagraphs } from "../support/file-contents.js";
 import { download } from "../support/files.js";
 import { useServer } from "../support/server.js";
@@ -186,6 +187,46 @@ describe("a return that brings ideas", () => {
     expect(await reportsOf(chair, agendaItemId)).toEqual(reports);
   });
 
+  it("leaves out an idea whose topic staff have deleted", async () => {
+    const { chair, heads, agendaItemId } = await openMeeting(server, "ZM FR");
+    const { breakoutId } = (await split(chair, agendaItemId)).AFRICA!;
+    for (const body of ["Rude", "Fuel", "Ports"]) await postIdea(heads.ZM!, breakoutId, body);
+    await change(chair, "deleteIdeaTopic", { topicId: (await rankIdeas(chair, breakoutId)).topics[0].id });
+    await change(chair, "returnToPlenary", { agendaItemId, bringsIdeas: true });
+    expect((await rowsOf(chair, agendaItemId)).map(([title]) => title)).toEqual(["Fuel", "Ports"]);
+  });
+
+  it("keeps its ideas from a lead once the plenary has ended, and from all but an erasure once the trail is closed", async () => {
+    const { chair, heads, conferenceId, roundTableId, agendaItemId } = await openMeeting(server, "ZM KE");
+    const africa = (await split(chair, agendaItemId)).AFRICA!;
+    const ids: string[] = [];
+    for (const body of ["Laws", "Fuel", "Ports"]) ids.push(await postIdea(heads.ZM!, africa.breakoutId, body));
+    const { series, number, myParticipation } = await read(
+      heads.KE!,
+      "conference",
+      conferenceId,
+      "series { code } number myParticipation { id }",
+    );
+    await change(chair, "appoint", {
+      roundTableId: africa.roundTableId,
+      participationId: myParticipation.id,
+      role: "VICE_CHAIR",
+    });
+    await change(chair, "returnToPlenary", { agendaItemId, bringsIdeas: true });
+    await change(chair, "closeRoundTable", { roundTableId });
+    expect(await outcomeOf(heads.KE!, "withdrawIdea", { ideaId: ids[0] })).toBe("SECRETARIAT_ONLY");
+    await change(chair, "withdrawIdea", { ideaId: ids[0] });
+    expect(
+      await runCommand(server, "admin", ["close-trail", "--conference", `${series.code}/${number}`]),
+    ).toMatchObject({
+      code: 0,
+    });
+    expect(await outcomeOf(chair, "withdrawIdea", { ideaId: ids[1] })).toBe("TRAIL_CLOSED");
+    await change(heads.ZM!, "withdrawIdea", { ideaId: ids[1] });
+    await change(chair, "eraseText", { textId: ids[2] });
+    expect(await rowsOf(chair, agendaItemId)).toEqual([["Fuel", 0]]);
+  });
+
   it("loses an idea that staff withdraw or erase, also from rows, files and translations, and no event has its words", async () => {
     const { chair, heads, roundTableId, agendaItemId } = await openMeeting(server, "ZM FR", BILINGUAL);
     const { AFRICA: africa, EUROPE: europe } = await split(chair, agendaItemId);
@@ -202,7 +243,10 @@ describe("a return that brings ideas", () => {
       await readNode(chair, agendaItemId, "AgendaItem", "priorityTable { reports { topics { id } } }")
     ).priorityTable;
     const topicIds = reports.map((report: any) => report.topics[0].id);
-    await change(chair, "createPriorityRow", { roundTableId, title: `${word} in harbours`, topicIds });
+    const row = { roundTableId, title: `${word} in harbours`, topicIds };
+    const { priorityTable } = await change(chair, "createPriorityRow", row, "priorityTable { rows { id isArranged } }");
+    const rowId = priorityTable.rows.find(({ isArranged }: any) => isArranged).id;
+    await change(chair, "renamePriorityRow", { rowId, locale: "FR", title: `${word} ${"là ".repeat(200)}` });
     await change(chair, "placeReportedTopic", { topicId: topicIds[0], rowId: null });
     expect(await tablesWith(server, word)).toEqual(
       "arranged_row idea_topic idea_wording reported_topic translation".split(" "),

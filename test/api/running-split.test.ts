@@ -49,10 +49,33 @@ describe("changeSplit", () => {
 
   it("does not tell the plenary a question that one region has for itself", async () => {
     const { chair, heads, roundTableId, africa } = await runningSplit();
+    const fields = "splitProgress { question french: question(locale: FR) }";
+    const questions = async () => (await read(heads.FR!, "roundTable", roundTableId, fields)).splitProgress;
+    await change(chair, "changeBreakout", { breakoutId: africa.breakoutId, question: "Entre nous ?", locale: "FR" });
+    expect(await questions()).toEqual({ question: "Waht holds us back?", french: null });
     await change(chair, "changeBreakout", { breakoutId: africa.breakoutId, question: "Among ourselves?" });
-    expect(await read(heads.FR!, "roundTable", roundTableId, "splitProgress { question }")).toEqual({
-      splitProgress: { question: null },
+    expect(await questions()).toEqual({ question: null, french: null });
+  });
+
+  it("gives a late region the translations of the question, and nothing that one region has for itself", async () => {
+    const { chair, agendaItemId, africa, regionId, kenya } = await runningSplit({ hidesNames: true });
+    const startIn = async (code: string) => {
+      await change(chair, "changeDelegation", { delegationId: kenya.id, regionId: regionId(code) });
+      await change(chair, "changeSplit", { agendaItemId, startsRegions: true });
+      const fields = "breakout { question french: question(locale: FR) hidesNames } roundTable { region { code } }";
+      return (await copiesOf(chair, agendaItemId, fields)).find(({ roundTable }) => roundTable.region.code === code)
+        .breakout;
+    };
+    await change(chair, "changeSplit", { agendaItemId, question: "Quels obstacles ?", locale: "FR" });
+    await change(chair, "changeBreakout", { breakoutId: africa.breakoutId, hidesNames: false });
+    expect(await startIn("AMERICAS")).toEqual({
+      question: "Waht holds us back?",
+      french: "Quels obstacles ?",
+      hidesNames: true,
     });
+    for (const [index, { breakout }] of (await copiesOf(chair, agendaItemId, "breakout { id }")).entries())
+      await change(chair, "changeBreakout", { breakoutId: breakout.id, question: `Our own ${index}` });
+    expect((await startIn("ASIA_SOUTH_PACIFIC")).question).toBeNull();
   });
 
   it("starts a region that has gained a member, with the question and the plan, while another one votes", async () => {

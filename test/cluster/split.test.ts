@@ -32,7 +32,7 @@ import { change, outcomeOf, read, signInAs } from "../support/structure.js";
 import { verifiedTrail, waitForCompleteTrail } from "../support/verified-trail.js";
 
 let cluster: Cluster;
-/** The first node, which is never killed. */
+/** The first node. It keeps its port over a restart. */
 let server: OpenServer;
 beforeAll(async () => {
   cluster = (await startCluster(2, { DEMO: "off" }))!;
@@ -180,7 +180,7 @@ async function expectEachStepOnce(at: OpenServer, { roundTableId }: { roundTable
   );
 }
 
-it("two nodes take each step of a plan once, also if one is killed in the middle of it", async () => {
+it("two nodes take each step of a plan once, also if they are killed in the middle of it", async () => {
   const { chair, conferenceId, africa } = await splitWithIdeas(server);
   /** Holds the step before its commit until both nodes have found it due. */
   const withBothWaiting = (work: () => unknown) =>
@@ -199,11 +199,12 @@ it("two nodes take each step of a plan once, also if one is killed in the middle
   await withBothWaiting(() => undefined);
   await waitForStep(chair, africa, "PRIORITIES");
   await withBothWaiting(async () => {
-    cluster.nodes[1]!.signal("SIGKILL");
-    await cluster.nodes[1]!.exited;
+    // Either can be the one that has begun the step.
+    for (const node of cluster.nodes) node.signal("SIGKILL");
+    await Promise.all(cluster.nodes.map(({ exited }) => exited));
   });
+  await Promise.all(cluster.nodes.map((_, index) => cluster.restart(index)));
   await waitForStep(chair, africa, "TEXT");
-  await cluster.restart(1);
   await expectEachStepOnce(server, africa);
   await expectProved(conferenceId);
 }, 180_000);

@@ -12,7 +12,9 @@ export function requireAllowedAfterTrail(events: readonly NewEvent[]): void {
   const writesAuditedRows = events.some(({ record = {} }) => Object.values(record).some((rows) => rows.length > 0));
   // The name and the emblem of the organisation are no part of the record.
   const isMasthead = events.every(({ kind }) => kind === "CONFERENCE_CHANGED");
-  if (!writesAuditedRows && (isMasthead || has(ACCESS) || has(ENDINGS) || has(OF_SERVER))) return;
+  // An idea that staff withdraw takes its topic out of rankings and reports. An erasure does so too, but is recorded.
+  const removesTopic = has(["IDEA_WITHDRAWN"]) && has(["IDEA_TOPIC_DELETED", "IDEA_TOPIC_RENAMED"]);
+  if (!writesAuditedRows && !removesTopic && (isMasthead || has(ACCESS) || has(ENDINGS) || has(OF_SERVER))) return;
   refuseViewer("TRAIL_CLOSED");
 }
 

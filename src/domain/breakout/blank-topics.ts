@@ -1,6 +1,5 @@
 import { In, Not } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
-import { loadsIn } from "../../platform/graphql/row-loaders.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import { forgetTranslations } from "../translation/stored-translations.js";
 import { IdeaTopicRenamedEvent } from "./breakout.events.js";
@@ -8,9 +7,8 @@ import { retitleRow } from "./copy-topics.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { deleteTopic } from "./idea-topic.service.js";
 import { type BreakoutAccess, keysOf } from "./lock-breakout.js";
-import { PriorityReport, ReportedTopic } from "./priority-report.entity.js";
+import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.entity.js";
 import { PriorityTableChangedEvent } from "./priority-table.events.js";
-import { loadTableWith } from "./priority-table.loaders.js";
 
 /**
  * Deletes the topics that have the words of these ideas, and takes the words out of them and out of the plenary's table. The
@@ -39,10 +37,19 @@ async function hideCopies(tx: Transaction, topicId: string): Promise<void> {
   for (const copy of await tx.find(ReportedTopic, { where: { topicId }, order: { id: "DESC" } })) {
     const { id: reportId, plenaryId } = await tx.findOneByOrFail(PriorityReport, { id: copy.reportId });
     await acquireRoundTableLock(tx, plenaryId, "write");
-    // A row keeps its title when the topic is taken out of it.
-    const { rows } = await loadTableWith(loadsIn(tx), reportId);
-    for (const { id: rowId, isArranged } of rows) if (isArranged) await retitleRow(tx, { ...copy, rowId }, undefined);
+    await retitleRows(tx, plenaryId, copy);
     await tx.update(ReportedTopic, { id: copy.id }, { titleTranslations: {}, machineTitles: {}, rowId: null });
     tx.publish(PriorityTableChangedEvent, plenaryId, { change: "REPORT", reportId });
+  }
+}
+
+/** A row keeps its title when the topic is taken out of it, and can then move to the table of another item. */
+async function retitleRows(tx: Transaction, plenaryId: string, copy: ReportedTopic): Promise<void> {
+  const words = [copy.title, ...Object.values(copy.titleTranslations)];
+  for (const row of await tx.findBy(ArrangedRow, { roundTableId: plenaryId })) {
+    if (![row.title, ...Object.values(row.titleTranslations)].some((title) => words.includes(title))) continue;
+    // What the secretariat has translated from these words must go with them.
+    const before = words.includes(row.title) ? { title: row.title, titleTranslations: row.titleTranslations } : {};
+    await retitleRow(tx, { ...copy, ...before, rowId: row.id }, undefined);
   }
 }

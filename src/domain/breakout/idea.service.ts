@@ -103,10 +103,27 @@ export class IdeaService {
         refuseViewer("AUTHOR_ONLY", "Only its delegation, the chair or the secretariat may withdraw an idea.");
 
       if (!idea.withdrawnAt) await withdrawIdea(tx, breakout, idea.id);
-      if (idea.delegationId !== memberDelegationOf(admission)) await blankTopicsOf(tx, access, [idea.id]);
+      if (idea.delegationId === memberDelegationOf(admission)) return idea.id;
+      if (!admission.isSecretariat && (await isInFinalTable(tx, idea.id)))
+        refuseViewer(
+          "SECRETARIAT_ONLY",
+          "The plenary has ended, so only the secretariat may take an idea out of its table.",
+        );
+      await blankTopicsOf(tx, access, [idea.id]);
       return idea.id;
     });
   }
+}
+
+/** Returns whether a plenary that has ended shows the words of an idea. */
+async function isInFinalTable(tx: Transaction, ideaId: string): Promise<boolean> {
+  const found: unknown[] = await tx.query(
+    `SELECT 1 FROM idea_topic t JOIN reported_topic c ON c.topic_id = t.id JOIN priority_report r ON r.id = c.report_id
+       JOIN round_table p ON p.id = r.plenary_id
+     WHERE t.idea_id = $1 AND t.title <> '' AND r.is_current AND p.state IN ('CLOSED', 'CANCELLED')`,
+    [ideaId],
+  );
+  return found.length > 0;
 }
 
 /** What staff withdraw also leaves the plenary's table. */

@@ -62,14 +62,23 @@ export interface IdeaOrTopic extends Candidate {
   readonly topicId: string | null;
 }
 
-/** Returns each idea that is in no topic, and each topic that has an idea. */
-export function readCandidates(tx: Transaction, breakoutId: string): Promise<IdeaOrTopic[]> {
+/**
+ * Returns each topic that has an idea, and each idea that is in no topic. With `skipsFreed`, it leaves out an idea that staff
+ * have taken out of its own topic, or whose topic they have deleted.
+ */
+export function readCandidates(
+  tx: Transaction,
+  breakoutId: string,
+  { skipsFreed = false } = {},
+): Promise<IdeaOrTopic[]> {
   return tx.query(
     `SELECT (array_agg(i.id ORDER BY i.id))[1] AS "ideaId", (array_agg(i.delegation_id ORDER BY i.id))[1] AS "delegationId",
        (array_agg(i.topic_id))[1] AS "topicId", count(DISTINCT s.delegation_id)::int AS support
      FROM idea i CROSS JOIN LATERAL (
        SELECT i.delegation_id UNION SELECT delegation_id FROM idea_support WHERE idea_id = i.id) s
-     WHERE i.breakout_id = $1 AND i.withdrawn_at IS NULL GROUP BY coalesce(i.topic_id, i.id)`,
-    [breakoutId],
+     WHERE i.breakout_id = $1 AND i.withdrawn_at IS NULL
+       AND NOT ($2 AND i.topic_id IS NULL AND EXISTS (SELECT FROM idea_topic WHERE idea_id = i.id))
+     GROUP BY coalesce(i.topic_id, i.id)`,
+    [breakoutId, skipsFreed],
   );
 }

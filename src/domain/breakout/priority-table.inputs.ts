@@ -10,7 +10,7 @@ export class CreatePriorityRowInput extends RetryableInput {
   @Field(() => String, {
     nullable: true,
     description:
-      "The title, up to 200 characters, or 500 if one of the topics is an idea; that of the theme if omitted.",
+      "The title, up to 200 characters, or 1,500 if one of the topics is an idea; that of the theme if omitted.",
   })
   title?: string | null;
 
@@ -29,7 +29,7 @@ export class RenamePriorityRowInput {
   @Field(() => ID, { description: "A row that is arranged." })
   rowId!: string;
 
-  @Field(() => String, { description: "The title, up to 200 characters, or 500 if one of its topics is an idea." })
+  @Field(() => String, { description: "The title, up to 200 characters, or 1,500 if one of its topics is an idea." })
   title!: string;
 
   @Field(() => Locale, { description: "The language of the title." })

@@ -21,7 +21,7 @@ import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.en
 import { PriorityTableChangedEvent, PriorityTableShownEvent } from "./priority-table.events.js";
 import type { CreatePriorityRowInput, RenamePriorityRowInput } from "./priority-table.inputs.js";
 import { loadTableWith } from "./priority-table.loaders.js";
-import { MAX_IDEA_LENGTH, MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
+import { MAX_TRANSLATED_IDEA_LENGTH, MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 
 /** Arranges the plenary's tables of all regions. The methods that change rows return an id for `loadTableWith()`. */
 export class PriorityTableService {
@@ -51,7 +51,7 @@ export class PriorityTableService {
     return this.transactions.run(viewer, async (tx) => {
       const { row, ...access } = await lockRow(tx, viewer, ArrangedRow, rowId, "write");
       const hasIdea = await hasIdeaAmong(tx, { rowId });
-      const title = requireText("title", input.title, hasIdea ? MAX_IDEA_LENGTH : MAX_TITLE_LENGTH);
+      const title = requireText("title", input.title, hasIdea ? MAX_TRANSLATED_IDEA_LENGTH : MAX_TITLE_LENGTH);
       requireArranging(access);
       const tableId = await tableOfTopics(tx, row.roundTableId, { rowId });
       if (writtenTitle(row, input.locale) === title) return tableId;
@@ -178,7 +178,7 @@ async function readHeading(
       title: requireText(
         "title",
         title,
-        (await hasIdeaAmong(tx, { id: In(topicIds) })) ? MAX_IDEA_LENGTH : MAX_TITLE_LENGTH,
+        (await hasIdeaAmong(tx, { id: In(topicIds) })) ? MAX_TRANSLATED_IDEA_LENGTH : MAX_TITLE_LENGTH,
       ),
       locale: locale ?? Locale.EN,
       titleTranslations: {},

@@ -15,7 +15,8 @@ import { DEFAULT_PRIORITIES } from "./ranking.service.js";
 /** Returns the most supported ideas or topics of a locked breakout, and makes topics of the ideas. Nobody has named them, so they count zero. */
 export async function rankBySupport(tx: Transaction, breakout: Breakout): Promise<RankedTopic[]> {
   const room = QUOTAS.topicsOfBreakout - (await findIn(tx, topicsOf, breakout.id))!.length;
-  const all = await readCandidates(tx, breakout.id);
+  // Nobody looks at these before the plenary does, so what staff have taken out of the ranking must stay out.
+  const all = await readCandidates(tx, breakout.id, { skipsFreed: true });
   const ungrouped = all.filter(({ topicId }) => topicId === null);
   const possible = [
     ...all.filter(({ topicId }) => topicId !== null),

@@ -3,6 +3,8 @@ import { languageTag, type Locale, type Translations } from "../../platform/grap
 export const MAX_TITLE_LENGTH = 200;
 /** Also the limit of a title that has the words of an idea. */
 export const MAX_IDEA_LENGTH = 500;
+/** For a row of the plenary's table, which can take the translation of an idea. */
+export const MAX_TRANSLATED_IDEA_LENGTH = 3 * MAX_IDEA_LENGTH;
 
 interface Titled {
   readonly title: string | null;

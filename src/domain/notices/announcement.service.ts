@@ -6,7 +6,7 @@ import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { ConferenceState } from "../conference/conference.entity.js";
-import { lockConference } from "../conference/lock-conference.js";
+import { holdStructure, lockConference, requireSecretariat } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -31,12 +31,11 @@ export class AnnouncementService {
     return this.transactions.run(viewer, async (tx) => {
       const roundTableId = input.roundTableId == null ? null : requireId(input.roundTableId);
       if (roundTableId && !(await findAdmission(tx, viewer, roundTableId))) return refuse(new NotFound());
-      const { id: conferenceId, state } = await lockConference(
-        tx,
-        viewer,
-        input.conferenceId,
-        "Making an announcement",
-      );
+      const action = "Making an announcement";
+      // Otherwise a person who is added at this moment would miss it.
+      if (input.endsWithSplit)
+        await holdStructure(tx, await requireSecretariat(tx, viewer, input.conferenceId, action), "write");
+      const { id: conferenceId, state } = await lockConference(tx, viewer, input.conferenceId, action);
       const key = requireIdempotencyKey(input.idempotencyKey);
       const texts = requireTranslations("texts", input.texts, MAX_LENGTH);
       const originalLocale = input.texts[0]?.locale;

@@ -1,4 +1,5 @@
 import { requireText } from "../../platform/graphql/input.js";
+import { Locale } from "../../platform/graphql/locale.js";
 import { Breakout } from "../breakout/breakout.entity.js";
 import { changeSettings } from "../breakout/breakout.service.js";
 import { lockBreakoutRow } from "../breakout/lock-breakout.js";
@@ -8,7 +9,7 @@ import { isOver } from "../round-table/access.js";
 import type { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { publishToAll, type StructureChange, withPresentRoundTables } from "../structure/structure-change.js";
-import { withCommonQuestion } from "./common-question.rules.js";
+import { commonQuestion } from "./common-question.rules.js";
 import { findPlenaryItem } from "./find-plenary-item.js";
 import { prepareRegions } from "./prepare-regions.js";
 import { timeAfter } from "./split-times.js";
@@ -46,9 +47,18 @@ async function startLikeOthers(
   regions: readonly RoundTable[],
 ): Promise<void> {
   const others = await lockMeetingBreakouts(change);
-  const like = withCommonQuestion(others) ?? others[0];
+  const question = commonQuestion(others, null);
+  const asked = { question, locale: others.find(({ title }) => title === question)?.locale ?? null };
+  const hidesNames = others.some((other) => other.hidesNames);
   const plan = others.find((other) => other.plan)?.plan ?? null;
-  await startRegions(change, item, regions, { question: like?.title ?? null, locale: like?.locale ?? null, plan });
+  const started = await startRegions(change, item, regions, { ...asked, plan, forNew: { ...asked, hidesNames } });
+  if (question === null) return;
+  for (const locale of Object.values(Locale)) {
+    const translation = commonQuestion(others, locale);
+    if (translation === null || translation === question) continue;
+    for (const { id } of started)
+      await changeSettings(change.tx, await lockBreakoutRow(change.tx, id), { question: translation, locale });
+  }
 }
 
 async function lockMeetingBreakouts({ tx, roundTables }: StructureChange): Promise<Breakout[]> {

@@ -1,6 +1,6 @@
 import { Ctx, Field, FieldResolver, Int, ObjectType, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { type Locale, textIn } from "../../platform/graphql/locale.js";
+import type { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import type { Breakout } from "../breakout/breakout.entity.js";
 import { breakoutOfItem, latestRankingOf } from "../breakout/breakout.loaders.js";
@@ -8,28 +8,30 @@ import { PlannedStep } from "../breakout/plan.types.js";
 import { titleLocale } from "../breakout/title-locale.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { copiesOfItem, roundTableById } from "../round-table/round-table.loaders.js";
-import { withCommonQuestion } from "./common-question.rules.js";
+import { commonQuestion } from "./common-question.rules.js";
 
 @ObjectType({
   description: "How far a split has come. It tells nothing of a single region, so the whole plenary can read it.",
 })
 @guard(inherited)
 class SplitProgress {
-  /** A breakout with the question of most regions. */
-  asking!: Breakout | undefined;
+  breakouts!: readonly Breakout[];
 
   @Field(() => Int, { description: "The number of regions that take part." })
   regionCount!: number;
 
-  @Field(() => Int, { description: "The number of regions whose ranking is closed." })
+  @Field(() => Int, {
+    description:
+      "The number of regions whose ranking is closed. Without a plan, that of an earlier split of the item counts too.",
+  })
   rankedCount!: number;
 
   @Field(() => String, {
     nullable: true,
-    description: "The question that more than half of the regions have, or null.",
+    description: "The question that more than half of the regions have in this language, or null.",
   })
   question(@titleLocale locale: Locale | null): string | null {
-    return this.asking?.title ? textIn(locale, this.asking.title, this.asking.titleTranslations) : null;
+    return commonQuestion(this.breakouts, locale);
   }
 }
 
@@ -54,7 +56,6 @@ export class SplitProgressResolver {
     const rankings = await Promise.all(breakouts.map(({ id }) => context.load(latestRankingOf, id)));
     // In a second split of an item, the ranking of the first one is still the latest.
     const ranked = breakouts.filter(({ plan }, index) => rankings[index]?.result && plan?.step !== PlannedStep.IDEAS);
-    const asking = withCommonQuestion(breakouts);
-    return Object.assign(new SplitProgress(), { asking, regionCount: breakouts.length, rankedCount: ranked.length });
+    return Object.assign(new SplitProgress(), { breakouts, regionCount: breakouts.length, rankedCount: ranked.length });
   }
 }

@@ -22,15 +22,17 @@ import { namingRoundTable } from "./naming-round-table.js";
 export interface RegionSettings extends BreakoutSettingsInput {
   readonly plan: SplitPlan | null;
   readonly clearsEarlyCheckIns?: boolean | null;
+  /** For a region that has never met on the item. Without it, it takes what is missing from the first region that has. */
+  readonly forNew?: BreakoutSettingsInput;
 }
 
-/** Checks in the people of these regions, and asks them for ideas on the item of the plenary. */
+/** Checks in the people of these regions, and asks them for ideas on the item of the plenary. Returns their breakouts. */
 export async function startRegions(
   { tx, hooks, actor }: StructureChange,
   item: AgendaItem,
   regions: readonly RoundTable[],
   settings: RegionSettings,
-): Promise<void> {
+): Promise<Breakout[]> {
   await requireBallotsDeclared(
     tx,
     regions.map(({ id }) => id),
@@ -38,14 +40,18 @@ export async function startRegions(
   if (settings.clearsEarlyCheckIns) for (const region of regions) await clearEarlyCheckIns(tx, region, actor.id);
   await checkInAtRegions(tx, regions, await checkedInAt(tx, [item.roundTableId]));
   const earlier = await breakoutsOfCopies(tx, item);
+  const forNew = settings.forNew ?? settingsLike(earlier[0], settings);
+  const breakouts: Breakout[] = [];
   for (const region of regions)
     await namingRoundTable(region, async () => {
       const copy = await beginItem(tx, region, item, hooks);
       const isNew = earlier.every(({ agendaItemId }) => agendaItemId !== copy.id);
-      const breakout = await openBreakoutOf(tx, copy, isNew ? settingsLike(earlier[0], settings) : settings);
+      const breakout = await openBreakoutOf(tx, copy, isNew ? forNew : settings);
       if (settings.plan) await startPlan(tx, breakout, settings.plan);
       await tx.update(RoundTable, { id: region.id }, { splitItemId: copy.id });
+      breakouts.push(breakout);
     });
+  return breakouts;
 }
 
 async function breakoutsOfCopies(tx: Transaction, { id }: AgendaItem): Promise<Breakout[]> {

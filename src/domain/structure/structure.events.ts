@@ -117,11 +117,7 @@ export class StaffRemovedEvent extends StructureEvent<{ participationId: string 
 @roundTableEvent("ROUND_TABLE_CREATED", actorForStaff, "The round table was created. This is its first event.")
 export class RoundTableCreatedEvent extends SittingEvent {}
 
-@roundTableEvent(
-  "ROUND_TABLE_CHANGED",
-  actorForStaff,
-  "The title or the code of the round table was changed, or `isTranslated` may have changed.",
-)
+@roundTableEvent("ROUND_TABLE_CHANGED", actorForStaff, "The title or the code of the round table was changed.")
 export class RoundTableChangedEvent extends SittingEvent {}
 
 @roundTableEvent(

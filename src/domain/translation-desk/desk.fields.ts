@@ -66,7 +66,7 @@ export class RoundTableTranslatorsResolver {
   @shareable
   @FieldResolver(() => Boolean, {
     description:
-      "Whether it has a translator, or machine translation is on. Otherwise nobody is expected to translate, although its staff can. Until it is over, `RoundTableChangedEvent` follows a change.",
+      "Whether it has a translator, or machine translation is on. Otherwise nobody is expected to translate, although its staff can. Until it is over, `TranslationSwitchedEvent` follows a change.",
   })
   async isTranslated(@Root() { id, conferenceId }: RoundTable, @Ctx() context: Context): Promise<boolean> {
     if ((await context.load(translatorsOf, id)).length > 0) return true;

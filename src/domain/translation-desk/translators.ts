@@ -3,7 +3,7 @@ import type { Transaction } from "../../event-log/transactions.js";
 import type { Written } from "../../platform/database/written.js";
 import { acquireRoundTableLock, isOver } from "../round-table/access.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import { RoundTableChangedEvent } from "../structure/structure.events.js";
+import { TranslationSwitchedEvent } from "../translation/translation.events.js";
 import { TranslationClaim, Translator } from "./desk.entity.js";
 import { TranslatorAssignedEvent, TranslatorDismissedEvent } from "./desk.events.js";
 
@@ -58,5 +58,5 @@ export async function dismissTranslators(
 
 /** Tells the screens that `isTranslated` may have changed. A round table that is over may have a closed audit trail. */
 export async function publishIsTranslated(tx: Transaction, id: string): Promise<void> {
-  if (!isOver(await tx.findOneByOrFail(RoundTable, { id }))) tx.publish(RoundTableChangedEvent, id, {});
+  if (!isOver(await tx.findOneByOrFail(RoundTable, { id }))) tx.publish(TranslationSwitchedEvent, id, {});
 }

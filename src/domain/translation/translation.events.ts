@@ -1,4 +1,5 @@
 import { Arg, Ctx, Field } from "type-graphql";
+import type { NoPayload } from "../../event-log/declared-event.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { Locale } from "../../platform/graphql/locale.js";
@@ -21,6 +22,9 @@ type Changed = {
 };
 
 export const ONLY_LOCALE = { nullable: true, description: "Only the translations into this language; all if omitted." };
+
+@roundTableEvent("TRANSLATION_SWITCHED", actorForNobody, "`RoundTable.isTranslated` may have changed.")
+export class TranslationSwitchedEvent extends RoundTableEvent<NoPayload> {}
 
 @roundTableEvent(
   "TRANSLATIONS_CHANGED",

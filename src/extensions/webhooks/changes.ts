@@ -38,11 +38,7 @@ export const ROUND_TABLE_CHANGES: readonly Change[] = [
   ),
   change(structure.RoundTableReopenedEvent, [], "A closed round table is suspended, and can be resumed."),
   change(structure.RoundTableCreatedEvent, [], "The secretariat created a round table."),
-  change(
-    structure.RoundTableChangedEvent,
-    [],
-    "A round table that is not cancelled has another title or code, or its translation was turned on or off.",
-  ),
+  change(structure.RoundTableChangedEvent, [], "A round table that is not cancelled has another title or code."),
   change(RoundTableCancelledEvent, [], "A round table was cancelled."),
   change(structure.SeatsChangedEvent, ["seatedIds", "unseatedIds"], "Delegations received or lost a seat."),
   change(AgendaChangedEvent, [], "Agenda items were added, changed, moved or removed."),
