@@ -20,9 +20,13 @@ export function region(facts: Record<string, any> = {}): any {
   return {
     id: "region",
     state: facts.state ?? "OPEN",
+    secretObstacle: facts.secretObstacle,
+    splitEndsAt: facts.splitEndsAt ?? null,
     quorum: { presentCount: present, requiredCount: 25, isMet: present >= 25 },
     appointments: facts.hasLead ? [{ role: "VICE_CHAIR" }] : [{ role: "RAPPORTEUR" }],
-    conference: { ruleSet: { minimumSponsors: facts.minimumSponsors ?? 1, quorum: { at: quorumAt }, bodies: [body] } },
+    conference: {
+      ruleSet: { minimumSponsors: facts.minimumSponsors ?? 1, quorum: { at: quorumAt }, bodies: [body] },
+    },
     ballots: { nodes: ballots },
     openBallots: ballots.filter(({ state }) => state !== "CLOSED"),
     plan: { id: "item", state: facts.itemState ?? "UNDER_DISCUSSION", breakout },

@@ -2,7 +2,8 @@ import { describe, expect, it } from "@jest/globals";
 import { canEnd } from "../../clients/web/src/features/region-step/ballot-end.js";
 import { regionStep } from "../../clients/web/src/features/region-step/region-step.js";
 import { commonStep } from "../../clients/web/src/features/wall/common-step.js";
-import { afterText, ballot, change, NOW, ranking, region, text } from "../support/live-region.js";
+import { fateOf, openBallotsIn } from "../../clients/web/src/pages/facilitator/regions/ballot-fates.js";
+import { afterText, ballot, change, inSeconds, NOW, ranking, region, text } from "../support/live-region.js";
 
 /** Returns for example "agree, waiting: unopposed". */
 function summaryOf(state: any): string {
@@ -53,6 +54,7 @@ describe("the priorities of a region", () => {
 describe("the texts of a region", () => {
   const amended = (...changes: object[]) => ({ texts: [text("a"), text("b", { changes })] });
   const objected = text("a", { ballots: [declared("CONSENSUS", "NOT_ADOPTED")] });
+  const noSecret = { hasLead: true, rules: { mode: "SECRET" }, secretObstacle: "No certificate." };
 
   it.each([
     ["are awaited", { secondsLeft: 60 }, "nothing: noText"],
@@ -61,6 +63,31 @@ describe("the texts of a region", () => {
       "do not include those of an earlier return",
       { texts: [text("a", { state: "FORWARDED" })] },
       "nothing, waiting: noText",
+    ],
+    [
+      "do not include one that failed before the newest ranking",
+      { secondsLeft: 60, texts: [text("a", { state: "NOT_ADOPTED", ballots: [{ id: "b" }] })] },
+      "nothing: noText",
+    ],
+    [
+      "include one that failed after it",
+      { secondsLeft: 60, texts: [text("a", { state: "NOT_ADOPTED", ballots: [{ id: "s" }] })] },
+      "nothing",
+    ],
+    [
+      "wait when the time of the split is up",
+      { secondsLeft: 60, splitEndsAt: inSeconds(-1), texts: [text("a")] },
+      "voteOnTexts, waiting: ready",
+    ],
+    [
+      "are not put to a secret ballot that would be refused",
+      { ...noSecret, texts: [text("a")] },
+      "nothing, waiting: secret",
+    ],
+    [
+      "have no change put to one",
+      { ...noSecret, ...amended(change("x", ["peru"])) },
+      "nothing, waiting: secret opposed",
     ],
     ["can be put early", { secondsLeft: 60, texts: [text("a")] }, "voteOnTexts: ready"],
     ["do not wait while the clock is stopped", { secondsLeft: null, texts: [text("a")] }, "voteOnTexts: ready"],
@@ -149,6 +176,21 @@ describe("a ballot of a region", () => {
     ["gives a consensus its minute", [ballot("b", 0, 30, consensus)], "nothing: objectionTime"],
     ["says where a roll is called", [ballot("b", 0, 1, { mode: "ROLL_CALL" })], "end, only here: rollCall"],
   ])("%s", (_, ballots, expected) => expect(summaryOf(afterText({ texts: [text("a")], ballots }))).toBe(expected));
+
+  it("is marked if it would end early, so that its button asks first", () => {
+    const isEarly = (voted: number) => stepOf(afterText({ ballots: [ballot("b", voted, 1)] })).isEarly;
+    expect([isEarly(1), isEarly(49)]).toEqual([true, undefined]);
+  });
+
+  it("keeps the fate that the return has given it, which does not cover a newer one", () => {
+    const choice = { fate: "cancel", ballotIds: ["old"] } as const;
+    const among = (...ballots: object[]) =>
+      openBallotsIn([{ name: "", roundTable: afterText({ ballots }) }], NOW, choice);
+    const old = ballot("old", 0, 61, consensus);
+    expect([among(old)[0]!.isReady, fateOf(among(old), choice)]).toEqual([false, "cancel"]);
+    expect(among({ ...old, state: "CLOSED" })[0]!.isReady).toBe(true);
+    expect(fateOf(among(old, ballot("new", 1, 1)), choice)).toBeNull();
+  });
 
   it("ends without the others that cannot", () => {
     const { ballots } = stepOf(afterText({ ballots: [ballot("few", 2, 1), ballot("all", 49, 1)] }));

@@ -57,7 +57,8 @@ describe("a card of the wall", () => {
     ["change", { texts: [text("a"), text("b", { changes: [change("x")] })] }],
     ["texts", { texts: [text("a"), text("b")] }],
     ["votes", { ballots: [ballot("a", 1, 1), ballot("b", 1, 1)] }],
-    ["results", { texts: [text("a", { state: "ADOPTED" }), text("b", { state: "NOT_ADOPTED" })] }],
+    ["results", { texts: [text("a", { state: "ADOPTED" }), text("second", { state: "NOT_ADOPTED" })] }],
+    ["ranking", { texts: [text("earlier", { state: "NOT_ADOPTED" })] }],
   ])("shows all that its button acts on: %s", (kind, facts) => expect(guided(afterText(facts)).kind).toBe(kind));
 
   it.each([

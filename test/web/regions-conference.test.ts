@@ -187,7 +187,7 @@ describeInBrowser("regions that have their round tables", () => {
     await expectText(dialog, "A lead sees who wrote each idea");
 
     await page.route("**/graphql", (route) =>
-      route.request().postData()?.includes("AppointLeadAtSplit") ? route.abort() : route.continue(),
+      route.request().postData()?.includes("SecretariatAppoint") ? route.abort() : route.continue(),
     );
     await send.click();
     await expectText(dialog, /a lead was not appointed\s+Kenya/);

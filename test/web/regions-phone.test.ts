@@ -270,7 +270,7 @@ describeInBrowser("phones while the regions meet", () => {
       { name: "Africa", code: "AFRICA", delegationIds: ["ZM", "KE", "EG"].map(idOf) },
       { name: "North", code: "NORTH", delegationIds: [idOf("CA")] },
     ];
-    const africa = (await split(chair, agendaItemId, { minutes: 45, plan: PLAN, regions })).AFRICA!;
+    const africa = (await split(chair, agendaItemId, { minutes: 45, plan: PLAN, regions, hidesNames: true })).AFRICA!;
     const { roundTableId } = africa;
     const kenya = heads["KE"]!;
     const strip = zambia.getByRole("region", { name: "You lead" });
@@ -302,6 +302,8 @@ describeInBrowser("phones while the regions meet", () => {
 
     await step("the button is quiet until the lead has chosen", async () => {
       await postIdea(kenya, africa.breakoutId, "Ports have no scanners.");
+      await expectText(zambia.locator(".idea-feed"), "Ports have no scanners.");
+      expect(await zambia.locator(".idea-feed").innerText()).not.toContain("Kenya");
       await takeStep("Ask for priorities now");
       await zambia.getByRole("checkbox", { name: "Ports" }).check();
       await strip.getByRole("button", { name: "Close the ranking now" }).waitFor();
@@ -330,6 +332,11 @@ describeInBrowser("phones while the regions meet", () => {
       await strip.getByRole("button", { name: /^Agree on .*borders/ }).waitFor();
       await inspect("a lead at the text");
       await takeStep(/^Agree on/);
+      await expectText(zambia.getByRole("dialog"), /Ports[^]*borders/);
+      await zambia
+        .getByRole("dialog")
+        .getByRole("button", { name: /^Agree on/ })
+        .click();
       await takeStep("Vote on the text");
       await zambia.locator(".choice").first().waitFor();
       const [{ id: ballotId }] = (await read(chair, "roundTable", roundTableId, "openBallots { id }")).openBallots;

@@ -4,7 +4,7 @@
  */
 
 /** Has length 1, or no entry. */
-export type Vector = ReadonlyMap<string, number>;
+type Vector = ReadonlyMap<string, number>;
 
 /** Returns the candidates, the closest to `examples` first. Equally close ones keep their order. */
 export function orderBySimilarity<Candidate>(
@@ -23,7 +23,7 @@ export function orderBySimilarity<Candidate>(
 }
 
 /** Returns a vector for each text. What is rare among them weighs more, and what they repeat from the question nothing. */
-export function vectorsOf(texts: readonly string[], question: string): Vector[] {
+function vectorsOf(texts: readonly string[], question: string): Vector[] {
   const asked = runsOf(question);
   const all = texts.map((text) => [...runsOf(text)].filter((run) => !asked.has(run)));
   const counts = new Map<string, number>();
@@ -36,7 +36,7 @@ export function vectorsOf(texts: readonly string[], question: string): Vector[] 
 }
 
 /** From 0 for nothing in common to 1 for the same words. */
-export function similarity(a: Vector, b: Vector): number {
+function similarity(a: Vector, b: Vector): number {
   let sum = 0;
   for (const [run, weight] of a) sum += weight * (b.get(run) ?? 0);
   return sum;

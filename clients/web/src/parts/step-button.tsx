@@ -15,6 +15,8 @@ export function useSettled(label = "", milliseconds = SETTLE): boolean {
 
 interface StepButtonProps {
   readonly label: string;
+  /** What it acts on, if that can change under the same label. */
+  readonly subject?: string | undefined;
   readonly isBusy?: boolean;
   /** Whether another button of the page is the filled one. */
   readonly isPlain?: boolean;
@@ -22,8 +24,8 @@ interface StepButtonProps {
 }
 
 /** A button whose meaning changes. Neither a double click nor a key that is held down presses it twice. */
-export function StepButton({ label, isBusy = false, isPlain = false, onPress }: StepButtonProps) {
-  const isReady = useSettled(label) && !isBusy;
+export function StepButton({ label, subject = "", isBusy = false, isPlain = false, onPress }: StepButtonProps) {
+  const isReady = useSettled(label + subject) && !isBusy;
   return (
     <button
       type="button"

@@ -16,7 +16,7 @@ const changesTitles = (event: RoundTableEvent): boolean =>
 const changesBreakouts = ofType(/^(Breakout(Opened|Closed)|PriorityTableShown)Event/);
 const changesFocus = ofType(/^(FocusEnded|AgendaItem(TakenUp|Reopened)|BallotAnnulled)Event/);
 const changesStructure = ofType(
-  /^(Conference|Rules|Region|Delegation|Seats|RoundTable|Staff|Split)ChangedEvent|^PersonRenamed/,
+  /^(Conference|Rules|Region|Delegation|Seats|RoundTable|Staff|Split)ChangedEvent|^PersonRenamed|^TranslationSwitched/,
 );
 
 interface FeedOptions extends VoteDetails {

@@ -12,6 +12,7 @@ import { writtenIn } from "../../parts/written-in.js";
 import type { Text } from "../delegation/text-query.js";
 import { draftNameOf, headingOf, type Part, targetOf, wordingBefore } from "./parts.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
+import { useIsTranslated } from "../translation/is-translated.js";
 
 interface OwnLanguageFormProps {
   readonly text: Text;
@@ -34,6 +35,7 @@ export function OwnLanguageForm({ text, part, warning, onKind, onOriginal, onClo
   const draft = useDraft(`${draftNameOf(part)} ${locale()}`, start.text);
   const { send, isBusy, problem } = useProposal(text, part, draft, onClose);
   const id = useId();
+  const isTranslated = useIsTranslated();
   const language = t(`language.${originalLocale}`);
   const paste = useFormattedPaste(draft.text, draft.write);
   const field = { id, name: draft.name, ...paste.props, ...writtenIn(locale()) };
@@ -49,7 +51,7 @@ export function OwnLanguageForm({ text, part, warning, onKind, onOriginal, onClo
       </button>
       <h2>{headingOf(text, part)}</h2>
       <p className="small">
-        {t("proposals.form.how", { language })}{" "}
+        {t(isTranslated ? "proposals.form.how" : "proposals.form.how.byChair", { language })}{" "}
         <button type="button" className="button is-small" onClick={onOriginal}>
           {t("proposals.form.inOriginal", { language })}
         </button>

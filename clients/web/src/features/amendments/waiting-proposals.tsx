@@ -18,6 +18,7 @@ import { pathIn } from "../../parts/routes.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
+import { useIsTranslated } from "../translation/is-translated.js";
 import { ofType } from "../../live/event-subjects.js";
 import { LONG_SPREAD } from "../../live/round-table-feed.js";
 
@@ -48,6 +49,7 @@ export function WaitingProposals({
   proposedId = null,
 }: WaitingProposalsProps) {
   const list = useRef<HTMLDivElement>(null);
+  const isTranslated = useIsTranslated();
   const hasArrived = proposals.some(({ id }) => id === proposedId);
   useEffect(() => list.current?.querySelector("[data-new]")?.scrollIntoView({ block: "center" }), [hasArrived]);
   if (proposals.length === 0) return null;
@@ -60,7 +62,8 @@ export function WaitingProposals({
         return (
           <div key={proposal.id} className="waiting-proposal" data-new={proposal.id === proposedId || undefined}>
             <p className="small">
-              <b>{t("proposals.waits", values)}</b> {placeOf(proposal, textId, paragraphs)}
+              <b>{t(isTranslated ? "proposals.waits" : "proposals.waits.byChair", values)}</b>{" "}
+              {placeOf(proposal, textId, paragraphs)}
             </p>
             {/* The words of others would push the positions off a phone, and most cannot read them. */}
             {(isOwn || !viewer || proposal.locale.toLowerCase() === language()) && (
@@ -116,6 +119,7 @@ function placeOf(
 function Withdraw({ proposalId }: { readonly proposalId: string }) {
   const withdraw = useAction(WithdrawOwnProposalDocument);
   const [isAsking, ask] = useState(false);
+  const isTranslated = useIsTranslated();
   if (isAsking)
     return (
       <Confirmation
@@ -129,7 +133,7 @@ function Withdraw({ proposalId }: { readonly proposalId: string }) {
     );
   return (
     <p className="small quiet">
-      {t("proposals.own")}{" "}
+      {t(isTranslated ? "proposals.own" : "proposals.own.byChair")}{" "}
       <button type="button" className="button is-small" onClick={() => ask(true)}>
         {t("proposals.withdraw")}
       </button>

@@ -10,7 +10,7 @@ import { type Change, type Idea, withOwnIdea, withOwnSupport } from "./breakout-
 import { EditIdea } from "./idea-form.js";
 import { BreakoutIcon, IdeaText } from "./idea-parts.js";
 import type { Participant } from "./participant.js";
-import { useAuthors } from "./use-authors.js";
+import { useShownAuthors } from "./use-authors.js";
 
 /** How many ideas are drawn at first, and how many more on request. */
 const PORTION = 30;
@@ -26,9 +26,9 @@ interface IdeaListProps {
 }
 
 export function IdeaList({ participant, ideas, first = PORTION, label, isCopy = false }: IdeaListProps) {
-  const { breakout, seats, mayPost, change } = participant;
+  const { breakout, mayPost, change } = participant;
   const [limit, setLimit] = useState(first);
-  const authorOf = useAuthors(seats, breakout.ideas);
+  const authorOf = useShownAuthors(participant);
   const list = useRef<HTMLUListElement>(null);
   const showMore = (): void => {
     setLimit(limit + PORTION);

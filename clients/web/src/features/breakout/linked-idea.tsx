@@ -3,14 +3,14 @@ import { useLocationProperty } from "wouter/use-browser-location";
 import { t } from "../../messages/messages.js";
 import { IdeaRow } from "./idea-list.js";
 import type { Participant } from "./participant.js";
-import { useAuthors } from "./use-authors.js";
+import { useShownAuthors } from "./use-authors.js";
 
 /** The idea that a notice links to with `#idea-ID`, above everything else, so that support can be taken back at once. */
 export function LinkedIdea({ participant }: { readonly participant: Participant }) {
-  const { breakout, seats, mayPost, change } = participant;
+  const { breakout, mayPost, change } = participant;
   const hash = useLocationProperty(() => location.hash);
   const idea = breakout.ideas.get(hash.replace("#idea-", ""));
-  const authorOf = useAuthors(seats, breakout.ideas);
+  const authorOf = useShownAuthors(participant);
   const box = useRef<HTMLElement>(null);
   const id = idea?.id;
   useEffect(() => void box.current?.scrollIntoView({ block: "center" }), [id]);

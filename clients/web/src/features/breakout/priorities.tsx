@@ -9,7 +9,7 @@ import { titleOf } from "../../parts/topic-title.js";
 import { isLoneIdea } from "./idea-groups.js";
 import { IdeaText, Stressed, TopicLabel } from "./idea-parts.js";
 import type { Participant } from "./participant.js";
-import { useAuthors } from "./use-authors.js";
+import { useShownAuthors } from "./use-authors.js";
 import { useFoldedTitle } from "./use-folded-title.js";
 import { useTicks } from "./use-ticks.js";
 
@@ -25,11 +25,11 @@ interface PrioritiesProps {
 
 /** The topics to choose from. The choice is sent as a whole, and can be changed until the ranking closes. */
 export function Priorities({ participant, ranking, children }: PrioritiesProps) {
-  const { breakout, seats, name, isCountedElsewhere } = participant;
+  const { breakout, name, isCountedElsewhere } = participant;
   const mayRank = participant.mayRank && !isCountedElsewhere;
   const whyNot = isCountedElsewhere ? "breakout.rank.countedElsewhere" : "breakout.rank.notYou";
   const groups = useMemo(() => ideasByTopic(breakout), [breakout]);
-  const authorOf = useAuthors(seats, breakout.ideas);
+  const authorOf = useShownAuthors(participant);
   const { chosen, status, problem, toggle, submit, isSent, isBusy, label } = useChoice(participant, ranking);
   return (
     <form className="priorities" onSubmit={submit}>

@@ -7,6 +7,8 @@ interface NextButtonProps {
   readonly label: string;
   /** Without it, the place of the button says what the page waits for. The button is busy until its promise settles. */
   readonly onPress?: (() => unknown) | undefined;
+  /** What it acts on, if that can change under the same label and key. */
+  readonly subject?: string;
   readonly isBusy?: boolean;
   /** What the chair should know before pressing. */
   readonly note?: ReactNode;
@@ -19,7 +21,7 @@ interface NextButtonProps {
 let hadFocus = false;
 
 /** The filled button of the chair's page, with its settings. Give each step a `key`, so that it ignores clicks at first. */
-export function NextButton({ label, onPress, isBusy = false, note, summary, children }: NextButtonProps) {
+export function NextButton({ label, onPress, subject, isBusy = false, note, summary, children }: NextButtonProps) {
   const [isRunning, setRunning] = useState(false);
   const { report } = useUndo();
   const place = useRef<HTMLDivElement>(null);
@@ -54,7 +56,7 @@ export function NextButton({ label, onPress, isBusy = false, note, summary, chil
         {isWaiting ? (
           <p tabIndex={-1}>{label}</p>
         ) : (
-          <StepButton label={label} isBusy={isBusy || isRunning} onPress={() => void press()} />
+          <StepButton label={label} subject={subject} isBusy={isBusy || isRunning} onPress={() => void press()} />
         )}
       </div>
     </>

@@ -1,8 +1,10 @@
 import type { LiveRegionStepSubscription, Locale } from "../../api/generated/types.js";
 import { type Terms, usualTerms } from "../chair/usual-terms.js";
 import { canEnd, type RunningBallot, runningIn } from "./ballot-end.js";
+import { currentTexts, isUndecided } from "./region-texts.js";
 
-export type Region = LiveRegionStepSubscription["table"];
+/** `secretObstacle` says why the server would refuse a secret ballot. */
+export type Region = LiveRegionStepSubscription["table"] & { readonly secretObstacle?: string | null };
 export type Text = NonNullable<Region["texts"]>["recommendations"][number];
 type Position = NonNullable<Region["positions"]>["recommendations"][number]["amendments"][number];
 /** An open amendment, with the positions on it. */
@@ -17,13 +19,15 @@ export type RegionStep =
   | { readonly kind: "agree"; readonly text: Text; readonly change: Change }
   | { readonly kind: "voteOnChange"; readonly text: Text; readonly change: Change; readonly terms: Terms }
   | { readonly kind: "voteOnTexts"; readonly questions: readonly { readonly text: Text; readonly terms: Terms }[] }
-  | { readonly kind: "end"; readonly ballots: readonly RunningBallot[] };
+  /** `isEarly`: the ballots still wait for votes. */
+  | { readonly kind: "end"; readonly ballots: readonly RunningBallot[]; readonly isEarly?: boolean };
 
 /** What the chair should know beside the step. */
 export type Note =
   | { readonly kind: "quorum" | "needsWording" | "ready" | "canEnd"; readonly count: number }
   | { readonly kind: "unopposed" | "opposed" | "contested"; readonly change: Change }
   | { readonly kind: "sponsors"; readonly has: number; readonly required: number }
+  | { readonly kind: "secret"; readonly sentence: string }
   | { readonly kind: "languages"; readonly languages: readonly Locale[] }
   | { readonly kind: "tooFewIdeas" | "noAnswers" | "noText" | "undecided" | "objectionTime" | "rollCall" | "ended" };
 
@@ -60,9 +64,6 @@ export function regionStep(region: Region, now: number): Guidance {
   };
 }
 
-export const isUndecided = ({ state }: Pick<Text, "state">): boolean =>
-  state === "PROPOSED" || state === "UNDER_CONSIDERATION";
-
 function ballotStep(ballots: readonly RunningBallot[], now: number): Guidance {
   const ready = ballots.filter((ballot) => canEnd(ballot, now));
   if (ready.length > 0) {
@@ -73,7 +74,7 @@ function ballotStep(ballots: readonly RunningBallot[], now: number): Guidance {
   const votes = ballots.filter(({ mode }) => mode !== "CONSENSUS");
   if (votes.length === 0) return { ...NOTHING, awaited: "votes", notes: [{ kind: "objectionTime" }] };
   const notes: Note[] = votes.some(({ mode }) => mode === "ROLL_CALL") ? [{ kind: "rollCall" }] : [];
-  return { ...NOTHING, step: { kind: "end", ballots: votes }, needsCare: true, awaited: "votes", notes };
+  return { ...NOTHING, step: { kind: "end", ballots: votes, isEarly: true }, needsCare: true, awaited: "votes", notes };
 }
 
 /** Null if the region is past its priorities. */
@@ -102,7 +103,8 @@ function textStep(region: Region, now: number): Guidance {
   const { plan, plannedStep } = region.plan?.breakout ?? {};
   const texts = textsOf(region);
   const undecided = texts.filter(isUndecided);
-  const isUp = isTimeUp(region, now);
+  // The chair can have shortened the split, which leaves the clocks of the steps as they are.
+  const isUp = isTimeUp(region, now) || hasPassed(region.splitEndsAt, now);
   if (undecided.length > 0) {
     // A plan without a text has no time for one.
     const isWaiting = plannedStep ? plannedStep === "TEXT" && isUp : Boolean(plan) || isUp;
@@ -128,12 +130,15 @@ function changeStep(region: Region, texts: readonly Text[]): Partial<Guidance> |
   const isOpposed = change.opponentIds.length > 0;
   const terms = termsOf(region, text, change.id, isOpposed);
   const notes: Note[] = [{ kind: isOpposed ? "opposed" : "contested", change }, ...wording];
-  return { step: { kind: "voteOnChange", text, change, terms }, notes };
+  const obstacle = obstacleToMode(region, terms);
+  return obstacle ? { notes: [obstacle, ...notes] } : { step: { kind: "voteOnChange", text, change, terms }, notes };
 }
 
 /** A vote drops the proposals that wait for their wording, and the same question again may fail again. Such texts come last. */
 function voteStep(region: Region, texts: readonly Text[]): Partial<Guidance> {
-  const obstacles = texts.map((text) => obstacleTo(region, text));
+  const obstacles = texts.map(
+    (text) => obstacleTo(region, text) ?? obstacleToMode(region, termsOf(region, text, null, false)),
+  );
   const possible = texts
     .filter((_, index) => !obstacles[index])
     .map((text) => ({ text, terms: termsOf(region, text, null, false) }));
@@ -166,6 +171,10 @@ function obstacleTo(region: Region, { isChairsText, sponsors, currentVersion }: 
   return rulesOf(region)?.hasLanguageGate && languages.length > 0 ? { kind: "languages", languages } : null;
 }
 
+function obstacleToMode({ secretObstacle }: Region, { mode }: Terms): Note | null {
+  return mode === "SECRET" && secretObstacle ? { kind: "secret", sentence: secretObstacle } : null;
+}
+
 function wordingNotes(texts: readonly Text[]): Note[] {
   const count = texts.flatMap(({ waitingProposals }) => waitingProposals).length;
   return count > 0 ? [{ kind: "needsWording", count }] : [];
@@ -175,13 +184,13 @@ function wordingNotes(texts: readonly Text[]): Note[] {
 const undecidedModes = ({ ballots }: Text): string[] =>
   ballots.filter(({ state, amendment }) => state === "DECLARED" && !amendment).map(({ mode }) => mode);
 
-/** When an item is split again, what the first return took to the plenary does not count. */
-const textsOf = ({ texts }: Region): Text[] =>
-  texts?.recommendations.filter(({ state }) => state !== "FORWARDED") ?? [];
+const textsOf = ({ texts, ranking }: Region): Text[] =>
+  currentTexts(texts?.recommendations ?? [], ranking?.breakout?.ranking?.id);
+
+export const votesInSecret = (region: Region | undefined): boolean => !!region && rulesOf(region)?.mode === "SECRET";
 
 const rulesOf = ({ conference }: Region) => conference.ruleSet.bodies.find(({ kind }) => kind === "REGIONAL");
 
-function isTimeUp({ plan }: Region, now: number): boolean {
-  const endsAt = plan?.breakout?.timerEndsAt;
-  return Boolean(endsAt) && Date.parse(endsAt!) <= now;
-}
+const isTimeUp = ({ plan }: Region, now: number): boolean => hasPassed(plan?.breakout?.timerEndsAt, now);
+
+const hasPassed = (time: string | null | undefined, now: number): boolean => Boolean(time) && Date.parse(time!) <= now;

@@ -2,9 +2,10 @@ import { t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { Dialog } from "../../parts/dialog.js";
 import type { Closable } from "../../parts/form-dialog.js";
+import { Pieces } from "../../parts/text/pieces.js";
 import { canEnd } from "./ballot-end.js";
 import type { RegionStep } from "./region-step.js";
-import { progressOf, subjectOf } from "./step-words.js";
+import { piecesOf, progressOf, subjectOf } from "./step-words.js";
 
 interface StepDialogProps extends Closable {
   /** The label of the button that was pressed. */
@@ -14,7 +15,7 @@ interface StepDialogProps extends Closable {
   readonly onConfirm: () => void;
 }
 
-/** Asks once before votes on whole texts are closed, and before a vote drops a proposal. */
+/** Asks once before a step that cannot be undone, and says what it acts on. */
 export function StepDialog({ label, steps, onConfirm, onClose }: StepDialogProps) {
   const title = label.replace(/ …$/, "");
   const confirm = (): void => {
@@ -53,6 +54,15 @@ function Effects({ step }: { readonly step: RegionStep }) {
     const count = step.questions.flatMap(({ text }) => text.waitingProposals).length;
     return <p className="notice is-warning">{t("proposals.before.vote", { count })}</p>;
   }
+  if (step.kind === "agree")
+    return (
+      <>
+        <h3 dir="auto">{step.text.correctedTitle}</h3>
+        <p dir="auto">
+          <Pieces pieces={piecesOf(step.change)} />
+        </p>
+      </>
+    );
   if (step.kind !== "end") return null;
   return step.ballots.map((ballot) => (
     <p key={ballot.id} className={canEnd(ballot, clock.now()) ? undefined : "notice is-warning"}>

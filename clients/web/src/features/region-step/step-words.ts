@@ -9,13 +9,14 @@ import type { Change, Note, RegionStep } from "./region-step.js";
 const FITS_BUTTON = 24;
 
 /** Returns the label of a step's button. It ends with "…" if the step asks first. */
-export const labelOf = (step: RegionStep, isWaiting: boolean): string =>
-  verbOf(step, isWaiting) + (asksFirst(step) ? " …" : "");
+export const labelOf = (step: RegionStep, isWaiting: boolean, asks = asksFirst(step)): string =>
+  verbOf(step, isWaiting) + (asks ? " …" : "");
 
-/** Whether a step decides on a whole text, or drops a proposal. */
+/** Whether a step decides on a whole text, cuts a vote short, or drops a proposal. */
 export function asksFirst(step: RegionStep): boolean {
   if (step.kind === "voteOnTexts") return step.questions.some(({ text }) => text.waitingProposals.length > 0);
-  return step.kind === "end" && step.ballots.some((ballot) => ballot.state !== "CLOSED" && isOnWholeText(ballot));
+  if (step.kind !== "end") return false;
+  return step.isEarly === true || step.ballots.some((ballot) => ballot.state !== "CLOSED" && isOnWholeText(ballot));
 }
 
 function verbOf(step: RegionStep, isWaiting: boolean): string {
@@ -56,6 +57,8 @@ export function sentenceOf(note: Note): string {
       return t("regionStep.note.opposed", { change: whoseChange(note.change), count: note.change.opponentIds.length });
     case "sponsors":
       return t("obstacle.sponsors", { has: note.has, required: note.required });
+    case "secret":
+      return note.sentence;
     case "languages":
       return t("obstacle.languages", { languages: list(note.languages.map((code) => enumLabel("language", code))) });
     default:

@@ -6,7 +6,8 @@ import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { locale, t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { useStore } from "../../parts/use-store.js";
-import { regionStep } from "./region-step.js";
+import { useSecretObstacle } from "../limits/use-secret-obstacle.js";
+import { regionStep, votesInSecret } from "./region-step.js";
 import { StepDialog } from "./step-dialog.js";
 import { asksFirst, labelOf, sentenceOf } from "./step-words.js";
 import { useServerTime } from "./use-server-time.js";
@@ -38,17 +39,20 @@ export function useRegionStep(id: string): LeadStep | null {
     });
   }, [api, id]);
   const region = useStore(store).data?.table;
+  const secretObstacle = useSecretObstacle(region?.conference.id ?? "", votesInSecret(region));
   const now = useServerTime();
   const { take, attemptAt } = useSteps();
   const [dialog, setDialog] = useState<ReactNode>(null);
   if (!region) return null;
-  const { step, isWaiting, awaited, notes } = regionStep(region, now);
+  const { step, isWaiting, awaited, notes } = regionStep({ ...region, secretObstacle }, now);
   const { isBusy, problem } = attemptAt(id, step);
   const shown = { isWaiting, notes: notes.map(sentenceOf), isBusy, problem, dialog };
   if (!step) return { ...shown, label: awaited ? t(`regionStep.await.${awaited}`) : t("split.awaitReturn"), run: null };
-  const label = labelOf(step, isWaiting);
+  // The phone may show another text than the one that would change.
+  const asks = asksFirst(step) || step.kind === "agree";
+  const label = labelOf(step, isWaiting, asks);
   const send = (): void => void take(id, step);
   const ask = (): void =>
     setDialog(<StepDialog label={label} steps={[{ step }]} onConfirm={send} onClose={() => setDialog(null)} />);
-  return { ...shown, label, run: asksFirst(step) ? ask : send };
+  return { ...shown, label, run: asks ? ask : send };
 }

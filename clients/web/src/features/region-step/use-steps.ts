@@ -53,7 +53,7 @@ export function useSteps(): Steps {
 }
 
 /** Names what a step acts on. What is left of a step that has partly failed has no other subjects. */
-function subjectsOf(step: RegionStep): string[] {
+export function subjectsOf(step: RegionStep): string[] {
   if (step.kind === "end") return step.ballots.map(({ id }) => id);
   if (step.kind === "voteOnTexts") return step.questions.map(({ text }) => `${text.id} ${text.currentVersion.number}`);
   return "change" in step ? [`${step.kind} ${step.change.id} ${step.change.wordingHash}`] : [step.kind];

@@ -5,7 +5,7 @@ import { Countdown } from "../../parts/countdown.js";
 import { Icon, type IconName } from "../../parts/icon.js";
 import { isAdopted } from "../chair/questions.js";
 import { expectedIn } from "../region-step/ballot-end.js";
-import { isUndecided } from "../region-step/region-step.js";
+import { isUndecided } from "../region-step/region-texts.js";
 import { progressOf } from "../region-step/step-words.js";
 import type { Card, Region } from "./card.js";
 import { Ring, type Share } from "./ring.js";

@@ -6,6 +6,7 @@ import { StepButton } from "../../parts/step-button.js";
 import { openDesk } from "../chair/open-desk.js";
 import type { Guidance } from "../region-step/region-step.js";
 import { labelOf, sentenceOf } from "../region-step/step-words.js";
+import { subjectsOf } from "../region-step/use-steps.js";
 import { Calls, isCalling } from "./calls.js";
 import { similarTexts } from "./similar-texts.js";
 import type { Loaded, WallState } from "./use-wall.js";
@@ -49,7 +50,13 @@ export function CardStep({ loaded, guidance, take }: CardStepProps) {
       ))}
       <Problem message={attempt.problem} />
       {take && step && label && (
-        <StepButton isPlain label={label} isBusy={attempt.isBusy} onPress={() => take(label, [{ id, name, step }])} />
+        <StepButton
+          isPlain
+          label={label}
+          subject={subjectsOf(step).join()}
+          isBusy={attempt.isBusy}
+          onPress={() => take(label, [{ id, name, step }])}
+        />
       )}
     </div>
   );

@@ -1,7 +1,8 @@
 import type { CardCommentFragment as Comment, LiveRegionSubscription } from "../../api/generated/types.js";
 import { type Stage, STAGES } from "../chair/stage.js";
 import { isOnWholeText, runningIn } from "../region-step/ballot-end.js";
-import { type Change, isUndecided, type RegionStep } from "../region-step/region-step.js";
+import type { Change, RegionStep } from "../region-step/region-step.js";
+import { currentTexts, isUndecided } from "../region-step/region-texts.js";
 
 export type Region = LiveRegionSubscription["table"];
 export type Text = NonNullable<Region["texts"]>["recommendations"][number];
@@ -60,8 +61,7 @@ export function cardOf(region: Region, isSplit: boolean, step: RegionStep | null
     const ideaId = (!step && region.plan?.breakout?.isOpen && !ranking && ideas?.ideas.nodes.at(-1)?.id) || "";
     return [waiting, ...card.comments].every(({ id }) => id < ideaId) ? { kind: "ideas", ideas: ideas! } : card;
   }
-  // When an item is split again, what the first return took to the plenary must not hide the new work.
-  const decided = texts.filter(({ state }) => !isSplit || state !== "FORWARDED");
+  const decided = isSplit ? currentTexts(texts, ranking?.id) : texts;
   if (decided.length > 0) return decided.length > 1 ? { kind: "results", texts: decided } : resultCard(decided[0]!);
   const isOvertaken =
     region.plan?.breakout?.plannedStep === "IDEAS" ||

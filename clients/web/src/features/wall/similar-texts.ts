@@ -1,4 +1,4 @@
-import { isUndecided } from "../region-step/region-step.js";
+import { isUndecided } from "../region-step/region-texts.js";
 import type { Text } from "./card.js";
 
 /** The share of words and pairs of words that two paragraphs have in common if they are similar. Unrelated ones reach about 0.2. */

@@ -6,7 +6,8 @@ import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { locale } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
-import { type Guidance, type RegionStep, regionStep } from "../region-step/region-step.js";
+import { useSecretObstacle } from "../limits/use-secret-obstacle.js";
+import { type Guidance, type RegionStep, regionStep, votesInSecret } from "../region-step/region-step.js";
 import { StepDialog } from "../region-step/step-dialog.js";
 import { asksFirst } from "../region-step/step-words.js";
 import { useServerTime } from "../region-step/use-server-time.js";
@@ -53,13 +54,15 @@ export function useWall(regions: readonly Watched[]): WallState {
   const [chosen, setPage] = useState(0);
   const page = Math.max(0, Math.min(chosen, Math.ceil(regions.length / CARDS_ON_PAGE) - 1));
   const followed = useFollowed(regions.slice(page * CARDS_ON_PAGE, (page + 1) * CARDS_ON_PAGE));
+  const loaded = followed.map(({ store }) => store.getState().data?.table).find(Boolean);
+  const secretObstacle = useSecretObstacle(loaded?.conference.id ?? "", votesInSecret(loaded));
   const now = useServerTime();
   const steps = useSteps();
   const openDialog = useDialogs();
   const cards = followed.map((card): Followed | Loaded => {
     const region = card.store.getState().data?.table;
     if (!region) return card;
-    const guidance = card.isSplit ? regionStep(region, now) : null;
+    const guidance = card.isSplit ? regionStep({ ...region, secretObstacle }, now) : null;
     const attempt = steps.attemptAt(card.id, guidance?.step ?? null);
     return { ...card, name: region.region?.name ?? region.title, region, guidance, attempt };
   });

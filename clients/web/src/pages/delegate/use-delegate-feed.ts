@@ -17,7 +17,7 @@ import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 const changesSeats = ofType(/^(Seats|Delegation)ChangedEvent/);
 const changesPlace = ofType(/^SplitChangedEvent/);
 const changesCalls = ofType(/^ChairCallChangedEvent/);
-const changesDetails = ofType(/^(Conference|Programme|Rules|RoundTable)ChangedEvent/);
+const changesDetails = ofType(/^(Conference|Programme|Rules|RoundTable)ChangedEvent|^TranslationSwitched/);
 const changesFunctions = ofType(/^(DelegateFunctionChanged|HeadHandedOver)Event/);
 
 /** Follows a round table for a phone. After a change of the structure, it sends one small query that all phones share. */

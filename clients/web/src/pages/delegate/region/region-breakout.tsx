@@ -1,7 +1,7 @@
 import { useBreakout } from "../../../features/breakout/use-breakout.js";
 import { useView } from "../../../features/delegation/place.js";
-import { isOfRegion } from "../../../features/delegation/region-progress.js";
 import type { Item, Viewer } from "../../../features/delegation/viewer.js";
+import { currentTexts } from "../../../features/region-step/region-texts.js";
 import { t } from "../../../messages/messages.js";
 import { announceNow } from "../../../parts/announcer.js";
 import { Breakout } from "../breakout.js";
@@ -23,7 +23,8 @@ export function RegionBreakout({ viewer, item, isWide, read, onSent }: RegionBre
   const form = useView(`topic ${item.id}`);
   const chosen = useView(`text ${item.id}`);
   const name = viewer.roundTable.region?.name ?? viewer.roundTable.title;
-  const hasText = item.recommendations.some(isOfRegion);
+  const current = currentTexts(item.recommendations, breakout?.ranking?.id);
+  const hasText = current.length > 0;
   const isAtText = breakout?.plannedStep === "TEXT" && viewer.roundTable.state === "OPEN";
   const showSent = (id: string): void => {
     form.close();
@@ -31,7 +32,7 @@ export function RegionBreakout({ viewer, item, isWide, read, onSent }: RegionBre
     announceNow(t("delegate.write.sent"));
   };
   const texts = isAtText && hasText && !result.value && (
-    <RegionTexts viewer={viewer} item={item} isWide={isWide} chosen={chosen} read={read}>
+    <RegionTexts viewer={viewer} itemId={item.id} texts={current} isWide={isWide} chosen={chosen} read={read}>
       <button type="button" className="button is-plain is-small" onClick={() => result.open(item.id)}>
         {t("breakout.toResult")}
       </button>

@@ -17,13 +17,15 @@ export function RegionState({ viewer: { roundTable, delegation }, item }: { view
     texts: item.recommendations,
     hasPlan: Boolean(breakout?.plan),
     plannedStep: breakout?.plannedStep ?? null,
-    isRanking: breakout?.ranking?.isOpen ?? false,
+    ranking: breakout?.ranking,
   });
   useEndOfArrival(roundTable.conference.id, breakout?.plannedStep);
   const words = noticeOf(progress, roundTable);
   return (
     <>
-      {breakout?.plan && progress !== "PAUSED" && <Pace breakout={breakout} progress={progress} />}
+      {breakout?.plan && progress !== "PAUSED" && (
+        <Pace breakout={breakout} progress={progress} splitEndsAt={roundTable.splitEndsAt} />
+      )}
       {words && (
         <p className="notice region-waits" role="status">
           {words}
@@ -61,8 +63,16 @@ const STEPS = [
   ["VOTE", "stage.vote"],
 ] as const;
 
-function Pace({ breakout, progress }: { readonly breakout: Breakout; readonly progress: Progress | null }) {
-  const count = useMinutesLeft(progress === breakout.plannedStep ? breakout.timerEndsAt : null);
+interface PaceProps {
+  readonly breakout: Breakout;
+  readonly progress: Progress | null;
+  readonly splitEndsAt: string | null;
+}
+
+function Pace({ breakout, progress, splitEndsAt }: PaceProps) {
+  const endsAt = progress === breakout.plannedStep ? breakout.timerEndsAt : null;
+  // No step promises time beyond the return.
+  const count = useMinutesLeft(endsAt && splitEndsAt && splitEndsAt < endsAt ? splitEndsAt : endsAt);
   const steps = breakout.plan?.textMinutes ? STEPS : STEPS.slice(0, 2);
   const current = steps.findIndex(([step]) => step === progress);
   return (

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import { DelegateRegionTextsDocument } from "../../../api/generated/delegate.js";
 import type { View } from "../../../features/delegation/place.js";
-import { isOfRegion, isUndecided } from "../../../features/delegation/region-progress.js";
 import type { Item, Viewer } from "../../../features/delegation/viewer.js";
 import { PhoneDrafting } from "../../../features/drafting/phone.js";
+import { isUndecided } from "../../../features/region-step/region-texts.js";
 import { UnreadCount } from "../../../features/unread/unread-mark.js";
 import { ofType } from "../../../live/event-subjects.js";
 import { LONG_SPREAD } from "../../../live/round-table-feed.js";
@@ -14,7 +14,8 @@ import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 
 interface RegionTextsProps {
   readonly viewer: Viewer;
-  readonly item: Item;
+  readonly itemId: string;
+  readonly texts: Item["recommendations"];
   readonly isWide: boolean;
   /** The text that the user has chosen. */
   readonly chosen: View;
@@ -24,11 +25,10 @@ interface RegionTextsProps {
 }
 
 /** All texts of a region, and one of them for comments, changes and positions. A new text comes last, so the shown one stays. */
-export function RegionTexts({ viewer, item, isWide, chosen, read, children }: RegionTextsProps) {
-  const texts = item.recommendations.filter(isOfRegion);
+export function RegionTexts({ viewer, itemId, texts, isWide, chosen, read, children }: RegionTextsProps) {
   const undecided = texts.filter(isUndecided);
   const shown = undecided.find(({ id }) => id === chosen.value) ?? undecided[0];
-  const factsOf = useFacts(item.id);
+  const factsOf = useFacts(itemId);
   return (
     <>
       <nav className="region-texts" aria-label={t("inRegion.texts")}>

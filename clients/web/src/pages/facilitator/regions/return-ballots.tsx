@@ -1,24 +1,9 @@
 import { FacilitatorCancelBallotDocument } from "../../../api/generated/facilitator-actions.js";
-import { canEnd, type RunningBallot, runningIn } from "../../../features/region-step/ballot-end.js";
 import { sendStep } from "../../../features/region-step/send-step.js";
 import { progressOf, subjectOf } from "../../../features/region-step/step-words.js";
 import { t } from "../../../messages/messages.js";
 import type { Send } from "../../../parts/use-send.js";
-import { type Copy, nameOfRegion } from "./unfinished.js";
-
-/** What happens to the ballots that cannot end yet. */
-export type Fate = "close" | "cancel";
-
-export interface OpenBallot {
-  readonly region: string;
-  readonly ballot: RunningBallot;
-  readonly isReady: boolean;
-}
-
-export const openBallotsIn = (copies: readonly Copy[], now: number): OpenBallot[] =>
-  copies.flatMap((copy) =>
-    runningIn(copy.roundTable).map((ballot) => ({ region: nameOfRegion(copy), ballot, isReady: canEnd(ballot, now) })),
-  );
+import type { Choice, Fate, OpenBallot } from "./ballot-fates.js";
 
 /** Ends the ballots before the return. Returns the message of the first failure; null if there is none. */
 export async function finishBallots(
@@ -38,13 +23,14 @@ export async function finishBallots(
 interface ReturnBallotsProps {
   readonly ballots: readonly OpenBallot[];
   readonly fate: Fate | null;
-  readonly onChoose: (fate: Fate) => void;
+  readonly onChoose: (choice: Choice) => void;
 }
 
 /** The ballots that the return ends. Nothing is chosen at first, because neither choice can be undone. */
 export function ReturnBallots({ ballots, fate, onChoose }: ReturnBallotsProps) {
   const ready = ballots.filter(({ isReady }) => isReady);
   const early = ballots.filter(({ isReady }) => !isReady);
+  const choose = (chosen: Fate): void => onChoose({ fate: chosen, ballotIds: early.map(({ ballot }) => ballot.id) });
   return (
     <>
       {ready.length > 0 && (
@@ -59,7 +45,7 @@ export function ReturnBallots({ ballots, fate, onChoose }: ReturnBallotsProps) {
           <Ballots ballots={early} />
           {(["close", "cancel"] as const).map((choice) => (
             <label key={choice} className="radio">
-              <input type="radio" name="fate" required checked={fate === choice} onChange={() => onChoose(choice)} />
+              <input type="radio" name="fate" required checked={fate === choice} onChange={() => choose(choice)} />
               {t(`return.fate.${choice}`)}
             </label>
           ))}

@@ -11,7 +11,8 @@ import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
 import { useSend } from "../../../parts/use-send.js";
-import { type Fate, finishBallots, type OpenBallot, openBallotsIn, ReturnBallots } from "./return-ballots.js";
+import { type Choice, type Fate, fateOf, type OpenBallot, openBallotsIn } from "./ballot-fates.js";
+import { finishBallots, ReturnBallots } from "./return-ballots.js";
 import { type Copy, isDisputed, nameOfRegion, resultsOf, unfinishedIn } from "./unfinished.js";
 
 /** Lists what is unfinished first, then what comes back. The regions go on working, so it asks again every two seconds. */
@@ -19,12 +20,14 @@ export default function ReturnDialog({ itemId, onClose }: { readonly itemId: str
   const { roundTable } = useRoundTable();
   const { clock } = useApp();
   const { data, error, reload } = usePolledQuery(RegionsBeforeReturnDocument, { id: itemId, locale: locale() }, 2);
-  const [fate, setFate] = useState<Fate | null>(null);
+  const [choice, setChoice] = useState<Choice | null>(null);
   const isOver = roundTable.splitItem?.id !== itemId;
   useEffect(() => void (isOver && onClose()), [isOver, onClose]);
   const all = data?.node?.__typename === "AgendaItem" ? data.node.regionalItems : undefined;
   const copies = all?.filter(({ id, roundTable: { splitItem } }) => splitItem?.id === id);
-  const ballots = openBallotsIn(copies ?? [], clock.now());
+  const named = copies?.map((copy) => ({ ...copy, name: nameOfRegion(copy) }));
+  const ballots = openBallotsIn(named ?? [], clock.now(), choice);
+  const fate = fateOf(ballots, choice);
   const disputed = copies?.filter(isDisputed) ?? [];
   const action = useReturn(itemId, disputed.length > 0);
   const send = async (): Promise<null> => {
@@ -44,7 +47,7 @@ export default function ReturnDialog({ itemId, onClose }: { readonly itemId: str
       {disputed.map((copy) => (
         <Disputed key={copy.id} copy={copy} />
       ))}
-      <ReturnBallots ballots={ballots} fate={fate} onChoose={setFate} />
+      <ReturnBallots ballots={ballots} fate={fate} onChoose={setChoice} />
       {copies ? <Regions copies={copies} countedIds={countedIds} /> : <Loading error={error} retry={reload} />}
     </FormDialog>
   );

@@ -10,8 +10,7 @@ import { number } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { Menu } from "../../../parts/menu.js";
 import { useMinutesLeft } from "../../../parts/use-minutes-left.js";
-
-const MAX_MINUTES = 1440;
+import { MAX_MINUTES } from "./schedule.js";
 
 interface SplitTimeProps {
   readonly itemId: string;

@@ -1,9 +1,6 @@
 import { useState } from "react";
-import {
-  AppointLeadAtSplitDocument,
-  MoveToRegionDocument,
-  SplitWithPlanDocument,
-} from "../../../api/generated/split-dialog.js";
+import { SecretariatAppointDocument } from "../../../api/generated/secretariat.js";
+import { MoveToRegionDocument, SplitIntoRegionsDocument } from "../../../api/generated/split-dialog.js";
 import type { SplitByRegionInput } from "../../../api/generated/types.js";
 import { useNewQuestion } from "../../../features/breakout/board-question.js";
 import { t } from "../../../messages/messages.js";
@@ -33,7 +30,7 @@ interface Splitting {
 
 export function useSplitting(agendaItemId: string, { hasIdeas, hidesNames }: EarlierSplit): Splitting {
   const { question, language, names } = useNewQuestion(hidesNames);
-  const [moving, splitting] = [useAction(MoveToRegionDocument), useAction(SplitWithPlanDocument)];
+  const [moving, splitting] = [useAction(MoveToRegionDocument), useAction(SplitIntoRegionsDocument)];
   const [isBusy, setBusy] = useState(false);
   const [hasMoved, setMoved] = useState(false);
   const send: Splitting["split"] = async (plan, times) => {
@@ -87,7 +84,7 @@ export function useAppointing(): (leads: readonly NewLead[]) => Promise<FailedLe
     const failed: FailedLead[] = [];
     for (const { person, roundTableId } of leads) {
       const input = { roundTableId, participationId: person.id, role: "VICE_CHAIR" } as const;
-      const outcome = await send(AppointLeadAtSplitDocument, { input });
+      const outcome = await send(SecretariatAppointDocument, { input });
       if (outcome.kind !== "done") failed.push({ person, roundTableId, message: outcome.message });
     }
     return failed;

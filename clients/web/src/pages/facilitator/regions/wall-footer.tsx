@@ -2,6 +2,7 @@ import { NextButton } from "../../../features/chair/next-button.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { LastChange } from "../../../features/chair/undo.js";
 import { asksFirst } from "../../../features/region-step/step-words.js";
+import { subjectsOf } from "../../../features/region-step/use-steps.js";
 import { commonStep } from "../../../features/wall/common-step.js";
 import { CARDS_ON_PAGE, isLoaded, type WallState } from "../../../features/wall/use-wall.js";
 import { rangeOf } from "../../../features/wall/wall.js";
@@ -60,5 +61,8 @@ function StepOfAll({ wall, hasRegions }: WallFooterProps) {
   const verb = t(`wall.all.${areClosed ? "announce" : common.kind}`, { count: steps.length });
   const label = steps.some(asksFirst) ? `${verb} …` : verb;
   const isBusy = common.regions.some(({ attempt }) => attempt.isBusy);
-  return <NextButton label={label} note={note} isBusy={isBusy} onPress={() => wall.take(label, common.regions)} />;
+  const take = (): void => wall.take(label, common.regions);
+  return (
+    <NextButton label={label} subject={steps.flatMap(subjectsOf).join()} note={note} isBusy={isBusy} onPress={take} />
+  );
 }

@@ -17,8 +17,9 @@ type Titles = Readonly<Partial<Record<Locale, string>>>;
 type Sent = Promise<{ readonly kind: string } | null>;
 export type Row = Table["rows"][number];
 
-/** The limit of the API, whose refusal does not name it. */
+/** The limits of the API, whose refusal does not name them. A row with an idea can have the longer title. */
 const MAX_TITLE_LENGTH = 200;
+const MAX_WITH_IDEA = 1_500;
 
 export interface Desk {
   readonly plenaryId: string;
@@ -107,7 +108,9 @@ export function TitlesDialog({ desk, row, onClose }: Closable & { readonly desk:
   const draft = useDraft(`priority-row.${row.id}`, "{}");
   const typed = JSON.parse(draft.text) as Titles;
   const changed = desk.languages.filter((language) => (typed[language] ?? row[language]) !== row[language]);
-  const isTooLong = changed.some((language) => [...typed[language]!.trim()].length > MAX_TITLE_LENGTH);
+  const hasLongIdea = desk.languages.some((language) => [...row[language]].length > MAX_TITLE_LENGTH);
+  const max = hasLongIdea ? MAX_WITH_IDEA : MAX_TITLE_LENGTH;
+  const isTooLong = changed.some((language) => [...typed[language]!.trim()].length > max);
   const send = async (): Sent => {
     if (isTooLong) return null;
     const outcome = await rename.run(row.id, changed, typed);
@@ -122,7 +125,7 @@ export function TitlesDialog({ desk, row, onClose }: Closable & { readonly desk:
     <FormDialog
       title={t("priorities.desk.titles")}
       label={t("priorities.desk.save")}
-      action={isTooLong ? { ...rename, problem: t("priorities.desk.tooLong", { max: MAX_TITLE_LENGTH }) } : rename}
+      action={isTooLong ? { ...rename, problem: t("priorities.desk.tooLong", { max }) } : rename}
       onSend={send}
       onClose={cancel}
     >
