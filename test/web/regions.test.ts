@@ -239,11 +239,11 @@ describeInBrowser("regions, from an empty meeting", () => {
       await inspect(chair, "the wall");
     });
 
-    await step("the return waits for a vote, and lists what stays", async () => {
+    await step("the return asks what becomes of a vote, and lists what stays", async () => {
       await askToReturn(chair);
-      await expectText(dialog, /Africa\W* is still voting[^]*Port checks\W* is not decided[^]*1 idea is not ranked/);
+      await expectText(dialog, /still under way\s*Africa.*6 of 7[^]*Port checks\W* is not decided/);
       await room.confirm("Bring everybody back");
-      await expectText(dialog.locator(".problem"), /Africa/);
+      await expectCount(dialog.locator("input[type=radio]:focus"), 1);
       await inspect(chair, "the return");
       await room.confirm("Cancel");
       const { id } = await regionOf(people.get("GH")!);
@@ -320,7 +320,7 @@ describeInBrowser("regions, from an empty meeting", () => {
 
     await step("the end shows what each split has brought", async () => {
       await askToReturn(chair);
-      await expectText(dialog, /No region has priorities/);
+      await expectText(dialog, /No region has ideas, priorities/);
       await room.confirm("Bring everybody back");
       await expectIn(kenya, /Heads of Bureaus/);
       await change(staff, "closeRoundTable", { roundTableId: plenaryId });
