@@ -20,7 +20,7 @@ export async function takeLiveDemo(camera) {
   page.setDefaultTimeout(180_000);
   await page.getByRole("button", { name: "Watch five regions live" }).click();
   const clickedAt = performance.now();
-  const cards = ["ideas", "ranking", "text", "vote", "result"].map((kind) => `[data-card="${kind}"]`);
+  const cards = ["ideas", "ranking", "change", "vote", "result"].map((kind) => `[data-card="${kind}"]`);
   await page.locator(cards.join(" + ")).waitFor();
   console.log(`From the click to five different steps: ${((performance.now() - clickedAt) / 1000).toFixed(1)} s`);
   // Most countries have voted by then.
