@@ -1,6 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { canEnd } from "../../clients/web/src/features/region-step/ballot-end.js";
 import { regionStep } from "../../clients/web/src/features/region-step/region-step.js";
+import { sendStep } from "../../clients/web/src/features/region-step/send-step.js";
 import { commonStep } from "../../clients/web/src/features/wall/common-step.js";
 import { fateOf, openBallotsIn } from "../../clients/web/src/pages/facilitator/regions/ballot-fates.js";
 import { afterText, ballot, change, inSeconds, NOW, ranking, region, text } from "../support/live-region.js";
@@ -253,5 +254,23 @@ describe("the filled button of the wall", () => {
 
   it("goes on without a region whose step was refused", () => {
     expect(meaningOf([agreeing, voted], agreeing)).toBe("end 1");
+  });
+});
+
+describe("ending a ballot that somebody else has ended meanwhile", () => {
+  const done = { kind: "done", success: {} };
+  const refused = (details: object) => ({ kind: "refused", reason: "BALLOT_STATE", message: "", details });
+  const closed = refused({ closedAt: "2027-01-01T10:00:00Z" });
+
+  it.each([
+    ["declares one that is closed", [closed, done], "done"],
+    ["reports no error for one that is declared", [closed, refused({ state: "DECLARED" })], "done"],
+    ["reports one that is annulled", [closed, refused({ state: "ANNULLED" })], "refused"],
+    ["reports one that is cancelled", [refused({})], "refused"],
+  ])("%s", async (_, responses, kind) => {
+    const left = [...responses];
+    const step: any = { kind: "end", ballots: [{ id: "ballot", state: "OPEN" }] };
+    expect((await sendStep((async () => left.shift()) as any, step)).kind).toBe(kind);
+    expect(left).toEqual([]);
   });
 });

@@ -104,8 +104,8 @@ describeInBrowser("the demo", () => {
           await page.waitForURL(/\/en\/table\//);
           plenaryUrl = page.url();
           const card = (kind: string) => `[data-card="${kind}"]`;
-          await page.locator(["ideas", "ranking", "text", "vote", "result"].map(card).join(" + ")).waitFor();
-          await page.locator(card("text")).getByText("Two years is too long.").waitFor();
+          await page.locator(["ideas", "ranking", "change", "vote", "result"].map(card).join(" + ")).waitFor();
+          await page.locator(card("change")).getByText("beginning with the smallest bureaus").waitFor();
           const tallies = new Set<string>();
           const europe = page.getByRole("region", { name: "Europe" });
           await eventually("moving votes", async () => tallies.add(await europe.innerText()).size > 2, PATIENCE);

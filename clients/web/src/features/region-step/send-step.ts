@@ -62,14 +62,16 @@ function openBallot(send: Send, text: Text, amendmentId: string | null, terms: T
   return send(StepOpenBallotDocument, { input });
 }
 
+/** Closes a ballot and declares its decision. What an objection or the lead has done meanwhile counts as done. */
 async function endBallot(send: Send, { id: ballotId, state }: RunningBallot): Sent {
   if (state !== "CLOSED") {
     const closing = await send(StepCloseBallotDocument, { input: { ballotId } });
-    // An objection or the lead may have closed it meanwhile.
     const wasClosed = closing.kind === "refused" && "closedAt" in (closing.details ?? {});
     if (closing.kind !== "done" && !wasClosed) return closing;
   }
-  return send(StepDeclareDecisionDocument, { input: { ballotId } });
+  const declaring = await send(StepDeclareDecisionDocument, { input: { ballotId } });
+  const details = declaring.kind === "refused" ? (declaring.details ?? {}) : {};
+  return "state" in details && details.state === "DECLARED" ? { kind: "done", success: null } : declaring;
 }
 
 async function inTurn<Subject>(subjects: readonly Subject[], sendOne: (subject: Subject) => Sent): Sent {
