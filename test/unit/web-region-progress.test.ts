@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { type RegionFacts, regionProgress } from "../../clients/web/src/features/delegation/region-progress.js";
+import { type RegionFacts, regionProgress } from "../../clients/web/src/features/region-step/region-progress.js";
 
 const AT_TEXT: RegionFacts = {
   state: "OPEN",

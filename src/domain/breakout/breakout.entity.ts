@@ -5,7 +5,18 @@ import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
-import type { RunningPlan } from "./plan.types.js";
+import type { PlannedStep } from "./plan.enums.js";
+
+/** What a breakout stores of its plan. The deadline of the step is the timer of the breakout. */
+export interface RunningPlan {
+  readonly ideaMinutes: number;
+  readonly priorityMinutes: number;
+  readonly textMinutes: number | null;
+  /** Null after the last step of a plan without a text. */
+  readonly step: PlannedStep | null;
+  /** When the plan ends if each step takes its minutes, in ISO 8601. */
+  readonly endsAt: string;
+}
 
 @ObjectType({
   implements: Node,

@@ -7,7 +7,7 @@ import { countedElsewhereIds } from "./counted-elsewhere.js";
 import { chooseIdeas, makeTopics } from "./ideas-as-topics.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { lockBreakoutRow } from "./lock-breakout.js";
-import { PlannedStep } from "./plan.types.js";
+import { PlannedStep } from "./plan.enums.js";
 import { closeOpenRanking, DEFAULT_PRIORITIES, MIN_TOPICS, openRankingOf } from "./ranking.service.js";
 import { runTimer, stopTimer } from "./screens.js";
 

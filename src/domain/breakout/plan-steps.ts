@@ -1,9 +1,10 @@
 /** Moves a breakout through the plan of a split. Lock the breakout first. */
 import type { Transaction } from "../../event-log/transactions.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
-import { Breakout } from "./breakout.entity.js";
+import { Breakout, type RunningPlan } from "./breakout.entity.js";
 import { latestRankingOf } from "./breakout.loaders.js";
-import { PlannedStep, type RunningPlan, type SplitPlan } from "./plan.types.js";
+import { PlannedStep } from "./plan.enums.js";
+import type { SplitPlan } from "./plan.types.js";
 import { runTimer } from "./screens.js";
 
 export async function startPlan(tx: Transaction, breakout: Breakout, minutes: SplitPlan): Promise<void> {

@@ -24,7 +24,7 @@ import { IdeaTopic } from "./idea-topic.entity.js";
 import { chooseIdeas, makeTopics } from "./ideas-as-topics.js";
 import { type BreakoutAccess, keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
 import { beginStep } from "./plan-steps.js";
-import { PlannedStep } from "./plan.types.js";
+import { PlannedStep } from "./plan.enums.js";
 import { preparePriorities } from "./prepare-priorities.js";
 import { Ranking, RankingAnswer } from "./ranking.entity.js";
 import type { NamePrioritiesInput, OpenRankingInput } from "./ranking.inputs.js";

@@ -21,7 +21,7 @@ import {
 } from "../round-table/access.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import { followSource } from "./follow-source.rules.js";
+import { followSource } from "./followed-titles.js";
 import { lockWithCopies } from "./lock-with-copies.js";
 import { noteAgendaTitle } from "./note-agenda-title.js";
 import { AgendaChangedEvent } from "./programme.events.js";

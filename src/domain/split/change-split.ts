@@ -9,7 +9,7 @@ import { isOver } from "../round-table/access.js";
 import type { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { publishToAll, type StructureChange, withPresentRoundTables } from "../structure/structure-change.js";
-import { commonQuestion } from "./common-question.rules.js";
+import { commonQuestion } from "./common-question.js";
 import { findPlenaryItem } from "./find-plenary-item.js";
 import { prepareRegions } from "./prepare-regions.js";
 import { timeAfter } from "./split-times.js";

@@ -4,11 +4,11 @@ import type { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import type { Breakout } from "../breakout/breakout.entity.js";
 import { breakoutOfItem, latestRankingOf } from "../breakout/breakout.loaders.js";
-import { PlannedStep } from "../breakout/plan.types.js";
+import { PlannedStep } from "../breakout/plan.enums.js";
 import { titleLocale } from "../breakout/title-locale.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { copiesOfItem, roundTableById } from "../round-table/round-table.loaders.js";
-import { commonQuestion } from "./common-question.rules.js";
+import { commonQuestion } from "./common-question.js";
 
 @ObjectType({
   description: "How far a split has come. It tells nothing of a single region, so the whole plenary can read it.",

@@ -10,7 +10,7 @@ import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, MOST, REGION_CODE } from "../conference/structure.rules.js";
 import { REASONS } from "../error-reason.enums.js";
-import { followSource, type Titles } from "../programme/follow-source.rules.js";
+import { followSource, type Titles } from "../programme/followed-titles.js";
 import { refuseInput, refuseState, requireRoom } from "../refusals.js";
 import { changeRoundTable } from "./change-round-tables.js";
 import { regionCodeFor } from "./derive-codes.rules.js";

@@ -70,12 +70,7 @@ export function DelegatePage({
   const read = (id: string): void => go("text", id);
   const strawPollId = useShownStrawPollId(roundTable);
   const { asked, watchers } = useAsked(viewer, strawPollId, showsNow);
-  /** The text that the user has just written. */
-  const [sentText, setSentText] = useState<string | null>(null);
-  const showSent = (id: string): void => {
-    setSentText(id);
-    go("text", id, true);
-  };
+  const [sentText, showSent] = useSentText((id) => go("text", id, true));
   const showsFloor =
     speechId !== undefined && opened === null && (isWide || tab === "now" || readingDuring !== speechId);
   const call = asked.find(({ kind }) => kind !== "FLOOR" || !showsFloor);
@@ -151,6 +146,16 @@ function Leading({ roundTableId, asked }: { readonly roundTableId: string; reado
       </Suspense>
     </ErrorBoundary>
   );
+}
+
+/** Returns the text that the user has just written, and a function that notes and shows one. */
+function useSentText(show: (id: string) => void): [string | null, (id: string) => void] {
+  const [sentText, setSentText] = useState<string | null>(null);
+  const showSent = (id: string): void => {
+    setSentText(id);
+    show(id);
+  };
+  return [sentText, showSent];
 }
 
 function useLayout(roundTable: Viewer["roundTable"]): Layout {

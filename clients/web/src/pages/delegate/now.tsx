@@ -15,7 +15,7 @@ import { Coming } from "./coming.js";
 import { CommentCount } from "./comment-count.js";
 import { Ended } from "./ended.js";
 import { LeftOut } from "./region/left-out.js";
-import { RegionBreakout } from "./region/region-breakout.js";
+import { RegionBreakout } from "./region-breakout.js";
 import { CheckIn } from "./presence.js";
 import {
   ballotsInOrder,

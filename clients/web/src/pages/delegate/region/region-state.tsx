@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "react";
 import type { Breakout } from "../../../features/breakout/breakout-state.js";
 import { useBreakout } from "../../../features/breakout/use-breakout.js";
-import { type Progress, regionProgress } from "../../../features/delegation/region-progress.js";
+import { type Progress, regionProgress } from "../../../features/region-step/region-progress.js";
 import { isVoting, type Item, type RoundTable, type Viewer } from "../../../features/delegation/viewer.js";
 import { changeMoves } from "../../../features/moving/moves.js";
 import { t } from "../../../messages/messages.js";

@@ -1,12 +1,12 @@
-import { useBreakout } from "../../../features/breakout/use-breakout.js";
-import { useView } from "../../../features/delegation/place.js";
-import type { Item, Viewer } from "../../../features/delegation/viewer.js";
-import { currentTexts } from "../../../features/region-step/region-texts.js";
-import { t } from "../../../messages/messages.js";
-import { announceNow } from "../../../parts/announcer.js";
-import { Breakout } from "../breakout.js";
-import { CallButtons } from "./chair-call.js";
-import { RegionTexts } from "./region-texts.js";
+import { useBreakout } from "../../features/breakout/use-breakout.js";
+import { useView } from "../../features/delegation/place.js";
+import type { Item, Viewer } from "../../features/delegation/viewer.js";
+import { currentTexts } from "../../features/region-step/region-texts.js";
+import { t } from "../../messages/messages.js";
+import { announceNow } from "../../parts/announcer.js";
+import { Breakout } from "./breakout.js";
+import { CallButtons } from "./region/chair-call.js";
+import { RegionTexts } from "./region/region-texts.js";
 
 interface RegionBreakoutProps {
   readonly viewer: Viewer;

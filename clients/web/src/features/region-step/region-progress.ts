@@ -1,5 +1,5 @@
 import type { PlannedStep, RoundTableState } from "../../api/generated/types.js";
-import { currentTexts, isUndecided, type RegionText } from "../region-step/region-texts.js";
+import { currentTexts, isUndecided, type RegionText } from "./region-texts.js";
 
 export interface RegionFacts {
   readonly state: RoundTableState;
