@@ -52,7 +52,7 @@ describe("a comment on a paragraph", () => {
       return data.roundTable.focus.latestComments.map(({ body }) => body).join(" ");
     };
     const parentId = await post(kenya!, text, { paragraphId: focused, body: "own", audience: "PUBLIC" });
-    await post(zambia!, text, { parentId, body: "reply" });
+    await post(zambia!, text, { parentId, body: "reply", audience: "PUBLIC" });
     await post(zambia!, text, { body: "whole", audience: "BODY" });
     await change(zambia!, "withdrawComment", { commentId: await post(zambia!, text, { paragraphId: focused }) });
     await post(zambia!, text, { parentId: await post(nigeria!, text, { paragraphId: other, body: "1" }), body: "2" });

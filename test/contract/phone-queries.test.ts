@@ -18,7 +18,6 @@ import { operationsReachedFrom } from "../support/page-queries.js";
 /** Queries that may be executed for each phone, with the reason. */
 const EXCEPTIONS: Readonly<Record<string, string>> = {
   WebServerTime: "Each answer must have its own time.",
-  MyAdmission: "It asks only for the viewer's own data. Phones share the statements.",
   FrameViewer: "It asks only for the viewer's own data. Phones share the statements.",
   FrameConference: "It asks for the viewer's own role. Phones share the statements.",
   OwnRoundTable: "It asks where the viewer belongs. Phones share the statements.",
@@ -31,6 +30,10 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   PrivateDrafts: "One person opens the agenda, and sees the drafts of that delegation.",
   OwnNotices: "One person opens the notices.",
   OwnDelegation: "One phone asks when its admission has ended.",
+  CallsElsewhere: "Only a phone asks that is away from the open round table where its delegation works.",
+  ConferenceCursors: "Only such a phone asks, and only when its cursors are no longer valid.",
+  DelegateRegion: "Only the few delegations ask that stay in the plenary during a split.",
+  SecretBallotObstacle: "Only the lead of a region asks.",
   FormerDelegations: "It reads a few names by id, and only where a delegation that has left has written something.",
   DiscussionFiles: "One person opens the downloads.",
   WritingTopicIdeas: "One person drafts a text from a topic.",

@@ -32,7 +32,7 @@ export function RegionBreakout({ viewer, item, isWide, read, onSent }: RegionBre
     announceNow(t("delegate.write.sent"));
   };
   const texts = isAtText && hasText && !result.value && (
-    <RegionTexts viewer={viewer} itemId={item.id} texts={current} isWide={isWide} chosen={chosen} read={read}>
+    <RegionTexts viewer={viewer} texts={current} isWide={isWide} chosen={chosen} read={read}>
       <button type="button" className="button is-plain is-small" onClick={() => result.open(item.id)}>
         {t("breakout.toResult")}
       </button>

@@ -14,7 +14,6 @@ import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 
 interface RegionTextsProps {
   readonly viewer: Viewer;
-  readonly itemId: string;
   readonly texts: Item["recommendations"];
   readonly isWide: boolean;
   /** The text that the user has chosen. */
@@ -25,10 +24,10 @@ interface RegionTextsProps {
 }
 
 /** All texts of a region, and one of them for comments, changes and positions. A new text comes last, so the shown one stays. */
-export function RegionTexts({ viewer, itemId, texts, isWide, chosen, read, children }: RegionTextsProps) {
+export function RegionTexts({ viewer, texts, isWide, chosen, read, children }: RegionTextsProps) {
   const undecided = texts.filter(isUndecided);
   const shown = undecided.find(({ id }) => id === chosen.value) ?? undecided[0];
-  const factsOf = useFacts(itemId);
+  const factsOf = useFacts(viewer.roundTable.id);
   return (
     <>
       <nav className="region-texts" aria-label={t("inRegion.texts")}>
@@ -64,12 +63,12 @@ export function RegionTexts({ viewer, itemId, texts, isWide, chosen, read, child
 const changedBy = ofType(/^(Amendment|Recommendation|DecisionDeclared)/);
 
 /** Returns a function that says who has proposed a text, and how many changes to it are open. */
-function useFacts(itemId: string): (textId: string) => string {
-  const variables = { id: itemId, locale: locale() };
+function useFacts(roundTableId: string): (textId: string) => string {
+  const variables = { id: roundTableId, locale: locale() };
   const item = useRoundTableQuery(DelegateRegionTextsDocument, variables, { changedBy, spread: LONG_SPREAD }).data
-    ?.node;
+    ?.roundTable?.splitItem;
   return (textId) => {
-    const text = item && "recommendations" in item && item.recommendations.find(({ id }) => id === textId);
+    const text = item?.recommendations.find(({ id }) => id === textId);
     // The line keeps its height while it loads.
     if (!text) return "\u00a0";
     const by = text.isChairsText ? t("delegate.text.chairs") : t("delegate.text.by", { name: nameOf(text.proposedBy) });
