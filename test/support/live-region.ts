@@ -73,6 +73,7 @@ export function text(id: string, { words = id, changes = [], languages = [], ...
 export const change = (id: string, opponentIds: string[] = [], canBeAgreed = opponentIds.length === 0) => ({
   id,
   canBeAgreed,
+  proposedAt: inSeconds(-60),
   supporterIds: ["fiji"],
   opponentIds,
 });

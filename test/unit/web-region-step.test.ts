@@ -3,7 +3,7 @@ import { canEnd } from "../../clients/web/src/features/region-step/ballot-end.js
 import { regionStep } from "../../clients/web/src/features/region-step/region-step.js";
 import { sendStep } from "../../clients/web/src/features/region-step/send-step.js";
 import { commonStep } from "../../clients/web/src/features/wall/common-step.js";
-import { fateOf, openBallotsIn } from "../../clients/web/src/pages/facilitator/regions/ballot-fates.js";
+import { countedIn, openBallotsIn } from "../../clients/web/src/pages/facilitator/regions/ballot-fates.js";
 import { afterText, ballot, change, inSeconds, NOW, ranking, region, text } from "../support/live-region.js";
 
 /** Returns for example "agree, waiting: unopposed". */
@@ -48,13 +48,23 @@ describe("the priorities of a region", () => {
     ["are skipped without a plan for a text", { ...byHand, texts: [text("a")] }, "voteOnTexts: ready"],
     ["cannot be asked for after the ideas were closed", { ...byHand, isOpen: false }, "nothing"],
     ["end a plan without a text", { step: null, textMinutes: null, ranking: ranking(false) }, "nothing"],
-    ["can stay without an answer", { step: null, ranking: ranking(false, 0) }, "nothing: noAnswers"],
+    ["can stay without an answer", { step: null, ranking: ranking(false, 0) }, "ask, only here: noAnswers"],
+    [
+      "are not asked for again after the end",
+      { step: null, isOpen: false, ranking: ranking(false, 0) },
+      "nothing: noAnswers",
+    ],
+    ["say that the clock will wait for ideas", { ideaCount: 0, secondsLeft: 120 }, "nothing: tooFewIdeas addsTime"],
   ])("%s", (_, facts, expected) => expect(summaryOf(region(facts))).toBe(expected));
 });
 
 describe("the texts of a region", () => {
   const amended = (...changes: object[]) => ({ texts: [text("a"), text("b", { changes })] });
   const objected = text("a", { ballots: [declared("CONSENSUS", "NOT_ADOPTED")] });
+  const fresh = { ...change("x"), proposedAt: inSeconds(-59) };
+  const afterChange = (outcome: string) => ({
+    texts: [text("a", { ballots: [{ ...declared("RECORDED", outcome), amendment: { id: "x" } }] })],
+  });
   const noSecret = { hasLead: true, rules: { mode: "SECRET" }, secretObstacle: "No certificate." };
 
   it.each([
@@ -99,6 +109,14 @@ describe("the texts of a region", () => {
       "voteOnTexts, waiting: ready",
     ],
     ["come after an unopposed change", amended(change("x")), "agree, waiting: unopposed"],
+    ["give a new change its minute", amended(fresh), "agree, only here: fresh"],
+    [
+      "take a new change with a second supporter",
+      amended({ ...fresh, supporterIds: ["fiji", "peru"] }),
+      "agree, waiting: unopposed",
+    ],
+    ["follow a change that was adopted", afterChange("ADOPTED"), "voteOnTexts, waiting: changeAdopted ready"],
+    ["follow a change that has failed", afterChange("NOT_ADOPTED"), "voteOnTexts, waiting: changeRejected ready"],
     ["come after an opposed change", amended(change("x", ["peru"])), "voteOnChange, waiting: opposed"],
     ["come after a change that cannot be agreed", amended(change("x", [], false)), "voteOnChange, waiting: contested"],
     [
@@ -155,6 +173,7 @@ describe("the texts of a region", () => {
 describe("a ballot of a region", () => {
   const among = (voted: number, eligible: number, present: number) => ({ turnout: { voted, eligible, present } });
   const consensus = { mode: "CONSENSUS" };
+  const objected = ballot("b", 0, 1, { ...consensus, state: "CLOSED", decision: { outcome: "NOT_ADOPTED" } });
 
   it.each([
     [true, "when all have voted", ballot("b", 49, 1)],
@@ -173,6 +192,7 @@ describe("a ballot of a region", () => {
   it.each([
     ["waits when it can end", [ballot("b", 49, 1)], "end, waiting: canEnd"],
     ["waits for its declaration", [ballot("b", 3, 1, { state: "CLOSED" })], "end, waiting"],
+    ["says that somebody has objected", [objected], "end, waiting: objected"],
     ["ends early only from its card", [ballot("b", 1, 600)], "end, only here"],
     ["gives a consensus its minute", [ballot("b", 0, 30, consensus)], "nothing: objectionTime"],
     ["says where a roll is called", [ballot("b", 0, 1, { mode: "ROLL_CALL" })], "end, only here: rollCall"],
@@ -183,14 +203,14 @@ describe("a ballot of a region", () => {
     expect([isEarly(1), isEarly(49)]).toEqual([true, undefined]);
   });
 
-  it("keeps the fate that the return has given it, which does not cover a newer one", () => {
-    const choice = { fate: "cancel", ballotIds: ["old"] } as const;
-    const among = (...ballots: object[]) =>
-      openBallotsIn([{ name: "", roundTable: afterText({ ballots }) }], NOW, choice);
+  it("keeps the fate that the return has given it, which covers no other", () => {
     const old = ballot("old", 0, 61, consensus);
-    expect([among(old)[0]!.isReady, fateOf(among(old), choice)]).toEqual([false, "cancel"]);
-    expect(among({ ...old, state: "CLOSED" })[0]!.isReady).toBe(true);
-    expect(fateOf(among(old, ballot("new", 1, 1)), choice)).toBeNull();
+    const among = (...ballots: object[]) =>
+      openBallotsIn([{ name: "", roundTable: afterText({ ballots }) }], NOW, { old: "cancel", most: "close" });
+    const open = among(old, ballot("most", 48, 1), ballot("new", 1, 1), ballot("all", 49, 1), objected);
+    expect(open.map(({ fate }) => fate)).toEqual(["cancel", "close", null, "close", "close"]);
+    expect(countedIn(open)).toEqual(["most", "all"]);
+    expect(among({ ...old, state: "CLOSED" })[0]!.fate).toBe("close");
   });
 
   it("ends without the others that cannot", () => {

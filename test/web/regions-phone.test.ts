@@ -97,6 +97,12 @@ describeInBrowser("phones while the regions meet", () => {
       await expectText(kenya.locator(".asked"), /1 comment/);
     });
 
+    await step("the old region leads to the plenary, and asks for no check-in", async () => {
+      await kenya.goto(`${environment.origin}/en/table/${rivers!.roundTableId}`);
+      await expectText(kenya.locator("main .is-main"), /^Go to/);
+      await expectCount(button(kenya, "Check in"), 0);
+    });
+
     for (const path of [`/table/${rivers!.roundTableId}`, `/conference/${conferenceId}/programme`])
       await step(`${path} calls to a ballot of the plenary`, async () => {
         await kenya.goto(`${environment.origin}/en${path}`);
@@ -161,7 +167,7 @@ describeInBrowser("phones while the regions meet", () => {
       await expectAt(/^Priorities · \d min$/);
       await zambia.keyboard.type(" thought");
       expect(await zambia.locator("textarea[name^=idea]").inputValue()).toBe("Half a thought");
-      await button(zambia, "Choose your priorities").click();
+      await button(zambia, "Choose your priorities").and(zambia.locator(".is-main")).click();
     });
 
     await step("twelve long ideas are folded, and can be read and chosen", async () => {
@@ -320,6 +326,8 @@ describeInBrowser("phones while the regions meet", () => {
       await button(zambia.locator(".facilitator"), "My delegation").click();
       await zambia.reload();
       await takeStep("Close the ranking now");
+      await expectText(zambia.getByRole("dialog"), "1 of 3 have chosen");
+      await button(zambia.getByRole("dialog"), "Close the ranking now").click();
     });
 
     await step("the strip agrees a change and takes the text through its vote", async () => {
@@ -342,6 +350,12 @@ describeInBrowser("phones while the regions meet", () => {
       const [{ id: ballotId }] = (await read(chair, "roundTable", roundTableId, "openBallots { id }")).openBallots;
       await expectCount(strip.locator(".is-main"), 0);
       await inspect("a lead votes");
+      const place = await zambia.locator(".choice").first().boundingBox();
+      const texts = [{ locale: "EN", text: "Please vote now." }];
+      await change(chair, "makeAnnouncement", { conferenceId: meeting.conferenceId, texts, endsWithSplit: true });
+      await expectText(zambia.locator(".latest-notice"), "Please vote now.");
+      expect(await zambia.locator(".choice").first().boundingBox()).toEqual(place);
+      await inspect("a message during a vote");
       await choose(zambia, "FOR");
       await send(zambia);
       for (const head of [kenya, heads["EG"]!]) await change(head, "castVote", { ballotId, choice: "FOR" });

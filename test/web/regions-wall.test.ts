@@ -131,9 +131,12 @@ describeInBrowser("the wall of a split with a plan", () => {
       const { ranking, topics } = await read(chair, "breakout", at("Busy").breakoutId, "ranking { id } topics { id }");
       await change(heads["KE"]!, "namePriorities", { rankingId: ranking.id, topicIds: topics.map(({ id }) => id) });
       await inspect("the priorities");
-      await press(filledButton(page, t("wall.all.closeRanking", { count: 3 })));
+      await press(filledButton(page, `${t("wall.all.closeRanking", { count: 3 })} …`));
+      await expectCount(dialog.locator(".is-warning"), 3);
+      await press(button(dialog, t("wall.all.closeRanking", { count: 3 })));
       await says("Busy", "regionStep.note.noText");
       await says("Mixed", "regionStep.note.noAnswers");
+      await button(card("Mixed"), t("regionStep.do.askAgain")).waitFor();
       await inspect("the results");
     });
 
@@ -155,7 +158,7 @@ describeInBrowser("the wall of a split with a plan", () => {
         await change(chair, "setBreakoutTimer", { breakoutId: at(name).breakoutId, seconds: 1 });
       await expectCount(page.locator(".wall-step[data-waiting]"), 3);
       await says("Busy", "wall.time.up");
-      await expectCount(card("Few").locator(".wall-step > button"), 0);
+      await expectText(card("Few").locator(".wall-step > button"), t("regionStep.do.askAgain"));
       await inspect("the texts");
       await press(filledButton(page, t("wall.all.voteOnTexts", { count: 1 })));
       await says("Busy", "wall.votes", { count: 5 });
@@ -260,9 +263,12 @@ describeInBrowser("the wall of a split with a plan", () => {
       await expectText(timeOf("Few"), /Priorities in \W*1[56]:/);
       await chooseTime(timeOf("Few"), "2 minutes less");
       await expectText(timeOf("Few"), /Priorities in \W*1[34]:/);
-      await chooseTime(timeOf("Silent"), "Start the clock with 2 minutes");
-      await expectText(timeOf("Silent"), /Priorities in \W*0[12]:/);
+      await chooseTime(timeOf("Silent"), "Start the clock again");
+      await expectText(timeOf("Silent"), /Priorities in \W*1[345]:/);
       await press(header.locator("summary"));
+      await page.getByLabel("Minutes left").fill("0");
+      await page.keyboard.press("Enter");
+      await expectCount(header.locator("input:invalid:focus"), 1);
       await page.getByLabel("Minutes left").fill("2");
       await inspect("the time");
       await page.keyboard.press("Enter");
@@ -362,7 +368,9 @@ describeInBrowser("the wall of a split with a plan", () => {
           "year",
           "six months",
         );
-        if (name === "Mixed") await change(heads["IT"]!, "takePosition", { amendmentId, stance: "OPPOSE" });
+        await expectText(card(name), "Delegations have a minute to answer");
+        const [head, stance] = name === "Mixed" ? [heads["IT"]!, "OPPOSE"] : [headsOf(name)[0]!, "SUPPORT"];
+        await change(head, "takePosition", { amendmentId, stance });
         await change(chair, "setBreakoutTimer", { breakoutId: at(name).breakoutId, seconds: 1 });
       }
       await expectText(
@@ -380,9 +388,13 @@ describeInBrowser("the wall of a split with a plan", () => {
       await expectText(card("Busy"), /Consensus[^]*Nobody has objected/);
       const { openBallots } = await read(chair, "roundTable", at("Busy").roundTableId, "openBallots { id }");
       await change(heads["KE"]!, "objectToConsensus", { ballotId: openBallots[0].id });
+      await expectText(card("Busy"), "A delegation has objected");
       await press(filledButton(page, "Close the votes in 2 regions"));
       await expectText(card("Busy"), "The last attempt decided nothing");
-      await expectText(card("Mixed"), /every six months[^]*The text is ready for the vote/);
+      await expectText(
+        card("Mixed"),
+        /every six months[^]*The last change was adopted[^]*The text is ready for the vote/,
+      );
     });
 
     await step("a refusal stands on its card, and keeps no other region waiting", async () => {

@@ -20,7 +20,9 @@ export function Menu({ label, children, className = "", onOpen }: MenuProps) {
   };
   // Before the choice acts, so that it can move the focus, and its dialog returns the focus to something visible.
   const onChoice = ({ target }: { readonly target: EventTarget }): void => {
-    if ((target as Element).closest(".menu-card :is(button, a)")) close(element.current);
+    const choice = (target as Element).closest(".menu-card :is(button, a)");
+    // The browser says what is wrong at the field, so that must stay in view.
+    if (choice && !choice.matches("form:invalid [type=submit]")) close(element.current);
   };
   return (
     <details

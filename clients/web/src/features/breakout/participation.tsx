@@ -41,8 +41,12 @@ export function Participation({ participant, isWide = false, report, actionFor }
   if (showsResult && region?.texts) return region.texts;
   const toResult = region?.texts ? "inRegion.toTexts" : "breakout.toResult";
   const other = latest?.isOpen ? "breakout.toPriorities" : toResult;
+  // A clock closes the ranking, and does not wait for an idea that is being typed.
+  const isAsked =
+    breakout.plannedStep === "PRIORITIES" && participant.mayRank && breakout.answer?.rankingId !== latest?.id;
+  const toRanking = isAsked ? "button to-ranking is-main" : "button to-ranking";
   const switchView = latest && (
-    <button type="button" className={showsIdeas ? "button to-ranking" : "button is-plain"} onClick={toggle}>
+    <button type="button" className={showsIdeas ? toRanking : "button is-plain"} onClick={toggle}>
       {t(showsIdeas ? other : "breakout.toIdeas")}
     </button>
   );

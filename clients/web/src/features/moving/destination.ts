@@ -33,5 +33,9 @@ export function mustMove({ here, isShutOut, own, knownId }: Whereabouts): boolea
 export function showsWay(here: Place, own: Place, hasChanged: boolean): boolean {
   if (own.id === here.id) return false;
   if (own.kind === "REGIONAL") return true;
-  return own.state === "OPEN" && (hasChanged || (here.kind === "REGIONAL" && here.state === "SUSPENDED"));
+  return (own.state === "OPEN" && hasChanged) || isLeftBehind(here, own);
 }
+
+/** Returns whether the page shows a paused region while everybody is back in the plenary. */
+export const isLeftBehind = (here: Place, own: Place | null): boolean =>
+  here.kind === "REGIONAL" && here.state === "SUSPENDED" && own?.kind === "PLENARY" && own.state === "OPEN";

@@ -4,7 +4,7 @@ import { Link } from "wouter";
 import { t } from "../../messages/messages.js";
 import { UnsentWords } from "../../parts/unsent-words.js";
 import { useDraft } from "../../parts/use-draft.js";
-import { showsWay } from "./destination.js";
+import { isLeftBehind, showsWay } from "./destination.js";
 import { changeMoves, useMoves } from "./moves.js";
 import type { MovingRoundTable } from "./use-moving.js";
 
@@ -36,7 +36,10 @@ export function MoveNotices({ roundTable, isVoting, greets }: MoveNoticesProps) 
       {own && showsWay(roundTable, own, arrivedAt === own.id) && (
         <p className="notice moved">
           {t(own.kind === "REGIONAL" ? "moving.regionMeets" : "moving.plenaryMeets")}
-          <Link className="button is-small" href={`/table/${own.id}`}>
+          <Link
+            className={isLeftBehind(roundTable, own) ? "button is-small is-main" : "button is-small"}
+            href={`/table/${own.id}`}
+          >
             {t("moving.goTo", { title: own.title })}
           </Link>
         </p>

@@ -10,7 +10,9 @@ interface LatestNoticeProps {
   readonly conferenceId: string;
   readonly canVote: boolean;
   /** The ballot that the page shows. */
-  readonly ballot: BallotTimes | undefined;
+  readonly ballot: (BallotTimes & { readonly openedAt: string }) | undefined;
+  /** Whether the chair is in another room, and can only write to those who vote. */
+  readonly isChairAway?: boolean;
 }
 
 /** These tell people where to be, or that they are counted for something that has changed. */
@@ -28,9 +30,9 @@ const URGENT = [
 
 /**
  * Shows the newest unread notice of these kinds, or of something said aloud. It waits while the user can vote, because it would move
- * what they are about to press, and while a result is new.
+ * what they are about to press, and while a result is new. What an absent chair announces during a vote lies over the top of the page.
  */
-export function LatestNotice({ conferenceId, canVote, ballot }: LatestNoticeProps) {
+export function LatestNotice({ conferenceId, canVote, ballot, isChairAway }: LatestNoticeProps) {
   const [state, feed] = useNoticeFeed();
   useEffect(() => feed.keepUnread(), [feed]);
   const isResultNew = useIsResultNew(ballot);
@@ -40,13 +42,16 @@ export function LatestNotice({ conferenceId, canVote, ballot }: LatestNoticeProp
   const notice = rowsOf(state).find(
     ({ id, kind, isRead, spokenEntry }) => !isRead && !closedIds.includes(id) && (URGENT.includes(kind) || spokenEntry),
   );
-  if (!notice || canVote || isResultNew) return null;
+  if (!notice) return null;
+  const isOverlay =
+    canVote && isChairAway && notice.kind === "ANNOUNCEMENT" && notice.createdAt > (ballot?.openedAt ?? "");
+  if (!isOverlay && (canVote || isResultNew)) return null;
   const close = (): void => {
     setClosedIds([...closedIds, notice.id]);
     markRead(notice);
   };
   return (
-    <div className="notice latest-notice">
+    <div className="notice latest-notice" data-overlay={isOverlay || undefined}>
       <NoticeContent notice={notice} conferenceId={conferenceId} onFollow={close} />
       <button type="button" className="button is-small" onClick={close}>
         {t("page.close")}

@@ -28,6 +28,10 @@ export function canEnd({ state, mode, openedAt, turnout }: RunningBallot, now: n
 export const expectedIn = ({ voted, eligible, present }: Turnout): number =>
   Math.max(voted, Math.min(present, eligible));
 
+/** Returns whether an objection has closed a consensus. */
+export const isObjected = ({ mode, decision }: StepBallotFragment): boolean =>
+  mode === "CONSENSUS" && decision?.outcome === "NOT_ADOPTED";
+
 export const isOnWholeText = ({ amendment, motion }: StepBallotFragment): boolean => !amendment && !motion;
 
 interface WithBallots<Ballot> {

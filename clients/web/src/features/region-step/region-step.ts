@@ -1,6 +1,6 @@
 import type { LiveRegionStepSubscription, Locale } from "../../api/generated/types.js";
 import { type Terms, usualTerms } from "../chair/usual-terms.js";
-import { canEnd, type RunningBallot, runningIn } from "./ballot-end.js";
+import { canEnd, isObjected, type RunningBallot, runningIn } from "./ballot-end.js";
 import { currentTexts, isUndecided } from "./region-texts.js";
 
 /** `secretObstacle` says why the server would refuse a secret ballot. */
@@ -14,8 +14,18 @@ export type RegionStep =
   | { readonly kind: "open"; readonly roundTableId: string; readonly agendaItemId: string }
   | { readonly kind: "resume"; readonly roundTableId: string }
   | { readonly kind: "takeUp"; readonly agendaItemId: string }
-  | { readonly kind: "ask"; readonly breakoutId: string; readonly lastRankingId: string | null }
-  | { readonly kind: "closeRanking"; readonly rankingId: string }
+  | {
+      readonly kind: "ask";
+      readonly breakoutId: string;
+      readonly lastRankingId: string | null;
+      readonly isAgain?: boolean;
+    }
+  | {
+      readonly kind: "closeRanking";
+      readonly rankingId: string;
+      readonly answerCount: number;
+      readonly expectedCount: number;
+    }
   | { readonly kind: "agree"; readonly text: Text; readonly change: Change }
   | { readonly kind: "voteOnChange"; readonly text: Text; readonly change: Change; readonly terms: Terms }
   | { readonly kind: "voteOnTexts"; readonly questions: readonly { readonly text: Text; readonly terms: Terms }[] }
@@ -25,11 +35,12 @@ export type RegionStep =
 /** What the chair should know beside the step. */
 export type Note =
   | { readonly kind: "quorum" | "needsWording" | "ready" | "canEnd"; readonly count: number }
-  | { readonly kind: "unopposed" | "opposed" | "contested"; readonly change: Change }
+  | { readonly kind: "fresh" | "unopposed" | "opposed" | "contested"; readonly change: Change }
   | { readonly kind: "sponsors"; readonly has: number; readonly required: number }
   | { readonly kind: "secret"; readonly sentence: string }
   | { readonly kind: "languages"; readonly languages: readonly Locale[] }
-  | { readonly kind: "tooFewIdeas" | "noAnswers" | "noText" | "undecided" | "objectionTime" | "rollCall" | "ended" };
+  | { readonly kind: "tooFewIdeas" | "addsTime" | "noAnswers" | "noText" | "undecided" | "ended" }
+  | { readonly kind: "objectionTime" | "objected" | "rollCall" | "changeAdopted" | "changeRejected" };
 
 export interface Guidance {
   readonly step: RegionStep | null;
@@ -38,9 +49,14 @@ export interface Guidance {
   /** Whether the step needs a look at this region, so that the button for all regions leaves it out. */
   readonly needsCare: boolean;
   /** What the delegates are still to send. */
-  readonly awaited: "ideas" | "priorities" | "texts" | "votes" | null;
+  readonly awaited: "ideas" | "priorities" | "texts" | "positions" | "votes" | null;
   readonly notes: readonly Note[];
 }
+
+/** The time that delegations have to answer a change that only its proposer supports, in milliseconds. */
+const ANSWERING_TIME = 60_000;
+/** What the clock adds for a region with too few ideas, in milliseconds. */
+const ADDED_TIME = 120_000;
 
 const NOTHING: Guidance = { step: null, isWaiting: false, needsCare: false, awaited: null, notes: [] };
 
@@ -69,6 +85,7 @@ function ballotStep(ballots: readonly RunningBallot[], now: number): Guidance {
   if (ready.length > 0) {
     const count = ready.filter(({ state }) => state !== "CLOSED").length;
     const notes: Note[] = count > 0 ? [{ kind: "canEnd", count }] : [];
+    if (ready.some(isObjected)) notes.unshift({ kind: "objected" });
     return { ...NOTHING, step: { kind: "end", ballots: ready }, isWaiting: true, notes };
   }
   const votes = ballots.filter(({ mode }) => mode !== "CONSENSUS");
@@ -84,9 +101,15 @@ function priorityStep(region: Region, now: number): Guidance | null {
   const hasClock = Boolean(plannedStep && timerEndsAt);
   const isDue = !hasClock && isTimeUp(region, now);
   if (ranking?.isOpen) {
-    const haveAllAnswered = ranking.answerCount > 0 && ranking.answerCount >= ranking.expectedCount;
+    const { id: rankingId, answerCount, expectedCount } = ranking;
+    const haveAllAnswered = answerCount > 0 && answerCount >= expectedCount;
     const isWaiting = isDue || (!hasClock && haveAllAnswered);
-    return { ...NOTHING, step: { kind: "closeRanking", rankingId: ranking.id }, isWaiting, awaited: "priorities" };
+    return {
+      ...NOTHING,
+      step: { kind: "closeRanking", rankingId, answerCount, expectedCount },
+      isWaiting,
+      awaited: "priorities",
+    };
   }
   const texts = textsOf(region);
   if (!isOpen || (plannedStep ? plannedStep !== "IDEAS" : ranking || texts.length > 0)) return null;
@@ -96,7 +119,10 @@ function priorityStep(region: Region, now: number): Guidance | null {
     const step = { kind: "ask", breakoutId, lastRankingId: ranking?.id ?? null } as const;
     return { ...NOTHING, step, isWaiting: isDue, awaited: "ideas" };
   }
-  return texts.length > 0 ? null : { ...NOTHING, awaited: "ideas", notes: [{ kind: "tooFewIdeas" }] };
+  if (texts.length > 0) return null;
+  const notes: Note[] = [{ kind: "tooFewIdeas" }];
+  if (hasClock && hasPassed(timerEndsAt, now + ADDED_TIME)) notes.push({ kind: "addsTime" });
+  return { ...NOTHING, awaited: "ideas", notes };
 }
 
 function textStep(region: Region, now: number): Guidance {
@@ -110,23 +136,47 @@ function textStep(region: Region, now: number): Guidance {
     const isWaiting = plannedStep ? plannedStep === "TEXT" && isUp : Boolean(plan) || isUp;
     // Without the quorum, nothing can be agreed, and a vote would decide nothing.
     if (!region.quorum.isMet) return { ...NOTHING, isWaiting };
-    return { ...NOTHING, ...(changeStep(region, undecided) ?? voteStep(region, undecided)), isWaiting };
+    const guidance = { ...NOTHING, isWaiting, ...(changeStep(region, undecided, now) ?? voteStep(region, undecided)) };
+    return { ...guidance, notes: [...lastChangeNotes(texts), ...guidance.notes] };
   }
   if (texts.length > 0) return NOTHING;
-  const notes: Note[] = region.ranking?.breakout?.ranking?.answerCount === 0 ? [{ kind: "noAnswers" }] : [];
-  if (plannedStep !== "TEXT") return { ...NOTHING, notes };
-  return { ...NOTHING, isWaiting: isUp, awaited: isUp ? null : "texts", notes: [...notes, { kind: "noText" }] };
+  const again = unansweredStep(region);
+  if (plannedStep !== "TEXT") return again;
+  return { ...again, isWaiting: isUp, awaited: isUp ? null : "texts", notes: [...again.notes, { kind: "noText" }] };
 }
 
-function changeStep(region: Region, texts: readonly Text[]): Partial<Guidance> | null {
+/** A ranking that has closed without an answer can be repeated, but the other regions do not wait for that. */
+function unansweredStep(region: Region): Guidance {
+  const { id: breakoutId = "", isOpen } = region.plan?.breakout ?? {};
+  const ranking = region.ranking?.breakout?.ranking;
+  if (ranking?.answerCount !== 0) return NOTHING;
+  const step = { kind: "ask", breakoutId, lastRankingId: ranking.id, isAgain: true } as const;
+  return { ...NOTHING, ...(isOpen && { step, needsCare: true }), notes: [{ kind: "noAnswers" }] };
+}
+
+/** Says how the region's last ballot has ended, if it was on a change. The card shows no other trace of it. */
+function lastChangeNotes(texts: readonly Text[]): Note[] {
+  // Ids grow with time.
+  const [last] = texts.flatMap(({ ballots }) => ballots).sort((a, b) => (a.id < b.id ? 1 : -1));
+  if (last?.state !== "DECLARED" || !last.amendment || last.isAgreement) return [];
+  const outcome = last.decision?.outcome;
+  if (outcome === "ADOPTED") return [{ kind: "changeAdopted" }];
+  return outcome === "NOT_ADOPTED" && last.mode !== "CONSENSUS" ? [{ kind: "changeRejected" }] : [];
+}
+
+function changeStep(region: Region, texts: readonly Text[], now: number): Partial<Guidance> | null {
   const text = texts.find(({ votingOrder }) => votingOrder.length > 0);
   if (!text) return null;
   const { amendment } = text.votingOrder[0]!;
   const positions = region.positions?.recommendations.flatMap(({ amendments }) => amendments);
   const change = { ...amendment, ...positions!.find(({ id }) => id === amendment.id)! };
   const wording = wordingNotes(texts);
-  if (change.canBeAgreed)
-    return { step: { kind: "agree", text, change }, notes: [{ kind: "unopposed", change }, ...wording] };
+  if (change.canBeAgreed) {
+    const step = { kind: "agree", text, change } as const;
+    const isFresh = change.supporterIds.length < 2 && !hasPassed(change.proposedAt, now - ANSWERING_TIME);
+    const notes: Note[] = [{ kind: isFresh ? "fresh" : "unopposed", change }, ...wording];
+    return { step, notes, ...(isFresh && { isWaiting: false, needsCare: true, awaited: "positions" }) };
+  }
   const isOpposed = change.opponentIds.length > 0;
   const terms = termsOf(region, text, change.id, isOpposed);
   const notes: Note[] = [{ kind: isOpposed ? "opposed" : "contested", change }, ...wording];

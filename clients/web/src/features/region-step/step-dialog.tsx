@@ -54,6 +54,10 @@ function Effects({ step }: { readonly step: RegionStep }) {
     const count = step.questions.flatMap(({ text }) => text.waitingProposals).length;
     return <p className="notice is-warning">{t("proposals.before.vote", { count })}</p>;
   }
+  if (step.kind === "closeRanking") {
+    const { answerCount: count, expectedCount: of } = step;
+    return <p className={2 * count > of ? undefined : "notice is-warning"}>{t("wall.chosen", { count, of })}</p>;
+  }
   if (step.kind === "agree")
     return (
       <>

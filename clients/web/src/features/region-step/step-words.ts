@@ -2,7 +2,7 @@ import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { turnoutSentence } from "../../parts/ballot/turnout.js";
-import { expectedIn, isOnWholeText, type RunningBallot } from "./ballot-end.js";
+import { expectedIn, isObjected, isOnWholeText, type RunningBallot } from "./ballot-end.js";
 import type { Change, Note, RegionStep } from "./region-step.js";
 
 /** The most characters of a wording that a button quotes. */
@@ -12,9 +12,10 @@ const FITS_BUTTON = 24;
 export const labelOf = (step: RegionStep, isWaiting: boolean, asks = asksFirst(step)): string =>
   verbOf(step, isWaiting) + (asks ? " …" : "");
 
-/** Whether a step decides on a whole text, cuts a vote short, or drops a proposal. */
+/** Whether a step decides on a whole text, cuts a vote or a ranking short, or drops a proposal. */
 export function asksFirst(step: RegionStep): boolean {
   if (step.kind === "voteOnTexts") return step.questions.some(({ text }) => text.waitingProposals.length > 0);
+  if (step.kind === "closeRanking") return step.answerCount === 0 || step.answerCount < step.expectedCount;
   if (step.kind !== "end") return false;
   return step.isEarly === true || step.ballots.some((ballot) => ballot.state !== "CLOSED" && isOnWholeText(ballot));
 }
@@ -26,6 +27,7 @@ function verbOf(step: RegionStep, isWaiting: boolean): string {
     case "takeUp":
       return t(`regionStep.do.${step.kind}`);
     case "ask":
+      if (step.isAgain) return t("regionStep.do.askAgain");
       return t(isWaiting ? "board.step.askForPriorities" : "regionStep.do.askNow");
     case "closeRanking":
       return t(isWaiting ? "board.closeRanking" : "regionStep.do.closeRankingNow");
@@ -50,6 +52,7 @@ function verbOf(step: RegionStep, isWaiting: boolean): string {
 
 export function sentenceOf(note: Note): string {
   switch (note.kind) {
+    case "fresh":
     case "unopposed":
     case "contested":
       return t(`regionStep.note.${note.kind}`, { change: whoseChange(note.change) });
@@ -73,7 +76,9 @@ export const subjectOf = (ballot: RunningBallot): string =>
     : t(ballot.amendment ? "wall.change" : "wall.adopt", { title: ballot.recommendation.correctedTitle });
 
 /** Returns how far a ballot is. */
-export function progressOf({ mode, turnout }: RunningBallot): string {
+export function progressOf(ballot: RunningBallot): string {
+  const { mode, turnout } = ballot;
+  if (isObjected(ballot)) return t("decision.NO_CONSENSUS");
   if (!turnout) return t("glance.result");
   if (mode === "CONSENSUS") return t("consensus.objections", { count: 0 });
   const { voted, eligible } = turnout;

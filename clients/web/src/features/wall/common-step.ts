@@ -30,7 +30,7 @@ export function commonStep<Region extends Guided>(regions: readonly Region[]): C
   const chosen = groupsOf(waiting)[0] ?? groupsOf(able).sort((a, b) => b.regions.length - a.regions.length)[0];
   if (chosen) return chosen;
   const all = regions.map(({ guidance }) => guidance.awaited);
-  const awaited = (["votes", "texts"] as const).find((what) => all.includes(what));
+  const awaited = (["votes", "positions", "texts"] as const).find((what) => all.includes(what));
   if (awaited) return { kind: "await", awaited };
   // A region that never gets an idea must not hold back those that have finished.
   return all.length > 0 && all.every((what) => what === "ideas")

@@ -21,9 +21,14 @@ const ICONS = { more: "plus", less: "minus", stop: "pause" } as const;
 
 type TimeChange = keyof typeof ICONS;
 
+/** The seconds that were left when this page stopped a clock, by `Clock.key`. The server keeps no stopped timer. */
+const stoppedAt = new Map<string, number>();
+
 interface Clock {
   readonly name: string;
   readonly breakoutId: string;
+  /** Names the region and its step. */
+  readonly key: string;
   /** Null while it is stopped. */
   readonly secondsLeft: number | null;
 }
@@ -33,7 +38,7 @@ export function clockOf({ name, region: { plan, state } }: Loaded, now: number):
   const { id: breakoutId = "", isOpen, plannedStep, timerEndsAt } = plan?.breakout ?? {};
   if (!isOpen || !(plannedStep ?? timerEndsAt) || (state !== "OPEN" && state !== "SCHEDULED")) return null;
   const secondsLeft = timerEndsAt ? Math.max(0, Math.round((Date.parse(timerEndsAt) - now) / 1000)) : null;
-  return { name, breakoutId, secondsLeft };
+  return { name, breakoutId, key: `${breakoutId} ${plannedStep}`, secondsLeft };
 }
 
 interface RegionTimeProps {
@@ -82,6 +87,7 @@ export function TimeChoices({ clocks, onProblem }: TimeChoicesProps) {
   };
   const running = clocks.filter(({ secondsLeft }) => secondsLeft !== null);
   const isStopped = running.length === 0;
+  const start = clocks.some(({ key }) => stoppedAt.get(key)) ? "wall.time.resume" : "wall.time.start";
   // More time for all must not start a clock that the chair has stopped.
   const fitting: Record<TimeChange, readonly Clock[]> = {
     more: isStopped ? clocks : running,
@@ -92,26 +98,31 @@ export function TimeChoices({ clocks, onProblem }: TimeChoicesProps) {
     .filter((change) => fitting[change].length > 0)
     .map((change) => (
       <button key={change} type="button" className="button is-plain" onClick={() => apply(change, fitting[change])}>
-        <Icon name={ICONS[change]} />{" "}
-        {t(isStopped ? "wall.time.start" : `wall.time.${change}`, { count: STEP_MINUTES })}
+        <Icon name={ICONS[change]} /> {t(isStopped ? start : `wall.time.${change}`, { count: STEP_MINUTES })}
       </button>
     ));
 }
 
-async function changeTime(
+function changeTime(
   send: Send,
-  { breakoutId, secondsLeft }: Clock,
+  { breakoutId, key, secondsLeft }: Clock,
   change: TimeChange,
 ): Promise<Outcome<unknown>> {
-  const set = (seconds: number) => send(BoardSetBreakoutTimerDocument, { input: { breakoutId, seconds } });
-  const extend = (seconds: number) => send(BoardExtendBreakoutTimerDocument, { input: { breakoutId, seconds } });
-  if (change === "stop") return send(BoardStopBreakoutTimerDocument, { input: { breakoutId } });
-  if (secondsLeft === null) return set(STEP_SECONDS);
-  if (change === "more") return extend(STEP_SECONDS);
-  // The step of the text inherits unused time, so it can have more than an hour.
-  const wanted = secondsLeft - STEP_SECONDS;
-  let outcome: Outcome<unknown> = await set(Math.min(wanted, MAX_SECONDS));
+  if (secondsLeft === null) return setTime(send, breakoutId, stoppedAt.get(key) || STEP_SECONDS);
+  if (change === "less") return setTime(send, breakoutId, secondsLeft - STEP_SECONDS);
+  if (change === "more") return extendTime(send, breakoutId, STEP_SECONDS);
+  stoppedAt.set(key, secondsLeft);
+  return send(BoardStopBreakoutTimerDocument, { input: { breakoutId } });
+}
+
+const extendTime = (send: Send, breakoutId: string, seconds: number): Promise<Outcome<unknown>> =>
+  send(BoardExtendBreakoutTimerDocument, { input: { breakoutId, seconds } });
+
+/** The step of the text inherits unused time, so it can have more than an hour. */
+async function setTime(send: Send, breakoutId: string, wanted: number): Promise<Outcome<unknown>> {
+  const input = { breakoutId, seconds: Math.min(wanted, MAX_SECONDS) };
+  let outcome: Outcome<unknown> = await send(BoardSetBreakoutTimerDocument, { input });
   for (let rest = wanted - MAX_SECONDS; rest > 0 && outcome.kind === "done"; rest -= MAX_SECONDS)
-    outcome = await extend(Math.min(rest, MAX_SECONDS));
+    outcome = await extendTime(send, breakoutId, Math.min(rest, MAX_SECONDS));
   return outcome;
 }

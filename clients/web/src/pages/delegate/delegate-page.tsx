@@ -63,7 +63,6 @@ export function DelegatePage({
   const showsNow = layout === "split" || tab === "now";
   const now = useRef<HTMLElement>(null);
   const { opened, newest } = useNotifications(viewer);
-  const canVote = opened !== null && !(newest && whyNotVotingNow(viewer, newest));
   useOwnEvents();
   useFocusOnOpening(now, opened, showsNow);
   const text = useShownText(roundTable, chosenText);
@@ -89,7 +88,7 @@ export function DelegatePage({
       {showsFloor && <FloorScreen viewer={viewer} />}
       <main className="room" data-layout={layout} hidden={showsFloor && !isWide}>
         {!(hasEnded && showsNow) && <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>}
-        <LatestNotice conferenceId={roundTable.conference.id} canVote={canVote} ballot={newest} />
+        <Latest viewer={viewer} opened={opened} newest={newest} />
         <MoveNotices roundTable={roundTable} isVoting={opened !== null} greets={greets} />
         <CallState />
         {pointId && <PointOfOrder id={pointId} key={pointId} />}
@@ -134,6 +133,18 @@ export function DelegatePage({
       {isLead(viewer) && <Leading roundTableId={roundTable.id} asked={asked} />}
       {layout === "phone" && tabs}
     </>
+  );
+}
+
+function Latest({ viewer, opened, newest }: { readonly viewer: Viewer } & ReturnType<typeof useNotifications>) {
+  const { roundTable } = viewer;
+  return (
+    <LatestNotice
+      conferenceId={roundTable.conference.id}
+      canVote={opened !== null && !(newest && whyNotVotingNow(viewer, newest))}
+      ballot={newest}
+      isChairAway={regionalItem(roundTable) !== undefined}
+    />
   );
 }
 

@@ -12,6 +12,7 @@ import { BallotCard } from "./ballot-card.js";
 import { objectionDraft } from "./consensus.js";
 import { Breakout, UnsentOfBreakouts } from "./breakout.js";
 import { Coming } from "./coming.js";
+import { isLeftBehind } from "../../features/moving/destination.js";
 import { CommentCount } from "./comment-count.js";
 import { Ended } from "./ended.js";
 import { LeftOut } from "./region/left-out.js";
@@ -61,7 +62,8 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
   const coming = useComingDay(roundTable);
   if (hasEnding(roundTable)) return <Ended roundTable={roundTable} read={read} />;
   const OwnBreakout = asking === regionalItem(roundTable) ? RegionBreakout : Breakout;
-  const mustCheckIn = !seat?.isPresent && !isOver(roundTable) && !coming;
+  const isEmpty = isOver(roundTable) || isLeftBehind(roundTable, roundTable.conference.myRoundTable);
+  const mustCheckIn = !seat?.isPresent && !isEmpty && !coming;
   const ruled = item?.speakersList.lastRuling;
   const ruling = ruled && <NewRuling ruled={ruled} />;
   const cardOf = (id: string, index = 0) => (

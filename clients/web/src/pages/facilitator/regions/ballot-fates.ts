@@ -1,18 +1,18 @@
-import { canEnd, type RunningBallot, runningIn } from "../../../features/region-step/ballot-end.js";
+import { canEnd, isObjected, type RunningBallot, runningIn } from "../../../features/region-step/ballot-end.js";
 
-/** What happens to the ballots that cannot end yet. */
+/** What happens to a ballot that cannot end yet. */
 export type Fate = "close" | "cancel";
+
+/** What the chair has chosen, by the id of the ballot. */
+export type Choices = Readonly<Record<string, Fate>>;
 
 export interface OpenBallot {
   readonly region: string;
   readonly ballot: RunningBallot;
+  /** Whether it ends without a choice. */
   readonly isReady: boolean;
-}
-
-/** What the chair has chosen, and for which ballots. */
-export interface Choice {
-  readonly fate: Fate;
-  readonly ballotIds: readonly string[];
+  /** Null until the chair has chosen. */
+  readonly fate: Fate | null;
 }
 
 interface Voting {
@@ -21,16 +21,15 @@ interface Voting {
 }
 
 /** A ballot that the chair has chosen to cancel must not be adopted because its minute has passed meanwhile. */
-export const openBallotsIn = (regions: readonly Voting[], now: number, choice: Choice | null): OpenBallot[] =>
+export const openBallotsIn = (regions: readonly Voting[], now: number, choices: Choices): OpenBallot[] =>
   regions.flatMap(({ name, roundTable }) =>
     runningIn(roundTable).map((ballot) => {
-      const isChosen = ballot.state !== "CLOSED" && choice?.ballotIds.includes(ballot.id);
-      return { region: name, ballot, isReady: !isChosen && canEnd(ballot, now) };
+      const chosen = ballot.state === "CLOSED" ? undefined : choices[ballot.id];
+      const isReady = !chosen && canEnd(ballot, now);
+      return { region: name, ballot, isReady, fate: isReady ? "close" : (chosen ?? null) };
     }),
   );
 
-/** Returns null if a ballot has opened since the choice, so that the chair chooses again. */
-export const fateOf = (ballots: readonly OpenBallot[], choice: Choice | null): Fate | null =>
-  choice && ballots.every(({ isReady, ballot }) => isReady || choice.ballotIds.includes(ballot.id))
-    ? choice.fate
-    : null;
+/** Returns the ids of the ballots that the return counts, and that can still adopt something. */
+export const countedIn = (ballots: readonly OpenBallot[]): string[] =>
+  ballots.filter(({ fate, ballot }) => fate === "close" && !isObjected(ballot)).map(({ ballot }) => ballot.id);

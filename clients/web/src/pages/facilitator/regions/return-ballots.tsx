@@ -3,16 +3,12 @@ import { sendStep } from "../../../features/region-step/send-step.js";
 import { progressOf, subjectOf } from "../../../features/region-step/step-words.js";
 import { t } from "../../../messages/messages.js";
 import type { Send } from "../../../parts/use-send.js";
-import type { Choice, Fate, OpenBallot } from "./ballot-fates.js";
+import type { Fate, OpenBallot } from "./ballot-fates.js";
 
 /** Ends the ballots before the return. Returns the message of the first failure; null if there is none. */
-export async function finishBallots(
-  send: Send,
-  ballots: readonly OpenBallot[],
-  fate: Fate | null,
-): Promise<string | null> {
-  for (const { region, ballot, isReady } of ballots) {
-    const outcome = await (isReady || fate === "close"
+export async function finishBallots(send: Send, ballots: readonly OpenBallot[]): Promise<string | null> {
+  for (const { region, ballot, fate } of ballots) {
+    const outcome = await (fate === "close"
       ? sendStep(send, { kind: "end", ballots: [ballot] })
       : send(FacilitatorCancelBallotDocument, { input: { ballotId: ballot.id, reason: t("return.cancelReason") } }));
     if (outcome.kind !== "done") return t("wall.inRegion", { name: region, message: outcome.message });
@@ -22,32 +18,32 @@ export async function finishBallots(
 
 interface ReturnBallotsProps {
   readonly ballots: readonly OpenBallot[];
-  readonly fate: Fate | null;
-  readonly onChoose: (choice: Choice) => void;
+  readonly onChoose: (ballotId: string, fate: Fate) => void;
 }
 
 /** The ballots that the return ends. Nothing is chosen at first, because neither choice can be undone. */
-export function ReturnBallots({ ballots, fate, onChoose }: ReturnBallotsProps) {
+export function ReturnBallots({ ballots, onChoose }: ReturnBallotsProps) {
   const ready = ballots.filter(({ isReady }) => isReady);
   const early = ballots.filter(({ isReady }) => !isReady);
-  const choose = (chosen: Fate): void => onChoose({ fate: chosen, ballotIds: early.map(({ ballot }) => ballot.id) });
   return (
     <>
       {ready.length > 0 && (
         <section className="return-list">
           <h3>{t("return.closing", { count: ready.length })}</h3>
-          <Ballots ballots={ready} />
+          <ul>
+            {ready.map((open) => (
+              <li key={open.ballot.id}>
+                <Subject {...open} />
+              </li>
+            ))}
+          </ul>
         </section>
       )}
       {early.length > 0 && (
-        <section className="notice is-warning return-list" role="radiogroup" aria-labelledby="return-early">
-          <h3 id="return-early">{t("return.early", { count: early.length })}</h3>
-          <Ballots ballots={early} />
-          {(["close", "cancel"] as const).map((choice) => (
-            <label key={choice} className="radio">
-              <input type="radio" name="fate" required checked={fate === choice} onChange={() => choose(choice)} />
-              {t(`return.fate.${choice}`)}
-            </label>
+        <section className="notice is-warning return-list">
+          <h3>{t("return.early", { count: early.length })}</h3>
+          {early.map((open) => (
+            <FateChoice key={open.ballot.id} open={open} onChoose={onChoose} />
           ))}
         </section>
       )}
@@ -55,14 +51,28 @@ export function ReturnBallots({ ballots, fate, onChoose }: ReturnBallotsProps) {
   );
 }
 
-function Ballots({ ballots }: { readonly ballots: readonly OpenBallot[] }) {
+function FateChoice({ open, onChoose }: { readonly open: OpenBallot } & Pick<ReturnBallotsProps, "onChoose">) {
+  const { id } = open.ballot;
+  const name = `fate-${id}`;
   return (
-    <ul>
-      {ballots.map(({ region, ballot }) => (
-        <li key={ballot.id}>
-          <b dir="auto">{region}</b> <bdi>{subjectOf(ballot)}</bdi> <span className="quiet">{progressOf(ballot)}</span>
-        </li>
+    <div className="return-fate" role="radiogroup" aria-labelledby={name}>
+      <p id={name}>
+        <Subject {...open} />
+      </p>
+      {(["close", "cancel"] as const).map((fate) => (
+        <label key={fate} className="radio">
+          <input type="radio" name={name} required checked={open.fate === fate} onChange={() => onChoose(id, fate)} />
+          {t(`return.fate.${fate}`)}
+        </label>
       ))}
-    </ul>
+    </div>
+  );
+}
+
+function Subject({ region, ballot }: OpenBallot) {
+  return (
+    <>
+      <b dir="auto">{region}</b> <bdi>{subjectOf(ballot)}</bdi> <span className="quiet">{progressOf(ballot)}</span>
+    </>
   );
 }

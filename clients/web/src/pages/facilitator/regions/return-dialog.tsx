@@ -11,7 +11,7 @@ import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
 import { useSend } from "../../../parts/use-send.js";
-import { type Choice, type Fate, fateOf, type OpenBallot, openBallotsIn } from "./ballot-fates.js";
+import { type Choices, countedIn, type OpenBallot, openBallotsIn } from "./ballot-fates.js";
 import { finishBallots, ReturnBallots } from "./return-ballots.js";
 import { type Copy, isDisputed, nameOfRegion, resultsOf, unfinishedIn } from "./unfinished.js";
 
@@ -20,22 +20,21 @@ export default function ReturnDialog({ itemId, onClose }: { readonly itemId: str
   const { roundTable } = useRoundTable();
   const { clock } = useApp();
   const { data, error, reload } = usePolledQuery(RegionsBeforeReturnDocument, { id: itemId, locale: locale() }, 2);
-  const [choice, setChoice] = useState<Choice | null>(null);
+  const [choices, setChoices] = useState<Choices>({});
   const isOver = roundTable.splitItem?.id !== itemId;
   useEffect(() => void (isOver && onClose()), [isOver, onClose]);
   const all = data?.node?.__typename === "AgendaItem" ? data.node.regionalItems : undefined;
   const copies = all?.filter(({ id, roundTable: { splitItem } }) => splitItem?.id === id);
   const named = copies?.map((copy) => ({ ...copy, name: nameOfRegion(copy) }));
-  const ballots = openBallotsIn(named ?? [], clock.now(), choice);
-  const fate = fateOf(ballots, choice);
+  const ballots = openBallotsIn(named ?? [], clock.now(), choices);
   const disputed = copies?.filter(isDisputed) ?? [];
   const action = useReturn(itemId, disputed.length > 0);
   const send = async (): Promise<null> => {
     // The return would be refused, so no ballot must end for it.
-    if (copies) await action.run(disputed.length > 0 ? [] : ballots, fate).finally(reload);
+    if (copies) await action.run(disputed.length > 0 ? [] : ballots).finally(reload);
     return null;
   };
-  const countedIds = ballots.filter(({ isReady }) => isReady || fate === "close").map(({ ballot }) => ballot.id);
+  const countedIds = countedIn(ballots);
   return (
     <FormDialog
       title={t("split.bringBack")}
@@ -47,7 +46,7 @@ export default function ReturnDialog({ itemId, onClose }: { readonly itemId: str
       {disputed.map((copy) => (
         <Disputed key={copy.id} copy={copy} />
       ))}
-      <ReturnBallots ballots={ballots} fate={fate} onChoose={setChoice} />
+      <ReturnBallots ballots={ballots} onChoose={(id, fate) => setChoices({ ...choices, [id]: fate })} />
       {copies ? <Regions copies={copies} countedIds={countedIds} /> : <Loading error={error} retry={reload} />}
     </FormDialog>
   );
@@ -73,11 +72,11 @@ function useReturn(agendaItemId: string, hasDispute: boolean) {
     feed.restart(); // the dialog closes with the new state, so that no step in between can be pressed
     return null;
   };
-  const run = async (ballots: readonly OpenBallot[], fate: Fate | null): Promise<void> => {
+  const run = async (ballots: readonly OpenBallot[]): Promise<void> => {
     if (isRunning.current) return;
     isRunning.current = true;
     setState({ isBusy: true, problem: null });
-    const problem = (await finishBallots(send, ballots, fate)) ?? (await bringBack());
+    const problem = (await finishBallots(send, ballots)) ?? (await bringBack());
     isRunning.current = false;
     setState({ isBusy: false, problem });
   };

@@ -61,24 +61,23 @@ function StepTime({ wall }: { readonly wall: WallState }) {
   );
 }
 
-/** A choice closes the menu, so the server judges the number, and the status line has its refusal. */
 function ReturnTime({ itemId: agendaItemId, count }: { readonly itemId: string; readonly count: number | null }) {
   const { act } = useAct();
   const [typed, setTyped] = useState(count ? String(count) : "");
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (typed !== "")
-      void act(ChangeRunningSplitDocument, { input: { agendaItemId, minutes: Math.round(Number(typed)) } });
+    void act(ChangeRunningSplitDocument, { input: { agendaItemId, minutes: Number(typed) } });
   };
   const remove = (): void => void act(ChangeRunningSplitDocument, { input: { agendaItemId, removesLimit: true } });
   return (
     <>
       <p className="small quiet">{t("split.untilReturn")}</p>
-      <form noValidate onSubmit={submit}>
+      <form onSubmit={submit}>
         <label>
           {t("split.minutesField")}
           <input
             type="number"
+            required
             min={1}
             max={MAX_MINUTES}
             value={typed}
