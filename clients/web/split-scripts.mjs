@@ -11,6 +11,9 @@ export const codeSplitting = {
   ],
 };
 
+/** What only the chair or a lead loads, and only during a split. */
+const LEADS_REGIONS = /\/(lead-strip|split-wall|return-dialog)\.tsx$/;
+
 /**
  * Phones have the worst network, so a delegate gets only what the delegate page imports. A module has at least the users of
  * those that import it, so these rules make no cycle.
@@ -26,6 +29,10 @@ function sharedScriptOf(id, graph) {
   if (isUsedBy("src/pages/hall/") && !isUsedBy("src/pages/delegate/"))
     return entries.every((entry) => entry.includes("/pages/hall/")) ? "hall" : "screens";
   if (entries.length < 2) return null;
+  if (entries.every((entry) => LEADS_REGIONS.test(entry) || entry.includes("/pages/secretariat/"))) {
+    if (isUsedBy("src/pages/delegate/")) return "region-step";
+    if (isUsedBy("src/pages/facilitator/")) return "wall";
+  }
   if (isUsedBy("src/pages/delegate/")) return isUsedBy("src/pages/hall/") ? "room" : "floor";
   if (isUsedBy("src/pages/lobby/")) return "home";
   if (isUsedBy("src/features/amendments/")) return "editor";

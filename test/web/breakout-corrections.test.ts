@@ -100,7 +100,7 @@ describeInBrowser("corrections in a breakout", () => {
     const rankingId = await rank(1);
     for (const name of ["closeRanking", "reportPriorities"]) await table.asChair(name, { rankingId });
     const { page: chair } = await table.visit(CHAIR, LAPTOP);
-    await chair.getByText("Sent to the plenary: topics and counts").waitFor();
+    await chair.getByText("Sent to the plenary: the priorities and their counts").waitFor();
     await table.asChair("changeAgendaItem", { agendaItemId: table.itemId, title: "Laboratories" });
     await button(chair, "Report again").waitFor();
     await expectUsable(chair, "a report that is out of date");

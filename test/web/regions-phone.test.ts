@@ -301,6 +301,7 @@ describeInBrowser("phones while the regions meet", () => {
       expect(await zambia.evaluate("document.activeElement.value")).toBe("Half a thought");
       await change(chair, "endAppointment", { appointmentId });
       await expectCount(strip, 0);
+      expect(await zambia.evaluate("document.activeElement.value")).toBe("Half a thought");
       await button(zambia, "Post this challenge").click();
       await expectText(zambia.locator(".idea-words"), "Half a thought");
       for (const country of ["ZM", "EG"]) await appoint(country);

@@ -229,7 +229,7 @@ describeInBrowser("a whole conference", () => {
       await press(dialogOf(president), "Open the roll call");
       for (const phone of phones) {
         await phone.goto(new URL("/en", server.url).href);
-        await phone.getByRole("link", { name: /^(?!Programme).*Plenary/ }).click();
+        await phone.locator(".call-elsewhere").getByRole("link", { name: "Go to Plenary" }).click();
       }
       // The first delegation is drawn by lot.
       const call = filledButton(president, /^Call /);

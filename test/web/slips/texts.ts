@@ -80,7 +80,7 @@ async function moveText({ room }: Sitting, chair: Page, phone: Page): Promise<vo
     await expectCount(listed, 0);
   };
   await button(phone, "Now").click();
-  const onPhone = phone.locator(".asked .to-text");
+  const onPhone = phone.locator(".asked button.to-text");
   await onPhone.waitFor();
 
   await move();

@@ -26,21 +26,23 @@ const KINDS: readonly RoundTableEventKind[] = [
 ];
 
 /** For the page of a round table. Hundreds sit in the open plenary or in their region, and are not called away from there. */
-export function BallotsElsewhere({ here }: { readonly here: MovingRoundTable }) {
+export function BallotsElsewhere({ here, isVoting }: { readonly here: MovingRoundTable; readonly isVoting: boolean }) {
   const isAtWork = here.state === "OPEN" && here.conference.myRoundTable?.id === here.id;
-  return !isAtWork && <CallsElsewhere conferenceId={here.conference.id} hereId={here.id} />;
+  return !isAtWork && <CallsElsewhere conferenceId={here.conference.id} hereId={here.id} isHidden={isVoting} />;
 }
 
 interface CallsProps {
   readonly conferenceId: string;
   /** The round table that the page shows. Such a page leads to the region by itself. */
   readonly hereId?: string;
+  /** It goes on following, or else all phones would ask at the end of each vote. */
+  readonly isHidden?: boolean;
 }
 
 /** The banner that calls a delegate to a ballot in which the delegation has not voted, or else to its region. */
-export function CallsElsewhere({ conferenceId, hereId }: CallsProps) {
+export function CallsElsewhere({ conferenceId, hereId, isHidden }: CallsProps) {
   const conference = useConference(conferenceId, hereId);
-  const call = conference && callIn(conference, hereId);
+  const call = conference && !isHidden ? callIn(conference, hereId) : null;
   const words = call && t(call.words);
   useEffect(() => void (words && announce("say-politely", words)), [words, call?.id]);
   if (!call) return null;

@@ -84,7 +84,7 @@ export function DelegatePage({
           <FloorLines viewer={viewer} go={go} />
         </div>
       )}
-      {opened === null && <BallotsElsewhere here={roundTable} />}
+      <BallotsElsewhere here={roundTable} isVoting={opened !== null} />
       {showsFloor && <FloorScreen viewer={viewer} />}
       <main className="room" data-layout={layout} hidden={showsFloor && !isWide}>
         {!(hasEnded && showsNow) && <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>}

@@ -41,13 +41,13 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   const viewer = data && viewerIn(data);
   useOwnChanges(viewer);
   useCountryChange(viewer);
-  useStayingAsDelegate(viewer?.roundTable.myAdmission.standing === "STAFF");
+  const isStaying = useStayingAsDelegate(viewer?.roundTable.myAdmission.standing === "STAFF");
   useMoving(viewer?.roundTable);
   const place = (viewer?.roundTable.splitItem && viewer.roundTable.region?.name) ?? viewer?.roundTable.title;
   const timeLeft = useTimeLeft(viewer?.roundTable);
   const call = useChairCall(viewer);
   useReadingLanguage();
-  if (viewer && (ended === "REVOKED" || ended === "NOT_FOUND")) return <SeatEnded viewer={viewer} />;
+  if (viewer && !isStaying && (ended === "REVOKED" || ended === "NOT_FOUND")) return <SeatEnded viewer={viewer} />;
   return (
     <TimesProvider conference={viewer?.roundTable.conference}>
       <ChairCallContext value={call}>
