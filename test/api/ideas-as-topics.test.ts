@@ -105,10 +105,10 @@ describe("a topic that takes the words of an idea", () => {
     const { chair, heads, conferenceId, breakoutId } = await loneRoundTable();
     const [zambia, kenya] = (await read(chair, "conference", conferenceId, "delegations { id }")).delegations;
     const ideaId = await postIdea(chair, breakoutId, "Ports", { delegationId: zambia.id });
-    const input = { breakoutId, titleFromIdeaId: ideaId, ideaIds: [await postIdea(heads.NG!, breakoutId, "Harbours")] };
-    const { topic } = await change(chair, "createIdeaTopic", input, "topic { id title ideaCount }");
+    const input = { ideaId, ideaIds: [await postIdea(heads.NG!, breakoutId, "Harbours")] };
+    const { topic } = await change(chair, "createTopicFromIdea", input, "topic { id title ideaCount }");
     expect(topic).toMatchObject({ title: "Ports", ideaCount: 2 });
-    expect(await outcomeOf(chair, "createIdeaTopic", input)).toBe("IDEA_MOVED");
+    expect(await outcomeOf(chair, "createTopicFromIdea", input)).toBe("IDEA_MOVED");
 
     const wording = { ideaId, kind: "CHALLENGE", body: "Ports", locale: "EN", delegationId: kenya.id };
     const { idea } = await change(chair, "editIdea", wording, "idea { id }");
@@ -117,23 +117,13 @@ describe("a topic that takes the words of an idea", () => {
     expect(await readNode(chair, topic.id, "IdeaTopic", "title isRemoved")).toEqual({ title: "", isRemoved: true });
   });
 
-  it("needs either a title with its language, or an idea of this breakout", async () => {
-    const [{ chair, breakoutId }, other] = [await loneRoundTable(), await loneRoundTable()];
-    const titleFromIdeaId = await postIdea(other.heads.ZM!, other.breakoutId, "Ports");
-    const outcomes = [];
-    for (const input of [
-      {},
-      { title: "Ports" },
-      { title: "Ports", locale: "EN", titleFromIdeaId },
-      { titleFromIdeaId },
-    ])
-      outcomes.push(await outcomeOf(chair, "createIdeaTopic", { breakoutId, ...input }));
-    expect(outcomes).toEqual([
-      "VALUE_MISSING title",
-      "VALUE_MISSING locale",
-      "VALUES_CONFLICT titleFromIdeaId",
-      "NOT_FOUND",
-    ]);
+  it("is made only by the staff of its round table, and once for one key", async () => {
+    const [{ chair, heads, breakoutId }, other] = [await loneRoundTable(), await loneRoundTable()];
+    const input = { ideaId: await postIdea(heads.ZM!, breakoutId, "Ports"), idempotencyKey: "ports" };
+    expect(await outcomeOf(other.chair, "createTopicFromIdea", input)).toBe("NOT_FOUND");
+    expect((await heads.ZM!.mutate("createTopicFromIdea", input)).code).toBe("NOT_ENTITLED");
+    const create = () => change(chair, "createTopicFromIdea", input, "topic { id }");
+    expect(await create()).toEqual(await create());
   });
 });
 

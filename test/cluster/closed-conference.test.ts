@@ -46,7 +46,7 @@ const EXCEPTIONS = {
     takeUpAgendaItem unlinkIdentity withdrawBilateralRequest withdrawSponsorship`).concat(ENDINGS),
   /** Another check refuses them first, such as that for an open ballot. If you can, give a new one what it needs instead. */
   notReached: names(`
-    acceptAmendment admitToBallot answerBilateralRequest askToJoin callNextDelegation cancelBallot castSecretVote
+    acceptAmendment admitToBallot answerBilateralRequest askToJoin callChair callNextDelegation cancelBallot castSecretVote
     castVote changeAction changeVote closeBallot closeConference confirmReadIn continueAsSecretariat
     correctReferences createWebhook deletePoll deletePriorityRow deleteWebhook disownAmendment disownRecommendation
     endSpeech extendBallot extendBreakoutTimer extendTime fileThemes linkIdentities lockBallot markNoticesRead
@@ -243,6 +243,7 @@ async function buildScene() {
     cancelRoundTable: unopened,
     confirmAnnulment: disputed,
     createPriorityRow: { roundTableId: plenary.id },
+    createTopicFromIdea: { fromTopicId: topicId },
     createWebhook: { url: server.url },
     declareDecision: disputed,
     discardPrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft") },

@@ -70,7 +70,6 @@ describe("a function that lists its columns by hand", () => {
 const ADDED_TO_THE_VALUES = [
   "AttendanceEntryInput.correctsAttendance",
   "CallAttendanceInput.clearsEarlyCheckIns",
-  "CreateIdeaTopicInput.titleFromIdeaId",
   "ForwardRecommendationInput.unlessAnnulmentProposed",
   "MakeAnnouncementInput.endsWithSplit",
   "OpenRankingInput.includesIdeas",

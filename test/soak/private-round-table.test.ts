@@ -627,11 +627,11 @@ describe("a round table that does not admit the viewer", () => {
           tryAll(person, attemptsWith(CONFERENCE_IDS), (id) => ({ roundTableId, [id]: value(id) }));
         const answers = await tryWith((id) => conferenceIds[id as ConferenceId]);
         const otherAnswers = answers.filter((answer) => !answer.includes('{"__typename":"NotFound"'));
-        // Only the secretariat may appoint people and assign translators, which the server checks first.
+        // Only staff may appoint people, assign translators and clear a call, which the server checks first.
         expect(otherAnswers).toEqual(
           person.startsWith("secretariat")
             ? []
-            : ["appoint", "assignTranslator"].map((name) =>
+            : ["appoint", "assignTranslator", "callChair"].map((name) =>
                 expect.stringContaining(`"${name}":{"__typename":"NotEntitled"`),
               ),
         );

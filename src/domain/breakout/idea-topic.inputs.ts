@@ -7,25 +7,36 @@ export class CreateIdeaTopicInput extends RetryableInput {
   @Field(() => ID, { description: "The breakout." })
   breakoutId!: string;
 
-  @Field(() => String, {
-    nullable: true,
-    description: "The title, up to 200 characters. Send it or `titleFromIdeaId`.",
-  })
-  title?: string | null;
+  @Field(() => String, { description: "The title, up to 200 characters." })
+  title!: string;
 
-  @Field(() => Locale, { nullable: true, description: "The language of `title`, which needs it." })
-  locale?: Locale | null;
-
-  @Field(() => ID, {
-    nullable: true,
-    description:
-      "An idea whose words and translations become the title. It moves into the topic, like `ideaIds`, and must be in `fromTopicId`, or else in no topic.",
-  })
-  titleFromIdeaId?: string | null;
+  @Field(() => Locale, { description: "The language of the title." })
+  locale!: Locale;
 
   @Field(() => [ID], {
     nullable: true,
     description: "Ideas for the new topic. Those that are no longer in `fromTopicId` stay where they are.",
+  })
+  ideaIds?: string[] | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description: "The topic that is split. If omitted, only ideas that are in no topic are moved.",
+  })
+  fromTopicId?: string | null;
+}
+
+@InputType({ description: "Input for creating a topic that has the words of an idea." })
+export class CreateTopicFromIdeaInput {
+  @Field(() => ID, {
+    description:
+      "The idea whose words and translations become the title. It moves into the topic, and must be in `fromTopicId`, or else in no topic.",
+  })
+  ideaId!: string;
+
+  @Field(() => [ID], {
+    nullable: true,
+    description: "Further ideas for the new topic. Those that are no longer in `fromTopicId` stay where they are.",
   })
   ideaIds?: string[] | null;
 

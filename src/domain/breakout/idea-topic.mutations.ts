@@ -6,6 +6,7 @@ import { Breakout } from "./breakout.entity.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import {
   CreateIdeaTopicInput,
+  CreateTopicFromIdeaInput,
   DeleteIdeaTopicInput,
   MergeIdeaTopicsInput,
   MoveIdeaInput,
@@ -19,6 +20,13 @@ const CreateIdeaTopic = mutationResult(
   "The topic was created.",
   { topic: [IdeaTopic, "The topic."] },
   [IdempotencyConflict, InvalidInput, InvalidState],
+);
+
+const CreateTopicFromIdea = mutationResult(
+  "createTopicFromIdea",
+  "The topic was created.",
+  { topic: [IdeaTopic, "The topic."] },
+  [InvalidState],
 );
 
 const RenameIdeaTopic = mutationResult(
@@ -57,6 +65,17 @@ export class IdeaTopicMutations {
   )
   async createIdeaTopic(@input(CreateIdeaTopicInput) input: CreateIdeaTopicInput, @currentViewer viewer: Viewer) {
     return CreateIdeaTopic.success({ topic: await this.topics.create(viewer, input) });
+  }
+
+  @mutation(
+    CreateTopicFromIdea,
+    "Creates a topic whose title is the words of an idea, so that it can be ranked as it is. Erasing the idea erases the title. Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
+  )
+  async createTopicFromIdea(
+    @input(CreateTopicFromIdeaInput) input: CreateTopicFromIdeaInput,
+    @currentViewer viewer: Viewer,
+  ) {
+    return CreateTopicFromIdea.success({ topic: await this.topics.createFromIdea(viewer, input) });
   }
 
   @mutation(

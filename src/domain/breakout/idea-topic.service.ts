@@ -1,7 +1,6 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
-import type { Locale } from "../../platform/graphql/locale.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -17,7 +16,12 @@ import * as events from "./breakout.events.js";
 import { shownIdeaById, topicById } from "./breakout.loaders.js";
 import { requireStaff } from "./breakout.policy.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
-import type { CreateIdeaTopicInput, MoveIdeaInput, RenameIdeaTopicInput } from "./idea-topic.inputs.js";
+import type {
+  CreateIdeaTopicInput,
+  CreateTopicFromIdeaInput,
+  MoveIdeaInput,
+  RenameIdeaTopicInput,
+} from "./idea-topic.inputs.js";
 import { Idea } from "./idea.entity.js";
 import { insertTopicFrom } from "./ideas-as-topics.js";
 import { type BreakoutAccess, keysOf, lockBreakout, lockPart } from "./lock-breakout.js";
@@ -34,7 +38,7 @@ export class IdeaTopicService {
 
   create(viewer: Viewer, input: CreateIdeaTopicInput): Promise<IdeaTopic> {
     const key = requireIdempotencyKey(input.idempotencyKey);
-    const naming = requireNaming(input);
+    const naming = { title: requireText("title", input.title, MAX_TITLE_LENGTH), locale: input.locale };
     const wanted = (input.ideaIds ?? []).map(requireId);
     return this.transactions.run(viewer, async (tx) => {
       const access = await lockBreakout(tx, viewer, input.breakoutId);
@@ -44,22 +48,27 @@ export class IdeaTopicService {
       const values = { breakoutId, ...naming, wanted, from: input.fromTopicId ?? null };
       const earlierId = await claimIdempotencyKey(tx, viewer, "createIdeaTopic", key, values, id);
       if (earlierId) return tx.findOneByOrFail(IdeaTopic, { id: earlierId });
-      requireGrouping(access);
-      const count = await tx.countBy(IdeaTopic, { breakoutId, isRemoved: false });
-      requireRoom("QUOTA_REACHED", count, QUOTAS.topicsOfBreakout, "An item can have {quota} topics.");
-      await limitRate(tx, access.admission, "ideas", RATES.ideas);
+      await requireRoomForTopic(tx, access);
       const fromId = await placeOf(tx, breakout, input.fromTopicId);
 
-      if ("title" in naming) await tx.insert(IdeaTopic, { id, roundTableId, breakoutId, ...naming });
-      else await insertTopicFrom(tx, breakout, await requireIdeaAt(tx, breakout, naming.ideaId, fromId), id);
-      const topic = await tx.findOneByOrFail(IdeaTopic, { id });
-      const moving = topic.ideaId ? [...wanted, topic.ideaId] : wanted;
-      const moved: { id: string }[] = await tx.query(MOVE_IDEAS, [id, breakoutId, moving, fromId]);
-      const ideaIds = moved.map((idea) => idea.id);
-      const title = titleForEvent(topic, topic.title);
-      const payload = { ...keysOf(breakout), topicId: id, title, locale: topic.locale, ideaIds };
-      tx.publish(events.IdeaTopicCreatedEvent, roundTableId, payload);
-      return topic;
+      await tx.insert(IdeaTopic, { id, roundTableId, breakoutId, ...naming });
+      return fillNewTopic(tx, breakout, id, wanted, fromId);
+    });
+  }
+
+  createFromIdea(viewer: Viewer, input: CreateTopicFromIdeaInput): Promise<IdeaTopic> {
+    const wanted = (input.ideaIds ?? []).map(requireId);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: idea, ...access } = await lockPart(tx, viewer, shownIdeaById, input.ideaId);
+      const { breakout } = access;
+      await requireRoomForTopic(tx, access);
+      const fromId = await placeOf(tx, breakout, input.fromTopicId);
+      // Otherwise two people who press at once would make two topics of one idea.
+      if (idea.topicId !== fromId) refuseMoved(idea);
+
+      const id = uuidv7();
+      await insertTopicFrom(tx, breakout, idea.id, id);
+      return fillNewTopic(tx, breakout, id, [...wanted, idea.id], fromId);
     });
   }
 
@@ -87,8 +96,7 @@ export class IdeaTopicService {
       requireGrouping(access);
       const topicId = input.topicId == null ? null : requireNotRemoved(await findTopic(tx, breakout, input.topicId)).id;
       if (topicId === idea.topicId) return idea;
-      if (input.from && (await placeOf(tx, breakout, input.from.topicId)) !== idea.topicId)
-        refuseState("IDEA_MOVED", "MOVED", "Somebody has moved this idea meanwhile. It stays there.", [idea]);
+      if (input.from && (await placeOf(tx, breakout, input.from.topicId)) !== idea.topicId) refuseMoved(idea);
 
       await tx.update(Idea, { id: idea.id }, { topicId });
       tx.publish(events.IdeaMovedEvent, idea.roundTableId, { ...keysOf(breakout), ideaId: idea.id, topicId });
@@ -141,26 +149,32 @@ export async function deleteTopic(tx: Transaction, access: BreakoutAccess, topic
   tx.publish(events.IdeaTopicDeletedEvent, breakout.roundTableId, { ...keysOf(breakout), topicId });
 }
 
-function requireNaming({
-  title,
-  locale,
-  titleFromIdeaId,
-}: CreateIdeaTopicInput): { title: string; locale: Locale } | { ideaId: string } {
-  if (titleFromIdeaId != null && title != null)
-    refuseInput("VALUES_CONFLICT", "titleFromIdeaId", "Send a title or `titleFromIdeaId`, not both.");
-  if (titleFromIdeaId != null) return { ideaId: requireId(titleFromIdeaId) };
-  if (title == null) return refuseInput("VALUE_MISSING", "title", "Send a title or `titleFromIdeaId`.");
-  if (locale == null) return refuseInput("VALUE_MISSING", "locale", "Send the language of the title.");
-  return { title: requireText("title", title, MAX_TITLE_LENGTH), locale };
+async function requireRoomForTopic(tx: Transaction, access: BreakoutAccess): Promise<void> {
+  requireGrouping(access);
+  const count = await tx.countBy(IdeaTopic, { breakoutId: access.breakout.id, isRemoved: false });
+  requireRoom("QUOTA_REACHED", count, QUOTAS.topicsOfBreakout, "An item can have {quota} topics.");
+  await limitRate(tx, access.admission, "ideas", RATES.ideas);
 }
 
-/** Otherwise two people who press at once would make two topics of one idea. */
-async function requireIdeaAt(tx: Transaction, breakout: Breakout, id: string, topicId: string | null): Promise<string> {
-  const idea = await findIn(tx, shownIdeaById, id);
-  if (idea?.breakoutId !== breakout.id) return refuse(new NotFound());
-  if (idea.topicId !== topicId)
-    refuseState("IDEA_MOVED", "MOVED", "Somebody has moved this idea meanwhile. It stays there.", [idea]);
-  return id;
+/** Moves those of the ideas into a new topic that are still in `fromId`, and publishes the topic. */
+async function fillNewTopic(
+  tx: Transaction,
+  breakout: Breakout,
+  id: string,
+  wanted: readonly string[],
+  fromId: string | null,
+): Promise<IdeaTopic> {
+  const topic = await tx.findOneByOrFail(IdeaTopic, { id });
+  const moved: { id: string }[] = await tx.query(MOVE_IDEAS, [id, breakout.id, wanted, fromId]);
+  const ideaIds = moved.map((idea) => idea.id);
+  const title = titleForEvent(topic, topic.title);
+  const payload = { ...keysOf(breakout), topicId: id, title, locale: topic.locale, ideaIds };
+  tx.publish(events.IdeaTopicCreatedEvent, breakout.roundTableId, payload);
+  return topic;
+}
+
+function refuseMoved(idea: Idea): never {
+  return refuseState("IDEA_MOVED", "MOVED", "Somebody has moved this idea meanwhile. It stays there.", [idea]);
 }
 
 const MOVE_IDEAS = `

@@ -22,6 +22,7 @@ export const MUTATIONS_BY_SCOPE: Readonly<Record<ApiTokenScope, readonly string[
     "editIdea",
     "withdrawIdea",
     "createIdeaTopic",
+    "createTopicFromIdea",
     "renameIdeaTopic",
     "moveIdea",
     "mergeIdeaTopics",

@@ -26,7 +26,10 @@ export class ChairCallService {
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, requireId(id));
       const roundTableId = roundTable.id;
-      if (delegationId != null) requireStaff(admission, "Clearing the call of a delegation");
+      if (delegationId != null) {
+        requireStaff(admission, "Clearing the call of a delegation");
+        if (!(await tx.existsBy(Seat, { roundTableId, delegationId: requireId(delegationId) }))) refuse(new NotFound());
+      }
       if (delegationId != null && reason != null)
         refuseInput("VALUES_CONFLICT", "reason", "Staff can only clear a call. Omit `reason` or `delegationId`.");
       if (roundTable.splitItemId === null || roundTable.regionId === null)
@@ -35,11 +38,7 @@ export class ChairCallService {
       if (reason != null) {
         requireNotOver(roundTable);
         await call(tx, admission, reason);
-      } else {
-        const seat = { roundTableId, delegationId: requireId(delegationId ?? requireSeat(admission).delegationId) };
-        if (!(await tx.existsBy(Seat, seat))) refuse(new NotFound());
-        await clearCalls(tx, roundTableId, seat);
-      }
+      } else await clearCalls(tx, roundTableId, { delegationId: delegationId ?? requireSeat(admission).delegationId });
       return roundTable;
     });
   }

@@ -102,6 +102,14 @@ const EXCEPTIONS: Readonly<Record<string, (scene: Scene) => Prepared | Promise<P
   },
   proposeInOwnLanguage: ownText,
   proposeRecommendation: ({ head }) => ({ sender: head }),
+  renameIdeaTopic: async (scene) => ({ topicId: await create(scene, "createIdeaTopic", "topic") }),
+  renamePriorityRow: async ({ secretariat, conference }) => {
+    const input = { roundTableId: conference.roundTableIds.get("plenary"), title: "Ports" };
+    const { priorityTable } = await expectSuccess(
+      secretariat.mutate("createPriorityRow", input, "priorityTable { rows { id } }"),
+    );
+    return { rowId: priorityTable.rows.at(-1).id };
+  },
   requestFloor: ({ head }) => ({ sender: head }),
   reviseRecommendation: ownText,
   saveAnswerPart: async ({ head, secretariat, conference }) => ({

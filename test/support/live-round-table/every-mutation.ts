@@ -149,7 +149,7 @@ const SPLIT: Step[] = [
   step("callChair", { ...AT_AFRICA, reason: null }, { by: "ke" }),
   step("callChair", AT_AFRICA, { by: "ke" }),
   step("createIdeaTopic", { title: "First" }),
-  ...each("postIdea"),
+  ...each("createIdeaTopic postIdea createTopicFromIdea postIdea"),
   step("openRanking", { includesIdeas: true }),
   ...each("namePriorities returnToPlenary"),
   step("withdrawIdea", {}, { by: "secretariat" }),

@@ -1,5 +1,5 @@
 import { useMemo, useState } from "react";
-import { BoardCreateIdeaTopicDocument } from "../../api/generated/breakout-board.js";
+import { BoardCreateIdeaTopicDocument, BoardCreateTopicFromIdeaDocument } from "../../api/generated/breakout-board.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
@@ -14,7 +14,7 @@ import { writingLanguage } from "../chair/writing-language.js";
 import { TranslatedLine } from "../translation/translated.js";
 import { useBoard } from "./board-context.js";
 import type { Idea, Topic } from "./breakout-state.js";
-import { namingOf, useGrouping } from "./use-grouping.js";
+import { namingIdea, useGrouping } from "./use-grouping.js";
 import { writtenQuestion } from "./written.js";
 
 /** How many ideas a dialog draws at first, and how many more on request. */
@@ -25,17 +25,23 @@ export function NewTopicDialog({ from, onClose }: Closable & { readonly from?: T
   const { breakout } = useBoard();
   const { roundTable } = useRoundTable();
   const create = useAction(BoardCreateIdeaTopicDocument);
+  const createFromIdea = useAction(BoardCreateTopicFromIdeaDocument);
   const say = useReportChange();
   const { reportCreated } = useGrouping();
   const title = useDraft(`new topic from ${from?.id ?? breakout.id}`);
   const language = useWrittenLanguage(title.name, title.text, { expected: writingLanguage(roundTable) });
   const choice = useChoice(from, [title.text]);
   const { ideas, ticked } = choice;
+  const source = namingIdea(title.text.trim(), ideas, ticked[0]);
+  const action = source ? createFromIdea : create;
   const send = async () => {
-    const naming = namingOf(title.text.trim(), language.locale, ideas, ticked[0]);
-    const input = { breakoutId: breakout.id, ...naming, ideaIds: ticked.map(({ id }) => id) };
     const fromTopicId = from?.id ?? null;
-    const outcome = await create.run({ input: { ...input, fromTopicId, idempotencyKey: create.key() } });
+    const input = { ideaIds: ticked.map(({ id }) => id), fromTopicId, idempotencyKey: action.key() };
+    const outcome = source
+      ? await createFromIdea.run({ input: { ...input, ideaId: source.id } })
+      : await create.run({
+          input: { ...input, breakoutId: breakout.id, title: title.text.trim(), locale: language.locale },
+        });
     if (outcome?.kind !== "done") return outcome;
     title.remove();
     language.remove();
@@ -48,7 +54,7 @@ export function NewTopicDialog({ from, onClose }: Closable & { readonly from?: T
     <FormDialog
       title={from ? t("board.split.title", { topic: shortTitleOf(from) }) : t("board.newTopic")}
       label={t(from ? "board.split.send" : "board.createTopic")}
-      action={create}
+      action={action}
       onSend={send}
       onClose={onClose}
     >

@@ -1,11 +1,11 @@
 import { use } from "react";
 import {
   BoardCreateIdeaTopicDocument,
+  BoardCreateTopicFromIdeaDocument,
   BoardDeleteIdeaTopicDocument,
   BoardMergeIdeaTopicsDocument,
   BoardMoveIdeaDocument,
 } from "../../api/generated/breakout-board.js";
-import type { CreateIdeaTopicInput, Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { idempotencyKey } from "../../parts/action.js";
 import { detectLanguage } from "../../parts/detect-language.js";
@@ -70,12 +70,14 @@ export function useGrouping(): Grouping {
     );
   const createTopic: Grouping["createTopic"] = async (idea, typed = "") => {
     const fromTopicId = idea.topic?.id ?? null;
-    const naming = namingOf(typed, detectLanguage(typed, writingLanguage(roundTable)), [idea], idea);
-    const input = { breakoutId: board.id, ...naming, ideaIds: [idea.id], fromTopicId };
+    const locale = detectLanguage(typed, writingLanguage(roundTable));
+    const input = { breakoutId: board.id, title: typed, locale, ideaIds: [idea.id], fromTopicId };
     const request = JSON.stringify(input);
     const key = unanswered.get(request) ?? idempotencyKey();
     unanswered.set(request, key);
-    const outcome = await send(BoardCreateIdeaTopicDocument, { input: { ...input, idempotencyKey: key } });
+    const outcome = namingIdea(typed, [idea], idea)
+      ? await send(BoardCreateTopicFromIdeaDocument, { input: { ideaId: idea.id, fromTopicId, idempotencyKey: key } })
+      : await send(BoardCreateIdeaTopicDocument, { input: { ...input, idempotencyKey: key } });
     if (outcome.kind !== "unanswered") unanswered.delete(request);
     if (outcome.kind === "done") reportCreated(outcome.success.topic.id, fromTopicId);
     else report(outcome.message, null);
@@ -84,16 +86,10 @@ export function useGrouping(): Grouping {
 }
 
 /**
- * Returns what names a new topic: the typed title, or else the words of `first`. The pasted words of one of `ideas` are not sent as
- * a title, because an erasure of the idea would not reach them.
+ * Returns the idea whose words name a new topic: without a title, `first`. The pasted words of one of `ideas` are not sent as a
+ * title, because an erasure of the idea would not reach them.
  */
-export function namingOf(
-  title: string,
-  locale: Locale,
-  ideas: readonly Idea[],
-  first: Idea | undefined,
-): Pick<CreateIdeaTopicInput, "title" | "locale" | "titleFromIdeaId"> {
+export function namingIdea(title: string, ideas: readonly Idea[], first: Idea | undefined): Idea | undefined {
   const plain = (words: string): string => words.replace(/\s+/g, " ").trim();
-  const source = title ? ideas.find(({ body }) => plain(body) === plain(title)) : first;
-  return source ? { titleFromIdeaId: source.id } : { title, locale };
+  return title ? ideas.find(({ body }) => plain(body) === plain(title)) : first;
 }

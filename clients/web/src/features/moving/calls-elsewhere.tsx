@@ -26,7 +26,13 @@ const KINDS: readonly RoundTableEventKind[] = [
 ];
 
 /** For the page of a round table. Hundreds sit in the open plenary or in their region, and are not called away from there. */
-export function BallotsElsewhere({ here, isVoting }: { readonly here: MovingRoundTable; readonly isVoting: boolean }) {
+export function BallotsElsewhere({
+  here,
+  isVoting = false,
+}: {
+  readonly here: MovingRoundTable;
+  readonly isVoting?: boolean;
+}) {
   const isAtWork = here.state === "OPEN" && here.conference.myRoundTable?.id === here.id;
   return !isAtWork && <CallsElsewhere conferenceId={here.conference.id} hereId={here.id} isHidden={isVoting} />;
 }
