@@ -97,10 +97,10 @@ describe("a WebSocket", () => {
     for (const socket of sockets.slice(1)) await socket.close();
   });
 
-  it("accepts 50 messages at once and is closed with 4429 after more", async () => {
+  it("accepts 150 messages at once and is closed with 4429 after more", async () => {
     const socket = await RawSocket.open(server); // sends the first message
-    for (let count = 2; count <= 50; count += 1) socket.send({ type: "ping", payload: { count } });
-    await socket.until((frame) => (frame.payload as { count?: number } | undefined)?.count === 50);
+    for (let count = 2; count <= 150; count += 1) socket.send({ type: "ping", payload: { count } });
+    await socket.until((frame) => (frame.payload as { count?: number } | undefined)?.count === 150);
     expect(socket.isOpen).toBe(true);
     for (let count = 0; count < 50; count += 1) socket.send({ type: "ping" });
     expect(await socket.closed).toEqual({ code: 4429, reason: "Too many messages on this socket." });
@@ -108,7 +108,7 @@ describe("a WebSocket", () => {
 
   it("counts pings of the WebSocket protocol as messages", async () => {
     const socket = await RawSocket.open(server);
-    for (let count = 0; count < 40; count += 1) socket.ws.ping();
+    for (let count = 0; count < 140; count += 1) socket.ws.ping();
     expect((await socket.execute("1", QUERY)).data).toEqual({ __typename: "Query" });
     for (let count = 0; count < 50; count += 1) socket.ws.ping();
     expect(await socket.closed).toMatchObject({ code: 4429 });

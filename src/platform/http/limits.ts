@@ -25,8 +25,11 @@ export const CONNECTION_LIMITS = {
    * to 6, and a person may use two devices.
    */
   httpPerIdentity: 12,
-  /** Each socket has a token bucket: this many messages at once, and `messagesPerMinute` on average. */
-  messageBurst: 50,
+  /**
+   * Each socket has a token bucket: this many messages at once, and `messagesPerMinute` on average. A change of page ends
+   * and starts up to twenty subscriptions, and a chair looks into five regions in a row.
+   */
+  messageBurst: 150,
   messagesPerMinute: 100,
   /** Most bytes that the client has not confirmed yet. A single frame may exceed the limit. */
   windowBytes: 256 * 1024,
