@@ -21,15 +21,22 @@ export async function documentsForEverything(client: Client, root: RootField, de
     if (tokensIn(documentOf([...parts.at(-1)!, selection])) > MAX_TOKENS) parts.push([]);
     parts.at(-1)!.push(selection);
   }
-  return (await Promise.all(parts.map(splitIfTooLarge))).flat();
+  return splitEach(parts);
+
+  async function splitEach(lists: readonly (readonly string[])[]): Promise<string[]> {
+    if (root.kind !== "subscription") return (await Promise.all(lists.map(splitIfTooLarge))).flat();
+    // Too many operations on a socket get the same error as a document that is too large.
+    const documents: string[] = [];
+    for (const list of lists) documents.push(...(await splitIfTooLarge(list)));
+    return documents;
+  }
 
   async function splitIfTooLarge(selections: readonly string[]): Promise<string[]> {
     const document = documentOf(selections);
     if (!(await isTooLarge(document))) return [document];
     if (selections.length === 1) return []; // Even this selection alone exceeds the limits, so no client can use it.
     const middle = Math.ceil(selections.length / 2);
-    const halves = [selections.slice(0, middle), selections.slice(middle)];
-    return (await Promise.all(halves.map(splitIfTooLarge))).flat();
+    return splitEach([selections.slice(0, middle), selections.slice(middle)]);
   }
 
   async function isTooLarge(document: string): Promise<boolean> {
