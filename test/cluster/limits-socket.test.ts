@@ -2,7 +2,7 @@
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { once } from "node:events";
 import { get } from "node:http";
-import { connect } from "node:net";
+import { connect, type Socket } from "node:net";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { errorCodes, RawSocket } from "../support/raw-requests.js";
 import { eventually } from "../support/eventually.js";
@@ -12,6 +12,14 @@ import { useServer } from "../support/server.js";
 
 const QUERY = { query: "{ __typename }" };
 const server = useServer();
+
+/** The server reads all of these pings before it has written the first pong. */
+function pingInOnePacket({ ws }: RawSocket, pings: number): void {
+  const { _socket: connection } = ws as unknown as { _socket: Socket };
+  connection.cork();
+  for (let count = 0; count < pings; count += 1) ws.ping();
+  connection.uncork();
+}
 
 describe("a WebSocket", () => {
   let conference: TestConference;
@@ -108,10 +116,14 @@ describe("a WebSocket", () => {
 
   it("counts pings of the WebSocket protocol as messages", async () => {
     const socket = await RawSocket.open(server);
-    for (let count = 0; count < 140; count += 1) socket.ws.ping();
+    pingInOnePacket(socket, 140);
     expect((await socket.execute("1", QUERY)).data).toEqual({ __typename: "Query" });
-    for (let count = 0; count < 50; count += 1) socket.ws.ping();
+    pingInOnePacket(socket, 50);
     expect(await socket.closed).toMatchObject({ code: 4429 });
+
+    const flooding = await RawSocket.open(server, { init: false });
+    pingInOnePacket(flooding, 300);
+    expect(await flooding.closed).toMatchObject({ code: 4429 });
   });
 
   it("is closed with 4400 after a binary frame or a message that the protocol does not allow", async () => {

@@ -67,6 +67,11 @@ interface Prepared extends ExecutionArgs {
   readonly extensions: unknown;
 }
 const REJECTION_TIMEOUT_MS = 2_000;
+/**
+ * ws cuts a connection without a close code once this many pongs are not yet written. `Socket` must reach its own limit
+ * first, so that the client learns why. The types of ws lack the option.
+ */
+const PONGS = { maxPendingAutoPongs: CONNECTION_LIMITS.messageBurst + 1 };
 const EXECUTION = { maxCoercionErrors: LIMITS.coercionErrors };
 type Params = Record<string, unknown>;
 
@@ -78,6 +83,7 @@ export class Sockets {
     maxPayload: CONNECTION_LIMITS.payloadBytes,
     perMessageDeflate: false,
     handleProtocols,
+    ...PONGS,
   });
   private readonly open: LiveConnections;
   private readonly pending: PendingOperations;
