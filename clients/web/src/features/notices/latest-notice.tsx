@@ -29,8 +29,9 @@ const URGENT = [
 ];
 
 /**
- * Shows the newest unread notice of these kinds, or of something said aloud. It waits while the user can vote, because it would move
- * what they are about to press, and while a result is new. What an absent chair announces during a vote lies over the top of the page.
+ * Shows the newest unread notice of these kinds, or of something said aloud. It waits while the user can vote, because
+ * it would move what they are about to press, and while a result is new. What an absent chair announces during a vote
+ * lies over the top of the page.
  */
 export function LatestNotice({ conferenceId, canVote, ballot, isChairAway }: LatestNoticeProps) {
   const [state, feed] = useNoticeFeed();
