@@ -6,7 +6,7 @@ import { joiningAt, startRoundTable } from "../support/joining.js";
 import { bringBack, declare, presentAt, proposeText, rank, split, voteFor } from "../support/split.js";
 import { step } from "../support/step.js";
 import { buildStructure, change } from "../support/structure.js";
-import { askToReturn, chooseAction, named } from "./chair-page.js";
+import { chooseAction, named } from "./chair-page.js";
 import {
   describeInBrowser,
   expectAccessible,
@@ -107,7 +107,8 @@ describeInBrowser("regions that have their round tables", () => {
       await declare(secretariat, ballotId);
       await change(secretariat, "proposeAnnulment", { ballotId, reason: "Kenya could not vote." });
       await openRanking(secretariat, africa.breakoutId);
-      await askToReturn(desk);
+      // Not the filled button, which offers the return only until the wall learns of the new ranking.
+      await desk.locator(".split-foot").getByRole("button", named("Bring everybody back …")).click();
       await expectText(dialog, /Africa\W* has a request to annul[^]*an earlier one goes[^]*Priorities.*Scanners/);
       await expectAccessible(desk, "the return");
       await confirm("Bring everybody back");
