@@ -129,8 +129,7 @@ describe.each(ACTIONS)("a batch of $name", ({ name, event, rate, invalid, fields
       expect(results.map(choiceIn)).toEqual(clients.map((_client, index) => index % 2));
       const own =
         /"statement":.*(straw_poll|ranking|idea_topic|amendment|rate_counter|(INTO|UPDATE) used_key|live_append)/;
-      // The clock of the plans asks for rankings every second.
-      return server.logged.slice(from).filter((line) => own.test(line) && !line.includes("b.plan")).length;
+      return server.logged.slice(from).filter((line) => own.test(line)).length;
     };
     expect(await statementsOf(heads.slice(2))).toBe(await statementsOf(heads.slice(0, 2)));
   });
