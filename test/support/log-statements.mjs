@@ -1,6 +1,9 @@
 /**
- * Makes a server log every SQL statement that it sends, as a JSON line with "statement", "connection" and, if it is prepared, "name". For tests that count
- * statements: `useServer({ NODE_OPTIONS: LOG_STATEMENTS })`.
+ * Makes a server log the SQL statements that it sends, each as a JSON line with "statement", "connection" and, if it is
+ * prepared, "name". For tests that count statements: `useServer({ NODE_OPTIONS: LOG_STATEMENTS })`.
+ *
+ * The query of the job `advancePlans` is logged only once. It runs every 50 ms and names many tables, so it would
+ * change the counts by chance.
  */
 import pg from "pg";
 
@@ -10,7 +13,6 @@ if (process.env.NODE_OPTIONS?.includes(LOG_STATEMENTS)) {
   const { query } = pg.Client.prototype;
   let hasLoggedClock = false;
   pg.Client.prototype.query = function (...args) {
-    // The clock of the plans reads many tables at each tick, and would fall into any count. So it is logged only once.
     const isClock = args[0]?.name?.startsWith("due_plans");
     if (isClock && hasLoggedClock) return query.apply(this, args);
     hasLoggedClock ||= isClock;
