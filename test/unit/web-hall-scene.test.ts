@@ -3,10 +3,16 @@ import { sceneOf } from "../../clients/web/src/pages/hall/scene.js";
 
 /** The scene right after ballots in these states, on a text that is still open. */
 function sceneAfter(...states: string[]) {
-  const ballots = states.map((state, index) => ({ id: `ballot ${index}`, state, openedAt: `10:0${index}` }));
+  const declaredAt = new Date(1_000).toISOString();
+  const ballots = states.map((state, index) => ({
+    id: `ballot ${index}`,
+    state,
+    openedAt: `10:0${index}`,
+    declaredAt,
+  }));
   const recommendations = [{ id: "text", state: "UNDER_CONSIDERATION", ballots }];
   const roundTable: any = { state: "OPEN", agendaItems: [{ state: "UNDER_DISCUSSION", recommendations }] };
-  return sceneOf(roundTable, () => new Date(1_000).toISOString(), 2_000);
+  return sceneOf(roundTable, 2_000);
 }
 
 it("shows a new result in the hall", () => {

@@ -179,5 +179,5 @@ it.each([
     majorities: ["SIMPLE", "TWO_THIRDS"],
     tallyVisibility: "LIVE",
   };
-  expect(usualTerms({ ballots: [last] } as any, null, rules)).toMatchObject(terms);
+  expect(usualTerms({ ballots: [last], currentVersion: { number: 1 } } as any, null, rules)).toMatchObject(terms);
 });

@@ -57,7 +57,11 @@ describe("the filled button", () => {
       { split: undefined, sitting: "SUSPENDED", isBetweenSplits: true },
       "toPlenary",
     ],
-    ["goes from the priorities to a text of a region", { ...back, isTextFromRegion: true }, "discuss"],
+    [
+      "goes from the priorities to the texts of the regions",
+      { ...back, endorsement: "WAITING", showsList: true },
+      "endorse",
+    ],
   ])("%s", (_, situation, step) => {
     expect(nextStep({ ...region, ...situation } as Situation)).toBe(step);
   });

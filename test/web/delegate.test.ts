@@ -78,7 +78,9 @@ describeInBrowser("the delegate page: voting", () => {
     await openBallot({ mode: "CONSENSUS" });
     await page.locator(".consensus-answer > .button").waitFor();
     await page.evaluate("scrollTo(0, 0)");
-    expect(await bottomOf(".consensus-answer")).toBeLessThan((await page.locator(".seat-tabs").boundingBox())!.y);
+    expect(await bottomOf(".consensus-answer > .button")).toBeLessThan(
+      (await page.locator(".seat-tabs").boundingBox())!.y,
+    );
     await context.close();
   });
 

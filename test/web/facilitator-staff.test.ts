@@ -94,10 +94,15 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     await page.getByRole("button", { name: /^No objection/ }).waitFor();
     const kenya = await environment.client("demo-delegate-ke");
     await kenya.mutate("objectToConsensus", { ballotId });
-    await expectText(page.locator(".verdict"), /Tried by consensus.*No consensus: 1 delegation objected/);
+    await expectText(page.locator(".verdict"), /Tried by consensus.*No consensus yet: 1 delegation objected/);
     await takeStep(page, "Announce the result");
-    await expectText(page.locator(".step-settings"), "Recorded vote");
-    await takeStep(page, "Vote on the text");
+    await filledButton(page, "Change the text …").waitFor();
+    await page
+      .locator(".steps")
+      .getByRole("button", { name: /^Vote on the text/ })
+      .click();
+    await expectText(page.getByRole("dialog"), "Recorded vote");
+    await page.getByRole("dialog").locator("[type=submit]").click();
     await filledButton(page, "Close the vote").waitFor();
     const { ballots } = await recommendationOf(roundTable.chair, textId, "ballots { mode }");
     expect(ballots).toEqual([{ mode: "CONSENSUS" }, { mode: "RECORDED" }]);

@@ -188,7 +188,7 @@ describeInBrowser("the hall screen", () => {
     const consensus = await plenary.openBallot(text, { mode: "CONSENSUS", majority: "CONSENSUS" });
     await expectText(page, /Is there an objection\?\s+هل من اعتراض؟/);
     await (await plenary.delegate("CA")).mutate("objectToConsensus", { ballotId: consensus });
-    await expectText(page, /1 objection[^]*Canada/);
+    await expectText(page, /No consensus yet.*Canada/);
   });
 
   it("is readable from the back of the hall: figures at least 1/25 of the height, everything else at least 1/40", async () => {

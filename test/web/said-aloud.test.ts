@@ -221,8 +221,8 @@ describeInBrowser("what is said aloud", () => {
       await expectText(chair.locator(".objections"), /Peru.*typed by .?Ada/);
       await takeStep(chair, "Announce the result");
       await expectText(hall.locator(".hall-name"), "No consensus");
-      await expectText(phone.locator(".result-sentence"), "No consensus: 1 delegation objected.");
-      await filledButton(chair, /^Vote/).waitFor();
+      await expectText(phone.locator(".result-sentence"), /No consensus yet.*Peru/);
+      await filledButton(chair, "Change the text …").waitFor();
       const ballotId = await open(textId, "RECORDED");
       await filledButton(chair, /^Close the vote/).waitFor();
       await chooseAction(chair, "Vote", "Record a spoken vote …");

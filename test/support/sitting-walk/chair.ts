@@ -175,6 +175,17 @@ const BUTTONS: Record<string, Button> = {
   goThrough: discuss,
   discuss,
   vote,
+  changeText: (page) => {
+    const { number, paragraphs } = page.text.currentVersion;
+    const change = {
+      kind: "REPLACE",
+      paragraphId: paragraphs.at(-1).paragraphId,
+      text: `Urges again, in round ${number}.`,
+    };
+    return {
+      moves: [["proposeAmendment", { ...ofText(page), expectedVersion: number, isChairsProposal: true, ...change }]],
+    };
+  },
   motion: sends("openMotion", (page) => ({ ...ofText(page), kind: "NO_ACTION" })),
   closeVote: (page) => ({ moves: ["lockBallot", "closeBallot"].map((name) => [name, ofBallot(page)]) }),
   adoptByConsensus: sends("closeBallot", ofBallot),

@@ -1,4 +1,5 @@
 import { type Key, t, type Values } from "../../messages/messages.js";
+import { isRunning } from "../../parts/ballot/joint-ballots.js";
 import { useRoundTable } from "./round-table-context.js";
 
 type After<Prefix extends string, All = Key> = All extends `${Prefix}.${infer Name}` ? Name : never;
@@ -29,10 +30,10 @@ export const labelOfAction = ({ name, values }: ChairAction): string => t(`actio
 
 /** Returns what many actions need, each as null if it is given. `free`: the meeting is open, and nobody votes. */
 export function useNeeds(): Record<"chair" | "notOver" | "open" | "noVote" | "free" | "item" | "noSplit", Lack> {
-  const { roundTable, mayPreside, liveBallotId, item } = useRoundTable();
+  const { roundTable, mayPreside, liveBallotId, joint, item } = useRoundTable();
   const notOver = unless(roundTable.state !== "CLOSED" && roundTable.state !== "CANCELLED", "ended");
   const open = notOver ?? unless(roundTable.state === "OPEN", "notOpen");
-  const noVote = unless(!liveBallotId, "voting");
+  const noVote = unless(!liveBallotId && !joint.some(isRunning), "voting");
   return {
     chair: unless(mayPreside, "notChair"),
     notOver,

@@ -36,8 +36,12 @@ export interface Situation {
   readonly question: "AGAIN" | "AMENDMENT" | "TEXT" | null;
   /** Whether the text waits: it is not on the screens, and nobody has voted on any of it. */
   readonly isTextWaiting?: boolean;
-  /** Whether a region has sent the text. */
-  readonly isTextFromRegion?: boolean;
+  /** What has become of the text after an objection to it. */
+  readonly objection?: "UNCHANGED" | "CHANGED" | undefined;
+  /** The texts that the plenary endorses together. "RUNNING": they have ballots. "WAITING": one is not decided. */
+  readonly endorsement?: "LOADING" | "RUNNING" | "WAITING" | "DECIDED" | undefined;
+  /** Whether the page shows the list of those texts. */
+  readonly showsList?: boolean;
   /** Whether the room goes through the text paragraph by paragraph. */
   readonly isDrafting?: boolean;
   /** Whether the page shows another text than the one that the round table works on. */
@@ -76,6 +80,7 @@ export type SittingStep =
 export type BallotStep = "callNext" | "adoptByConsensus" | "closeVote" | "countdown" | "announce";
 export type BreakoutStep = "waitForIdeas" | "askForPriorities" | "closeRanking" | "reportPriorities";
 export type TextStep = "toText" | "openDraft" | "discuss" | "forward" | "nextText";
+export type PlenaryStep = "endorse" | "toList";
 
 /** "drafting": the paragraph on the screens decides, in `draftingStep()`. */
 export type Step =
@@ -83,6 +88,8 @@ export type Step =
   | BallotStep
   | BreakoutStep
   | TextStep
+  | PlenaryStep
+  | "changeText"
   | "admit"
   | "bringBack"
   | "awaitReturn"
@@ -103,18 +110,23 @@ export function nextStep(situation: Situation): Step | null {
   if (situation.split === "PLENARY") return "bringBack";
   if (situation.isBetweenSplits) return "toPlenary";
   // The chair cannot change while a ballot is open. A region needs none, and a delegate who presided could not vote.
-  if (situation.mayTakeChair && !situation.split && (!ballot || ballot.state === "CLOSED")) return "takeChair";
+  if (situation.mayTakeChair && !situation.split && !isVoting(situation)) return "takeChair";
   if (sitting === "SCHEDULED") return situation.mayAdmit ? "admit" : "openSitting";
   if (sitting === "SUSPENDED") return "resumeSitting";
+  if (situation.endorsement === "RUNNING" && situation.showsList) return "endorse";
+  if (situation.endorsement === "RUNNING" && !ballot) return "toList";
   if (ballot) return situation.otherStage ? "backToStage" : ballotStep(ballot, situation.isCalling);
   if (situation.hasStrawPoll) return "closeStrawPoll";
   return situation.hasPoll ? "closePoll" : inSight(workStep(situation), situation);
 }
 
+const isVoting = ({ ballot, endorsement }: Situation): boolean =>
+  ballot ? ballot.state !== "CLOSED" : endorsement === "RUNNING";
+
 /** The button never acts on a text that the chair does not see. "Discuss" shows it. */
 function inSight(step: Step | null, { stage, otherStage = stage, showsOtherText }: Situation): Step | null {
   const isHidden = otherStage === "ideas" || otherStage === "priorities";
-  const actsOnText = step === "vote" || step === "drafting" || step === "forward";
+  const actsOnText = step === "vote" || step === "changeText" || step === "drafting" || step === "forward";
   return (actsOnText && isHidden) || (showsOtherText && (actsOnText || step === "discuss")) ? "toText" : step;
 }
 
@@ -134,9 +146,12 @@ function workStep(situation: Situation): Step | null {
   if (otherItem) return "backToItem";
   if (breakout?.ranking?.isOpen) return "closeRanking";
   if (situation.draft === "OPEN") return "showText";
-  if (situation.showsPriorities && (breakout?.isOpen || situation.question))
-    return situation.question && situation.isTextWaiting && situation.isTextFromRegion ? "discuss" : "hidePriorities";
-  if (situation.breakout === "LOADING" && (otherStage ?? stage) === "ideas") return null;
+  if (situation.endorsement === "LOADING") return null;
+  if (situation.endorsement === "WAITING" && situation.showsList) return "endorse";
+  const shownStage = otherStage ?? stage;
+  const isHidden = situation.showsPriorities && shownStage !== "vote" && situation.endorsement !== "WAITING";
+  if (isHidden && (breakout?.isOpen || situation.question)) return "hidePriorities";
+  if (situation.breakout === "LOADING" && shownStage === "ideas") return null;
   if (otherStage) return stepThatBegins(otherStage, situation, breakout) ?? "backToStage";
   const ofIdeas = stage === "ideas" || stage === "priorities" ? breakoutStep(situation, breakout) : null;
   return ofIdeas ?? textStep(situation) ?? followingStep(situation);
@@ -154,7 +169,9 @@ function stepThatBegins(
     case "priorities":
       return breakout && !breakout.ranking && breakout.choiceCount >= 2 ? "askForPriorities" : null;
     case "text":
-      return situation.stage === "vote" ? null : (textStep(situation) ?? "writeText");
+      if (situation.stage !== "vote") return textStep(situation) ?? "writeText";
+      if (situation.objection) return textStep(situation);
+      return situation.question && situation.question !== "AGAIN" ? "discuss" : null;
     case "vote":
       return situation.question ? "vote" : situation.draft && !situation.hasText ? "openDraft" : null;
   }
@@ -171,8 +188,10 @@ function breakoutStep(situation: Situation, breakout: BreakoutSituation | undefi
   return situation.isItemEmpty ? "askForIdeas" : null;
 }
 
-function textStep({ question, isDrafting, isTextWaiting, mayForward, draft, split }: Situation): Step | null {
-  if (question === "AGAIN") return "vote";
+function textStep(situation: Situation): Step | null {
+  const { question, objection, isDrafting, isTextWaiting, mayForward, draft, split } = situation;
+  if (objection === "UNCHANGED") return "changeText";
+  if (question === "AGAIN" || objection) return "vote";
   if (isDrafting) return "drafting";
   if (question) return isTextWaiting ? "discuss" : "vote";
   if (mayForward && !split) return "forward";
@@ -180,7 +199,8 @@ function textStep({ question, isDrafting, isTextWaiting, mayForward, draft, spli
 }
 
 /** Going on to the next item, or ending the meeting, also finishes the item under discussion. */
-export function followingStep({ hasNextText, hasNextItem, split }: Situation): Step {
+export function followingStep({ hasNextText, hasNextItem, split, endorsement }: Situation): Step {
+  if (endorsement === "WAITING") return "toList";
   if (hasNextText) return "nextText";
   // The return sends the region's priorities and texts, and finishes its item.
   if (split) return "awaitReturn";

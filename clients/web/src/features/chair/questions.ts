@@ -30,7 +30,16 @@ export function ballotToRepeat(
   return last?.allowsAnotherRound || last?.decision?.outcome === "NO_QUORUM" ? last : undefined;
 }
 
-export function obstacleToBallot(roundTable: RoundTable, text: TextDetails, subject: Subject): Obstacle | null {
+interface TextToVoteOn extends Pick<TextDetails, "isChairsText" | "draftingGroups"> {
+  readonly sponsors: readonly object[];
+  readonly currentVersion: {
+    readonly languages: readonly Pick<TextDetails["currentVersion"]["languages"][number], "locale" | "conformity">[];
+    /** Without them, only the server finds that a text has no operative paragraph. */
+    readonly paragraphs?: TextDetails["currentVersion"]["paragraphs"];
+  };
+}
+
+export function obstacleToBallot(roundTable: RoundTable, text: TextToVoteOn, subject: Subject): Obstacle | null {
   const { ruleSet } = roundTable.conference;
   if (countBallots(roundTable) >= QUOTAS.ballots) return "ballots";
   if (isWithGroup(text)) return "draftingGroup";
@@ -38,7 +47,8 @@ export function obstacleToBallot(roundTable: RoundTable, text: TextDetails, subj
   if (ruleSet.quorum.at.includes("OPEN_BALLOT") && !roundTable.quorum.isMet) return "quorum";
   if (subject !== "TEXT") return null;
   if (!text.isChairsText && text.sponsors.length < ruleSet.minimumSponsors) return "sponsors";
-  if (!hasOperativeParagraph(text)) return "operative";
+  const { paragraphs } = text.currentVersion;
+  if (paragraphs && !hasOperativeParagraph(paragraphs)) return "operative";
   return rulesOf(roundTable)?.hasLanguageGate && missingLanguages(text).length > 0 ? "languages" : null;
 }
 
@@ -53,19 +63,19 @@ export const takesMotions = (text: TextDetails): boolean =>
 export const isUndecided = ({ state }: Pick<Text, "state">): boolean =>
   state === "PROPOSED" || state === "UNDER_CONSIDERATION";
 
-export const isWithGroup = ({ draftingGroups }: TextDetails): boolean =>
+export const isWithGroup = ({ draftingGroups }: Pick<TextDetails, "draftingGroups">): boolean =>
   draftingGroups.some(({ returnedAt }) => returnedAt === null);
 
 export const allowsConsensus = (roundTable: RoundTable): boolean =>
   rulesOf(roundTable)?.modes.includes("CONSENSUS") ?? false;
 
-export const missingLanguages = ({ currentVersion }: TextDetails): TextDetails["currentVersion"]["languages"] =>
+export const missingLanguages = ({ currentVersion }: TextToVoteOn): TextToVoteOn["currentVersion"]["languages"] =>
   currentVersion.languages.filter(({ conformity }) => conformity !== "ORIGINAL" && conformity !== "CONFORMED");
 
 const rulesOf = ({ conference, kind }: RoundTable) => conference.ruleSet.bodies.find((one) => one.kind === kind);
 
 /** Headings and annexes do not count. */
-function hasOperativeParagraph({ currentVersion: { paragraphs } }: TextDetails): boolean {
+function hasOperativeParagraph(paragraphs: TextDetails["currentVersion"]["paragraphs"]): boolean {
   const first = paragraphs.find(
     ({ kind, level }) => level === "ANNEX" || (kind === "OPERATIVE" && level !== "HEADING"),
   );

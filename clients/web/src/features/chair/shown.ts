@@ -1,11 +1,14 @@
 import type { BallotState } from "../../api/generated/types.js";
+import { isRunning, type JointBallot, jointBallots } from "../../parts/ballot/joint-ballots.js";
 import { focusedText } from "../../parts/text/focus.js";
 import type { Item, RoundTable, Text } from "./types.js";
 
 /** What the facilitator page shows. */
 export interface Shown {
-  /** The ballot that is open, or else the one whose result is not announced yet. */
+  /** The ballot that is open, or else the one whose result is not announced yet. Of joint ones, only that of the chosen text. */
   readonly liveBallotId: string | null;
+  /** The ballots that the plenary decides together, or has decided last. */
+  readonly joint: readonly JointBallot[];
   /** Whether a ballot is open, so that no other can be opened. */
   readonly isVoting: boolean;
   /** The text that the round table works on. The chair can choose another text of the item under discussion. */
@@ -20,7 +23,7 @@ export interface Shown {
   readonly otherItem: Item | undefined;
 }
 
-const TAKES_VOTES: readonly BallotState[] = ["OPEN", "LOCKING"];
+const takesVotes = ({ state }: { readonly state: BallotState }): boolean => state === "OPEN" || state === "LOCKING";
 
 /** `chosen` is the id of the text, breakout or item that the user has chosen. */
 export function whatIsShown(roundTable: RoundTable, chosen: string | null): Shown {
@@ -29,11 +32,12 @@ export function whatIsShown(roundTable: RoundTable, chosen: string | null): Show
   const ballots = texts
     .flatMap((text) => text.ballots.map((ballot) => ({ ...ballot, textId: text.id })))
     .toSorted((a, b) => (a.openedAt < b.openedAt ? -1 : 1));
-  const voting = ballots.find(({ state }) => TAKES_VOTES.includes(state));
-  const live = voting ?? ballots.findLast(({ state }) => state === "CLOSED");
   const item = currentItem(roundTable);
+  const joint = roundTable.kind === "PLENARY" ? jointBallots(item) : [];
+  const single = ballots.filter(({ id, textId }) => textId === chosen || joint.every((other) => other.id !== id));
+  const live = single.find(takesVotes) ?? single.findLast(({ state }) => state === "CLOSED");
   const chosenHere = item?.recommendations.find(({ id, state }) => id === chosen && state !== "DRAFT");
-  const focused = focusedText(roundTable);
+  const focused = joint.some(isRunning) ? undefined : focusedText(roundTable);
   const currentTextId = live?.textId ?? (chosenHere ?? focused ?? (item && textToDecide(item, roundTable)))?.id ?? null;
   const chosenText = texts.find(({ id }) => id === chosen);
   const chosenBoard = agendaItems.find(({ breakout }) => breakout?.id === chosen);
@@ -44,7 +48,8 @@ export function whatIsShown(roundTable: RoundTable, chosen: string | null): Show
   const usualText = otherItem && !live ? firstText(otherItem) : (currentTextId ?? firstText(item));
   return {
     liveBallotId: live?.id ?? null,
-    isVoting: voting !== undefined,
+    joint,
+    isVoting: ballots.some(takesVotes),
     currentTextId,
     textId: chosenText?.id ?? usualText,
     isTextInFront: chosenText !== undefined || (focused !== undefined && !otherItem && !item?.showsPriorityTable),

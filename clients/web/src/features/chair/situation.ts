@@ -1,4 +1,5 @@
 import { openAmendments } from "../../parts/text/voting-order.js";
+import { afterObjection } from "./disagreement.js";
 import { nextItem, type Situation, type Step } from "./next-step.js";
 import { isUndecided, isWithGroup, type Obstacle, obstacleToBallot, questionOn } from "./questions.js";
 import { currentItem, type Shown } from "./shown.js";
@@ -31,7 +32,7 @@ export function situationOf(
     showsOtherText: textId !== currentTextId,
     isDrafting: draftedId !== undefined,
     isTextWaiting: !!text && !isWithGroup(text) && text.ballots.every(({ isAgreement }) => isAgreement),
-    isTextFromRegion: Boolean(text?.origins.length),
+    objection: text && !isWithGroup(text) ? afterObjection(text) : undefined,
     hasText: item?.recommendations.some(({ state }) => state !== "WITHDRAWN") ?? false,
     mayForward: roundTable.kind === "REGIONAL" && text?.state === "ADOPTED" && Boolean(text.forwardingTargets?.length),
     hasNextText: nextText(roundTable, text) !== undefined,

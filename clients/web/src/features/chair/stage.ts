@@ -20,10 +20,12 @@ export interface ItemWork {
   readonly draft: Situation["draft"];
   /** The ballot that is open, or whose result is not announced yet. */
   readonly ballot: Pick<Ballot, "amendment"> | null;
+  readonly endorsement?: Situation["endorsement"];
 }
 
 /** Returns the step at which an item is. */
-export function stageOf({ item, breakout, text, isTextInFront, draft, ballot }: ItemWork): Stage {
+export function stageOf({ item, breakout, text, isTextInFront, draft, ballot, endorsement }: ItemWork): Stage {
+  if (endorsement === "RUNNING") return "vote";
   if (ballot) return ballot.amendment ? "text" : "vote";
   if (draft === "OPEN") return "text";
   const ofText = text && lastBallotOnWhole(text) && amendmentsToDecide(text).length === 0 ? "vote" : "text";
@@ -31,6 +33,7 @@ export function stageOf({ item, breakout, text, isTextInFront, draft, ballot }: 
   if (isTextInFront) return ofText;
   if (item?.showsPriorityTable) return "priorities";
   if (item?.breakout?.isOpen && item.state === "UNDER_DISCUSSION") return ofIdeas;
+  if (endorsement === "WAITING" || endorsement === "DECIDED") return "vote";
   return item?.recommendations.length || draft ? ofText : ofIdeas;
 }
 
@@ -42,7 +45,7 @@ export function finishedStages(work: ItemWork): Stage[] {
     ideas: stage !== "ideas" && Boolean(breakout?.ideaCount),
     priorities: breakout?.ranking?.isOpen === false,
     text: stage === "vote",
-    vote: stage === "vote" && !ballot && text !== null && !isUndecided(text),
+    vote: stage === "vote" && !ballot && work.endorsement !== "RUNNING" && text !== null && !isUndecided(text),
   };
   return STAGES.filter((candidate) => isFinished[candidate]);
 }

@@ -19,6 +19,7 @@ interface EarlierBallot {
   readonly mode: BallotMode;
   readonly tallyVisibility: TallyVisibility;
   readonly isAgreement: boolean;
+  readonly version: number;
   readonly motion?: object | null;
   readonly amendment: { readonly id: string } | null;
   readonly majorityRule: { readonly name: string } | null;
@@ -27,10 +28,11 @@ interface EarlierBallot {
 
 /**
  * Returns the terms with which a ballot begins: those of the last vote on the same question, also of a cancelled one, so that a
- * secret ballot does not become a recorded one. Otherwise those of the rules, but after an objection no consensus.
+ * secret ballot does not become a recorded one. Otherwise those of the rules, but after an objection no consensus, unless
+ * the text has changed since.
  */
 export function usualTerms(
-  { ballots }: { readonly ballots: readonly EarlierBallot[] },
+  { ballots, currentVersion }: { ballots: readonly EarlierBallot[]; currentVersion: { readonly number: number } },
   amendmentId: string | null,
   rules: Rules | undefined,
 ): Terms {
@@ -38,7 +40,8 @@ export function usualTerms(
     ({ motion, isAgreement, amendment }) => !motion && !isAgreement && (amendment?.id ?? null) === amendmentId,
   );
   const vote = last?.mode === "CONSENSUS" ? undefined : last;
-  const wasObjected = !vote && last?.state === "DECLARED" && last.decision?.outcome !== "NO_QUORUM";
+  const hasChanged = amendmentId === null && last !== undefined && last.version < currentVersion.number;
+  const wasObjected = !vote && !hasChanged && last?.state === "DECLARED" && last.decision?.outcome !== "NO_QUORUM";
   const modes = rules?.modes.filter((mode) => !wasObjected || mode !== "CONSENSUS") ?? [];
   const mode = [vote?.mode, rules?.mode, ...modes].find((candidate) => candidate && modes.includes(candidate));
   return {

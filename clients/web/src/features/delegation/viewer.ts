@@ -1,5 +1,6 @@
 import type { DelegateBallotQuery, DelegateRoundTableQuery } from "../../api/generated/types.js";
 import type { Key } from "../../messages/messages.js";
+import { type JointBallot, jointBallots } from "../../parts/ballot/joint-ballots.js";
 import { focusedText } from "../../parts/text/focus.js";
 
 export type RoundTable = NonNullable<DelegateRoundTableQuery["roundTable"]>;
@@ -116,9 +117,18 @@ export function currentBallots(roundTable: RoundTable): readonly string[] {
   return current.filter(({ isAgreement }) => !isAgreement).map(({ id }) => id);
 }
 
-/** Returns them in the order of their cards. The ballots of a region open one after the other, and must not move the first. */
-export const ballotsInOrder = (roundTable: RoundTable): readonly string[] =>
-  regionalItem(roundTable) ? currentBallots(roundTable).toReversed() : currentBallots(roundTable);
+/** Returns them in the order of their cards or rows. The ballots of a region open one after the other, and must not move the first. */
+export function ballotsInOrder(roundTable: RoundTable): readonly string[] {
+  const listed = listedBallots(roundTable);
+  if (listed.length > 0) return listed.map(({ id }) => id);
+  return regionalItem(roundTable) ? currentBallots(roundTable).toReversed() : currentBallots(roundTable);
+}
+
+/** Returns the ballots that the plenary decides together, also after their results. */
+export function listedBallots(roundTable: RoundTable): readonly JointBallot[] {
+  const joint = roundTable.kind === "PLENARY" ? jointBallots(currentItem(roundTable)) : [];
+  return currentBallots(roundTable).every((id) => joint.some((ballot) => ballot.id === id)) ? joint : [];
+}
 
 const ballotsOn = ({ recommendations }: Item) => recommendations.flatMap(({ ballots }) => ballots);
 

@@ -22,10 +22,12 @@ interface AloudDialogProps extends Closable {
   readonly paragraphId: string;
   /** Whether it is the chair's own proposal, so that nobody is named. */
   readonly isOfChair: boolean;
+  /** The name with which the field for the delegation begins. */
+  readonly proposedBy?: string | undefined;
 }
 
 /** Enters an amendment that a delegation or the chair has proposed aloud. It stays with its paragraph if the chair goes on. */
-export function AloudDialog({ paragraphId, isOfChair, onClose }: AloudDialogProps) {
+export function AloudDialog({ paragraphId, isOfChair, proposedBy, onClose }: AloudDialogProps) {
   const { outline } = useDesk();
   const { id: recommendationId, currentVersion: version } = outline.text;
   const current = outline.passages.find(({ id }) => id === paragraphId);
@@ -34,7 +36,7 @@ export function AloudDialog({ paragraphId, isOfChair, onClose }: AloudDialogProp
   const sendLater = useSend();
   const report = useReportChange();
   const [kind, setKind] = useState<Kind>("REPLACE");
-  const first = isOfChair ? t("name.chair") : undefined;
+  const first = isOfChair ? t("name.chair") : proposedBy;
   const { field, proposer } = useDelegationField({ onChange: enter.reset, mayBeChair: true, first });
   const wording = version.original.find((one) => one.paragraphId === paragraphId)?.text ?? "";
   const present = { REPLACE: wording, DELETE: wording, ADD: "", TITLE: version.title }[kind];

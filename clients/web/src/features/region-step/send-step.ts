@@ -1,8 +1,6 @@
 import {
   StepAgreeAmendmentDocument,
-  StepCloseBallotDocument,
   StepCloseRankingDocument,
-  StepDeclareDecisionDocument,
   StepOpenBallotDocument,
   StepOpenRankingDocument,
   StepOpenRegionDocument,
@@ -11,8 +9,8 @@ import {
 } from "../../api/generated/region-step.js";
 import type { Outcome } from "../../parts/action.js";
 import type { Send } from "../../parts/use-send.js";
+import { endBallot, inTurn, openingKey } from "../chair/several-ballots.js";
 import type { Terms } from "../chair/usual-terms.js";
-import type { RunningBallot } from "./ballot-end.js";
 import type { RegionStep, Text } from "./region-step.js";
 
 type Sent = Promise<Outcome<unknown>>;
@@ -53,29 +51,11 @@ export function sendStep(send: Send, step: RegionStep): Sent {
 
 const seenIn = ({ id, ballots, currentVersion }: Text) => ({
   expectedVersion: currentVersion.number,
-  idempotencyKey: `ballot ${ballots.length + 1} on ${id}`,
+  idempotencyKey: openingKey(id, ballots.length),
 });
 
 function openBallot(send: Send, text: Text, amendmentId: string | null, terms: Terms): Sent {
   const { mode, majority: majorityName = null, tallyVisibility } = terms;
   const input = { recommendationId: text.id, amendmentId, mode, majorityName, tallyVisibility, ...seenIn(text) };
   return send(StepOpenBallotDocument, { input });
-}
-
-/** Closes a ballot and declares its decision. What an objection or the lead has done meanwhile counts as done. */
-async function endBallot(send: Send, { id: ballotId, state }: RunningBallot): Sent {
-  if (state !== "CLOSED") {
-    const closing = await send(StepCloseBallotDocument, { input: { ballotId } });
-    const wasClosed = closing.kind === "refused" && "closedAt" in (closing.details ?? {});
-    if (closing.kind !== "done" && !wasClosed) return closing;
-  }
-  const declaring = await send(StepDeclareDecisionDocument, { input: { ballotId } });
-  const details = declaring.kind === "refused" ? (declaring.details ?? {}) : {};
-  return "state" in details && details.state === "DECLARED" ? { kind: "done", success: null } : declaring;
-}
-
-async function inTurn<Subject>(subjects: readonly Subject[], sendOne: (subject: Subject) => Sent): Sent {
-  const outcomes: Outcome<unknown>[] = [];
-  for (const subject of subjects) outcomes.push(await sendOne(subject));
-  return outcomes.find(({ kind }) => kind !== "done") ?? outcomes[0]!;
 }

@@ -25,6 +25,7 @@ import { useNewDraft } from "./use-new-draft.js";
 import { useRevision } from "./use-revision.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
+export { ReviseAgainDialog } from "./revise-again-dialog.js";
 export { ShowTextDialog, StaffDraft } from "./staff-draft.js";
 
 /** Asks for the item, the topic and the title of a chair's text, and begins it as a private draft. */

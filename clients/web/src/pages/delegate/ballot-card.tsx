@@ -60,7 +60,7 @@ export function BallotCard({ id, viewer, besideId, isBelowOther, place, read }: 
         </div>
       )}
       <h2 id={heading} tabIndex={-1}>
-        {ballot ? t(isOver && isBelowOther ? "delegate.now.lastResult" : questionOf(ballot)) : t("page.loading")}
+        {ballot ? t(isOver && isBelowOther ? "delegate.now.lastResult" : headingOf(ballot)) : t("page.loading")}
       </h2>
       {!ballot && error && <Loading error={error} retry={refetch} />}
       {ballot && (
@@ -78,7 +78,10 @@ export function BallotCard({ id, viewer, besideId, isBelowOther, place, read }: 
             </p>
           )}
           {!isOver && !besideId && !ballot.amendment && !ballot.motion && (
-            <VotedText ballot={ballot} isInRegion={regionalItem(viewer.roundTable) !== undefined} />
+            <VotedText
+              ballot={ballot}
+              isUnread={ballot.mode === "CONSENSUS" || regionalItem(viewer.roundTable) !== undefined}
+            />
           )}
           {ballot.motion && <p>{ballot.meaningOfYes}</p>}
           <ReadAndVote ballot={ballot} viewer={viewer} besideId={besideId} read={read} />
@@ -88,8 +91,10 @@ export function BallotCard({ id, viewer, besideId, isBelowOther, place, read }: 
   );
 }
 
-function questionOf({ motion, amendment }: Ballot): Key {
+/** The question, until the result on a text answers it. That of a motion or a change says what the result is about. */
+function headingOf({ motion, amendment, declaredAt }: Ballot): Key {
   if (motion) return `motion.question.${motion.kind}`;
+  if (declaredAt && !amendment) return "delegate.ballot.result";
   return amendment ? "delegate.ballot.change" : "delegate.ballot.text";
 }
 
@@ -140,7 +145,7 @@ function BallotContent({ ballot, viewer }: { readonly ballot: Ballot; readonly v
         <Vote ballot={ballot} viewer={viewer} />
       )}
       {isOver && <RecordedVote ballot={ballot} />}
-      {isOver && <Result ballot={ballot} />}
+      {isOver && <Result ballot={ballot} viewer={viewer} />}
       {ballot.declaredAt && takesReservations(ballot) && <ReservationForm ballot={ballot} viewer={viewer} />}
     </>
   );

@@ -36,7 +36,8 @@ interface CallProps {
 export function Call({ asked: { kind, id }, showsNow, hasView, showNow }: CallProps) {
   const [words, verb, parts] = CALLS[kind];
   const isBallot = parts === ".ballot";
-  const selector = isBallot ? `.ballot[data-id="${id}"]` : parts;
+  // A list of consensuses asks one question, so any part of it will do.
+  const selector = isBallot ? `.ballot-list[data-consensus], .ballot[data-id="${id}"]` : parts;
   const closesAt = useBallot(isBallot ? id : undefined).ballot?.closesAt;
   const isShown = useIsOutOfSight(selector, showsNow, hasView);
   // Ballots and the floor are announced on every tab.

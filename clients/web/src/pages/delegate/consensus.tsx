@@ -9,11 +9,18 @@ import { type Ballot, isTakingVotes, type Viewer, whyNotVotingNow } from "../../
 /** The name of the draft of an objection. */
 export const objectionDraft = (ballotId: string): string => `objection ${ballotId}`;
 
+interface ConsensusProps {
+  readonly ballot: Ballot;
+  readonly viewer: Viewer;
+  /** Whether it is one of several. The list then says once what is asked, and why the user may not answer. */
+  readonly isInList?: boolean;
+}
+
 /**
  * A consensus needs no vote; a delegation can only object. That ends the ballot at once, so it must be confirmed. If the
  * ballot ends while somebody is writing an objection, the text stays until it is discarded.
  */
-export function Consensus({ ballot, viewer }: { readonly ballot: Ballot; readonly viewer: Viewer }) {
+export function Consensus({ ballot, viewer, isInList = false }: ConsensusProps) {
   const { name, text: reason, write, remove } = useDraft(objectionDraft(ballot.id));
   const [isConfirming, setConfirming] = useState(reason !== "");
   const field = useId();
@@ -29,16 +36,21 @@ export function Consensus({ ballot, viewer }: { readonly ballot: Ballot; readonl
     remove();
     setConfirming(false);
   };
+  const confirmation = isInList ? "endorse.takeOutNow" : "delegate.consensus.confirm";
   const hasObjected = ballot.objections.some(({ delegation }) => delegation.id === viewer.delegation.id);
   if (isOver && !isConfirming)
-    return hasObjected && <p className="notice is-good">{t("delegate.consensus.recorded")}</p>;
+    return hasObjected && !isInList && <p className="notice is-good">{t("delegate.consensus.recorded")}</p>;
   return (
     <div className="stack consensus-answer">
-      <p>{t(ballot.motion ? "delegate.consensus.motion" : "delegate.consensus.words")}</p>
-      {why && <p className="notice is-warning">{t(why)}</p>}
+      {!isInList && <p>{t(ballot.motion ? "delegate.consensus.motion" : "delegate.consensus.words")}</p>}
+      {why && (!isInList || isConfirming) && <p className="notice is-warning">{t(why)}</p>}
       {!why && !isConfirming && (
-        <button type="button" className="button is-wide is-grave is-tall" onClick={() => setConfirming(true)}>
-          {t("delegate.consensus.object")}
+        <button
+          type="button"
+          className={isInList ? "button is-small" : "button is-wide is-tall"}
+          onClick={() => setConfirming(true)}
+        >
+          {t(isInList ? "endorse.takeOut" : "delegate.consensus.object")}
         </button>
       )}
       {isConfirming && (
@@ -59,13 +71,13 @@ export function Consensus({ ballot, viewer }: { readonly ballot: Ballot; readonl
             value={reason}
             onChange={({ target }) => write(target.value)}
           />
-          <p>{t("delegate.consensus.ends")}</p>
+          <p>{t(isInList ? "endorse.takeOutWords" : "delegate.consensus.ends")}</p>
           <button
             type="submit"
             className="button is-wide is-grave is-tall"
             disabled={objectToConsensus.isBusy || why !== null}
           >
-            {t(objectToConsensus.isBusy ? "delegate.vote.sendingButton" : "delegate.consensus.confirm")}
+            {t(objectToConsensus.isBusy ? "delegate.vote.sendingButton" : confirmation)}
           </button>
           <button type="button" className="button is-wide" onClick={stop}>
             {t(isOver ? "delegate.consensus.discard" : "page.cancel")}

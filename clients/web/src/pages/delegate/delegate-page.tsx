@@ -1,4 +1,5 @@
 import { lazy, Suspense, useEffect, useRef, useState, useSyncExternalStore } from "react";
+import { isRunning } from "../../parts/ballot/joint-ballots.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { t } from "../../messages/messages.js";
 import { Call } from "./call.js";
@@ -20,6 +21,7 @@ import {
   draftedText,
   hasEnding,
   isLead,
+  listedBallots,
   ownFloor,
   regionalItem,
   type Viewer,
@@ -172,7 +174,8 @@ function useSentText(show: (id: string) => void): [string | null, (id: string) =
 function useLayout(roundTable: Viewer["roundTable"]): Layout {
   const isWide = useSyncExternalStore(watchWide, () => WIDE.matches);
   if (!isWide) return "phone";
-  return hasEnding(roundTable) || draftedText(roundTable) || breakoutItem(roundTable) ? "whole" : "split";
+  const isListed = listedBallots(roundTable).some(isRunning);
+  return hasEnding(roundTable) || draftedText(roundTable) || breakoutItem(roundTable) || isListed ? "whole" : "split";
 }
 
 /** Moves the focus to the heading of a ballot that opens, unless the user has the focus elsewhere. */
@@ -184,7 +187,7 @@ function useFocusOnOpening(now: React.RefObject<HTMLElement | null>, opened: str
     if (!opened || !isShown) return;
     const active = document.activeElement;
     if (active && active !== document.body) return;
-    const heading = now.current?.querySelector<HTMLElement>(".ballot h2");
+    const heading = now.current?.querySelector<HTMLElement>(":is(.ballot, .ballot-list) h2");
     heading?.focus({ preventScroll: true });
     heading?.scrollIntoView({ block: "nearest" });
   }, [now, opened, isShown]);

@@ -7,7 +7,13 @@ import { decisionSentence } from "../../parts/ballot/decision-sentences.js";
 import { useSecondsUntil } from "../../parts/countdown.js";
 import { t } from "../../messages/messages.js";
 import { useBallot } from "../../features/delegation/ballot-query.js";
-import { type Ballot, currentBallots, isTakingVotes, type Viewer } from "../../features/delegation/viewer.js";
+import {
+  type Ballot,
+  currentBallots,
+  isTakingVotes,
+  listedBallots,
+  type Viewer,
+} from "../../features/delegation/viewer.js";
 import { submissionMessage } from "./submission-message.js";
 import { voteSenderOf } from "./vote-sender.js";
 
@@ -27,7 +33,8 @@ export function useNotifications({ roundTable }: Viewer): {
     recommendations.flatMap((one) => one.ballots),
   );
   const open = ballots.filter(isTakingVotes).toSorted((a, b) => Date.parse(b.openedAt) - Date.parse(a.openedAt));
-  const opened = open[0]?.id ?? null;
+  // A list calls once, also when one of its texts is taken out.
+  const opened = open[0] ? (listedBallots(roundTable)[0] ?? open[0]).id : null;
   useTitle(open.length, roundTable.title);
   useAwake(opened !== null);
   useVoteAnnouncements();
@@ -46,7 +53,9 @@ export function useNotifications({ roundTable }: Viewer): {
     if (seconds !== null && ANNOUNCED_SECONDS.includes(seconds))
       announce("say-politely", t("delegate.say.left", { seconds }));
   }, [seconds]);
-  const sentence = newest?.decision && newest.declaredAt ? decisionSentence(newest.decision, newest) : null;
+  const listed = listedBallots(roundTable);
+  const ofOne = newest?.decision && newest.declaredAt ? decisionSentence(newest.decision, newest) : null;
+  const sentence = ofOne && listed.length > 0 ? t("endorse.results") : ofOne;
   const announced = useRef({ id: newest?.id, sentence });
   useEffect(() => {
     const isNews = announced.current.id === newest?.id && announced.current.sentence === null && sentence !== null;

@@ -9,6 +9,7 @@ import { t } from "../../messages/messages.js";
 import { useComingDay } from "../../features/delegation/coming-day.js";
 import { useFreshResult } from "../../features/delegation/use-fresh-result.js";
 import { BallotCard } from "./ballot-card.js";
+import { BallotList } from "./ballot-list.js";
 import { objectionDraft } from "./consensus.js";
 import { Breakout, UnsentOfBreakouts } from "./breakout.js";
 import { Coming } from "./coming.js";
@@ -29,6 +30,7 @@ import {
   isOver,
   isVoting,
   type Item,
+  listedBallots,
   regionalItem,
   type RoundTable,
   type Viewer,
@@ -59,6 +61,7 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
   const drafted = draftedText(roundTable);
   const asking = breakoutItem(roundTable);
   const { ids, leave } = useBallotCards(roundTable);
+  const listed = shownBallots(roundTable).length > 0 ? listedBallots(roundTable) : [];
   const coming = useComingDay(roundTable);
   if (hasEnding(roundTable)) return <Ended roundTable={roundTable} read={read} />;
   const OwnBreakout = asking === regionalItem(roundTable) ? RegionBreakout : Breakout;
@@ -84,7 +87,12 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
       {!isVoting(roundTable) && ruling}
       {mustCheckIn && <CheckIn viewer={viewer} />}
       {coming && <Coming roundTable={roundTable} when={coming} />}
-      {ids.map(cardOf)}
+      {listed.length > 0 && (
+        <ErrorBoundary>
+          <BallotList ballots={listed} viewer={viewer} read={read} />
+        </ErrorBoundary>
+      )}
+      {ids.filter((id) => listed.every((ballot) => ballot.id !== id)).map(cardOf)}
       <Cancellation hasCard={ids.length > 0} />
       {leave && (
         <button type="button" className="button" onClick={leave}>

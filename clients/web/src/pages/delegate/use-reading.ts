@@ -42,7 +42,8 @@ export function useReading(roundTable: RoundTable, linkedText: string | undefine
     const hasOpened = decidedId !== undefined && decidedId !== lastDecidedId.current;
     lastDecidedId.current = decidedId;
     if (!item || !text || (chosenAt === itemId && !hasOpened)) return;
-    const isDiscussed = hasOpened ? text === decidedId : item.recommendations.some(({ id }) => id === text);
+    const discussed = hasOpened ? [{ id: decidedId }, ...votedTexts(roundTable)] : item.recommendations;
+    const isDiscussed = discussed.some(({ id }) => id === text);
     const stays = isDiscussed || views.some((name) => name.endsWith(text)) || isWriting(commentDraft(text));
     places.replace({ ...places.current, text: stays ? text : null, itemId });
   });

@@ -17,6 +17,7 @@ import { useHeld } from "../../parts/use-held.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useBallot } from "./ballot/ballot-panel.js";
 import { rollCallState } from "./ballot/roll-call.js";
+import { useEndorsement } from "./endorsement/use-endorsement.js";
 import { useFollowing } from "./use-following.js";
 
 /** Works out where the room is, from the round table and from what has queries of its own. */
@@ -25,10 +26,12 @@ export function ProgressProvider({ children }: { readonly children: ReactNode })
   const { roundTable, item, otherItem, place, goTo, liveBallotId, textId } = shown;
   const [hasPoll, setHasPoll] = useState(false);
   const presentationId = shown.mayPreside && currentItem(roundTable)?.presentation?.id;
-  const work = useItemWork();
+  const { list, endorsement } = useEndorsement();
+  const work = { ...useItemWork(), endorsement };
   const { text } = useText(shown.currentTextId);
   const ballot = useBallot(liveBallotId);
-  const isLoading = liveBallotId ? !ballot : Boolean((textId && !work.text) || (item?.breakout && !work.breakout));
+  const isMissing = (textId && !work.text) || (item?.breakout && !work.breakout) || endorsement === "LOADING";
+  const isLoading = liveBallotId ? !ballot : Boolean(isMissing);
   // A ballot or a text that is loaded again must not let the page jump between two steps.
   const found = stageOf(work);
   const stage = useHeld(found, (held) => isLoading && held === "vote" && found === "text" && !place.draftId);
@@ -41,6 +44,8 @@ export function ProgressProvider({ children }: { readonly children: ReactNode })
     stage,
     otherStage: shownStage === stage ? undefined : shownStage,
     draft: work.draft,
+    endorsement,
+    showsList: showsList(endorsement, shownStage, shown),
     breakout: work.breakout ?? (item?.breakout ? "LOADING" : undefined),
   };
   const showStage = (wanted: Stage): void => {
@@ -59,6 +64,7 @@ export function ProgressProvider({ children }: { readonly children: ReactNode })
     ballot,
     text,
     shownText: work.text,
+    list,
   };
   return (
     <ProgressContext value={progress}>
@@ -66,6 +72,18 @@ export function ProgressProvider({ children }: { readonly children: ReactNode })
       {children}
     </ProgressContext>
   );
+}
+
+/** The list of the regions' texts is the step "Vote" unless one text is in front. It also stands below the table of priorities. */
+function showsList(
+  endorsement: Situation["endorsement"],
+  stage: Stage,
+  shown: ReturnType<typeof useRoundTable>,
+): boolean {
+  const { place, item, draftedId, liveBallotId } = shown;
+  if (!endorsement || endorsement === "LOADING" || place.textId || place.draftId) return false;
+  if (endorsement === "RUNNING") return stage === "vote";
+  return !liveBallotId && (stage === "vote" ? !draftedId : stage === "priorities" && item?.showsPriorityTable === true);
 }
 
 function useItemWork(): ItemWork {

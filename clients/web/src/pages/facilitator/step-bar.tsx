@@ -17,8 +17,10 @@ import { CloseStep } from "../../features/straw-poll/chair.js";
 import { t } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { BallotButton } from "./ballot/ballot-steps.js";
+import { ChangeTextStep } from "./ballot/disagreement.js";
 import { ObstacleStep } from "./ballot/obstacle.js";
 import { NextVoteStep } from "./ballot/vote-step.js";
+import { EndorseStep, ToListStep } from "./endorsement/endorse-step.js";
 import { AfterEarlyCheckIns } from "./meeting/early-check-ins.js";
 import { DownloadStep, SittingButton } from "./meeting/meeting-steps.js";
 import { AdmitStep } from "./people/joining.js";
@@ -45,14 +47,14 @@ function NextStep() {
   if (roundTable.state === "CANCELLED") return null;
   if (!mayPreside) return <p className="step-note steps-follow">{t("steps.follow")}</p>;
   // A ballot, the ideas and the paragraphs do not need the details of the text, so they work even if those cannot be loaded.
-  const needsText = step !== "drafting" && step !== "closeRanking" && stage !== "ideas";
-  const isLoading = liveBallotId ? !ballot : needsText && currentTextId !== null && !text;
+  const needsText = step !== "drafting" && step !== "endorse" && step !== "closeRanking" && stage !== "ideas";
+  const isLoading = liveBallotId && step !== "endorse" ? !ballot : needsText && currentTextId !== null && !text;
   if (!step || isLoading) return <NextButton label={t("page.loading")} />;
   const obstacle = obstacleTo(step, roundTable, text);
   const button = obstacle ? (
     <ObstacleStep key={obstacle} obstacle={obstacle} />
   ) : (
-    <Fragment key={`${step} ${item?.id} ${currentTextId}`}>{BUTTONS[step]()}</Fragment>
+    <Fragment key={`${step} ${item?.id} ${step === "endorse" || currentTextId}`}>{BUTTONS[step]()}</Fragment>
   );
   return step === "openSitting" && obstacle !== "conference" ? (
     <AfterEarlyCheckIns>{button}</AfterEarlyCheckIns>
@@ -87,6 +89,9 @@ const BUTTONS: Readonly<Record<Exclude<Step, "download">, () => ReactNode>> = {
   discuss: () => <TextButton step="discuss" />,
   drafting: () => <DraftingButton />,
   vote: () => <NextVoteStep />,
+  changeText: () => <ChangeTextStep />,
+  endorse: () => <EndorseStep />,
+  toList: () => <ToListStep />,
   callNext: () => <BallotButton step="callNext" />,
   adoptByConsensus: () => <BallotButton step="adoptByConsensus" />,
   closeVote: () => <BallotButton step="closeVote" />,

@@ -5,10 +5,11 @@ import type { Place } from "../../features/chair/place.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { currentItem } from "../../features/chair/shown.js";
 import type { Stage } from "../../features/chair/stage.js";
+import { isRunning } from "../../parts/ballot/joint-ballots.js";
 
 /** Keeps the address in line with the room. `stage` is that of the shown item; null while it loads. */
 export function useFollowing(stage: Stage | null): void {
-  const { roundTable, place, goTo, liveBallotId, otherItem, currentTextId, mayPreside } = useRoundTable();
+  const { roundTable, place, goTo, liveBallotId, joint, otherItem, currentTextId, mayPreside } = useRoundTable();
   const { close } = usePanel();
   const currentId = currentItem(roundTable)?.id;
   const isFollowing = Object.values(place).every((choice) => choice === undefined);
@@ -24,6 +25,7 @@ export function useFollowing(stage: Stage | null): void {
   useChange(item?.id === currentId && breakout?.ranking?.isOpen && breakout.ranking.id, followAsChair, breakout?.id);
   useChange(currentItem(roundTable)?.breakout?.isOpen, followAsChair, currentId);
   useChange(currentId, () => place.itemId ?? place.textId ?? follow());
+  useChange(joint.some(isRunning), () => (close(), follow()));
   useChange(liveBallotId, () => {
     close();
     if (!place.draftId) goTo(place.textId === currentTextId ? { textId: currentTextId } : {}, { replace: true });

@@ -18,6 +18,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { openAmendments } from "../../parts/text/voting-order.js";
 import { BallotPanel } from "./ballot/ballot-panel.js";
 import { useVoteActions } from "./ballot/vote-actions.js";
+import { BackToList, TextList } from "./endorsement/text-list.js";
 import { IdeasView } from "./ideas-view.js";
 import { Agenda } from "./meeting/agenda.js";
 import { ElsewhereNotice } from "./meeting/other-item.js";
@@ -39,7 +40,7 @@ export function Work() {
   const main = useRef<HTMLElement>(null);
   // The message to all regions must reach those who lead them.
   const isLead = situation.split === "REGION" && !roundTable.conference.myParticipation?.isSecretariat;
-  const ballotId = situation.otherStage ? null : liveBallotId;
+  const ballotId = situation.otherStage || situation.showsList ? null : liveBallotId;
   useLayoutEffect(() => main.current?.scrollTo(0, 0), [stage, item?.id, textId, ballotId]);
   // While people vote, another text is shown only below the ballot.
   const showsText = ballotId ? textId !== currentTextId : stage === "text" && !draftId;
@@ -57,6 +58,7 @@ export function Work() {
       {!ballotId && <FullQuotas />}
       {otherItem && !ballotId && <ElsewhereNotice />}
       {!liveBallotId && roundTable.state !== "SCHEDULED" && <LatestStrawPoll />}
+      <BackToList />
       <ErrorBoundary key={`${item?.id} ${ballotId ?? stage}`}>
         {ballotId ? <LiveBallot id={ballotId} /> : <StageView />}
       </ErrorBoundary>
@@ -96,7 +98,7 @@ function LiveBallot({ id }: { readonly id: string }) {
 /** Everything but a ballot and a text. */
 function StageView() {
   const { roundTable, item, draftId, textId } = useRoundTable();
-  const { stage } = useProgress();
+  const { stage, situation } = useProgress();
   if (draftId && stage === "text")
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
@@ -110,8 +112,10 @@ function StageView() {
       <>
         <BoardRanking />
         {roundTable.kind === "PLENARY" && <RegionsResults item={item} />}
+        {situation.showsList && <TextList heading="h2" />}
       </>
     );
+  if (situation.showsList) return <TextList heading="h1" />;
   if (!textId) return <NoText item={item} />;
   return stage === "vote" && <VoteView id={textId} key={textId} />;
 }

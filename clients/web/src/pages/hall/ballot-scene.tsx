@@ -1,5 +1,6 @@
 import { absenceSentence, type RoomTurnout, turnoutOf, turnoutSentence } from "../../parts/ballot/turnout.js";
 import { Countdown } from "../../parts/countdown.js";
+import { regionsOf } from "../../parts/text/regions-of.js";
 import { nameOf } from "../../parts/names.js";
 import { list, number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
@@ -41,7 +42,9 @@ export function BallotScene({ ballot, roundTable }: BallotProps) {
       <div className="hall-state" data-state={state}>
         {mode !== "SECRET" && mode !== "CONSENSUS" && <Turnout ballot={ballot} turnout={turnout} />}
         {mode === "SECRET" && <p className="hall-note">{absenceSentence(turnout)}</p>}
-        <p>{t(stateKey(ballot))}</p>
+        <p>
+          {[!ballot.amendment && regionsOf(ballot.recommendation), t(stateKey(ballot))].filter(Boolean).join(" · ")}
+        </p>
       </div>
       {isOpen || mode === "CONSENSUS" ? (
         <Progress ballot={ballot} roundTable={roundTable} />

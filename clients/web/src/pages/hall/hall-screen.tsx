@@ -19,9 +19,8 @@ import { useMoving } from "../../features/moving/use-moving.js";
 import { HallLanguagesProvider, useLoadedLanguages } from "../../features/hall/hall-languages.js";
 import { NewRuling } from "../../parts/ruling.js";
 
-/** Events that change the list of delegations, objections or reservations. With the declaration, the votes by name become visible. */
-const CHANGES_BALLOT =
-  /^(Admitted|DelegationsPassedOver|ConsensusObjected|VoteIntention|DecisionDeclared|BallotCancelled)/;
+/** Events that change the list of delegations or reservations. With the declaration, the votes by name become visible. */
+const CHANGES_BALLOT = /^(Admitted|DelegationsPassedOver|VoteIntention|DecisionDeclared|BallotCancelled)/;
 
 export function HallScreen({ leave }: { readonly leave: () => void }) {
   useProjector();
@@ -37,7 +36,8 @@ export function HallScreen({ leave }: { readonly leave: () => void }) {
   const { kind } = content.scene;
   const ruled = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION")?.speakersList.lastRuling;
   // A ruling must not cover a vote that has begun since, nor its result.
-  const votedAt = kind === "ballot" && (content.ballot?.declaredAt ?? content.ballot?.openedAt);
+  const voted = content.scene.kind === "list" ? content.scene.ballots.at(-1) : kind === "ballot" && content.ballot;
+  const votedAt = voted && (voted.declaredAt ?? voted.openedAt);
   const showsRuling = ruled && !(votedAt && votedAt > ruled.endedAt!);
   return (
     <TimesProvider conference={roundTable.conference}>
@@ -82,8 +82,7 @@ function useHallContent(roundTable: HallRoundTable | null): {
 } {
   const now = useServerTime();
   const draftedAt = useDraftedAt();
-  const [declared, setDeclared] = useState<Readonly<Record<string, string>>>({});
-  const scene = roundTable && sceneOf(roundTable, (id) => declared[id] ?? null, now, draftedAt);
+  const scene = roundTable && sceneOf(roundTable, now, draftedAt);
   const ballotId = scene?.kind === "ballot" ? scene.ballotId : null;
   const textId = scene?.kind === "text" ? scene.textId : null;
   // With the visibility TURNOUT, the hall may see who has voted, but the event of a vote does not say it.
@@ -107,11 +106,6 @@ function useHallContent(roundTable: HallRoundTable | null): {
     { pause: textId === null, changedBy: ofText(textId, /^(RecommendationRevised|TranslationFiled)/) },
   );
   const text = textQuery.data?.recommendation;
-  const declaredAt = ballot?.declaredAt;
-  const declaredId = ballot?.id;
-  useEffect(() => {
-    if (declaredId && declaredAt) setDeclared((known) => ({ ...known, [declaredId]: declaredAt }));
-  }, [declaredId, declaredAt]);
   const kept = useRef<HallContent | null>(null);
   const isWhole = scene && (ballotId === null || ballot?.id === ballotId) && (textId === null || text?.id === textId);
   if (isWhole) kept.current = { scene, roundTable, ballot: ballot ?? null, text: text ?? null };

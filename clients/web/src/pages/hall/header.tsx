@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { isRunning } from "../../parts/ballot/joint-ballots.js";
 import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
@@ -12,7 +13,8 @@ const PAUSED_AFTER = 30_000;
 
 /** The round table and the fact that matters most in the scene. If the connection is lost, also the time of the data. */
 export function Header(content: HallContent) {
-  const isVoting = content.scene.kind === "ballot" && !content.ballot?.closedAt;
+  const { scene, ballot } = content;
+  const isVoting = scene.kind === "list" ? scene.ballots.some(isRunning) : scene.kind === "ballot" && !ballot?.closedAt;
   return (
     <header className="hall-top">
       <img src={logo} alt="" />
@@ -28,7 +30,8 @@ export function Header(content: HallContent) {
 function Fact({ scene, roundTable, ballot }: HallContent) {
   const times = useTimes();
   const { quorum, presentCount, speaker } = roundTable;
-  if ((scene.kind === "ballot" || scene.kind === "regions" || scene.kind === "drafting") && speaker)
+  const isBallot = scene.kind === "ballot" || scene.kind === "list";
+  if ((isBallot || scene.kind === "regions" || scene.kind === "drafting") && speaker)
     return (
       <>
         {t(kindKey(speaker))}: <bdi>{speakerName(roundTable)}</bdi> <SpeakerClock speaker={speaker} />
@@ -40,7 +43,7 @@ function Fact({ scene, roundTable, ballot }: HallContent) {
   if (scene.kind === "welcome" || scene.kind === "suspended" || scene.kind === "split") return <TimeOfDay />;
   if (scene.kind === "closed" || scene.kind === "cancelled") return null;
   const item = roundTable.agendaItems.findLast(({ state }) => state === "UNDER_DISCUSSION");
-  if (scene.kind !== "ballot" && quorum.isMet) return <bdi>{(scene.kind === "drafting" ? scene : item)?.title}</bdi>;
+  if (!isBallot && quorum.isMet) return <bdi>{(scene.kind === "drafting" ? scene : item)?.title}</bdi>;
   return (
     <span data-met={quorum.isMet}>
       {t(quorum.isMet ? "hall.quorumMet" : "hall.quorumNotMet", {

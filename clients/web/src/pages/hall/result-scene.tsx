@@ -11,6 +11,8 @@ import { fitByName, Seats } from "./seats.js";
 import { Headline } from "./subject.js";
 import { TextCorrigenda } from "../../features/corrigenda/text-corrigenda.js";
 import { list } from "../../messages/formats.js";
+import { regionsOf } from "../../parts/text/regions-of.js";
+import { useDelegationNames } from "../../parts/use-delegation-names.js";
 import { nameOf } from "../../parts/names.js";
 
 const hasCorrigenda = ({ recommendation: text }: HallBallot): boolean =>
@@ -55,10 +57,11 @@ export function ResultScene({ ballot, roundTable }: ResultProps) {
             </p>
           )}
         </div>
+        {!ballot.amendment && <p className="hall-note">{regionsOf(ballot.recommendation)}</p>}
         <p className="hall-name" data-outcome={decision.outcome}>
           {verdict}
         </p>
-        <Counts ballot={ballot} decision={decision} />
+        <Counts ballot={ballot} roundTable={roundTable} />
         {ballot.reservations.length > 0 && (
           <p className="hall-rule hall-reservations">
             {t("reservation.names", { names: list(ballot.reservations.map(({ delegation }) => nameOf(delegation))) })}
@@ -73,15 +76,18 @@ export function ResultScene({ ballot, roundTable }: ResultProps) {
   );
 }
 
-function Counts({
-  ballot,
-  decision,
-}: {
-  readonly ballot: HallBallot;
-  readonly decision: NonNullable<HallBallot["decision"]>;
-}) {
+function Counts({ ballot, roundTable }: ResultProps) {
+  const decision = ballot.decision!;
+  const objectorIds = ballot.objections.map(({ delegation }) => delegation.id);
+  const names = useDelegationNames(roundTable.seats, objectorIds);
   if (decision.majority === "CONSENSUS")
-    return <p className="hall-label">{t("hall.objections", { count: decision.objectionCount })}</p>;
+    return (
+      <p className="hall-label">
+        {objectorIds.length > 0
+          ? t("endorse.objectedBy", { names: list(objectorIds.map((id) => names.get(id) ?? "…")) })
+          : t("hall.objections", { count: 0 })}
+      </p>
+    );
   return (
     <>
       {decision.tally && <Figures tally={decision.tally} />}

@@ -15,6 +15,7 @@ import { BreakoutScene } from "./breakout-scene.js";
 import { DraftingScene } from "../../features/drafting/scene.js";
 import { PauseScene, TakingPartLine } from "./taking-part.js";
 import { EndingScene } from "./ending-scene.js";
+import { ListScene } from "./list-scene.js";
 import { RegionsScene } from "./regions-scene.js";
 import { SplitScene } from "./split-scene.js";
 
@@ -44,7 +45,8 @@ export function Stage(content: HallContent) {
 function SceneOrStrawPoll(content: HallContent) {
   const { roundTable, scene, ballot } = content;
   const id = useStrawPollId(roundTable);
-  const declaredAt = scene.kind === "ballot" ? ballot?.declaredAt : undefined;
+  const shown = scene.kind === "list" ? scene.ballots : scene.kind === "ballot" && ballot ? [ballot] : [];
+  const declaredAt = (shown.find(({ declaredAt }) => !declaredAt) ?? shown.at(-1))?.declaredAt;
   const other = <SceneOf {...content} />;
   if (!id || declaredAt === null || roundTable.state !== "OPEN") return other;
   return (
@@ -80,9 +82,14 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
       return <EndingScene roundTable={roundTable} />;
     case "text":
       return text && <TextScene text={text} key={text.id} />;
+    case "list":
+      return <ListScene ballots={scene.ballots} roundTable={roundTable} />;
     case "ballot":
       if (!ballot) return null;
       if (ballot.declaredAt) return <ResultScene ballot={ballot} roundTable={roundTable} key={ballot.id} />;
+      // Nobody votes in a consensus, so the words of its text take the place of the seats.
+      if (ballot.mode === "CONSENSUS" && !ballot.amendment && !ballot.motion)
+        return <ListScene ballots={[ballot]} roundTable={roundTable} />;
       return <BallotScene ballot={ballot} roundTable={roundTable} />;
     default:
       return <PauseScene kind={scene.kind} roundTable={roundTable} />;

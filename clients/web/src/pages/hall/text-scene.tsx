@@ -1,11 +1,10 @@
 import { Fragment, useCallback, useState } from "react";
-import type { HallTextQuery, Locale } from "../../api/generated/types.js";
-import { type Language, t } from "../../messages/messages.js";
+import type { HallTextQuery } from "../../api/generated/types.js";
+import { t } from "../../messages/messages.js";
 import { Corrected } from "../../parts/text/corrected.js";
-import { ParagraphLine } from "../../parts/text/paragraph-line.js";
-import { Title, useHallLanguages } from "../../features/hall/hall-languages.js";
-import { OutdatedWords } from "../../features/hall/outdated-words.js";
+import { Title } from "../../features/hall/hall-languages.js";
 import { PageNumber, usePagination } from "../../features/hall/pagination.js";
+import { InLanguages } from "./in-languages.js";
 
 type Text = NonNullable<HallTextQuery["recommendation"]>;
 
@@ -44,39 +43,3 @@ export function TextScene({ text }: { readonly text: Text }) {
     </>
   );
 }
-
-type Version = Text["currentVersion"];
-
-/** The original stands for the languages that lack the paragraph. Identical words are shown once. */
-function InLanguages({ paragraph, version }: { paragraph: Version["paragraphs"][number]; version: Version }) {
-  const { paragraphId, level, texts } = paragraph;
-  const languages = useHallLanguages();
-  const outdatedIn = (language: Language): string | undefined => {
-    const own = version.languages.find(({ locale }) => languageOf(locale) === language);
-    return [...(own?.outdated ?? []), ...(own?.keptAfterCorrection ?? [])].find(
-      (one) => one.paragraphId === paragraphId,
-    )?.text;
-  };
-  const original = texts.find(({ locale }) => locale === version.originalLocale)!;
-  const currentIn = (language: Language) =>
-    !outdatedIn(language) && texts.find(({ locale }) => languageOf(locale) === language);
-  const all = languages.map(({ language }) => currentIn(language) || original);
-  const shown = all.filter(({ text }, place) => all.findIndex((one) => one.text === text) === place);
-  return (
-    <>
-      {shown.map(({ locale, text }, place) => (
-        <div key={locale} className={place === 0 ? "hall-first" : "hall-further"}>
-          <ParagraphLine level={level} label={paragraph[languageOf(locale)]} lang={languageOf(locale)} headingLevel={2}>
-            {text}
-          </ParagraphLine>
-        </div>
-      ))}
-      {languages.map(({ language, t: say }) => {
-        const words = outdatedIn(language);
-        return words && <OutdatedWords key={language} words={words} language={language} note={say("hall.outdated")} />;
-      })}
-    </>
-  );
-}
-
-const languageOf = (locale: Locale): Language => locale.toLowerCase() as Language;

@@ -31,7 +31,7 @@ import { useQuestion } from "./use-question.js";
 
 /** Events that change this panel but do not contain the new values. */
 const CHANGED_BY =
-  /^(Admitted|DelegationsPassedOver|ReadIn|Annulment|BallotAnnulled|BallotClosed|ConsensusObjected|VoteIntention|SealFault)/;
+  /^(Admitted|DelegationsPassedOver|ReadIn|Annulment|BallotAnnulled|BallotClosed|VoteIntention|SealFault)/;
 
 export function useBallot(id: string | null): Ballot | null {
   return useBallotQuery(id).ballot;

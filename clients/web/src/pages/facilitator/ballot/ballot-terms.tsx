@@ -137,7 +137,7 @@ interface ChoiceProps {
   readonly onChoose: (value: string) => void;
 }
 
-function Choice({ label, kind, value, of, off, majorities = [], onChoose }: ChoiceProps) {
+export function Choice({ label, kind, value, of, off, majorities = [], onChoose }: ChoiceProps) {
   const labelOf = (one: string): string =>
     kind === "majority"
       ? majorityLabel(

@@ -84,7 +84,7 @@ export function CloseVoteDialog({ opened, onClose }: CloseVoteDialogProps) {
   );
 }
 
-function WithoutVote({ ballot }: { readonly ballot: Ballot }) {
+export function WithoutVote({ ballot }: { readonly ballot: Ballot }) {
   const { seats } = useRoundTable();
   const { voted, expected, isRounded } = turnoutOf(ballot, seats.values());
   if (ballot.mode === "SECRET" && voted < expected)

@@ -18,9 +18,10 @@ import { usePolledQuery } from "../../../parts/use-polled-query.js";
 import { NobodyMayVoteDialog } from "./nobody-may-vote-dialog.js";
 
 /** Takes the place of a step that the server would refuse: it says what must happen first, and leads there if it can. */
-export function ObstacleStep({ obstacle }: { readonly obstacle: Obstacle }) {
+export function ObstacleStep({ obstacle, of }: { readonly obstacle: Obstacle; readonly of?: TextDetails }) {
   const { roundTable, chooseText } = useRoundTable();
-  const { text } = useProgress();
+  const current = useProgress().text;
+  const text = of ?? current;
   const { show } = usePanel();
   const opening = useOpening();
   const [, navigate] = useLocation();
@@ -55,7 +56,7 @@ export function ObstacleStep({ obstacle }: { readonly obstacle: Obstacle }) {
   return <NextButton label={label} note={note} onPress={run} />;
 }
 
-function sentenceOn(obstacle: Obstacle, text: TextDetails | null, { quorum, conference }: RoundTable): string {
+export function sentenceOn(obstacle: Obstacle, text: TextDetails | null, { quorum, conference }: RoundTable): string {
   if (obstacle === "ballots") return t("quota.ballots", { limit: QUOTAS.ballots });
   if (obstacle === "quorum")
     return t("obstacle.quorum", { present: quorum.presentCount, required: quorum.requiredCount });

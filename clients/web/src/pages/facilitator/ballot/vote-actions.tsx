@@ -13,6 +13,7 @@ import type { Closable } from "../../../parts/form-dialog.js";
 import { ForwardDialog } from "../../../parts/forward-dialog.js";
 import { ReasonDialog } from "../../../parts/reason-dialog.js";
 import { openAmendments } from "../../../parts/text/voting-order.js";
+import { useReviseAgain } from "./disagreement.js";
 import { MotionDialog } from "./motion-dialog.js";
 import { OpenBallotDialog } from "./open-ballot-dialog.js";
 import { ReadInDialog } from "./read-ins.js";
@@ -50,11 +51,12 @@ export function useVoteActions(): ChairAction[] {
     ),
     action("setAside", motion, opening(MotionDialog, { text: text! })),
     action("voteOnParts", motion, opening(MotionDialog, { text: text!, paragraphIds: [] })),
+    useReviseAgain(text),
     ...(roundTable.kind === "REGIONAL" ? [action("forward", forward, opening(ForwardDialog, { text: text! }))] : []),
   ];
 }
 
-function CancelBallotDialog({ ballot, onClose }: Closable & { readonly ballot: Ballot }) {
+export function CancelBallotDialog({ ballot, onClose }: Closable & { readonly ballot: Ballot }) {
   const cancel = useAction(FacilitatorCancelBallotDocument);
   const report = useReportChange();
   const run = async (reason: string): Promise<boolean> => {

@@ -1,13 +1,9 @@
 import { ItemPrioritiesDocument } from "../../../api/generated/priority-table.js";
-import { TextsFromRegionsDocument } from "../../../api/generated/regions.js";
-import { isUndecided } from "../../../features/chair/questions.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { Item } from "../../../features/chair/types.js";
 import { regionCount } from "../../../features/priority-table/regions.js";
 import { PageTable, PriorityTable } from "../../../features/priority-table/shown-table.js";
-import { TextsToDecide } from "../../../features/priority-table/texts-to-decide.js";
 import { ofType } from "../../../live/event-subjects.js";
-import { list } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 
@@ -23,7 +19,6 @@ export function RegionsResults({ item }: { readonly item: Item }) {
       ) : (
         <OwnTable item={item} />
       )}
-      <TextsToEndorse item={item} />
     </>
   );
 }
@@ -43,17 +38,4 @@ function OwnTable({ item }: { readonly item: Item }) {
       <PageTable table={table} />
     </section>
   );
-}
-
-function TextsToEndorse({ item }: { readonly item: Item }) {
-  const { chooseText } = useRoundTable();
-  const { data } = useRoundTableQuery(
-    TextsFromRegionsDocument,
-    { id: item.id, locale: locale() },
-    { changedBy: ofType(/^Recommendations?(Received|Merged)/), pause: item.recommendations.length === 0 },
-  );
-  const texts = (data?.node?.__typename === "AgendaItem" ? data.node.recommendations : [])
-    .filter((text) => isUndecided(text) && text.origins.length > 0)
-    .map(({ id, title, origins }) => ({ id, title, from: list(origins.map(({ bodyTitle }) => bodyTitle)) }));
-  return <TextsToDecide heading={t("split.toEndorse", { count: texts.length })} texts={texts} onChoose={chooseText} />;
 }

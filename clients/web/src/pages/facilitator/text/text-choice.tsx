@@ -10,13 +10,13 @@ import { Menu } from "../../../parts/menu.js";
 import { useTextListActions } from "./text-actions.js";
 
 /** "Text 1 of 2": the texts and drafts of the item, and the actions that change this list. */
-export function TextChoice() {
+export function TextChoice({ isOfList = false }: { readonly isOfList?: boolean }) {
   const { item, textId, drafts, draftId, chooseText, chooseDraft, reloadDrafts } = useRoundTable();
   const actions = useTextListActions();
   const texts = item?.recommendations ?? [];
   const own = drafts.filter(({ agendaItemId }) => agendaItemId === item?.id);
   const ids = [...texts, ...own].map(({ id }) => id);
-  const shownId = draftId ?? textId ?? "";
+  const shownId = isOfList ? "" : (draftId ?? textId ?? "");
   if (ids.length === 0 && actions.every(({ lack }) => lack)) return null;
   const label = ids.includes(shownId)
     ? t("text.numberOf", { number: ids.indexOf(shownId) + 1, count: ids.length })

@@ -1,10 +1,12 @@
 import { ActionMenu } from "../../../features/chair/action-menu.js";
+import { afterObjection } from "../../../features/chair/disagreement.js";
 import { amendmentsToDecide, lastBallotOnWhole } from "../../../features/chair/stage.js";
 import { useText } from "../../../features/chair/text-query.js";
 import { t } from "../../../messages/messages.js";
 import { Loading } from "../../../parts/loading.js";
 import { Paragraphs } from "../../../parts/text/paragraphs.js";
 import { BallotPanel } from "../ballot/ballot-panel.js";
+import { AfterTie } from "../ballot/disagreement.js";
 import { useVoteActions } from "../ballot/vote-actions.js";
 import { Change } from "./changes.js";
 import { TextChoice } from "./text-choice.js";
@@ -22,7 +24,7 @@ export function VoteView({ id }: { readonly id: string }) {
   );
   if (!text) return <Loading error={error} retry={refetch} />;
   const open = amendmentsToDecide(text);
-  const last = open.length === 0 ? lastBallotOnWhole(text) : undefined;
+  const last = open.length === 0 && afterObjection(text) !== "CHANGED" ? lastBallotOnWhole(text) : undefined;
   const toConfirm = text.ballots.filter((ballot) => ballot !== last && ballot.annulment?.mayConfirm);
   return (
     <div className="vote-view">
@@ -31,6 +33,7 @@ export function VoteView({ id }: { readonly id: string }) {
         <BallotPanel key={ballot.id} id={ballot.id} />
       ))}
       {text.state === "FORWARDED" && <p className="notice is-good">{t("textState.FORWARDED")}</p>}
+      <AfterTie text={text} />
       {last && <BallotPanel id={last.id} menu={menus} />}
       {!last && (
         <>

@@ -1,0 +1,67 @@
+import { useEffect, useMemo, useState } from "react";
+import { FacilitatorFocusParagraphDocument } from "../../../api/generated/facilitator-actions.js";
+import { useNeeds } from "../../../features/chair/actions.js";
+import { lastOnText } from "../../../features/chair/disagreement.js";
+import { PlainDialog } from "../../../features/chair/plain-dialog.js";
+import { endBallot } from "../../../features/chair/several-ballots.js";
+import type { TextDetails } from "../../../features/chair/types.js";
+import { useAct } from "../../../features/chair/use-act.js";
+import { AloudDialog } from "../../../features/drafting/aloud-dialog.js";
+import { DeskContext } from "../../../features/drafting/chair-context.js";
+import { useDrafting } from "../../../features/drafting/use-drafting.js";
+import { locale, t } from "../../../messages/messages.js";
+import type { Closable } from "../../../parts/form-dialog.js";
+import { Loading } from "../../../parts/loading.js";
+import { nameOf } from "../../../parts/names.js";
+import { useBallot } from "./ballot-panel.js";
+
+/** After an objection: asks which paragraph is to change, puts it on the screens if nobody votes, and opens the amendment form. */
+export function ChangeTextDialog({ text, onClose }: Closable & { readonly text: TextDetails }) {
+  const { paragraphs, original } = text.currentVersion;
+  const [paragraphId, choose] = useState(paragraphs.length === 1 ? paragraphs[0]!.paragraphId : null);
+  const ballot = useBallot(lastOnText(text)?.id ?? null);
+  const { outline, store, error } = useDrafting(text.id, null, locale());
+  const desk = useMemo(() => outline && { id: outline.text.id, outline, store }, [outline, store]);
+  const { act, send } = useAct();
+  const isFree = !useNeeds().free;
+  const closedId = ballot?.state === "CLOSED" ? ballot.id : null;
+  // In a list, the objection is not announced yet, and a text with such a ballot takes no amendment.
+  useEffect(() => void (closedId && endBallot(send, { id: closedId, state: "CLOSED" })), [closedId, send]);
+  useEffect(() => {
+    const input = { recommendationId: text.id, paragraphId };
+    if (paragraphId && isFree) void act(FacilitatorFocusParagraphDocument, { input });
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- Only the choice of a paragraph changes the screens.
+  }, [paragraphId]);
+  const objection = ballot?.objections[0];
+  if (paragraphId && desk && ballot)
+    return (
+      <DeskContext value={desk}>
+        <AloudDialog
+          paragraphId={paragraphId}
+          isOfChair={false}
+          proposedBy={objection && nameOf(objection.delegation)}
+          onClose={onClose}
+        />
+      </DeskContext>
+    );
+  return (
+    <PlainDialog title={t("endorse.whichParagraph")} onClose={onClose}>
+      {objection?.reason && (
+        <p className="notice is-warning">
+          <bdi>{nameOf(objection.delegation)}</bdi>: <bdi>{objection.reason}</bdi>
+        </p>
+      )}
+      {paragraphId ? (
+        <Loading error={error} retry={store.reload} />
+      ) : (
+        <div className="paragraph-choice">
+          {paragraphs.map(({ paragraphId: id, label, text: words }, index) => (
+            <button key={id} type="button" className="button" dir="auto" onClick={() => choose(id)}>
+              {label} {words ?? original[index]!.text}
+            </button>
+          ))}
+        </div>
+      )}
+    </PlainDialog>
+  );
+}
