@@ -486,6 +486,8 @@ describeInBrowser("the board of a breakout", () => {
       await table.asDelegate(country, "answerPoll", { pollId, choices: [1] });
     for (const mutation of ["closePoll", "showPollResults"]) await table.asChair(mutation, { pollId });
     await hall.locator(".hall-results").waitFor();
+    await hall.reload();
+    await hall.locator(".hall-results").waitFor();
     await table.asChair("showInBreakout", { breakoutId: table.breakoutId, ideaId });
     await expectTexts(hall.locator(".hall-shown-idea"), ["No scanners"]);
     await hall.context().close();

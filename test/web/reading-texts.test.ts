@@ -136,6 +136,9 @@ describeInBrowser("a text in the language of its readers", () => {
     await expectCount(phone.locator(".drafting-change"), 0);
     await expectText(shown, /^Zambia proposes a change in Arabic/);
     await filledButton(chair, "Translate Zambia’s change").waitFor();
+    const hall = await room.openHall();
+    await expectText(hall.locator(".hall-waiting"), /A change by \W*Zambia\W* waits/);
+    await hall.context().close();
     await expectText(chair.locator(".in-focus"), /This round table has no translator/);
     expect(await shown.getByRole("link").getAttribute("href")).toBe(`/en/desk/${id}`);
     await expectAccessible(chair, "a waiting proposal");

@@ -13,6 +13,7 @@ import { LatestCorrection } from "./latest-correction.js";
 import { type Change, leadInOf, type Outline, type Passage } from "./outline.js";
 import { PassageInLanguages, type TextInLanguage, useTextInLanguages } from "./scene-wordings.js";
 import { useDrafting } from "./use-drafting.js";
+import { WaitingChanges } from "./waiting-changes.js";
 
 /** Largest and smallest text size, as fractions of the screen height. */
 const PARAGRAPH_SIZES = { largest: 1 / 15, smallest: 1 / 34 };
@@ -42,6 +43,7 @@ export function DraftingScene({ id, roundTable }: { readonly id: string; readonl
         <Progress outline={outline} />
       </div>
       <Words outline={outline} />
+      <WaitingChanges outline={outline} roundTable={roundTable} />
     </>
   );
 }

@@ -30,7 +30,7 @@ export function BreakoutScene({ item, roundTable }: Pick<PartProps, "item" | "ro
     error && <p>{causeOf(error)}</p>
   );
   if (!item.presentation) return scene;
-  const step = [breakout?.shown?.id, breakout?.ranking?.id, breakout?.ranking?.isOpen].join();
+  const step = breakout ? [breakout.shown?.id, breakout.ranking?.id, breakout.ranking?.isOpen].join() : undefined;
   return (
     <PresentationFirst id={item.presentation.id} step={step}>
       {scene}

@@ -1,5 +1,5 @@
 import "./presentation-scene.css";
-import { type ReactNode, useEffect, useState } from "react";
+import type { ReactNode } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
@@ -15,11 +15,9 @@ import {
   type Question,
   usePresentation,
 } from "../../features/presentation/use-presentation.js";
+import { useNewResults } from "./use-new-results.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import { SpeakerScene } from "./speaker-scene.js";
-
-/** How long the results of a poll interrupt a breakout, in milliseconds. */
-const RESULTS_DURATION = 120_000;
 
 interface PresentationSceneProps {
   readonly id: string;
@@ -44,7 +42,7 @@ export function PresentationScene({ id, roundTable }: PresentationSceneProps) {
 interface PresentationFirstProps {
   readonly id: string;
   /** Changes when the chair goes on with the breakout, which ends the results of a poll. */
-  readonly step: string;
+  readonly step: string | undefined;
   readonly children: ReactNode;
 }
 
@@ -53,24 +51,11 @@ export function PresentationFirst({ id, step, children }: PresentationFirstProps
   const { presentation } = usePresentation(id);
   const answerCountOf = useAnswerCounts(presentation);
   const wordsOf = useHallWords(presentation?.agendaItem.id ?? null);
-  const results = useNewResults(presentation?.polls, step);
+  const results = useNewResults(id, presentation?.polls.filter(hasShownResults), step);
   const open = presentation?.polls.findLast(({ state }) => state === "OPEN");
   if (open) return <OpenPoll poll={open} count={answerCountOf(open) ?? 0} wordsOf={wordsOf} />;
   if (presentation?.shownQuestion) return <ShownQuestion question={presentation.shownQuestion} wordsOf={wordsOf} />;
   return results ? <PollResults poll={results} wordsOf={wordsOf} /> : children;
-}
-
-/** Results stay shown for good. So only those count that have appeared on this screen a moment ago. */
-function useNewResults(polls: readonly Poll[] | undefined, step: string): Poll | undefined {
-  const shown = polls?.filter(hasShownResults);
-  const ids = shown?.map(({ id }) => id).join();
-  const [old, setOld] = useState({ ids, step });
-  if (ids !== undefined && (old.ids === undefined || old.step !== step)) setOld({ ids, step });
-  useEffect(() => {
-    const timer = setTimeout(() => setOld({ ids, step }), RESULTS_DURATION);
-    return () => clearTimeout(timer);
-  }, [ids, step]);
-  return shown?.findLast(({ id }) => old.ids?.includes(id) === false);
 }
 
 const hasShownResults = ({ state, results }: Poll): boolean => state === "SHOWN" && results !== null;
