@@ -1,5 +1,6 @@
 import { createTopics, openRanking } from "./bursts.js";
 import type { Cost } from "./cluster.js";
+import { prepareEndorsing } from "./endorsing.js";
 import { followMove } from "./moving.js";
 import { fillRooms, Room, type WithId } from "./room.js";
 import type { Venue } from "./venue.js";
@@ -9,7 +10,7 @@ const AGENDA = "query ($id: ID!) { roundTable(id: $id) { agendaItems { id } } }"
 /** The ideas stay open during all busy minutes. */
 const STEPS = { ideaMinutes: 30, priorityMinutes: 5, textMinutes: 10 };
 
-/** The phones arrive at a plenary, move to their regions, work there with and without the wall, and come back. */
+/** The phones arrive at a plenary, move to their regions, work there with and without the wall, come back and endorse. */
 export async function measureSplit(venue: Venue): Promise<void> {
   const { cluster, plan, seatings } = venue;
   await venue.regions();
@@ -20,15 +21,16 @@ export async function measureSplit(venue: Venue): Promise<void> {
     const values = { ...cost, toPlenary: cost.cpu / arrival.cpu, toRegions: cost.cpu / venue.arrival!.cpu, failed };
     venue.measurements.push({ table: "Moves: times in s", labels: { step }, values });
   };
-  const move = async (step: string, name: string, input: object): Promise<void> => {
+  const measure = async (step: string, work: () => Promise<void>): Promise<void> => {
     const earlier = venue.failedRequests.length;
-    const cost = await cluster.costOf(step, async () => {
+    report(step, await cluster.costOf(step, work), venue.failedRequests.length - earlier);
+  };
+  const move = (step: string, name: string, input: object): Promise<void> =>
+    measure(step, async () => {
       const moves = plenary.phones.map((phone) => venue.attempt(followMove(phone, plan.spreadMilliseconds)));
       await secretariat.mutate(name, input);
       await Promise.all([...moves, reloadStaff(plenary)]);
     });
-    report(step, cost, venue.failedRequests.length - earlier);
-  };
   report("arrival at the plenary", arrival, 0);
 
   const agendaItemId = await goToSecondItem(plenary);
@@ -47,6 +49,7 @@ export async function measureSplit(venue: Venue): Promise<void> {
   }
   await move("return", "BringEverybodyBack", { agendaItemId });
   requirePlaces([plenary]);
+  await measure("endorsing five texts", await prepareEndorsing(venue, plenary, agendaItemId));
 }
 
 async function goToSecondItem({ chair: { device }, place }: Room): Promise<string> {
