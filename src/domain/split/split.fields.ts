@@ -3,6 +3,7 @@ import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { languageTag } from "../../platform/graphql/locale.js";
 import { guard, inherited, signedIn } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
+import { loadRegionsThatMet } from "../breakout/regions-that-met.js";
 import { Conference } from "../conference/conference.entity.js";
 import { Region } from "../conference/region.entity.js";
 import { inAllLanguages, LocalizedName } from "../conference/region.fields.js";
@@ -125,5 +126,14 @@ export class AgendaItemSplitResolver {
     const copies = await context.load(copiesOfItem, id);
     const admissions = await Promise.all(copies.map(({ roundTableId }) => admissionOf(context, roundTableId)));
     return copies.filter((_, index) => admissions[index] !== null);
+  }
+
+  @shareable
+  @FieldResolver(() => [Region], {
+    description:
+      "The regions that took part in any split on this item of the plenary, also those that brought nothing back, in the order of their round tables. It is empty until the first return.",
+  })
+  async regionsThatMet(@Root() item: AgendaItem, @Ctx() context: Context): Promise<Region[]> {
+    return (await loadRegionsThatMet(context, item)).map(({ region }) => region);
   }
 }
