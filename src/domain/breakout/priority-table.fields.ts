@@ -2,7 +2,9 @@ import { Arg, Ctx, FieldResolver, ID, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { languageTag, Locale, textIn } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
+import { Region } from "../conference/region.entity.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { loadRegionOf } from "../round-table/load-region.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { agendaItemById, agendaOf } from "../round-table/round-table.loaders.js";
 import { reportedTopicsOf } from "./breakout.loaders.js";
@@ -82,6 +84,15 @@ export class PriorityReportResolver {
   })
   name(@Root() report: PriorityReport, @titleLocale locale: Locale | null): string {
     return textIn(locale, report.name, report.nameTranslations);
+  }
+
+  @shareable
+  @FieldResolver(() => Region, {
+    nullable: true,
+    description: "The region that reported; null if the round table has none.",
+  })
+  region(@Root() { roundTableId }: PriorityReport, @Ctx() context: Context): Promise<Region | null> {
+    return loadRegionOf(context, roundTableId);
   }
 
   @shareable
