@@ -37,8 +37,8 @@ it("the report of a region has its priorities, its corrected texts and what is n
 
   await step("everybody at the round table gets the same, and nobody else gets it", async () => {
     const words = await wordsOf(head, id);
-    expect(words).toMatch(/1\nTraining\n2[^]*Replies \(Corr\.1\)[^]*Adopted: 1 for[^]*within three months/);
-    expect(words).toMatch(/Not decided\n.*\/AFR\/R\.1\n[^]*Item 2: [^]*The item was deferred/);
+    expect(words).toMatch(/Replies \(Corr\.1\)[^]*Adopted: 1 for[^]*within three months[^]*1\nTraining\n2/);
+    expect(words).toMatch(/Not decided\n[^]*\/AFR\/R\.1 · Item 1\n[^]*Item 2, .*, was deferred/);
     for (const person of admitted) expect(await wordsOf(as[person], id)).toBe(words);
     for (const person of outsiders) expect((await download(as[person], `/files/report/${id}/en.docx`)).ok).toBe(false);
   });
@@ -60,7 +60,7 @@ it("the report of a region has its priorities, its corrected texts and what is n
 
   await step("the plenary's report has the priorities of the regions, but not their texts", async () => {
     const words = await wordsOf(head, conference.roundTableIds.get("plenary")!);
-    expect(words).toMatch(/The priorities of the regions[^]*Training[^]*No text was adopted/);
+    expect(words).toMatch(/No text was adopted[^]*\nAfrica\n[^]*Training/);
     expect(words).not.toContain("Replies");
   });
 });
@@ -72,13 +72,13 @@ it("the files of a lone round table wait for the announcement, and are provision
   const ballotId = await table.openBallot({ tallyVisibility: "TURNOUT" });
   await change(zambia, "castVote", { ballotId, choice: "FOR" });
   await change(chair, "closeBallot", { ballotId });
-  expect(await wordsOf(zambia, roundTableId)).toMatch(/No text was adopted\.\nNot decided\nPorts/);
+  expect(await wordsOf(zambia, roundTableId)).toMatch(/No text was adopted\.\nNot decided\nText\nOutcome\nPorts/);
 
   await change(chair, "declareDecision", { ballotId });
   await change(chair, "closeRoundTable", { roundTableId });
   const both = async () =>
     (await wordsOf(zambia, roundTableId)) + (await wordsOf(zambia, conferenceId, "en", "conclusions"));
-  expect(await both()).toContain("Adopted texts\nPorts");
+  expect(await both()).toContain("Decisions\nPorts");
   expect(await both()).not.toMatch(/provisional|so far|plenary|region|not decided/i);
 
   await change(chair, "reopenRoundTable", { roundTableId, reason: "Closed too early." });
@@ -97,6 +97,6 @@ it("counts the reservations to a consensus, and names no delegation", async () =
     statement: "Not for river ports.",
   });
   const words = await wordsOf(meeting.chair, meeting.roundTableId);
-  expect(words).toMatch(/Objections: 0\.\s*Reservations: 1\./);
+  expect(words).toMatch(/Adopted by consensus\nReservations: 1\./);
   expect(words).not.toContain("Kenya");
 });

@@ -237,7 +237,7 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
   await step("the report says from which region each text came", async () => {
     const report = await download(japan, `/files/report/${roundTableId}/en.docx`);
     const words = (await docxParagraphs(new Uint8Array(await report.arrayBuffer()))).join("\n");
-    expect(words).toMatch(/Scanners\n.*Africa[^]*Not decided\nRegisters.*Europe/);
+    expect(words).toMatch(/Scanners\n.*Africa[^]*Not decided\n[^]*?Registers\n.*\nFrom: Europe/);
   });
 
   await step("a used key neither splits again nor ends the next split", async () => {

@@ -13,6 +13,7 @@ export enum FileKind {
   COMMENTS = "COMMENTS",
   CLEAN_TEXT = "CLEAN_TEXT",
   REPORT = "REPORT",
+  FULL_REPORT = "FULL_REPORT",
 }
 registerEnumType(FileKind, {
   name: "FileKind",
@@ -39,7 +40,11 @@ registerEnumType(FileKind, {
     },
     REPORT: {
       description:
-        "What a round table agreed: its priorities, its adopted texts with their results, and what is not decided. Not as CSV.",
+        "The report to send: the decisions of a round table, what each region brought, and how many attended. It names no delegation. Not as CSV.",
+    },
+    FULL_REPORT: {
+      description:
+        "The internal record: the report with the attendance list, and the ideas and unadopted texts that the viewer may read. Only `fullReportFiles` has this kind. Not as CSV.",
     },
   },
 });

@@ -86,10 +86,19 @@ export class RoundTableFilesResolver {
   @shareable
   @FieldResolver(() => [DocumentFile], {
     description:
-      "The report with priorities and adopted texts as files. Until the close, it says that it is provisional.",
+      "The report to send as files, the same for all viewers. Until the close, it says that it is provisional.",
   })
   reportFiles(@Root() { id }: RoundTable, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
     return filesOf([FileKind.REPORT], id, locale);
+  }
+
+  @shareable
+  @FieldResolver(() => [DocumentFile], {
+    description:
+      "The internal record as files. It is not for circulation: that of a plenary has unpublished work of each region to which the viewer is admitted.",
+  })
+  fullReportFiles(@Root() { id }: RoundTable, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
+    return filesOf([FileKind.FULL_REPORT], id, locale);
   }
 }
 

@@ -22,7 +22,7 @@ import { readFollowUp } from "./contents/follow-up.js";
 import { readNegotiatingText } from "./contents/negotiating-text.js";
 import { readPriorities } from "./contents/priorities.js";
 import type { Query } from "./contents/query.js";
-import { readReport } from "./contents/report.js";
+import { readFullReport, readReport } from "./contents/report/report.js";
 import { readSummaryRecord } from "./contents/summary-record.js";
 import { withEmblem } from "./contents/with-emblem.js";
 import type { Document } from "./document.js";
@@ -42,6 +42,7 @@ const CONTENTS: Record<FileKind, (query: Query, locale: Locale) => Promise<Docum
   COMMENTS: readComments,
   CLEAN_TEXT: readCleanText,
   REPORT: readReport,
+  FULL_REPORT: readFullReport,
 };
 
 const MEDIA_TYPES: Record<FileFormat, string> = {

@@ -11,9 +11,11 @@ type Cell = { readonly rank: number; readonly count: number } | null | undefined
 /** Says who has reported priorities. A report leaves out deleted topics, so it explains a gap in the ranks of `cells`. */
 export function reportSentence(wording: Wording, { isBySupport, ...report }: Report, cells: readonly Cell[]): string {
   if (isBySupport) return wording.text("priorities.bySupport", report);
-  const ranks = cells.flatMap((cell) => (cell && cell.count > 0 ? cell.rank : [])).sort((a, b) => a - b);
   const sentence = wording.text("priorities.report", report);
-  return ranks.some((rank, index) => rank > index + 1)
-    ? `${sentence} ${wording.text("priorities.missingRank")}`
-    : sentence;
+  return hasMissingRank(cells) ? `${sentence} ${wording.text("priorities.missingRank")}` : sentence;
+}
+
+export function hasMissingRank(cells: readonly Cell[]): boolean {
+  const ranks = cells.flatMap((cell) => (cell && cell.count > 0 ? cell.rank : [])).sort((a, b) => a - b);
+  return ranks.some((rank, index) => rank > index + 1);
 }

@@ -1,10 +1,12 @@
 import { arAmendments } from "./amendment-wording.ar.js";
 import { arProceedings } from "./proceedings-wording.ar.js";
+import { arReport } from "./report-wording.ar.js";
 import type { en } from "./wording.en.js";
 
 export const ar: typeof en = {
   ...arAmendments,
   ...arProceedings,
+  ...arReport,
   "attendance.title": "قائمة الحضور",
   "attendance.none": "لم يُسجَّل حضور الأعضاء.",
   "attendance.count": "عدد وفود الأعضاء التي حضرت: {attended} من أصل {members}.",
@@ -278,12 +280,6 @@ export const ar: typeof en = {
   "record.WITHDRAWN": "سُحب {symbol}.",
   "record.FORWARDED": "أُحيل {symbol} إلى الجلسة العامة.",
   "record.MERGED": "دُمج {symbol} مع نصوص أخرى.",
-  "report.title": "ما اتفقنا عليه",
-  "report.reservations": "التحفظات: {count}. ويرد نصها في المحضر الموجز.",
-  "report.adopted": "النصوص المعتمدة",
-  "report.noneAdopted": "لم يُعتمد أي نص.",
-  "report.notAdopted": "النصوص غير المعتمدة",
-  "report.undecided": "ما لم يُبتّ فيه",
   timeZone: "المنطقة الزمنية: {timeZone}",
   yes: "نعم",
 };

@@ -1,10 +1,12 @@
 import { enAmendments } from "./amendment-wording.en.js";
 import { enProceedings } from "./proceedings-wording.en.js";
+import { enReport } from "./report-wording.en.js";
 
 /** The wording of documents in English. The other languages have the same keys and placeholders. */
 export const en = {
   ...enAmendments,
   ...enProceedings,
+  ...enReport,
   "attendance.title": "Attendance",
   "attendance.none": "No attendance of members was recorded.",
   "attendance.count": "{attended} of {members} member delegations attended.",
@@ -284,12 +286,6 @@ export const en = {
   "record.WITHDRAWN": "{symbol} was withdrawn.",
   "record.FORWARDED": "{symbol} was forwarded to the plenary.",
   "record.MERGED": "{symbol} was merged with other texts.",
-  "report.title": "What we agreed",
-  "report.reservations": "Reservations: {count}. Their words are in the summary record.",
-  "report.adopted": "Adopted texts",
-  "report.noneAdopted": "No text was adopted.",
-  "report.notAdopted": "Texts not adopted",
-  "report.undecided": "Not decided",
   timeZone: "Time zone: {timeZone}",
   yes: "Yes",
 };

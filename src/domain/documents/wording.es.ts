@@ -1,10 +1,12 @@
 import { esAmendments } from "./amendment-wording.es.js";
 import { esProceedings } from "./proceedings-wording.es.js";
+import { esReport } from "./report-wording.es.js";
 import type { en } from "./wording.en.js";
 
 export const es: typeof en = {
   ...esAmendments,
   ...esProceedings,
+  ...esReport,
   "attendance.title": "Lista de asistencia",
   "attendance.none": "No se registró la asistencia de miembros.",
   "attendance.count": "Delegaciones miembros que asistieron: {attended} de {members}.",
@@ -287,12 +289,6 @@ export const es: typeof en = {
   "record.WITHDRAWN": "Se retiró {symbol}.",
   "record.FORWARDED": "Se remitió {symbol} al pleno.",
   "record.MERGED": "{symbol} se fusionó con otros textos.",
-  "report.title": "Lo que acordamos",
-  "report.reservations": "Reservas: {count}. Su texto figura en el acta resumida.",
-  "report.adopted": "Textos aprobados",
-  "report.noneAdopted": "No se aprobó ningún texto.",
-  "report.notAdopted": "Textos no aprobados",
-  "report.undecided": "Sin decidir",
   timeZone: "Zona horaria: {timeZone}",
   yes: "Sí",
 };

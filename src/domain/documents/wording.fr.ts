@@ -1,10 +1,12 @@
 import { frAmendments } from "./amendment-wording.fr.js";
 import { frProceedings } from "./proceedings-wording.fr.js";
+import { frReport } from "./report-wording.fr.js";
 import type { en } from "./wording.en.js";
 
 export const fr: typeof en = {
   ...frAmendments,
   ...frProceedings,
+  ...frReport,
   "attendance.title": "Liste de présence",
   "attendance.none": "Aucune présence de membres n’a été enregistrée.",
   "attendance.count": "Délégations membres ayant participé : {attended} sur {members}.",
@@ -288,12 +290,6 @@ export const fr: typeof en = {
   "record.WITHDRAWN": "{symbol} a été retiré.",
   "record.FORWARDED": "{symbol} a été transmis à la plénière.",
   "record.MERGED": "{symbol} a été fusionné avec d’autres textes.",
-  "report.title": "Ce dont nous sommes convenus",
-  "report.reservations": "Réserves : {count}. Leur texte figure dans le compte rendu.",
-  "report.adopted": "Textes adoptés",
-  "report.noneAdopted": "Aucun texte n’a été adopté.",
-  "report.notAdopted": "Textes non adoptés",
-  "report.undecided": "Sans décision",
   timeZone: "Fuseau horaire : {timeZone}",
   yes: "Oui",
 };

@@ -72,7 +72,7 @@ const COLUMNS = [
 ];
 
 /** Returns one seat for each delegation that is counted or has attended. */
-function listedSeats(seats: readonly Seat[]): Seat[] {
+export function listedSeats(seats: readonly Seat[]): Seat[] {
   return [...groupBy(seats, (seat) => seat.delegation.id).values()].flatMap(
     (own) => own.find(({ isCounted }) => isCounted) ?? own.find(({ firstCheckedInAt }) => firstCheckedInAt) ?? [],
   );
@@ -112,18 +112,21 @@ function changesOf(seats: readonly Seat[], wording: Wording): Block[] {
   ];
 }
 
+export const ATTENDANCE_COUNTS = "memberCount attendedCount totalAttendedCount withoutCheckInCount isCountedAtBallot";
+
+export const SEATS = `seats { isCounted beganAt endedAt isPresent firstCheckedInAt ${DELEGATION} delegation { id } }`;
+
 const ATTENDANCE = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
     ${ROUND_TABLE}
     attendanceRecord {
-      memberCount attendedCount totalAttendedCount withoutCheckInCount isCountedAtBallot
-      seats { isCounted beganAt endedAt isPresent firstCheckedInAt ${DELEGATION} delegation { id } }
+      ${ATTENDANCE_COUNTS} ${SEATS}
       calls { at present: correctedPresentCount members: memberCount }
     }
   }
 }`);
 
-interface Seat extends WithDelegation {
+export interface Seat extends WithDelegation {
   delegation: WithDelegation["delegation"] & { id: string };
   isCounted: boolean;
   beganAt: string | null;

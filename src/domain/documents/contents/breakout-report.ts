@@ -51,12 +51,18 @@ export async function readBreakoutReport(query: Query, locale: Locale): Promise<
 }
 
 /** Equal support is ordered by the words, because the order of posting could give an author away. */
-function groupsOf({ topics, ranking, ideas }: BreakoutData, { language }: Wording): Group[] {
+export function bySupport<Idea extends Pick<IdeaData, "supportCount" | "body" | "kind">>(
+  ideas: readonly Idea[],
+  { language }: Wording,
+): Idea[] {
   const collator = new Intl.Collator(language);
-  const sorted = ideas.toSorted(
+  return ideas.toSorted(
     (a, b) => b.supportCount - a.supportCount || collator.compare(a.body, b.body) || collator.compare(a.kind, b.kind),
   );
-  const byTopic = groupBy(sorted, ({ topic }) => topic?.id ?? null);
+}
+
+function groupsOf({ topics, ranking, ideas }: BreakoutData, wording: Wording): Group[] {
+  const byTopic = groupBy(bySupport(ideas, wording), ({ topic }) => topic?.id ?? null);
   const all = new Map([...topics, ...ideas.flatMap(({ topic }) => topic ?? [])].map((topic) => [topic.id, topic]));
   const ranked = ranking?.result?.flatMap(({ topic }) => all.get(topic.id) ?? []) ?? [];
   return [...new Set([...ranked, ...all.values()]), ...(byTopic.has(null) ? [null] : [])].map((topic) => ({

@@ -53,7 +53,7 @@ export async function readPriorities(query: Query, locale: Locale): Promise<Docu
   };
 }
 
-export function priorityTableBlocks(table: PriorityTable, wording: Wording): Block[] {
+function priorityTableBlocks(table: PriorityTable, wording: Wording): Block[] {
   const { reports, agendaItem: item } = table;
   const heading = item && wording.text("record.item", { number: item.position, title: item.title });
   const blocks: Block[] = [
@@ -78,6 +78,11 @@ const filledRows = ({ rows }: PriorityTable): PriorityTable["rows"] =>
 
 const byMachine = (text: string | null): Translated => ({ translations: text ? [{ text, isByMachine: true }] : [] });
 
+export const withMachineTitle = (
+  { title, machineTitle }: { readonly title: string; readonly machineTitle: string | null },
+  wording: Wording,
+): string => withTranslation(title, byMachine(machineTitle), wording);
+
 function tableOf(wording: Wording, { reports, rows }: PriorityTable, first: number): Block {
   const shown = reports.slice(first, first + REGIONS_IN_TABLE);
   return {
@@ -85,7 +90,7 @@ function tableOf(wording: Wording, { reports, rows }: PriorityTable, first: numb
     widths: [23, ...shown.map(() => 65 / shown.length), 12],
     header: [wording.text("priorities.topic"), ...shown.map(({ name }) => name), wording.text("priorities.total")],
     rows: rows.map(({ title, machineTitle, cells, total }) => [
-      withTranslation(title, byMachine(machineTitle), wording),
+      withMachineTitle({ title, machineTitle }, wording),
       ...cells.slice(first, first + REGIONS_IN_TABLE).map((cell, index) => cellText(cell, shown[index]!.isBySupport)),
       String(total),
     ]),
@@ -98,7 +103,7 @@ function cellText(cell: Cell | null, isBySupport: boolean): string {
   return cell.count > 0 ? `${cell.rank} (${cell.count})` : "(0)";
 }
 
-export const PRIORITY_TABLES = `priorityTables {
+const PRIORITY_TABLES = `priorityTables {
   agendaItem { position title(locale: $locale) }
   reports { name(locale: $locale) question(locale: $locale) answerCount isBySupport }
   rows { title(locale: $locale) machineTitle(locale: $locale) total cells { topic: title(locale: $locale) rank count } }
@@ -113,7 +118,7 @@ interface RoundTable extends RoundTableData {
   priorityTables: PriorityTable[];
 }
 
-export interface PriorityTable {
+interface PriorityTable {
   agendaItem: { position: number; title: string } | null;
   reports: { name: string; question: string; answerCount: number; isBySupport: boolean }[];
   rows: {

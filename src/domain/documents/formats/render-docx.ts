@@ -16,6 +16,7 @@ import { INDENT, WordLists } from "./docx-lists.js";
 import { mastheadTable, pageMargins, TEXT_WIDTH } from "./docx-masthead.js";
 import { runOptions, runs } from "./docx-runs.js";
 import { printable } from "./printable.rules.js";
+import { isShortRow } from "./short-row.rules.js";
 
 // Distances are in twentieths of a point, and sizes of letters in halves of a point.
 /** A generous width of one letter, and the gap between columns that tabs separate. */
@@ -37,9 +38,11 @@ export function renderDocx(pages: Pages): Promise<Buffer> {
   const { language, title, blocks, versionMark } = pages;
   const tracker = new Tracker();
   const lists = new WordLists();
-  const children = blocks.flatMap((block): (Table | Paragraph)[] =>
-    block.kind === "table" ? [table(block, language)] : paragraphs(block, language, tracker, lists),
-  );
+  const children = blocks.flatMap((block, index): (Table | Paragraph)[] => {
+    if (block.kind !== "table") return paragraphs(block, language, tracker, lists);
+    // Word joins tables that touch each other.
+    return [...(blocks[index - 1]?.kind === "table" ? [new Paragraph({})] : []), table(block, language)];
+  });
   const document = new Document({
     title,
     creator: "Rotunda",
@@ -168,12 +171,15 @@ function table({ widths, header, rows }: TableBlock, language: string): Table {
   const cell = (text: string, bold: boolean): TableCell => {
     const children = runs(isolateLines(text, language), bidirectional, { bold, size: 19 });
     return new TableCell({
-      children: [new Paragraph({ bidirectional, spacing: { before: 50, after: 50 }, children })],
+      children: [
+        new Paragraph({ bidirectional, ...(bold && { keepNext: true }), spacing: { before: 50, after: 50 }, children }),
+      ],
     });
   };
   const row = (texts: readonly string[]): TableRow =>
     new TableRow({
       ...(texts === header ? { tableHeader: true } : {}),
+      ...(isShortRow(texts, widths) ? { cantSplit: true } : {}),
       children: texts.map((text) => cell(text, texts === header)),
     });
   const none = { style: "none" } as const;

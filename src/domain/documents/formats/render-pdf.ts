@@ -4,6 +4,7 @@ import { compiler, replacingBoxes, SET_FONTS } from "./pdf-fonts.js";
 import { splitLines, withGaps } from "./pdf-lines.rules.js";
 import { placeEmblem } from "./place-emblem.rules.js";
 import { printable } from "./printable.rules.js";
+import { isShortRow } from "./short-row.rules.js";
 
 /** Returns a PDF file. The texts reach Typst as JSON and never as part of the template, so markup in them does nothing. */
 export function renderPdf(pages: Pages): Buffer {
@@ -68,7 +69,11 @@ function prepare(block: Block, language: string, show: (text: string) => string)
         const width = (TEXT_WIDTH * block.widths[column]!) / 100 - 2 * CELL.inset;
         return { width, lines: splitLines(isolateLines(show(text), language), width / CELL.size) };
       });
-    return { ...block, header: block.header ? cells(block.header) : null, rows: block.rows.flatMap(cells) };
+    const rows = block.rows.flatMap((row) => {
+      const isShort = isShortRow(row, block.widths);
+      return cells(row).map((cell) => ({ ...cell, isShort }));
+    });
+    return { ...block, header: block.header ? cells(block.header) : null, rows };
   }
   const { kind, text, label = null, indent = 0 } = block;
   const size = SIZES[kind] ?? 10.5;
@@ -145,7 +150,7 @@ ${SET_FONTS}
       inset: (x: ${CELL.inset}pt, y: 6pt),
       stroke: (x: none, y: 0.4pt + luma(190)),
       ..if part.header != none { (table.header(..part.header.map(cell => text(weight: 600, body(cell)))),) },
-      ..part.rows.map(body),
+      ..part.rows.map(cell => table.cell(breakable: not cell.isShort, body(cell))),
     )
   } else {
     set text(dir: if part.rtl { rtl } else { ltr }, size: part.size * 1pt)
