@@ -2,6 +2,8 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { openRanking } from "../support/breakout.js";
 import { issueCorrigendum } from "../support/corrigenda.js";
+import { adoptInRegion, decideText, mergeTexts, textsTitled } from "../support/report-back.js";
+import { bringBack, openMeeting, rank as rankInRegion, split } from "../support/split.js";
 import { step } from "../support/step.js";
 import { change } from "../support/structure.js";
 import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
@@ -74,6 +76,9 @@ describeInBrowser("the ending of a meeting", () => {
       const button = phone.getByRole("button", { name: "Download the report" });
       const [file] = await Promise.all([phone.waitForEvent("download"), button.click()]);
       expect(file.suggestedFilename()).toBe("report-HNCB-15-AFR-en.pdf");
+      const record = phone.getByRole("button", { name: "Internal record, not for circulation" });
+      const [internal] = await Promise.all([phone.waitForEvent("download"), record.click()]);
+      expect(internal.suggestedFilename()).toBe("full-report-HNCB-15-AFR-en.pdf");
     });
 
     await step("a corrigendum reaches both", async () => {
@@ -100,8 +105,36 @@ describeInBrowser("the ending of a meeting", () => {
       for (const code of ["demo-observer", "demo-delegate-zm"]) {
         const { page } = await environment.visit(code, `/table/${plenary.id}`);
         await expectText(page, /No text was adopted/);
-        await expectText(page, /The priorities of the regions\s+1\s[^]*Biometric checks/);
+        await expectText(page, /The priorities of the regions\D+1\s[^]*Biometric checks/);
       }
     });
+  });
+
+  it("names the regions of each text, and the hall shows topics and words in all its languages", async () => {
+    const meeting = await openMeeting(environment.server, "KE FR", { workingLanguages: ["EN", "FR"] });
+    const { chair, heads, roundTableId, agendaItemId } = meeting;
+    const { AFRICA: africa, EUROPE: europe } = await split(chair, agendaItemId);
+    const { topicIds } = await rankInRegion(chair, heads["KE"]!, africa!, ["Training", "Money"]);
+    await change(chair, "renameIdeaTopic", { topicId: topicIds[0], locale: "FR", title: "Formation" });
+    await adoptInRegion(chair, heads["KE"]!, africa!, "Ports");
+    await adoptInRegion(chair, heads["FR"]!, europe!, "Ports");
+    await bringBack(chair, agendaItemId);
+    const recommendationId = await mergeTexts(
+      chair,
+      agendaItemId,
+      await textsTitled(chair, roundTableId, "Ports"),
+      "Ports",
+    );
+    const french = { locale: "FR", title: "Contrôles", text: "Exhorte les membres à contrôler les voitures." };
+    await change(chair, "fileTranslation", { recommendationId, expectedVersion: 1, isConformed: true, ...french });
+    await decideText(chair, recommendationId);
+    const { accessCode } = await change(chair, "openHallScreen", { roundTableId }, "accessCode");
+    await change(chair, "closeRoundTable", { roundTableId });
+
+    const { page: laptop } = await environment.visit(meeting.accessCode, `/table/${roundTableId}`);
+    await expectText(laptop, /Ports\s+By consensus\s+From: \W?Africa\W+and\W+Europe/);
+    const { page: hall } = await environment.visit(accessCode, `/table/${roundTableId}`, { width: 1920, height: 1080 });
+    await expectText(hall, /Training\s+Formation/);
+    await expectText(hall, /From: \W?Africa, Europe[^]*Afrique, Europe[^]*Urges members[^]*Exhorte les membres/);
   });
 });

@@ -1,14 +1,22 @@
-import type { EndingQuery } from "../../api/generated/types.js";
-import { t } from "../../messages/messages.js";
+import type { EndingOriginsQuery, EndingQuery } from "../../api/generated/types.js";
+import { t, type Values } from "../../messages/messages.js";
+import type { Key } from "../../parts/action.js";
 
 type RoundTable = NonNullable<EndingQuery["roundTable"]>;
+type Origins = NonNullable<EndingOriginsQuery["roundTable"]>["recommendations"];
 export type Text = RoundTable["recommendations"][number];
+export type Translate = (key: Key, values?: Values) => string;
+
+export interface AdoptedText extends Text {
+  /** The names of the regions from which it came, also through merged texts. */
+  readonly regions: readonly string[];
+}
 
 /** What the screens of a closed round table show. */
 export interface Agreed {
   readonly attendedCount: number;
   readonly rankings: readonly Ranking[];
-  readonly adopted: readonly Text[];
+  readonly adopted: readonly AdoptedText[];
   readonly notAdopted: readonly Titled[];
   readonly undecided: readonly Titled[];
 }
@@ -26,17 +34,21 @@ export interface Ranking extends Titled {
 /** The report has the lower ranks too. */
 const LAST_RANK = 5;
 
-export function agreedAt(roundTable: RoundTable): Agreed {
+/** `t` has the language in which the round table was loaded. */
+export function agreedAt(roundTable: RoundTable, origins: Origins, t: Translate): Agreed {
   const { attendanceRecord, agendaItems, recommendations } = roundTable;
   const textsIn = (...states: Text["state"][]): Text[] => recommendations.filter(({ state }) => states.includes(state));
   const postponed = agendaItems
     .filter(({ state }) => state === "DEFERRED")
-    .map(({ id, position, title }) => ({ id, title: t("ending.postponed", { position, title }) }));
+    .map(({ id, position, title }) => ({ id: `postponed ${id}`, title: t("ending.postponed", { position, title }) }));
   return {
     // `attendedCount` of the API leaves out those who joined after the first ballot.
     attendedCount: attendanceRecord.totalAttendedCount,
-    rankings: rankingsOf(roundTable).filter(({ topics }) => topics.length > 0),
-    adopted: textsIn("ADOPTED", "FORWARDED", "ENDORSED"),
+    rankings: rankingsOf(roundTable, t).filter(({ topics }) => topics.length > 0),
+    adopted: textsIn("ADOPTED", "FORWARDED", "ENDORSED").map((text) => ({
+      ...text,
+      regions: regionsOf(text, origins),
+    })),
     notAdopted: textsIn("NOT_ADOPTED", "DEFERRED"),
     undecided: [...textsIn("PROPOSED", "UNDER_CONSIDERATION"), ...postponed],
   };
@@ -54,7 +66,13 @@ export function resultOf({ decision, state, corrigenda }: Text): string {
     .join(" · ");
 }
 
-function rankingsOf({ id, agendaItems, priorityTables }: RoundTable): Ranking[] {
+function regionsOf(text: Text, origins: Origins): string[] {
+  const ancestors = origins.find(({ id }) => id === text.id)?.lineage.ancestors ?? [];
+  const forwarded = ancestors.filter(({ relation }) => relation === "FORWARDED");
+  return [...new Set(forwarded.map(({ region, bodyTitle }) => region?.name ?? bodyTitle))];
+}
+
+function rankingsOf({ id, agendaItems, priorityTables }: RoundTable, t: Translate): Ranking[] {
   const own = agendaItems.flatMap(({ id, title, breakout }) => {
     if (!breakout?.ranking?.result) return [];
     const { answerCount, result } = breakout.ranking;

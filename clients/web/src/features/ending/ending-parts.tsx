@@ -1,4 +1,5 @@
 import "./ending.css";
+import type { ReactNode } from "react";
 import type { AdoptedWordingFragment } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
@@ -7,22 +8,26 @@ import { isLong } from "../../parts/topic-title.js";
 import { Marks } from "../translation/marks.js";
 import type { Agreed, Ranking, Titled } from "./agreed.js";
 
+interface WithTitles {
+  /** The hall shows each title in all its languages. */
+  readonly titleOf?: (titled: Titled) => ReactNode;
+}
+
+const plainTitle = ({ title }: Titled): ReactNode => <bdi>{title}</bdi>;
+
 /** The first priorities of an item, or of all regions. */
-export function RankedTopics({ ranking: { title, topics, answerCount } }: { readonly ranking: Ranking }) {
+export function RankedTopics({ ranking, titleOf = plainTitle }: WithTitles & { readonly ranking: Ranking }) {
+  const { topics, answerCount } = ranking;
   return (
     <div className="ending-ranking" data-long={topics.some((topic) => isLong(topic.title)) || undefined}>
-      <h3>
-        <bdi>{title}</bdi>
-      </h3>
+      <h3>{titleOf(ranking)}</h3>
       <ol>
         {topics.map(({ id, rank, title, count }) => (
           <li key={id}>
             <span className="ending-rank" data-rank={rank}>
               {number(rank)}
             </span>
-            <span>
-              <bdi>{title}</bdi>
-            </span>
+            <span>{titleOf({ id, title })}</span>
             <b aria-hidden="true">{number(count)}</b>
             <span className="ending-meter" role="img" aria-label={t("ending.namedBy", { count, total: answerCount })}>
               <i style={{ inlineSize: `${(100 * count) / answerCount}%` }} />
@@ -34,10 +39,16 @@ export function RankedTopics({ ranking: { title, topics, answerCount } }: { read
   );
 }
 
-export function AdoptedWording({ wording }: { readonly wording: AdoptedWordingFragment }) {
+interface WordingProps {
+  readonly wording: AdoptedWordingFragment;
+  /** Whether it stands in for a missing translation. */
+  readonly isUntranslated?: boolean;
+}
+
+export function AdoptedWording({ wording, isUntranslated = wording.locale !== locale() }: WordingProps) {
   return (
     <div className="ending-wording">
-      {wording.locale !== locale() && <p className="ending-note">{t("record.adoptedOriginal")}</p>}
+      {isUntranslated && <p className="ending-note">{t("record.adoptedOriginal")}</p>}
       <Marks marks={wording.marks} className="ending-note" />
       {wording.paragraphs.map(({ level, label, text }, index) => (
         <ParagraphLine key={index} level={level} label={label} lang={wording.locale.toLowerCase()} headingLevel={4}>
@@ -49,26 +60,28 @@ export function AdoptedWording({ wording }: { readonly wording: AdoptedWordingFr
 }
 
 /** What follows the adopted texts: those that failed, and what is left open. */
-export function NotAgreed({ agreed }: { readonly agreed: Agreed }) {
+export function NotAgreed({ agreed, titleOf = plainTitle }: WithTitles & { readonly agreed: Agreed }) {
   return (
     <>
       {agreed.adopted.length === 0 && <p>{t("ending.noneAdopted")}</p>}
-      <Titles heading={t("ending.notAdopted")} entries={agreed.notAdopted} />
-      <Titles heading={t("ending.undecided")} entries={agreed.undecided} />
+      <Titles heading={t("ending.notAdopted")} entries={agreed.notAdopted} titleOf={titleOf} />
+      <Titles heading={t("ending.undecided")} entries={agreed.undecided} titleOf={titleOf} />
     </>
   );
 }
 
-function Titles({ heading, entries }: { readonly heading: string; readonly entries: readonly Titled[] }) {
+function Titles({
+  heading,
+  entries,
+  titleOf,
+}: Required<WithTitles> & { readonly heading: string; readonly entries: readonly Titled[] }) {
   if (entries.length === 0) return null;
   return (
     <div className="ending-titles">
       <h2>{heading}</h2>
       <ul>
-        {entries.map(({ id, title }) => (
-          <li key={id}>
-            <bdi>{title}</bdi>
-          </li>
+        {entries.map((entry) => (
+          <li key={entry.id}>{titleOf(entry)}</li>
         ))}
       </ul>
     </div>

@@ -1,10 +1,11 @@
 import type { CombinedError } from "urql";
-import { EndingDocument } from "../../api/generated/ending.js";
+import { EndingDocument, EndingOriginsDocument } from "../../api/generated/ending.js";
+import type { Locale } from "../../api/generated/types.js";
 import { ofType } from "../../live/event-subjects.js";
 import { SHORT_SPREAD } from "../../live/round-table-feed.js";
-import { locale } from "../../messages/messages.js";
+import { locale, t } from "../../messages/messages.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
-import { type Agreed, agreedAt, type Text } from "./agreed.js";
+import { type Agreed, agreedAt, type Text, type Translate } from "./agreed.js";
 
 /** A text with up to so many paragraphs is shown whole. */
 const SHORT_TEXT = 6;
@@ -13,18 +14,35 @@ const SHORT_TEXT = 6;
 const CHANGES =
   /^(Corrigendum|Translation|BallotAnnulled|DecisionDeclared|Recommendation|PriorityTable|IdeaTopic(Deleted|Renamed))/;
 
-/** Loads what a round table agreed, and keeps it current. */
-export function useAgreed(id: string): {
+interface Reading {
+  readonly locale: Locale;
+  readonly t: Translate;
+}
+
+/** Loads what a round table agreed, and keeps it current. Without a `reading`, it loads nothing. */
+export function useAgreed(
+  id: string,
+  reading: Reading | null = { locale: locale(), t },
+): {
   readonly agreed: Agreed | null;
   readonly error: CombinedError | undefined;
   readonly refetch: () => void;
 } {
+  const variables = { id, locale: reading?.locale ?? locale() };
   const { data, error, refetch } = useRoundTableQuery(
     EndingDocument,
-    { id, locale: locale(), paragraphLimit: SHORT_TEXT + 1 },
-    { changedBy: ofType(CHANGES), spread: SHORT_SPREAD },
+    { ...variables, paragraphLimit: SHORT_TEXT + 1 },
+    { changedBy: ofType(CHANGES), spread: SHORT_SPREAD, pause: !reading },
   );
-  return { agreed: data?.roundTable ? agreedAt(data.roundTable) : null, error, refetch };
+  const roundTable = data?.roundTable;
+  const hasEndorsed = roundTable?.recommendations.some(({ state }) => state === "ENDORSED");
+  const { data: origins } = useRoundTableQuery(EndingOriginsDocument, variables, {
+    changedBy: ofType(/^(DecisionDeclared|Region)/),
+    spread: SHORT_SPREAD,
+    pause: !reading || !hasEndorsed,
+  });
+  const agreed = reading && roundTable && agreedAt(roundTable, origins?.roundTable?.recommendations ?? [], reading.t);
+  return { agreed: agreed ?? null, error, refetch };
 }
 
 /** Returns the wording if it was loaded whole. */

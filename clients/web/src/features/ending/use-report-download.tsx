@@ -16,11 +16,15 @@ export interface ReportDownload {
   readonly run: () => unknown;
   readonly isBusy: boolean;
   readonly problem: string | null;
+  /** The button for the internal record, which has the same format and language. */
+  readonly internalRecord: ReactNode;
   /** Such as "PDF, English". */
   readonly summary: string;
   /** The fields for the format and the language. */
   readonly settings: ReactNode;
 }
+
+type Field = "reportFiles" | "fullReportFiles";
 
 /** The download of what a round table agreed. It sends nothing before `run()`: `Ending` loads the server's formats. */
 export function useReportDownload(id: string): ReportDownload {
@@ -30,15 +34,15 @@ export function useReportDownload(id: string): ReportDownload {
   const formats = data?.roundTable?.reportFiles.map(({ format }) => format) ?? ["PDF", "DOCX"];
   const [chosenFormat, setFormat] = useState<string | null>(null);
   const [chosenLanguage, setLanguage] = useState<Locale | null>(null);
-  const [state, setState] = useState<"ready" | "busy" | "failed">("ready");
+  const [state, setState] = useState<"ready" | "failed" | Field>("ready");
   const format = formats.find((offered) => offered === chosenFormat) ?? formats[0]!;
   const language = chosenLanguage ?? locale();
-  const run = async (): Promise<void> => {
-    if (state === "busy") return;
-    setState("busy");
+  const download = async (field: Field): Promise<void> => {
+    if (state === field) return;
+    setState(field);
     try {
       const { data } = await queryServer(api.urql, ReportFilesDocument, { id, locale: language });
-      const files = data?.roundTable?.reportFiles ?? [];
+      const files = data?.roundTable?.[field] ?? [];
       const file = files.find((offered) => offered.format === format) ?? files[0];
       if (file) await saveResponse(await session.fetch(file.path, { signal: AbortSignal.timeout(120_000) }));
       setState(file ? "ready" : "failed");
@@ -48,8 +52,18 @@ export function useReportDownload(id: string): ReportDownload {
   };
   return {
     label: t("ending.download"),
-    run,
-    isBusy: state === "busy",
+    run: () => download("reportFiles"),
+    isBusy: state === "reportFiles",
+    internalRecord: (
+      <button
+        type="button"
+        className="button is-small"
+        aria-disabled={state === "fullReportFiles"}
+        onClick={() => void download("fullReportFiles")}
+      >
+        {t("fileKind.FULL_REPORT")}
+      </button>
+    ),
     problem: state === "failed" ? t("files.failed") : null,
     summary: [format, enumLabel("language", language)].join(comma()),
     settings: (

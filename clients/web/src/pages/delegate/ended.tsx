@@ -26,6 +26,7 @@ export function Ended({
         <button type="button" className="button is-main is-wide" aria-disabled={report.isBusy} onClick={report.run}>
           {report.label}
         </button>
+        {report.internalRecord}
       </div>
     </div>
   );

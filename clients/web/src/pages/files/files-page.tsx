@@ -45,6 +45,7 @@ export function FilesPage({ id }: { readonly id: string }) {
               <bdi>{roundTable.title}</bdi>
             </h2>
             <Downloads kind="REPORT" files={roundTable.reportFiles} />
+            <Downloads kind="FULL_REPORT" files={roundTable.fullReportFiles} />
             <Downloads kind="SUMMARY_RECORD" files={roundTable.files} />
             <Downloads kind="ATTENDANCE" files={roundTable.files} />
             <Downloads kind="PRIORITIES" files={roundTable.files} />

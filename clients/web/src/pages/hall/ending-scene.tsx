@@ -1,12 +1,13 @@
 import "./ending-scene.css";
 import type { ReactNode } from "react";
-import { resultOf } from "../../features/ending/agreed.js";
+import type { Locale } from "../../api/generated/types.js";
+import { type AdoptedText, type Agreed, resultOf, type Titled } from "../../features/ending/agreed.js";
 import { AdoptedWording, NotAgreed, RankedTopics, Seal } from "../../features/ending/ending-parts.js";
 import { shortWordingOf, useAgreed } from "../../features/ending/use-agreed.js";
-import { Multilingual, Title } from "../../features/hall/hall-languages.js";
+import { Multilingual, useHallLanguages } from "../../features/hall/hall-languages.js";
 import { PageNumber, usePagination } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
-import { t } from "../../messages/messages.js";
+import { isRightToLeft, type Language, t } from "../../messages/messages.js";
 import { Mark } from "../../parts/ballot/mark.js";
 import { BreakScene } from "./break-scene.js";
 
@@ -16,14 +17,20 @@ const SIZES = { largest: 1 / 28, smallest: 1 / 34 };
 /** Of more texts, only titles and results are shown, so that the room sees them all before it leaves. */
 const TEXTS_WITH_WORDING = 4;
 
+/** More wordings, in all languages together, follow the list of titles, so that the first page has all titles. */
+const INLINE_WORDINGS = 2;
+
 /** "What we agreed". A round table without any priority or text only says that it has ended. */
 export function EndingScene({ roundTable }: { readonly roundTable: HallRoundTable }) {
-  const { agreed } = useAgreed(roundTable.id);
+  const [agreed, ...others] = useAgreedInHall(roundTable.id);
   const texts = agreed ? [...agreed.adopted, ...agreed.notAdopted, ...agreed.undecided] : [];
   if (!agreed || agreed.rankings.length + texts.length === 0)
     return <BreakScene kind="closed" roundTable={roundTable} />;
-  const { rankings, adopted } = agreed;
-  const titles = new Map(roundTable.agendaItems.flatMap((item) => item.recommendations).map((text) => [text.id, text]));
+  const all = [agreed, ...others.flatMap((other) => other ?? [])];
+  const titles = new Map(all.map((inLanguage) => [inLanguage.language, titlesOf(inLanguage)]));
+  const titleOf = ({ id, title }: Titled): ReactNode => (
+    <Multilingual text={({ language }) => titles.get(language)?.get(id) ?? title} />
+  );
   return (
     <>
       <div className="hall-ending-head">
@@ -34,34 +41,108 @@ export function EndingScene({ roundTable }: { readonly roundTable: HallRoundTabl
         <p>{t("hall.closed")}</p>
       </div>
       <div className="hall-paged hall-ending">
-        {rankings.length > 0 && (
-          <Column heading={t("ending.priorities")} content={rankings}>
-            {rankings.map((ranking) => (
-              <RankedTopics key={ranking.id} ranking={ranking} />
+        {agreed.rankings.length > 0 && (
+          <Column heading={t("ending.priorities")} content={all.map(({ rankings }) => rankings)}>
+            {agreed.rankings.map((ranking) => (
+              <RankedTopics key={ranking.id} ranking={ranking} titleOf={titleOf} />
             ))}
           </Column>
         )}
-        <Column heading={t("ending.adopted")} content={texts}>
-          {adopted.map((text) => {
-            const title = titles.get(text.id);
-            const wording = adopted.length <= TEXTS_WITH_WORDING && shortWordingOf(text);
-            return (
-              <article key={text.id}>
-                <div className="ending-card-head">
-                  <h3>
-                    <Mark kind="FOR" />
-                    {title ? <Title of={title} /> : <bdi>{text.title}</bdi>}
-                  </h3>
-                  <p className="ending-note">{resultOf(text)}</p>
-                </div>
-                {wording && <AdoptedWording wording={wording} />}
-              </article>
-            );
-          })}
-          <NotAgreed agreed={agreed} />
+        <Column heading={t("ending.adopted")} content={all}>
+          <Texts all={all} titleOf={titleOf} />
         </Column>
       </div>
     </>
+  );
+}
+
+interface AgreedInLanguage extends Agreed {
+  readonly language: Language;
+}
+
+/** Returns it in each language of the hall, in their order; null while it loads. */
+function useAgreedInHall(id: string): (AgreedInLanguage | null)[] {
+  const languages = useHallLanguages();
+  const readingOf = (wanted: Language) => {
+    const found = languages.find(({ language }) => language === wanted);
+    return found ? { locale: wanted.toUpperCase() as Locale, t: found.t } : null;
+  };
+  const loaded: Record<Language, Agreed | null> = {
+    ar: useAgreed(id, readingOf("ar")).agreed,
+    en: useAgreed(id, readingOf("en")).agreed,
+    es: useAgreed(id, readingOf("es")).agreed,
+    fr: useAgreed(id, readingOf("fr")).agreed,
+  };
+  return languages.map(({ language }) => loaded[language] && { ...loaded[language], language });
+}
+
+function titlesOf({ rankings, adopted, notAdopted, undecided }: Agreed): Map<string, string> {
+  const titled = [...rankings, ...rankings.flatMap(({ topics }) => topics), ...adopted, ...notAdopted, ...undecided];
+  return new Map(titled.map(({ id, title }) => [id, title]));
+}
+
+interface TextsProps {
+  /** The first one is in the language of the screen. */
+  readonly all: readonly AgreedInLanguage[];
+  readonly titleOf: (titled: Titled) => ReactNode;
+}
+
+/** The adopted texts with their regions, and their words in each language of the hall in which they exist. */
+function Texts({ all, titleOf }: TextsProps) {
+  const agreed = all[0]!;
+  const copiesOf = ({ id }: Titled): AdoptedText[] =>
+    all.flatMap(({ adopted }) => adopted.filter((text) => text.id === id));
+  const wordings = (agreed.adopted.length <= TEXTS_WITH_WORDING ? agreed.adopted : []).flatMap((text) => {
+    const found = copiesOf(text).flatMap((copy) => {
+      const wording = shortWordingOf(copy);
+      return wording ? { id: text.id, title: copy.title, wording } : [];
+    });
+    return found.filter(
+      ({ wording }, index) => found.findIndex((other) => other.wording.locale === wording.locale) === index,
+    );
+  });
+  const isInline = wordings.length <= INLINE_WORDINGS;
+  return (
+    <>
+      {agreed.adopted.map((text) => (
+        <article key={text.id}>
+          <div className="ending-card-head">
+            <h3>
+              <Mark kind="FOR" />
+              {titleOf(text)}
+            </h3>
+            <p className="ending-note">{resultOf(text)}</p>
+          </div>
+          <Origin text={text} all={all} />
+          {wordings.map(
+            ({ id, wording }) =>
+              isInline &&
+              id === text.id && <AdoptedWording key={wording.locale} wording={wording} isUntranslated={false} />,
+          )}
+        </article>
+      ))}
+      {!isInline &&
+        wordings.map(({ id, title, wording }) => (
+          <article key={`${id} ${wording.locale}`}>
+            <h3 dir="auto">{title}</h3>
+            <AdoptedWording wording={wording} isUntranslated={false} />
+          </article>
+        ))}
+      <NotAgreed agreed={agreed} titleOf={titleOf} />
+    </>
+  );
+}
+
+function Origin({ text, all }: Pick<TextsProps, "all"> & { readonly text: AdoptedText }) {
+  if (text.regions.length === 0) return null;
+  const namesIn = (wanted: Language): string => {
+    const copy = all.find(({ language }) => language === wanted)?.adopted.find(({ id }) => id === text.id);
+    return (copy?.regions.length ? copy : text).regions.join(isRightToLeft(wanted) ? "، " : ", ");
+  };
+  return (
+    <p className="ending-origin">
+      <Multilingual text={({ language, t }) => t("ending.from", { names: namesIn(language) })} />
+    </p>
   );
 }
 

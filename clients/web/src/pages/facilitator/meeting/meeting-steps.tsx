@@ -76,15 +76,18 @@ function SpeakersLeft() {
 
 export function DownloadStep() {
   const { id, title, conference } = useRoundTable().roundTable;
-  const { label, run, isBusy, problem, summary, settings } = useReportDownload(id);
+  const { label, run, isBusy, problem, summary, settings, internalRecord } = useReportDownload(id);
   const note = (
     <>
-      <p>
-        {t("steps.over")}{" "}
-        {conference.myParticipation?.isSecretariat && (
-          <ReopenButton kind="roundTable" id={id} name={title} className="button is-small is-plain" />
-        )}
-      </p>
+      <div className="ending-step">
+        <p>
+          {t("steps.over")}{" "}
+          {conference.myParticipation?.isSecretariat && (
+            <ReopenButton kind="roundTable" id={id} name={title} className="button is-small is-plain" />
+          )}
+        </p>
+        {internalRecord}
+      </div>
       <Problem message={problem} />
     </>
   );
