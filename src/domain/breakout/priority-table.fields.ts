@@ -120,6 +120,20 @@ export class ReportedTopicResolver {
   title(@Root() topic: ReportedTopic, @titleLocale locale: Locale | null): string {
     return textIn(locale, topic.title, topic.titleTranslations);
   }
+
+  @shareable
+  @FieldResolver(() => String, {
+    nullable: true,
+    description:
+      "What a machine had made of the title when it was reported. Null if there is nothing, or if a person has written the title in this language. Show that it is a machine's.",
+  })
+  machineTitle(
+    @Root() { titleTranslations, machineTitles }: ReportedTopic,
+    @Arg("locale", () => Locale, { description: "The language." }) locale: Locale,
+  ): string | null {
+    const tag = languageTag(locale);
+    return titleTranslations[tag] === undefined ? (machineTitles[tag] ?? null) : null;
+  }
 }
 
 @Resolver(() => PriorityRow)

@@ -22,6 +22,13 @@ export class CreatePriorityRowInput extends RetryableInput {
 
   @Field(() => [ID], { nullable: true, description: "The reported topics for the row, at most one of each report." })
   topicIds?: string[] | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "One of `topicIds`. The row gets its title in all languages, and replaces the rows without a theme whose topics it takes completely. Do not send it with `title` or `themeId`.",
+  })
+  titleFromId?: string | null;
 }
 
 @InputType({ description: "Input for writing the title of a row in one language." })

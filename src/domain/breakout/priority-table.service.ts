@@ -31,17 +31,22 @@ export class PriorityTableService {
     const plenaryId = requireId(input.roundTableId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const topicIds = (input.topicIds ?? []).map(requireId);
+    const titleFromId = input.titleFromId == null ? null : requireId(input.titleFromId);
     return this.transactions.run(viewer, async (tx) => {
       const access = await lockRoundTable(tx, viewer, plenaryId, "write");
       const id = uuidv7();
       const values = [plenaryId, input.title ?? null, input.locale ?? null, input.themeId ?? null, topicIds];
+      if (titleFromId) values.push(titleFromId);
       const tableId = await tableOfTopics(tx, plenaryId, { id: In(topicIds.slice(0, 1)) });
       if (await claimIdempotencyKey(tx, viewer, "createPriorityRow", key, values, id)) return tableId;
       requireArranging(access);
-      const heading = await readHeading(tx, access.roundTable, input, topicIds);
+      const heading = titleFromId
+        ? await copyHeading(tx, plenaryId, { ...input, topicIds, titleFromId })
+        : await readHeading(tx, access.roundTable, input, topicIds);
+      if (titleFromId) await removeReplacedRows(tx, tableId, topicIds);
       const count = await countArrangedRows(tx, tableId);
       requireRoom("QUOTA_REACHED", count, QUOTAS.priorityRows, "The secretariat can arrange {quota} rows.");
-      await addRow(tx, { id, roundTableId: plenaryId, ...heading }, topicIds);
+      await addRow(tx, { id, roundTableId: plenaryId, ...heading }, topicIds, { hidesTitle: titleFromId !== null });
       return tableId;
     });
   }
@@ -103,11 +108,16 @@ export class PriorityTableService {
 
 // The caller of the next four must have locked the plenary.
 
-export async function addRow(tx: Transaction, row: ArrangedRow, topicIds: string[]): Promise<void> {
+export async function addRow(
+  tx: Transaction,
+  row: ArrangedRow,
+  topicIds: string[],
+  { hidesTitle = false } = {},
+): Promise<void> {
   const { id: rowId, roundTableId: plenaryId } = row;
   await tx.insert(ArrangedRow, row);
   for (const topicId of new Set(topicIds)) await place(tx, await findTopic(tx, topicId, plenaryId), rowId);
-  const title = (await hasIdeaAmong(tx, { rowId })) ? "" : row.title;
+  const title = hidesTitle || (await hasIdeaAmong(tx, { rowId })) ? "" : row.title;
   tx.publish(PriorityTableChangedEvent, plenaryId, { change: "ROW_CREATED", rowId, topicIds, title });
 }
 
@@ -165,13 +175,39 @@ function requirePlenary(roundTable: RoundTable): void {
     refuseState("PLENARY_ONLY", roundTable.kind, "Only the plenary has a table of all regions.", [roundTable]);
 }
 
+type Heading = Omit<ArrangedRow, "id" | "roundTableId">;
+
+/** Returns the title of one of a new row's topics. `blankTopicsOf()` finds the row by these words. */
+async function copyHeading(
+  tx: Transaction,
+  plenaryId: string,
+  input: CreatePriorityRowInput & { readonly topicIds: readonly string[]; readonly titleFromId: string },
+): Promise<Heading> {
+  if (input.title != null || input.themeId != null)
+    refuseInput("VALUES_CONFLICT", "titleFromId", "Send `titleFromId` without `title` and `themeId`.");
+  if (!input.topicIds.includes(input.titleFromId))
+    refuseInput("VALUE_UNKNOWN", "titleFromId", "The title must come from one of `topicIds`.");
+  const { topicId, title, titleTranslations } = await findTopic(tx, input.titleFromId, plenaryId);
+  const { locale } = await tx.findOneByOrFail(IdeaTopic, { id: topicId });
+  return { title, locale, titleTranslations, themeId: null };
+}
+
+/** Two people can join the same topics at the same moment. The row of the first must not stay behind, empty. */
+async function removeReplacedRows(tx: Transaction, tableId: string, topicIds: readonly string[]): Promise<void> {
+  for (const { id, isArranged, themeId, cells } of (await loadTableWith(loadsIn(tx), tableId)).rows) {
+    const own = cells.filter((cell) => cell !== null);
+    if (isArranged && themeId === null && own.length > 0 && own.every((topic) => topicIds.includes(topic.id)))
+      await removeRow(tx, await tx.findOneByOrFail(ArrangedRow, { id }));
+  }
+}
+
 /** Returns the title of a new row: the one in the input, or else that of its theme. */
 async function readHeading(
   tx: Transaction,
   { conferenceId }: RoundTable,
   { title, locale, themeId }: CreatePriorityRowInput,
   topicIds: readonly string[],
-): Promise<Omit<ArrangedRow, "id" | "roundTableId">> {
+): Promise<Heading> {
   const theme = themeId == null ? null : await requirePublishedTheme(tx, conferenceId, requireId(themeId));
   if (title != null)
     return {
@@ -184,7 +220,7 @@ async function readHeading(
       titleTranslations: {},
       themeId: theme?.id ?? null,
     };
-  if (!theme) return refuseInput("VALUE_MISSING", "title", "Send a title or a theme.");
+  if (!theme) return refuseInput("VALUE_MISSING", "title", "Send a title, a theme or `titleFromId`.");
   return { title: theme.title, locale: null, titleTranslations: theme.titleTranslations, themeId: theme.id };
 }
 

@@ -9,6 +9,7 @@ import * as splitEvents from "./split.events.js";
 import {
   AgendaItemSplitResolver,
   ConferenceSplitResolver,
+  RecommendationSplitResolver,
   RegionSplitResolver,
   RoundTableSplitResolver,
   SuggestedRegionsResolver,
@@ -29,6 +30,7 @@ export const splitModule: DomainModule = {
       new RoundTableSplitResolver(),
       new SplitProgressResolver(),
       new AgendaItemSplitResolver(),
+      new RecommendationSplitResolver(),
     ],
   }),
 };

@@ -40,10 +40,9 @@ export async function returnToPlenary(change: StructureChange, input: ReturnToPl
   await withdrawAnnouncementsOfSplit(tx, conference.id);
   await tx.update(RoundTable, { conferenceId: conference.id }, { splitItemId: null });
   if (plenary.state === RoundTableState.SUSPENDED) await openSitting(tx, plenary);
-  if (hasPriorities) {
-    await joinEqualTopics(tx, item);
-    if (!item.showsPriorityTable) await showTable(tx, item, true);
-  }
+  if (hasPriorities) await joinEqualTopics(tx, item);
+  const isShown = input.showsTable !== false && (hasPriorities || item.showsPriorityTable);
+  if (isShown !== item.showsPriorityTable && !isOver(plenary)) await showTable(tx, item, isShown);
   publishToAll(change, SplitChangedEvent, { isSplit: false, plenaryItemId: item.id });
   return tx.findOneByOrFail(AgendaItem, { id: item.id });
 }

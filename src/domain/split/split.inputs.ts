@@ -106,6 +106,13 @@ export class ReturnToPlenaryInput {
       "Whether a region in which nobody has named priorities reports its three most supported ideas or topics; see `PriorityReport.isBySupport`.",
   })
   bringsIdeas?: boolean | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "Whether the screens show the table of priorities at once, if there are any; true if omitted. False also takes off the table of an earlier return. The plenary can read it either way.",
+  })
+  showsTable?: boolean | null;
 }
 
 @InputType({ description: "Input for changing a running split. What is omitted stays." })
