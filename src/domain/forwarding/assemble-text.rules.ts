@@ -136,11 +136,12 @@ export function unreliableIn(paragraphs: readonly ParagraphSource[], locale: str
   return [...new Set(unreliable.map(({ source }) => source.symbol))];
 }
 
-function bestOf(group: readonly ParagraphSource[], locale: string): ParagraphSource | null {
+/** Returns the one of several identical paragraphs that gives a language, a reliable one if possible. */
+export function bestOf(group: readonly ParagraphSource[], locale: string): ParagraphSource | null {
   const translated = group.filter(({ paragraph }) => paragraph.texts.has(locale));
   return translated.find((one) => languageOf(one, locale)?.isReliable) ?? translated[0] ?? null;
 }
 
-function languageOf({ source }: ParagraphSource, locale: string): SourceLanguage | undefined {
+export function languageOf({ source }: ParagraphSource, locale: string): SourceLanguage | undefined {
   return source.languages.find((language) => language.locale === locale);
 }

@@ -70,8 +70,11 @@ export async function readSource(
   };
 }
 
-/** Inserts the new recommendation as PROPOSED, with its sponsors, translations and links to the origins. */
-export async function createText(tx: Transaction, newText: TextFromSources): Promise<void> {
+/**
+ * Inserts the new recommendation as PROPOSED, with its sponsors, translations and links to the origins. Returns the ids of
+ * its paragraphs, in order.
+ */
+export async function createText(tx: Transaction, newText: TextFromSources): Promise<string[]> {
   const { id, agendaItemId, roundTable, title, titleTranslations, locale, proposedById, by, text, sources, relation } =
     newText;
   await requireRoomAtRoundTable(tx, roundTable.id, QUOTAS.textsWithForwarded);
@@ -118,6 +121,7 @@ export async function createText(tx: Transaction, newText: TextFromSources): Pro
      SELECT o.id, o.version, o.paragraph, $1 FROM json_to_recordset($2::json) AS o(id uuid, version uuid, paragraph uuid)`,
     [versionId, JSON.stringify(origins)],
   );
+  return paragraphs.map((one) => one.id);
 }
 
 async function writeTranslations(

@@ -31,6 +31,15 @@ export class MoveRecommendationInput {
   agendaItemId!: string;
 }
 
+@InputType({ description: "A paragraph of a merged text that is another wording of one that is kept." })
+export class MergeAlternativeInput {
+  @Field(() => ID, { description: "The `paragraphId` of the other wording. It must not be in `paragraphIds`." })
+  paragraphId!: string;
+
+  @Field(() => ID, { description: "The paragraph that it would replace: one of `paragraphIds`, of the same kind." })
+  insteadOfId!: string;
+}
+
 @InputType({ description: "Input for merging recommendations of the plenary." })
 export class MergeRecommendationsInput extends RetryableInput {
   @Field(() => ID, { description: "The agenda item of the plenary for the new recommendation." })
@@ -60,6 +69,13 @@ export class MergeRecommendationsInput extends RetryableInput {
       "The `paragraphId` of each paragraph of the new text, in order, with the preambular paragraphs first and annexes last. Sub-paragraphs and the content of an annex must follow their parent. If omitted, all paragraphs are used. Identical paragraphs become one (`VersionLanguage.mergeKeys`).",
   })
   paragraphIds?: string[] | null;
+
+  @Field(() => [MergeAlternativeInput], {
+    nullable: true,
+    description:
+      "Other wordings of the paragraphs that are kept. Each distinct one becomes a REPLACE amendment of the chair to the new text, with its translations. If this is sent, even empty, nothing may be left out: each paragraph of the merged texts must be in `paragraphIds`, identical to one of them, or listed here.",
+  })
+  alternatives?: MergeAlternativeInput[] | null;
 
   @Field(() => Locale, {
     nullable: true,

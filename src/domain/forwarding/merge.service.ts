@@ -1,5 +1,5 @@
 import { type EntityManager, In } from "typeorm";
-import type { Transactions } from "../../event-log/transactions.js";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { languageTag, type Locale, type Translations } from "../../platform/graphql/locale.js";
 import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
@@ -12,6 +12,7 @@ import { paragraphName } from "../recommendation/paragraph-name.rules.js";
 import { isPreambleFirst, joinText, MAX_PARAGRAPHS } from "../recommendation/paragraphs.rules.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
+import { requireNotWithGroup } from "../recommendation/require-not-with-group.js";
 import { MAX_STORED_TEXT_LENGTH, MAX_TITLE_LENGTH } from "../recommendation/text-input.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { lockRow, requireChair, requireItemNotOver, requireNotOver } from "../round-table/access.js";
@@ -27,9 +28,10 @@ import {
   unreliableIn,
 } from "./assemble-text.rules.js";
 import { RecommendationsMergedEvent } from "./forwarding.events.js";
-import type { MergeRecommendationsInput } from "./forwarding.inputs.js";
+import type { MergeAlternativeInput, MergeRecommendationsInput } from "./forwarding.inputs.js";
 import { LineageRelation } from "./lineage.enums.js";
-import { createText, readSource } from "./create-text.js";
+import { createText, readSource, type TextFromSources } from "./create-text.js";
+import { proposeAlternatives, requireAlternatives } from "./merge-alternatives.js";
 import { isChairsText } from "../recommendation/chairs-text.js";
 import { lapseProposals } from "../recommendation/end-proposals.js";
 import { changeState } from "../recommendation/change-state.js";
@@ -46,6 +48,10 @@ export class MergeService {
     const agendaItemId = requireId(input.agendaItemId);
     const ids = input.recommendationIds.map(requireId);
     const chosen = input.paragraphIds?.map(requireId) ?? null;
+    const alternatives = input.alternatives?.map(({ paragraphId, insteadOfId }) => ({
+      paragraphId: requireId(paragraphId),
+      insteadOfId: requireId(insteadOfId),
+    }));
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
       const title = requireText("title", input.title, MAX_TITLE_LENGTH);
@@ -58,6 +64,7 @@ export class MergeService {
         title,
         paragraphIds: chosen,
         locale: input.locale ?? null,
+        ...(alternatives && { alternatives }),
       };
       const earlierId = await claimIdempotencyKey(tx, viewer, "mergeRecommendations", key, idempotentInput, id);
       if (earlierId) return tx.findOneByOrFail(Recommendation, { id: earlierId });
@@ -72,30 +79,63 @@ export class MergeService {
       const recommendations = await lockRecommendations(tx, roundTable.id, ids);
       if (input.expectedVersions) requireVersions(recommendations, input.expectedVersions);
       await requireMergeable(tx, recommendations);
-      const sources: Source[] = [];
-      for (const one of recommendations) sources.push(await readSource(tx, one));
-      const locale = input.locale ?? (sources[0]!.locale as Locale);
-      await createText(tx, {
+      // The wording of a drafting group does not come back to a merged text, so it would be lost.
+      if (alternatives) for (const one of recommendations) await requireNotWithGroup(tx, one);
+      return writeMerge(tx, recommendations, {
         id,
-        roundTable: roundTable,
+        roundTable,
         agendaItemId,
         title,
-        locale,
-        text: textOf(sources, chosen, locale),
-        sources,
-        proposedById: await proposerOf(tx, recommendations),
+        locale: input.locale ?? null,
+        chosen,
+        alternatives: alternatives ?? null,
         by: admission.participationId,
-        relation: LineageRelation.MERGED,
-        titleTranslations: translationsOf(title, locale, recommendations, sources),
-        outdatedTitles: recommendations.find((one) => one.title === title)?.outdatedTitles ?? {},
       });
-      await changeState(tx, ids, RecommendationState.MERGED);
-      const payload = { recommendationId: id, sourceIds: ids };
-      tx.publish(RecommendationsMergedEvent, roundTable.id, payload);
-      for (const recommendationId of ids) await lapseProposals(tx, { recommendationId }, ProposalLapseCause.TEXT_ENDED);
-      return tx.findOneByOrFail(Recommendation, { id });
     });
   }
+}
+
+interface Merge extends Pick<TextFromSources, "id" | "roundTable" | "agendaItemId" | "title" | "by"> {
+  readonly locale: Locale | null;
+  readonly chosen: readonly string[] | null;
+  readonly alternatives: readonly MergeAlternativeInput[] | null;
+}
+
+async function writeMerge(
+  tx: Transaction,
+  recommendations: readonly Recommendation[],
+  merge: Merge,
+): Promise<Recommendation> {
+  const { id, roundTable, agendaItemId, title, chosen, by } = merge;
+  const sources: Source[] = [];
+  for (const one of recommendations) sources.push(await readSource(tx, one));
+  const locale = merge.locale ?? (sources[0]!.locale as Locale);
+  if (merge.alternatives) requireReliable(allParagraphs(sources), locale);
+  const text = textOf(sources, chosen, locale);
+  const alternatives = merge.alternatives ? requireAlternatives(sources, text, locale, merge.alternatives) : [];
+  const paragraphIds = await createText(tx, {
+    id,
+    roundTable,
+    agendaItemId,
+    title,
+    locale,
+    text,
+    sources,
+    proposedById: await proposerOf(tx, recommendations),
+    by,
+    relation: LineageRelation.MERGED,
+    titleTranslations: translationsOf(title, locale, recommendations, sources),
+    outdatedTitles: recommendations.find((one) => one.title === title)?.outdatedTitles ?? {},
+  });
+  const sourceIds = recommendations.map((one) => one.id);
+  await changeState(tx, sourceIds, RecommendationState.MERGED);
+  tx.publish(RecommendationsMergedEvent, roundTable.id, { recommendationId: id, sourceIds });
+  for (const recommendationId of sourceIds)
+    await lapseProposals(tx, { recommendationId }, ProposalLapseCause.TEXT_ENDED);
+  const recommendation = await tx.findOneByOrFail(Recommendation, { id });
+  const { conferenceId } = roundTable;
+  await proposeAlternatives(tx, { recommendation, conferenceId, text, paragraphIds, locale, by }, alternatives);
+  return recommendation;
 }
 
 function requireSeveral(ids: readonly string[]): void {
@@ -167,13 +207,7 @@ function translationsOf(
 
 function textOf(sources: readonly Source[], chosen: readonly string[] | null, locale: string): AssembledText {
   const paragraphs = chosen ? findChosen(sources, chosen) : allParagraphs(sources);
-  const unreliable = unreliableIn(paragraphs, locale);
-  if (unreliable.length > 0)
-    refuseInput(
-      "NOT_CONFORMED",
-      "locale",
-      `The new text cannot have ${locale} as its original language, because these texts are not conformed in it: ${unreliable.join(", ")}.`,
-    );
+  requireReliable(paragraphs, locale);
   const groups = groupIdentical(paragraphs, locale);
   const displaced = findDisplaced(groups);
   if (displaced)
@@ -193,6 +227,16 @@ function textOf(sources: readonly Source[], chosen: readonly string[] | null, lo
       `The merged text is too long. It can have at most ${MAX_PARAGRAPHS} paragraphs and ${MAX_STORED_TEXT_LENGTH} characters.`,
     );
   return text;
+}
+
+function requireReliable(paragraphs: readonly ParagraphSource[], locale: string): void {
+  const unreliable = unreliableIn(paragraphs, locale);
+  if (unreliable.length > 0)
+    refuseInput(
+      "NOT_CONFORMED",
+      "locale",
+      `The new text cannot have ${locale} as its original language, because these texts are not conformed in it: ${unreliable.join(", ")}.`,
+    );
 }
 
 function findChosen(sources: readonly Source[], chosen: readonly string[]): ParagraphSource[] {

@@ -14,19 +14,12 @@ import { lockRow, requireOpen } from "../../round-table/access.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { Recommendation } from "../recommendation.entity.js";
-import { readCurrentText } from "../text-versions.js";
+import { addAmendment } from "./add-amendment.js";
 import { requireAmendable } from "./amendment-checks.js";
 import { idempotentInput, requireAmendment } from "./amendment-input.js";
-import { nextNumber, requireRoomForAmendment } from "./amendment-limits.js";
 import { Amendment } from "./amendment.entity.js";
-import { AmendmentState } from "./amendment.enums.js";
-import { requireNoDuplicate } from "./duplicates.js";
-import { announceAmendment, insertAmendment } from "./insert-amendment.js";
-import { startPositions } from "./positions/stored-positions.js";
 import type { ProposeAmendmentInput } from "./propose-amendment.inputs.js";
 import { requireAmendmentProposer } from "./proposer.js";
-import { unsettledAmendments } from "./settle-amendments.js";
-import { checkAgainstText } from "./check-against-text.js";
 
 export class AmendmentProposalService {
   constructor(private readonly transactions: Transactions) {}
@@ -52,34 +45,19 @@ export class AmendmentProposalService {
       const earlierId = await claimIdempotencyKey(tx, viewer, "proposeAmendment", key, hashedInput, id);
       if (earlierId) return tx.findOneByOrFail(Amendment, { id: earlierId });
       const proposer = await requireAmendmentProposer(tx, access, { onBehalfOfId, isChairsProposal });
-      const { proposedById, isEnteredByStaff } = proposer;
       requireOpen(roundTable);
       await requireAmendable(tx, recommendation);
       if (recommendation.currentVersion !== input.expectedVersion)
         refuse(new StaleVersion(recommendation.currentVersion));
-      const number = await nextNumber(tx, recommendationId);
       await limitRate(tx, admission, "drafting", RATES.drafting);
       if (requested.parentId !== null) await requireSubAmendments(tx, roundTable);
-      const [text, open] = [await readCurrentText(tx, recommendation), await unsettledAmendments(tx, recommendationId)];
-      const checked = checkAgainstText(text, open, { id, number, proposedById }, requested);
-      if (input.refuseDuplicates)
-        requireNoDuplicate(
-          text.paragraphs,
-          open.filter((one) => one.proposedById === proposedById),
-          checked.changes,
-        );
-      await requireRoomForAmendment(tx, recommendation, proposedById, checked);
-      const amendment = await insertAmendment(tx, recommendation, {
-        ...checked.columns,
-        number,
-        state: AmendmentState.PROPOSED,
-        proposedById,
+      return addAmendment(tx, recommendation, {
+        id,
+        requested,
+        proposer,
         submittedById: admission.participationId,
-        isEnteredByStaff,
+        refusesDuplicates: input.refuseDuplicates === true,
       });
-      await startPositions(tx, amendment, proposer);
-      await announceAmendment(tx, amendment);
-      return amendment;
     });
   }
 }

@@ -147,8 +147,12 @@ function translate(
   return changes.map((change, index) => {
     const [text, before] = [joinText(parts.splice(0, counts[index])), targets[index]!];
     if (change.paragraphId === recommendation.id) requireText("text", text, MAX_TITLE_LENGTH);
-    if (before === null) return { ...change, text, edits: null };
-    const edits = editsBetween(before, keepTypography(before, text), change.edits?.[0]?.order ?? change.number);
-    return { ...change, text: applyEdits(before, edits), edits };
+    return before === null ? { ...change, text, edits: null } : translatedChange(change, before, text);
   });
+}
+
+/** Returns a REPLACE in another language, in which it changes the words `before` into `text`. */
+export function translatedChange(change: AmendmentChange, before: string, text: string): AmendmentChange {
+  const edits = editsBetween(before, keepTypography(before, text), change.edits?.[0]?.order ?? change.number);
+  return { ...change, text: applyEdits(before, edits), edits };
 }
