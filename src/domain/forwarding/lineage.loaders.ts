@@ -96,7 +96,7 @@ export async function lineageOf(reader: Reader, ids: readonly string[]): Promise
 export async function paragraphOriginsOf(
   reader: Reader,
   ids: readonly string[],
-): Promise<(StepRow & { readonly number: string | null })[][]> {
+): Promise<(ParagraphStepRow & { readonly number: string | null })[][]> {
   const rows: ParagraphStepRow[] = await reader.read((tx) => tx.query(PARAGRAPHS, [ids]));
   const versionIds = [...new Set(rows.map((row) => row.versionId))];
   const numbers = new Map((await numbersOf(reader, versionIds)).map((one, index) => [versionIds[index], one]));

@@ -5,6 +5,7 @@ import { ForwardingMutations } from "./forwarding.mutations.js";
 import { ForwardingService } from "./forwarding.service.js";
 import { ParagraphOrigin, RecommendationOrigin } from "./lineage.entity.js";
 import { LineageStepResolver, ParagraphLineageResolver, RecommendationLineageResolver } from "./lineage.fields.js";
+import { MergeDifferenceResolver, RecommendationOriginResolver } from "./merge.fields.js";
 import { MergeService } from "./merge.service.js";
 import { RecommendationMove } from "./move.entity.js";
 import { MoveService } from "./move.service.js";
@@ -25,6 +26,8 @@ export const forwardingModule: DomainModule = {
       new ParagraphLineageResolver(),
       new ForwardingTargetsResolver(),
       new MergeKeysResolver(),
+      new RecommendationOriginResolver(),
+      new MergeDifferenceResolver(),
     ],
   }),
 };
