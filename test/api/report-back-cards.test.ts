@@ -77,7 +77,7 @@ describe("a return with showsTable: false", () => {
       (await change(chair, "openHallScreen", { roundTableId }, "accessCode")).accessCode,
     );
     const region = "{ code roundTable { id } }";
-    const fields = `regionsThatMet { code } recommendations { title forwardingRegion ${region} }
+    const fields = `regionsThatMet { code } recommendations { title originRegions ${region} }
       priorityTable { reports { region ${region} topics { title count machineTitle(locale: FR) } } }`;
     const closed = { code: "AFRICA", roundTable: null };
     const topics = [
@@ -88,8 +88,8 @@ describe("a return with showsTable: false", () => {
       expect(await readNode(reader, agendaItemId, "AgendaItem", fields)).toEqual({
         regionsThatMet: [{ code: "AFRICA" }, { code: "EUROPE" }],
         recommendations: [
-          { title: "Wells", forwardingRegion: closed },
-          { title: "Written in the plenary", forwardingRegion: null },
+          { title: "Wells", originRegions: [closed] },
+          { title: "Written in the plenary", originRegions: [] },
         ],
         priorityTable: { reports: [{ region: closed, topics }] },
       });

@@ -2,12 +2,10 @@ import { Arg, Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { rejectArgument } from "../../platform/graphql/input.js";
 import { Locale, textIn } from "../../platform/graphql/locale.js";
-import { Region } from "../conference/region.entity.js";
 import { Paragraph } from "../recommendation/paragraph.types.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { paragraphsOf, recommendationById } from "../recommendation/recommendation.loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
-import { loadRegionOf } from "../round-table/load-region.js";
 import { lineageOf, paragraphOriginsOf, type StepRow } from "./lineage.loaders.js";
 import { maySeeDerived, maySeeOrigin } from "./lineage.policy.js";
 import { Lineage, LineageStep, ParagraphOriginStep, SimilarParagraph } from "./lineage.types.js";
@@ -51,11 +49,6 @@ export class LineageStepResolver {
     locale: Locale | null,
   ): string {
     return textIn(locale, step.bodyTitle, step.bodyTitleTranslations);
-  }
-
-  @FieldResolver(() => Region, { nullable: true, description: "The region of its round table; null if that has none." })
-  region(@Root() { roundTableId }: LineageStep, @Ctx() context: Context): Promise<Region | null> {
-    return loadRegionOf(context, roundTableId);
   }
 }
 
@@ -137,20 +130,9 @@ async function toLineageStep(
   row: StepRow,
   isAdmitted: (id: string) => boolean,
 ): Promise<LineageStep> {
-  const { symbol, title, roundTableId, bodyTitle, bodyTitleTranslations, bodyKind, relation, depth, at } = row;
+  const { symbol, title, bodyTitle, bodyTitleTranslations, bodyKind, relation, depth, at } = row;
   const recommendation = isAdmitted(row.roundTableId)
     ? await context.load(recommendationById, row.recommendationId)
     : null;
-  return {
-    symbol,
-    title,
-    roundTableId,
-    bodyTitle,
-    bodyTitleTranslations,
-    bodyKind,
-    relation,
-    depth,
-    at,
-    recommendation,
-  };
+  return { symbol, title, bodyTitle, bodyTitleTranslations, bodyKind, relation, depth, at, recommendation };
 }

@@ -16,7 +16,6 @@ export class LineageStep {
   symbol!: string;
   @Field(() => String, { description: "The title." })
   title!: string;
-  roundTableId!: string;
   bodyTitle!: string;
   bodyTitleTranslations!: Translations;
   @Field(() => RoundTableKind, { description: "The kind of its round table." })

@@ -9,7 +9,6 @@ import * as splitEvents from "./split.events.js";
 import {
   AgendaItemSplitResolver,
   ConferenceSplitResolver,
-  RecommendationSplitResolver,
   RegionSplitResolver,
   RoundTableSplitResolver,
   SuggestedRegionsResolver,
@@ -30,7 +29,6 @@ export const splitModule: DomainModule = {
       new RoundTableSplitResolver(),
       new SplitProgressResolver(),
       new AgendaItemSplitResolver(),
-      new RecommendationSplitResolver(),
     ],
   }),
 };

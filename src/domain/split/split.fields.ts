@@ -5,15 +5,11 @@ import { guard, inherited, signedIn } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { loadRegionsThatMet } from "../breakout/regions-that-met.js";
 import { Conference } from "../conference/conference.entity.js";
-import { regionById } from "../conference/conference.loaders.js";
 import { Region } from "../conference/region.entity.js";
 import { inAllLanguages, LocalizedName } from "../conference/region.fields.js";
 import { SUGGESTED_REGIONS } from "../conference/suggested-regions.rules.js";
-import { LineageRelation } from "../forwarding/lineage.enums.js";
-import { lineageOf } from "../forwarding/lineage.loaders.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { nextSittingsOf } from "../programme/programme.loaders.js";
-import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { admissionOf } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
@@ -139,21 +135,5 @@ export class AgendaItemSplitResolver {
   })
   async regionsThatMet(@Root() item: AgendaItem, @Ctx() context: Context): Promise<Region[]> {
     return (await loadRegionsThatMet(context, item)).map(({ region }) => region);
-  }
-}
-
-@Resolver(() => Recommendation)
-export class RecommendationSplitResolver {
-  @shareable
-  @FieldResolver(() => Region, {
-    nullable: true,
-    description:
-      "The region that forwarded this text to the plenary. Null for any other text, also for a merged one; see `lineage`.",
-  })
-  async forwardingRegion(@Root() { id }: Recommendation, @Ctx() context: Context): Promise<Region | null> {
-    const { ancestors } = await context.load(lineageOf, id);
-    const origin = ancestors.find(({ depth, relation }) => depth === 1 && relation === LineageRelation.FORWARDED);
-    const regionId = origin && (await context.load(roundTableById, origin.roundTableId))!.regionId;
-    return regionId ? context.load(regionById, regionId) : null;
   }
 }

@@ -1,22 +1,16 @@
-import type { EndingOriginsQuery, EndingQuery } from "../../api/generated/types.js";
+import type { EndingQuery } from "../../api/generated/types.js";
 import { t, type Values } from "../../messages/messages.js";
 import type { Key } from "../../parts/action.js";
 
 type RoundTable = NonNullable<EndingQuery["roundTable"]>;
-type Origins = NonNullable<EndingOriginsQuery["roundTable"]>["recommendations"];
 export type Text = RoundTable["recommendations"][number];
 export type Translate = (key: Key, values?: Values) => string;
-
-export interface AdoptedText extends Text {
-  /** The names of the regions from which it came, also through merged texts. */
-  readonly regions: readonly string[];
-}
 
 /** What the screens of a closed round table show. */
 export interface Agreed {
   readonly attendedCount: number;
   readonly rankings: readonly Ranking[];
-  readonly adopted: readonly AdoptedText[];
+  readonly adopted: readonly Text[];
   readonly notAdopted: readonly Titled[];
   readonly undecided: readonly Titled[];
 }
@@ -35,7 +29,7 @@ export interface Ranking extends Titled {
 const LAST_RANK = 5;
 
 /** `t` has the language in which the round table was loaded. */
-export function agreedAt(roundTable: RoundTable, origins: Origins, t: Translate): Agreed {
+export function agreedAt(roundTable: RoundTable, t: Translate): Agreed {
   const { attendanceRecord, agendaItems, recommendations } = roundTable;
   const textsIn = (...states: Text["state"][]): Text[] => recommendations.filter(({ state }) => states.includes(state));
   const postponed = agendaItems
@@ -45,10 +39,7 @@ export function agreedAt(roundTable: RoundTable, origins: Origins, t: Translate)
     // `attendedCount` of the API leaves out those who joined after the first ballot.
     attendedCount: attendanceRecord.totalAttendedCount,
     rankings: rankingsOf(roundTable, t).filter(({ topics }) => topics.length > 0),
-    adopted: textsIn("ADOPTED", "FORWARDED", "ENDORSED").map((text) => ({
-      ...text,
-      regions: regionsOf(text, origins),
-    })),
+    adopted: textsIn("ADOPTED", "FORWARDED", "ENDORSED"),
     notAdopted: textsIn("NOT_ADOPTED", "DEFERRED"),
     undecided: [...textsIn("PROPOSED", "UNDER_CONSIDERATION"), ...postponed],
   };
@@ -64,12 +55,6 @@ export function resultOf({ decision, state, corrigenda }: Text): string {
   ]
     .filter(Boolean)
     .join(" · ");
-}
-
-function regionsOf(text: Text, origins: Origins): string[] {
-  const ancestors = origins.find(({ id }) => id === text.id)?.lineage.ancestors ?? [];
-  const forwarded = ancestors.filter(({ relation }) => relation === "FORWARDED");
-  return [...new Set(forwarded.map(({ region, bodyTitle }) => region?.name ?? bodyTitle))];
 }
 
 function rankingsOf({ id, agendaItems, priorityTables }: RoundTable, t: Translate): Ranking[] {

@@ -1,14 +1,14 @@
 import { useState } from "react";
 import { EndingTextDocument } from "../../api/generated/ending.js";
 import { SHORT_SPREAD } from "../../live/round-table-feed.js";
-import { list } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
 import { Mark } from "../../parts/ballot/mark.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { changesCorrigenda } from "../corrigenda/text-corrigenda.js";
-import { type AdoptedText, resultOf } from "./agreed.js";
+import { regionsOf } from "../../parts/text/regions-of.js";
+import { resultOf, type Text } from "./agreed.js";
 import { AdoptedWording, NotAgreed, RankedTopics, Seal } from "./ending-parts.js";
 import { shortWordingOf, useAgreed } from "./use-agreed.js";
 
@@ -58,7 +58,7 @@ export function Ending({ roundTableId, onOpenText }: EndingProps) {
   );
 }
 
-function AdoptedCard({ text, onOpenText }: Pick<EndingProps, "onOpenText"> & { readonly text: AdoptedText }) {
+function AdoptedCard({ text, onOpenText }: Pick<EndingProps, "onOpenText"> & { readonly text: Text }) {
   const wording = shortWordingOf(text);
   const title = <bdi>{text.title}</bdi>;
   return (
@@ -76,7 +76,7 @@ function AdoptedCard({ text, onOpenText }: Pick<EndingProps, "onOpenText"> & { r
         </h3>
         <p className="ending-note">{resultOf(text)}</p>
       </div>
-      {text.regions.length > 0 && <p className="ending-origin">{t("ending.from", { names: list(text.regions) })}</p>}
+      {text.originRegions.length > 0 && <p className="ending-origin">{t("ending.from", { names: regionsOf(text) })}</p>}
       {wording ? <AdoptedWording wording={wording} /> : <LongWording id={text.id} />}
     </article>
   );

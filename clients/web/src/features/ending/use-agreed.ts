@@ -1,5 +1,5 @@
 import type { CombinedError } from "urql";
-import { EndingDocument, EndingOriginsDocument } from "../../api/generated/ending.js";
+import { EndingDocument } from "../../api/generated/ending.js";
 import type { Locale } from "../../api/generated/types.js";
 import { ofType } from "../../live/event-subjects.js";
 import { SHORT_SPREAD } from "../../live/round-table-feed.js";
@@ -28,20 +28,13 @@ export function useAgreed(
   readonly error: CombinedError | undefined;
   readonly refetch: () => void;
 } {
-  const variables = { id, locale: reading?.locale ?? locale() };
   const { data, error, refetch } = useRoundTableQuery(
     EndingDocument,
-    { ...variables, paragraphLimit: SHORT_TEXT + 1 },
+    { id, locale: reading?.locale ?? locale(), paragraphLimit: SHORT_TEXT + 1 },
     { changedBy: ofType(CHANGES), spread: SHORT_SPREAD, pause: !reading },
   );
   const roundTable = data?.roundTable;
-  const hasEndorsed = roundTable?.recommendations.some(({ state }) => state === "ENDORSED");
-  const { data: origins } = useRoundTableQuery(EndingOriginsDocument, variables, {
-    changedBy: ofType(/^(DecisionDeclared|Region)/),
-    spread: SHORT_SPREAD,
-    pause: !reading || !hasEndorsed,
-  });
-  const agreed = reading && roundTable && agreedAt(roundTable, origins?.roundTable?.recommendations ?? [], reading.t);
+  const agreed = reading && roundTable && agreedAt(roundTable, reading.t);
   return { agreed: agreed ?? null, error, refetch };
 }
 

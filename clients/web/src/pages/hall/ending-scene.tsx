@@ -1,7 +1,7 @@
 import "./ending-scene.css";
 import type { ReactNode } from "react";
 import type { Locale } from "../../api/generated/types.js";
-import { type AdoptedText, type Agreed, resultOf, type Titled } from "../../features/ending/agreed.js";
+import { type Agreed, resultOf, type Text, type Titled } from "../../features/ending/agreed.js";
 import { AdoptedWording, NotAgreed, RankedTopics, Seal } from "../../features/ending/ending-parts.js";
 import { shortWordingOf, useAgreed } from "../../features/ending/use-agreed.js";
 import { Multilingual, useHallLanguages } from "../../features/hall/hall-languages.js";
@@ -90,8 +90,7 @@ interface TextsProps {
 /** The adopted texts with their regions, and their words in each language of the hall in which they exist. */
 function Texts({ all, titleOf }: TextsProps) {
   const agreed = all[0]!;
-  const copiesOf = ({ id }: Titled): AdoptedText[] =>
-    all.flatMap(({ adopted }) => adopted.filter((text) => text.id === id));
+  const copiesOf = ({ id }: Titled): Text[] => all.flatMap(({ adopted }) => adopted.filter((text) => text.id === id));
   const wordings = (agreed.adopted.length <= TEXTS_WITH_WORDING ? agreed.adopted : []).flatMap((text) => {
     const found = copiesOf(text).flatMap((copy) => {
       const wording = shortWordingOf(copy);
@@ -133,11 +132,11 @@ function Texts({ all, titleOf }: TextsProps) {
   );
 }
 
-function Origin({ text, all }: Pick<TextsProps, "all"> & { readonly text: AdoptedText }) {
-  if (text.regions.length === 0) return null;
+function Origin({ text, all }: Pick<TextsProps, "all"> & { readonly text: Text }) {
+  if (text.originRegions.length === 0) return null;
   const namesIn = (wanted: Language): string => {
     const copy = all.find(({ language }) => language === wanted)?.adopted.find(({ id }) => id === text.id);
-    return (copy?.regions.length ? copy : text).regions.join(isRightToLeft(wanted) ? "، " : ", ");
+    return (copy ?? text).originRegions.map(({ name }) => name).join(isRightToLeft(wanted) ? "، " : ", ");
   };
   return (
     <p className="ending-origin">

@@ -103,11 +103,10 @@ export async function readTexts(query: Query, id: string): Promise<Text[]> {
   return texts.map((text) => {
     const history = historyById.get(text.id);
     const ancestors = history?.lineage.ancestors ?? [];
-    const forwarded = ancestors.filter(({ relation }) => relation === "FORWARDED");
     return {
       ...text,
       decision: (attempts.has(text.id) ? attempts.get(text.id) : history?.decision) ?? null,
-      bodies: distinct(forwarded.map(bodyOf)),
+      bodies: history?.originRegions ?? [],
       mergedSymbols: ancestors.flatMap(({ relation, symbol }) => (relation === "MERGED" ? symbol : [])),
     };
   });
@@ -166,7 +165,7 @@ const HISTORIES = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
     recommendations {
       id decision { ${DECISION} proof { isIntact } }
-      lineage { ancestors { relation symbol name: bodyTitle(locale: $locale) region { ${REGION} } } }
+      originRegions { ${REGION} } lineage { ancestors { relation symbol } }
     }
     undecided: recommendations(filterBy: { state: [UNDER_CONSIDERATION] }) {
       id ballots { state amendment { id } decision { ${DECISION} } }
@@ -178,7 +177,8 @@ type TextRow = Omit<Text, "decision" | "bodies" | "mergedSymbols">;
 
 interface History {
   id: string;
-  lineage: { ancestors: { relation: string; symbol: string; name: string; region: Body | null }[] };
+  originRegions: Body[];
+  lineage: { ancestors: { relation: string; symbol: string }[] };
   decision: Decision | null;
 }
 
