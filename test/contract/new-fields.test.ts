@@ -70,6 +70,7 @@ describe("a function that lists its columns by hand", () => {
 const ADDED_TO_THE_VALUES = [
   "AttendanceEntryInput.correctsAttendance",
   "CallAttendanceInput.clearsEarlyCheckIns",
+  "CreatePriorityRowInput.titleFromId",
   "ForwardRecommendationInput.unlessAnnulmentProposed",
   "MakeAnnouncementInput.endsWithSplit",
   "OpenRankingInput.includesIdeas",

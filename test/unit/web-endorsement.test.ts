@@ -27,6 +27,7 @@ function ballot(opened: number, declared?: number, more: object = {}): any {
 /** An item with one text for each list of ballots. */
 const itemWith = (...lists: any[][]): any => ({
   state: "UNDER_DISCUSSION",
+  regionsThatMet: [],
   recommendations: lists.map((ballots, index) => ({ id: `text ${index}`, state: "UNDER_CONSIDERATION", ballots })),
 });
 

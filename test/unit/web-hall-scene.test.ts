@@ -11,7 +11,10 @@ function sceneAfter(...states: string[]) {
     declaredAt,
   }));
   const recommendations = [{ id: "text", state: "UNDER_CONSIDERATION", ballots }];
-  const roundTable: any = { state: "OPEN", agendaItems: [{ state: "UNDER_DISCUSSION", recommendations }] };
+  const roundTable: any = {
+    state: "OPEN",
+    agendaItems: [{ state: "UNDER_DISCUSSION", recommendations, regionsThatMet: [] }],
+  };
   return sceneOf(roundTable, 2_000);
 }
 

@@ -90,6 +90,8 @@ describe("the filled button", () => {
     ["a draft waits beside a text", { question: "TEXT", draft: "WAITING" }, "vote"],
     ["the draft is open", { question: "TEXT", draft: "OPEN" }, "showText"],
     ["the regions' priorities cover a text", { showsPriorities: true, question: "TEXT" }, "hidePriorities"],
+    ["the regions' cards are shown", { ...WAITING_TEXT, stage: "priorities", mayShowTable: true }, "showTable"],
+    ["the regions have brought nothing", { ...EMPTY, stage: "priorities", hasRegionsMet: true }, "closeSitting"],
     ["they cover nothing", { ...EMPTY, stage: "priorities", showsPriorities: true }, "closeSitting"],
     ["a text is on the screens", { ...WAITING_TEXT, isDrafting: true }, "drafting"],
     ["its vote had no quorum or was a tie", { question: "AGAIN", isDrafting: true }, "vote"],
@@ -125,6 +127,7 @@ describe("the filled button", () => {
   ])("on an item with %j and the speaker %j", (ofItem, speaker, step) => {
     const item = {
       state: "UNDER_DISCUSSION",
+      regionsThatMet: [],
       recommendations: [],
       speakersList: { isOpen: false, queue: [], speechCount: 0 },
       ...ofItem,
@@ -136,6 +139,7 @@ describe("the filled button", () => {
 
 describe("the step of an item, and its ticks", () => {
   const item = (isOpen: boolean, ...recommendations: object[]) => ({
+    regionsThatMet: [],
     state: "UNDER_DISCUSSION",
     breakout: { isOpen },
     recommendations,

@@ -189,8 +189,7 @@ describeInBrowser("priorities on the hall screen, in the plenary and at the secr
     await show(true);
     const { page: french } = await visit("demo-delegate-sn", `/table/${plenary.id}`, { ...PHONE, language: "fr" });
     const lastTitle = (page: Page): Locator => page.getByRole("rowheader").last();
-    const { page: desk } = await visit("demo-secretariat", `/table/${plenary.id}`, LAPTOP);
-    await desk.getByRole("link", { name: "Arrange the rows" }).click();
+    const { page: desk } = await visit("demo-secretariat", `/conference/${conferenceId}/priorities`, LAPTOP);
     const place = async (name: string, action: string, topic: string, row: string): Promise<void> => {
       await button(desk.getByRole("region", { name, exact: true }), `${action} … ${topic}`).press("Enter");
       await desk.getByRole("combobox").selectOption({ label: row });
@@ -239,7 +238,6 @@ describeInBrowser("priorities on the hall screen, in the plenary and at the secr
     await expectCount(phone.getByRole("table").getByRole("columnheader"), 7);
     await phone.getByRole("cell", { name: "Rank 1 1 of 1" }).first().waitFor();
     await chair.getByRole("table").waitFor();
-    await expectCount(chair.getByRole("link", { name: "Arrange the rows" }), 0);
     await expectUsable(chair, "the facilitator page");
     await chooseAction(chair, "Priorities", "Take off all screens");
     for (const page of [phone, chair]) await expectCount(page.getByRole("table"), 0);

@@ -22,6 +22,23 @@ export function orderBySimilarity<Candidate>(
     .map(({ candidate }) => candidate);
 }
 
+/** Returns all pairs of the candidates, the closest first. A score is from 0 to 1. */
+export function similarPairs<Candidate>(
+  candidates: readonly Candidate[],
+  textOf: (candidate: Candidate) => string,
+  question: string,
+): { pair: [Candidate, Candidate]; score: number }[] {
+  const vectors = vectorsOf(candidates.map(textOf), question);
+  return candidates
+    .flatMap((second, right) =>
+      candidates.slice(0, right).map((first, left) => ({
+        pair: [first, second] as [Candidate, Candidate],
+        score: similarity(vectors[left]!, vectors[right]!),
+      })),
+    )
+    .sort((a, b) => b.score - a.score);
+}
+
 /** Returns a vector for each text. What is rare among them weighs more, and what they repeat from the question nothing. */
 function vectorsOf(texts: readonly string[], question: string): Vector[] {
   const asked = runsOf(question);

@@ -13,7 +13,8 @@ const changesTitles = (event: RoundTableEvent): boolean =>
   "hasNewTitle" in event
     ? event.hasNewTitle
     : /^(RecommendationReceived|TranslationFiled|CorrigendumIssued)Event/.test(event.__typename);
-const changesBreakouts = ofType(/^(Breakout(Opened|Closed)|PriorityTableShown)Event/);
+/** The plenary resumes when the regions return. */
+const changesBreakouts = ofType(/^(Breakout(Opened|Closed)|PriorityTableShown|RoundTableResumed)Event/);
 const changesFocus = ofType(/^(FocusEnded|AgendaItem(TakenUp|Reopened)|BallotAnnulled)Event/);
 const changesStructure = ofType(
   /^(Conference|Rules|Region|Delegation|Seats|RoundTable|Staff|Split)ChangedEvent|^PersonRenamed|^TranslationSwitched/,

@@ -24,13 +24,15 @@ export function BoardRanking() {
   const board = use(BoardContext);
   const { item } = useRoundTable();
   const ranking = board?.breakout.ranking;
+  const actions = usePriorityActions();
+  if (!useShowsRanking()) return null;
   return (
     <section className="board-ranking" aria-labelledby="board-ranking">
       <header className="lead">
         <h1 id="board-ranking" tabIndex={-1}>
           {t("board.rank.title")}
         </h1>
-        <ActionMenu subject={t("stage.priorities")} actions={usePriorityActions()} />
+        <ActionMenu subject={t("stage.priorities")} actions={actions} />
         {ranking?.isOpen && <BoardTimer />}
       </header>
       {ranking && <Answers ranking={ranking} />}
@@ -39,6 +41,13 @@ export function BoardRanking() {
       {board && (!ranking || ranking.isOpen) && <BoardChoices />}
     </section>
   );
+}
+
+/** After a return, the step belongs to what the regions bring back, unless the plenary ranks or collects ideas itself. */
+export function useShowsRanking(): boolean {
+  const { item } = useRoundTable();
+  const ranking = use(BoardContext)?.breakout.ranking;
+  return !item?.regionsThatMet.length || Boolean(item.breakout?.isOpen) || Boolean(ranking);
 }
 
 function Answers({ ranking }: { readonly ranking: Ranking }) {

@@ -20,6 +20,10 @@ export interface Situation {
   readonly hasPoll?: boolean;
   /** Whether the screens show the priorities of the regions. */
   readonly showsPriorities?: boolean | undefined;
+  /** Whether regions have come back to the item under discussion. */
+  readonly hasRegionsMet?: boolean;
+  /** Whether the screens show their cards, which have priorities, and no text has had a ballot. */
+  readonly mayShowTable?: boolean;
   /** The state of the item that the page shows instead of the one under discussion. */
   readonly otherItem?: AgendaItemState | undefined;
   /** Whether that is the item of the split. The return brings back only the work on this one. */
@@ -80,7 +84,7 @@ export type SittingStep =
 export type BallotStep = "callNext" | "adoptByConsensus" | "closeVote" | "countdown" | "announce";
 export type BreakoutStep = "waitForIdeas" | "askForPriorities" | "closeRanking" | "reportPriorities";
 export type TextStep = "toText" | "openDraft" | "discuss" | "forward" | "nextText";
-export type PlenaryStep = "endorse" | "toList";
+export type PlenaryStep = "showTable" | "endorse" | "toList";
 
 /** "drafting": the paragraph on the screens decides, in `draftingStep()`. */
 export type Step =
@@ -146,9 +150,10 @@ function workStep(situation: Situation): Step | null {
   if (otherItem) return "backToItem";
   if (breakout?.ranking?.isOpen) return "closeRanking";
   if (situation.draft === "OPEN") return "showText";
+  const shownStage = otherStage ?? stage;
+  if (situation.mayShowTable && shownStage === "priorities") return "showTable";
   if (situation.endorsement === "LOADING") return null;
   if (situation.endorsement === "WAITING" && situation.showsList) return "endorse";
-  const shownStage = otherStage ?? stage;
   const isHidden = situation.showsPriorities && shownStage !== "vote" && situation.endorsement !== "WAITING";
   if (isHidden && (breakout?.isOpen || situation.question)) return "hidePriorities";
   if (situation.breakout === "LOADING" && shownStage === "ideas") return null;
@@ -181,7 +186,7 @@ function breakoutStep(situation: Situation, breakout: BreakoutSituation | undefi
   const { ranking, isOpen, ideaCount = 0, choiceCount = 0 } = breakout ?? {};
   if (ranking?.canBeReported && !ranking.isReported && !situation.split) return "reportPriorities";
   if (ranking) return situation.hasText || situation.draft ? null : "writeText";
-  if (situation.showsPriorities) return null;
+  if (situation.showsPriorities || (situation.hasRegionsMet && !isOpen)) return null;
   if (ideaCount > 0 && choiceCount >= 2) return "askForPriorities";
   if (isOpen) return "waitForIdeas";
   if (ideaCount > 0) return "writeText";

@@ -1,3 +1,4 @@
+import { isHearingRegions } from "../../parts/rests-on-cards.js";
 import { openAmendments } from "../../parts/text/voting-order.js";
 import { afterObjection } from "./disagreement.js";
 import { nextItem, type Situation, type Step } from "./next-step.js";
@@ -26,6 +27,8 @@ export function situationOf(
     isCalling: false,
     hasStrawPoll: roundTable.openStrawPoll !== null,
     showsPriorities: item?.showsPriorityTable,
+    hasRegionsMet: Boolean(item?.regionsThatMet.length),
+    mayShowTable: isHearingRegions(item) && draftedId === undefined && Boolean(item?.priorityTable?.reports.length),
     otherItem: otherItem?.state,
     isOtherItemSplit: otherItem !== undefined && otherItem.id === roundTable.splitItem?.id,
     question: text && questionOn(text),

@@ -1,3 +1,4 @@
+import { isHearingRegions } from "../../parts/rests-on-cards.js";
 import { openAmendments } from "../../parts/text/voting-order.js";
 import type { BreakoutSituation, Situation } from "./next-step.js";
 import { isUndecided } from "./questions.js";
@@ -31,7 +32,7 @@ export function stageOf({ item, breakout, text, isTextInFront, draft, ballot, en
   const ofText = text && lastBallotOnWhole(text) && amendmentsToDecide(text).length === 0 ? "vote" : "text";
   const ofIdeas = breakout?.ranking ? "priorities" : "ideas";
   if (isTextInFront) return ofText;
-  if (item?.showsPriorityTable) return "priorities";
+  if (item?.showsPriorityTable || isHearingRegions(item)) return "priorities";
   if (item?.breakout?.isOpen && item.state === "UNDER_DISCUSSION") return ofIdeas;
   if (endorsement === "WAITING" || endorsement === "DECIDED") return "vote";
   return item?.recommendations.length || draft ? ofText : ofIdeas;

@@ -1,7 +1,7 @@
 import "./regions.css";
 import type { CSSProperties } from "react";
 import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
-import { number } from "../../messages/formats.js";
+import { list, number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { rankOf } from "../../parts/rank.js";
 import { isLong } from "../../parts/topic-title.js";
@@ -18,6 +18,12 @@ export const filledRows = ({ rows }: Table): Row[] => rows.filter(({ cells }) =>
 
 /** A region can report on several questions. */
 export const regionCount = ({ reports }: Table): number => new Set(reports.map(({ name }) => name)).size;
+
+/** Returns a sentence that names the regions that met and have no column; null if all have one. */
+export function withoutPriorities({ agendaItem, reports }: Table): string | null {
+  const missing = agendaItem?.regionsThatMet.filter(({ id }) => reports.every(({ region }) => region?.id !== id));
+  return missing?.length ? t("priorities.missing", { names: list(missing.map(({ name }) => name)) }) : null;
+}
 
 /** The title of a row can be a whole idea. */
 const hasLongTitles = ({ rows }: Table): boolean => rows.some((row) => isLong(shownTitleOf(row)));

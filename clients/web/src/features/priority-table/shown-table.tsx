@@ -1,24 +1,18 @@
-import { Link } from "wouter";
 import { PlenaryPrioritiesDocument, PriorityTableEventsDocument } from "../../api/generated/priority-table.js";
 import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { useFeed } from "../../parts/app-context.js";
 import { Loading } from "../../parts/loading.js";
-import { regionCount, Regions, type Table } from "./regions.js";
+import { regionCount, Regions, type Table, withoutPriorities } from "./regions.js";
 import { useLiveTable } from "./use-live-table.js";
 import { withErrorBoundary } from "../../parts/error-boundary.js";
-
-interface ShownTableProps {
-  readonly heading: "h1" | "h2";
-  /** The id of the conference, if the user may arrange its table. */
-  readonly arrangeIn?: string | undefined;
-}
 
 /** The table of all regions on the delegate page and the facilitator page of the plenary. */
 export const PriorityTable = withErrorBoundary(function PriorityTable({
   heading: Heading,
-  arrangeIn,
-}: ShownTableProps) {
+}: {
+  readonly heading: "h1" | "h2";
+}) {
   const { plenary, error, reload } = useLiveTable<PriorityTableFieldsFragment>(
     useFeed().roundTableId,
     PlenaryPrioritiesDocument,
@@ -30,13 +24,6 @@ export const PriorityTable = withErrorBoundary(function PriorityTable({
     <section className="regions-part">
       <Heading>{t("priorities.ofRegions", { count: regionCount(table) })}</Heading>
       <PageTable table={table} />
-      {arrangeIn && (
-        <p>
-          <Link className="button is-small" href={`/conference/${arrangeIn}/priorities`}>
-            {t("priorities.arrange")}
-          </Link>
-        </p>
-      )}
     </section>
   );
 });
@@ -48,7 +35,8 @@ export function PageTable({ table }: { readonly table: Table }) {
     <div className="regions-frame">
       <p className="small quiet">
         {table.answerCount} {t("priorities.answered", { count: table.answerCount })}. {t("priorities.key.rank")}{" "}
-        {table.reports.some(({ isBySupport }) => isBySupport) && t("priorities.key.bySupport")}
+        {table.reports.some(({ isBySupport }) => isBySupport) && t("priorities.key.bySupport")}{" "}
+        {withoutPriorities(table)}
       </p>
       <Regions table={table} />
     </div>

@@ -37,6 +37,8 @@ import {
 } from "../../features/delegation/viewer.js";
 import { PriorityTable } from "../../features/priority-table/shown-table.js";
 import { TextsToDecide } from "../../features/priority-table/texts-to-decide.js";
+import { PhoneCards } from "../../features/report-back/phone-cards.js";
+import { restsOnCards } from "../../parts/rests-on-cards.js";
 import { AudiencePresentation } from "../../features/presentation/audience.js";
 import { PhoneDrafting } from "../../features/drafting/phone.js";
 import { NewRuling } from "../../parts/ruling.js";
@@ -67,6 +69,7 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
   const OwnBreakout = asking === regionalItem(roundTable) ? RegionBreakout : Breakout;
   const isEmpty = isOver(roundTable) || isLeftBehind(roundTable, roundTable.conference.myRoundTable);
   const mustCheckIn = !seat?.isPresent && !isEmpty && !coming;
+  const showsCards = roundTable.state === "OPEN" && restsOnCards(item) && !isVoting(roundTable) && !drafted;
   const ruled = item?.speakersList.lastRuling;
   const ruling = ruled && <NewRuling ruled={ruled} />;
   const cardOf = (id: string, index = 0) => (
@@ -102,9 +105,14 @@ export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) 
       {texts && <p className="notice">{t("page.textsLeftOut")}</p>}
       {item?.showsPriorityTable && <PriorityTable heading="h2" key={item.id} />}
       {item?.showsPriorityTable && ids.length === 0 && !drafted && <WaitingTexts item={item} read={read} />}
-      {ids.length === 0 && !mustCheckIn && !coming && !asking && !drafted && !item?.showsPriorityTable && (
-        <Discussion viewer={viewer} read={read} />
-      )}
+      {showsCards && <PhoneCards itemId={item!.id} read={read} key={item!.id} />}
+      {(!showsCards || currentText(roundTable)) &&
+        ids.length === 0 &&
+        !mustCheckIn &&
+        !coming &&
+        !asking &&
+        !drafted &&
+        !item?.showsPriorityTable && <Discussion viewer={viewer} read={read} />}
       {item?.presentation && (
         <ErrorBoundary>
           <AudiencePresentation

@@ -13,6 +13,7 @@ import { useText } from "../../features/chair/text-query.js";
 import type { Ballot, TextDetails } from "../../features/chair/types.js";
 import { useJoining } from "../../features/joining/use-joining.js";
 import { WatchPolls } from "../../features/presentation/watch-polls.js";
+import { isHearingRegions } from "../../parts/rests-on-cards.js";
 import { useHeld } from "../../parts/use-held.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useBallot } from "./ballot/ballot-panel.js";
@@ -38,14 +39,15 @@ export function ProgressProvider({ children }: { readonly children: ReactNode })
   const isBreakoutLinked = place.textId !== undefined && place.textId === item?.breakout?.id;
   const shownStage = place.stage ?? (isBreakoutLinked ? "ideas" : stage);
   useFollowing(isLoading ? null : stage);
+  const ofRoom = useSituation(ballot, text);
   const situation: Situation = {
-    ...useSituation(ballot, text),
+    ...ofRoom,
     hasPoll: hasPoll && Boolean(presentationId),
     stage,
     otherStage: shownStage === stage ? undefined : shownStage,
     draft: work.draft,
     endorsement,
-    showsList: showsList(endorsement, shownStage, shown),
+    showsList: showsList(endorsement, shownStage, shown, ofRoom.mayShowTable === true),
     breakout: work.breakout ?? (item?.breakout ? "LOADING" : undefined),
   };
   const showStage = (wanted: Stage): void => {
@@ -74,16 +76,24 @@ export function ProgressProvider({ children }: { readonly children: ReactNode })
   );
 }
 
-/** The list of the regions' texts is the step "Vote" unless one text is in front. It also stands below the table of priorities. */
+/**
+ * The list of the regions' texts is the step "Vote" unless one text is in front. It also stands below what the regions have
+ * brought, once there is no table left to show.
+ */
 function showsList(
   endorsement: Situation["endorsement"],
   stage: Stage,
   shown: ReturnType<typeof useRoundTable>,
+  mayShowTable: boolean,
 ): boolean {
   const { place, item, draftedId, liveBallotId } = shown;
   if (!endorsement || endorsement === "LOADING" || place.textId || place.draftId) return false;
   if (endorsement === "RUNNING") return stage === "vote";
-  return !liveBallotId && (stage === "vote" ? !draftedId : stage === "priorities" && item?.showsPriorityTable === true);
+  if (liveBallotId) return false;
+  if (stage === "vote") return !draftedId;
+  return (
+    stage === "priorities" && (item!.showsPriorityTable || (isHearingRegions(item) && !mayShowTable && !draftedId))
+  );
 }
 
 function useItemWork(): ItemWork {

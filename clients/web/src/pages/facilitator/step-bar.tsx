@@ -13,6 +13,7 @@ import { useProgress } from "../../features/chair/progress.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { obstacleTo } from "../../features/chair/situation.js";
 import { LastChange } from "../../features/chair/undo.js";
+import { ShowTableStep } from "../../features/report-back/lazy-cards.js";
 import { CloseStep } from "../../features/straw-poll/chair.js";
 import { t } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
@@ -81,6 +82,7 @@ const BUTTONS: Readonly<Record<Exclude<Step, "download">, () => ReactNode>> = {
   askForPriorities: () => <AskForPrioritiesStep />,
   closeRanking: () => <CloseRankingStep />,
   reportPriorities: () => <ReportPrioritiesStep />,
+  showTable: () => <ShowTableStep />,
   hidePriorities: () => <SittingButton step="hidePriorities" />,
   writeText: () => <WriteTextStep />,
   toText: () => <TextButton step="toText" />,

@@ -31,7 +31,7 @@ function Fact({ scene, roundTable, ballot }: HallContent) {
   const times = useTimes();
   const { quorum, presentCount, speaker } = roundTable;
   const isBallot = scene.kind === "ballot" || scene.kind === "list";
-  if ((isBallot || scene.kind === "regions" || scene.kind === "drafting") && speaker)
+  if ((isBallot || ["regions", "cards", "drafting"].includes(scene.kind)) && speaker)
     return (
       <>
         {t(kindKey(speaker))}: <bdi>{speakerName(roundTable)}</bdi> <SpeakerClock speaker={speaker} />

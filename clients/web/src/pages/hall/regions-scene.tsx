@@ -10,16 +10,15 @@ import {
   Regions,
   shownTitleOf,
   type Table,
+  withoutPriorities,
 } from "../../features/priority-table/regions.js";
+import { hallPagesOf } from "../../features/priority-table/hall-pages.js";
 import { useLiveTable } from "../../features/priority-table/use-live-table.js";
 import { Head, pagesOf, usePage } from "./breakout-parts.js";
 import { type HallLanguage, useHallLanguages } from "../../features/hall/hall-languages.js";
 import { PageNumber } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 
-const ROWS_ON_PAGE = 6;
-/** A longer title takes the height of two or three rows. */
-const LETTERS_IN_ROW = 170;
 const REPORTS_ON_PAGE = 8;
 
 /** The plenary's table of all regions. It stays while somebody speaks, because the speeches are about it. */
@@ -37,9 +36,22 @@ export function RegionsScene({ roundTable }: { readonly roundTable: HallRoundTab
 }
 
 function Pages({ table, languages }: { readonly table: Table; readonly languages: readonly HallLanguage[] }) {
-  const pages = pagesOfRows(filledRows(table)).flatMap((rows) =>
-    pagesOf(table.reports, REPORTS_ON_PAGE).map((reports) => ({ rows, reports })),
+  const all = filledRows(table);
+  const ofRows = hallPagesOf(
+    all.map((row) => ({
+      row,
+      title: shownTitleOf(row),
+      hasNote: row.machineTitle !== null || row.cells.every(Boolean),
+      cells: row.cells,
+    })),
   );
+  const leftOut = all.length - ofRows.flat().length;
+  const notes = [withoutPriorities(table), leftOut > 0 && t("priorities.leftOut", { count: leftOut })]
+    .filter(Boolean)
+    .join(" ");
+  const pages = ofRows
+    .map((page) => page.map(({ row }) => row))
+    .flatMap((rows) => pagesOf(table.reports, REPORTS_ON_PAGE).map((reports) => ({ rows, reports })));
   const page = usePage(pages.length);
   const count = regionCount(table);
   return (
@@ -56,26 +68,12 @@ function Pages({ table, languages }: { readonly table: Table; readonly languages
         <li>
           <Place rank={1} top={1} /> {t("priorities.key.rank")}
         </li>
-        <li>{t("priorities.key.size")}</li>
+        {/* The key has room for two lines. */}
+        <li className={notes ? "hall-key-notes" : undefined}>{notes || t("priorities.key.size")}</li>
         {table.reports.some(({ isBySupport }) => isBySupport) && <li>{t("priorities.key.bySupport")}</li>}
         <li>– {t("priorities.noTopic")}</li>
       </ul>
       <PageNumber page={page} pages={pages.length} />
     </>
   );
-}
-
-function pagesOfRows(rows: Table["rows"]): Table["rows"][] {
-  const pages: Table["rows"][number][][] = [[]];
-  let used = 0;
-  for (const row of rows) {
-    const height = Math.min(3, Math.ceil(shownTitleOf(row).length / LETTERS_IN_ROW));
-    if (used + height > ROWS_ON_PAGE) {
-      pages.push([]);
-      used = 0;
-    }
-    pages.at(-1)!.push(row);
-    used += height;
-  }
-  return pages;
 }

@@ -1,6 +1,7 @@
 import type { HallBallotQuery } from "../../api/generated/types.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import { isRunning, type JointBallot, jointBallots } from "../../parts/ballot/joint-ballots.js";
+import { restsOnCards } from "../../parts/rests-on-cards.js";
 import { focusedText, RESULT_WHILE_DRAFTING } from "../../parts/text/focus.js";
 
 export type HallBallot = NonNullable<HallBallotQuery["ballot"]>;
@@ -11,7 +12,7 @@ export type Scene =
   | { readonly kind: "welcome" | "idle" | "speaker" | "regions" | "split" }
   | { readonly kind: "closed" | "cancelled" | "suspended" }
   | { readonly kind: "item"; readonly item: Item }
-  | { readonly kind: "breakout"; readonly item: Item }
+  | { readonly kind: "breakout" | "cards"; readonly item: Item }
   | { readonly kind: "text"; readonly textId: string }
   | { readonly kind: "drafting"; readonly textId: string; readonly title: string }
   | { readonly kind: "presentation"; readonly presentationId: string }
@@ -52,12 +53,14 @@ export function sceneOf(roundTable: HallRoundTable, now: number, draftedAt = 0):
   if (over && isLatest && isFresh(over)) return { kind: "ballot", ballotId: over.id };
   if (drafted) return { kind: "drafting", textId: drafted.id, title: drafted.title };
   if (item?.showsPriorityTable) return { kind: "regions" };
+  const texts = item?.recommendations.filter(({ state }) => IS_OPEN_TEXT.includes(state)) ?? [];
+  const isDecided = over !== undefined && texts.length === 0;
+  if (item && restsOnCards(item) && !isDecided) return { kind: "cards", item };
   if (item?.breakout?.isOpen) return { kind: "breakout", item };
   if (item?.presentation) return { kind: "presentation", presentationId: item.presentation.id };
   if (roundTable.speaker) return { kind: "speaker" };
   if (!item) return { kind: "idle" };
-  const texts = item.recommendations.filter(({ state }) => IS_OPEN_TEXT.includes(state));
-  if (over && texts.length === 0) return sceneOfBallot(over);
+  if (isDecided) return sceneOfBallot(over);
   const text = texts.findLast(({ state }) => state === "UNDER_CONSIDERATION") ?? (texts.length === 1 ? texts[0] : null);
   return text ? { kind: "text", textId: text.id } : { kind: "item", item };
 }

@@ -12,6 +12,7 @@ import { TextScene } from "./text-scene.js";
 import { StrawPollScene } from "../../features/straw-poll/scene.js";
 import { PresentationScene } from "./presentation-scene.js";
 import { BreakoutScene } from "./breakout-scene.js";
+import { CardsScene } from "./cards-scene.js";
 import { DraftingScene } from "../../features/drafting/scene.js";
 import { PauseScene, TakingPartLine } from "./taking-part.js";
 import { EndingScene } from "./ending-scene.js";
@@ -76,6 +77,8 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
       return <DraftingScene id={scene.textId} roundTable={roundTable} key={scene.textId} />;
     case "regions":
       return <RegionsScene roundTable={roundTable} key={currentItemId(roundTable)} />;
+    case "cards":
+      return <CardsScene item={scene.item} key={scene.item.id} />;
     case "split":
       return <SplitScene roundTable={roundTable} />;
     case "closed":

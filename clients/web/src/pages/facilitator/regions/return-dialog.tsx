@@ -1,7 +1,9 @@
 import "./split.css";
-import { useEffect, useRef, useState } from "react";
+import { use, useEffect, useRef, useState } from "react";
 import { Link } from "wouter";
+import { FacilitatorCloseBreakoutDocument } from "../../../api/generated/facilitator-actions.js";
 import { BringEverybodyBackDocument, RegionsBeforeReturnDocument } from "../../../api/generated/regions.js";
+import { BoardContext } from "../../../features/breakout/board-context.js";
 import { usePanel } from "../../../features/chair/panel-context.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useReportChange } from "../../../features/chair/undo.js";
@@ -55,6 +57,7 @@ export default function ReturnDialog({ itemId, onClose }: { readonly itemId: str
 /** Ends the open ballots, and then the split. */
 function useReturn(agendaItemId: string, hasDispute: boolean) {
   const { goTo } = useRoundTable();
+  const openBreakoutId = useBreakoutToClose(agendaItemId);
   const { close } = usePanel();
   const feed = useFeed();
   const report = useReportChange();
@@ -64,8 +67,11 @@ function useReturn(agendaItemId: string, hasDispute: boolean) {
   // A refusal goes with its cause.
   useEffect(() => void (hasDispute || setState((earlier) => ({ ...earlier, problem: null }))), [hasDispute]);
   const bringBack = async (): Promise<string | null> => {
-    const outcome = await send(BringEverybodyBackDocument, { input: { agendaItemId, bringsIdeas: true } });
+    const outcome = await send(BringEverybodyBackDocument, {
+      input: { agendaItemId, bringsIdeas: true, showsTable: false },
+    });
     if (outcome.kind !== "done") return outcome.message;
+    if (openBreakoutId) await send(FacilitatorCloseBreakoutDocument, { input: { breakoutId: openBreakoutId } });
     report(t("return.done"), null);
     close();
     goTo({});
@@ -81,6 +87,14 @@ function useReturn(agendaItemId: string, hasDispute: boolean) {
     setState({ isBusy: false, problem });
   };
   return { ...state, run };
+}
+
+/** Ideas that the plenary has collected before the split would cover the cards. An open ranking would close for good, so it stays. */
+function useBreakoutToClose(agendaItemId: string): string | undefined {
+  const board = use(BoardContext);
+  if (board?.item.id !== agendaItemId) return undefined;
+  const { id, isOpen, ranking } = board.breakout;
+  return isOpen && !ranking?.isOpen ? id : undefined;
 }
 
 function Regions({ copies, countedIds }: { readonly copies: readonly Copy[]; readonly countedIds: readonly string[] }) {
