@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
-import { replaceWords } from "../support/drafting.js";
+import { agree, replaceWords } from "../support/drafting.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { adopt, forward, openRegions, propose, type Regions } from "../support/plenary.js";
 import { useServer } from "../support/server.js";
@@ -73,4 +73,14 @@ it("names no region for a text of the plenary, and no difference for a later ame
     { mergeDifference: { hasOtherFigures: true, keptRegions: [AFRICA], proposedRegions: [] } },
     { mergeDifference: null },
   ]);
+});
+
+it("no longer names a region for the words in the text once the plenary has changed them", async () => {
+  const id = await merge(
+    await sentBy("africa", "Answer in 48 hours."),
+    await sentBy("americas", "Answer in 72 hours."),
+  );
+  await agree(plenary.chair, await replaceWords(plenary.heads.get("head-ke")!, id, "48", "36"));
+  const [{ mergeDifference }] = (await recommendationOf(observer, id, FIELDS)).amendments;
+  expect(mergeDifference).toMatchObject({ keptRegions: [], proposedRegions: [AMERICAS] });
 });

@@ -42,6 +42,8 @@ interface Situation {
   readonly waiting?: readonly object[];
   readonly agreed?: readonly string[];
   readonly focus?: string | null;
+  /** The regions from whose texts it was merged. */
+  readonly mergedFrom?: readonly string[];
 }
 
 function draftingIn({ lines = ["1", "2", "3"].map((id) => line(id)), title, amendments = [], ...more }: Situation) {
@@ -51,6 +53,8 @@ function draftingIn({ lines = ["1", "2", "3"].map((id) => line(id)), title, amen
     votingOrder: amendments.map((amendment) => ({ amendment })),
     negotiatingText: { title: line("title", { kind: "TITLE", anchorId: "1", ...title }), paragraphs: lines },
     id: "text",
+    isFromMerge: more.mergedFrom !== undefined,
+    originRegions: ids(...(more.mergedFrom ?? [])),
     agendaItem: { roundTable: { focus: null } },
   };
   return { ...draftingOf(text as unknown as Text), focusId: more.focus === undefined ? "1" : more.focus };
@@ -61,6 +65,23 @@ function stepOf(drafting: ReturnType<typeof draftingIn>): string {
   if ("change" in step) return `${step.kind} ${step.change.amendment.id}`;
   return "passage" in step ? `${step.kind} ${step.passage.id}` : step.kind;
 }
+
+describe("the next step in a merged text", () => {
+  const ofChair = (mergeDifference: object | null) =>
+    open("a", { proposedBy: { id: "Chair", isChair: true }, mergeDifference });
+  const [mergedFrom, lines] = [["Africa"], [line("1"), line("2"), line("3", brackets(["a"]))]];
+  it.each<[string, Situation, string]>([
+    ["figures differ", { amendments: [ofChair({ hasOtherFigures: true })] }, "choose a"],
+    ["words differ", { amendments: [ofChair({ hasOtherFigures: false })] }, "keep a"],
+    ["the chair has proposed a change since", { amendments: [ofChair(null)] }, "vote a"],
+    ["a delegation has", { amendments: [open("a")] }, "agree a"],
+    ["the difference is elsewhere", { amendments: [ofChair({})], focus: "1" }, "takeUp 3"],
+    ["all is settled", { lines: [line("1"), line("2")], focus: "1" }, "leave"],
+    ["no region has agreed its paragraphs", { lines: [line("1")], focus: "1", mergedFrom: [] }, "mark 1"],
+  ])("if %s", (_, situation, step) => {
+    expect(stepOf(draftingIn({ mergedFrom, lines, focus: "3", ...situation }))).toBe(step);
+  });
+});
 
 describe("the next step while the room goes through a text", () => {
   it.each<[string, Situation, string]>([

@@ -65,7 +65,7 @@ describe("comparing the texts of an item", () => {
       es: paragraphsOf(),
       ar: paragraphsOf(),
     };
-    return { id, currentVersion } as ComparedText;
+    return { id, isFromMerge: id === "m", currentVersion } as ComparedText;
   }
   const resultsOf = (...texts: ComparedText[]): object =>
     Object.fromEntries(compareTexts(texts).map((one) => [one.texts.map(({ id }) => id).join(""), one.areTwins]));
@@ -78,6 +78,10 @@ describe("comparing the texts of an item", () => {
       text("c", { en: OTHER, fr: french(24) }),
     ];
     expect(resultsOf(...texts)).toEqual({ ab: null, ac: false, bc: true });
+  });
+
+  it("lets a merged text give the wording, although it is the later one", () => {
+    expect(resultsOf(text("a", { en: within(24) }), text("m", { en: within(48) }))).toEqual({ ma: true });
   });
 
   it("leaves preambles out", () => {

@@ -158,8 +158,7 @@ describeInBrowser(`a text of ${PARAGRAPHS} paragraphs with ${AMENDMENTS} amendme
       await page.getByRole("checkbox", { name: TITLE }).check();
       await page.getByRole("checkbox", { name: "One calendar of training" }).check();
       await page.locator(".merge-result").getByRole("heading", { name: "I. Contributions" }).waitFor();
-      await page.getByRole("checkbox", { name: "Approves these contributions" }).uncheck();
-      await expectCount(page.locator(".merge-result").getByText("quarterly instalments"), 0);
+      await page.locator(".merge-result").getByText("quarterly instalments").first().waitFor();
     });
     await look("search", "demo-delegate-zm", "/search", async (page) => {
       await page.getByRole("searchbox").fill("quarterly instalments");

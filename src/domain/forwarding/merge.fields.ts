@@ -18,7 +18,8 @@ import { lineageOf, paragraphOriginsOf } from "./lineage.loaders.js";
 @shareable
 class MergeDifference {
   @Field(() => [Region], {
-    description: "The `originRegions` of the merged texts whose wording the new text was given.",
+    description:
+      "The `originRegions` of the merged texts whose wording the new text was given. Empty if the paragraph has been reworded since.",
   })
   keptRegions!: Region[];
   @Field(() => [Region], { description: "The `originRegions` of those that had the wording of the amendment." })
@@ -59,7 +60,9 @@ export class MergeDifferenceResolver {
     if (text.proposedAt.getTime() !== amendment.proposedAt.getTime()) return null;
     const sourceIds = await sourceIdsOf(context, recommendationId);
     if (sourceIds.length === 0) return null;
-    const first = (await context.load(versionsOf, recommendationId)).find(({ number }) => number === 1)!;
+    const versions = await context.load(versionsOf, recommendationId);
+    const first = versions.find(({ number }) => number === 1)!;
+    const base = versions.find(({ number }) => number === amendment.baseVersion)!;
     const locale = first.originalLocale;
     const kept = (await wordingsOf(context, first.id, locale)).get(paragraphId!)!;
     const origins = (await context.load(paragraphOriginsOf, paragraphId!)).filter(({ depth }) => depth === 1);
@@ -70,7 +73,8 @@ export class MergeDifferenceResolver {
       const others = wordings.filter(([own]) => origins.every((origin) => origin.paragraphId !== own));
       if (others.some(([, words]) => hasSameWords(words, proposed!))) proposerIds.push(id);
     }
-    const keeperIds = origins.map((origin) => origin.recommendationId);
+    const isReworded = (await wordingsOf(context, base.id, locale)).get(paragraphId!) !== kept;
+    const keeperIds = isReworded ? [] : origins.map((origin) => origin.recommendationId);
     return {
       keptRegions: await regionsOf(context, keeperIds),
       proposedRegions: await regionsOf(context, proposerIds),

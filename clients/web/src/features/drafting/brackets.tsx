@@ -5,6 +5,7 @@ import { isRightToLeft, language, t } from "../../messages/messages.js";
 import { Mark } from "../../parts/ballot/mark.js";
 import { cutAt, type Span } from "../comments/threads.js";
 import { Icon } from "../../parts/icon.js";
+import { mergedFrom } from "../../parts/text/merge-difference.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import type { BracketedLine } from "./drafting-state.js";
 import { proposersOf } from "./labels.js";
@@ -170,5 +171,6 @@ export function PassageState({ passage: { isAgreed, changes } }: { readonly pass
   );
 }
 
-export const progressOf = ({ agreedCount, passages }: Outline): string =>
-  t("drafting.progress", { agreed: agreedCount, count: passages.length });
+/** The room does not count the paragraphs of a text that regions have agreed, so that says where it comes from instead. */
+export const progressOf = ({ text, agreedCount, passages }: Outline): string =>
+  mergedFrom(text) ?? t("drafting.progress", { agreed: agreedCount, count: passages.length });

@@ -4,37 +4,54 @@ import type { RoundTable, TextDetails } from "../chair/types.js";
 import type { Change, Outline, Passage } from "./outline.js";
 
 export type DraftingStep =
-  | { readonly kind: "agree" | "vote"; readonly change: Change }
+  | { readonly kind: "agree" | "vote" | "choose" | "keep"; readonly change: Change }
   | { readonly kind: "mark" | "takeUp"; readonly passage: Passage }
   | { readonly kind: "translate"; readonly proposal: ReturnType<typeof proposalsAt>[number] }
-  | { readonly kind: "voteOnText" };
+  | { readonly kind: "voteOnText" }
+  | { readonly kind: "leave" };
 
-/** Returns the step of the chair that comes next. Paragraphs that were passed over come at the end. */
+/**
+ * Returns the step of the chair that comes next. Paragraphs that were passed over come at the end. Of a text that was merged
+ * from those of regions, the room takes up only what is in question.
+ */
 export function draftingStep(outline: Outline): DraftingStep {
   const { focus } = outline;
-  const [proposal] = waitingInFocus(outline);
+  const [proposal] = focus ? waitingAt(outline, focus) : [];
   if (proposal) return { kind: "translate", proposal };
   const changes = focus?.changes.toSorted((a, b) => a.rank - b.rank) ?? [];
   if (changes[0]) {
     const change = changes.find((candidate) => isReadyToAgree(candidate, outline));
-    return change ? { kind: "agree", change } : { kind: "vote", change: changes[0] };
+    return change ? { kind: "agree", change } : { kind: wayToDecide(changes[0]), change: changes[0] };
   }
-  if (focus && !focus.isAgreed) return { kind: "mark", passage: focus };
+  if (focus && !focus.isAgreed && !isAgreedByRegions(outline)) return { kind: "mark", passage: focus };
   const passage = nextPassage(outline);
-  return passage ? { kind: "takeUp", passage } : { kind: "voteOnText" };
+  if (passage) return { kind: "takeUp", passage };
+  return isAgreedByRegions(outline) ? { kind: "leave" } : { kind: "voteOnText" };
+}
+
+const isAgreedByRegions = ({ text }: Outline): boolean => text.isFromMerge && text.originRegions.length > 0;
+
+/** The room chooses between figures. Other words that a merge has left give way. */
+function wayToDecide({ amendment: { mergeDifference } }: Change): "vote" | "choose" | "keep" {
+  if (!mergeDifference) return "vote";
+  return mergeDifference.hasOtherFigures ? "choose" : "keep";
 }
 
 /** Returns the open paragraph that follows the one in focus. */
-export function nextPassage({ passages, focus }: Outline): Passage | undefined {
-  const open = passages.filter((passage) => !passage.isAgreed && passage !== focus);
+export function nextPassage(outline: Outline): Passage | undefined {
+  const { passages, focus } = outline;
+  const isOpen = (passage: Passage): boolean =>
+    isAgreedByRegions(outline) ? passage.changes.length + waitingAt(outline, passage).length > 0 : !passage.isAgreed;
+  const open = passages.filter((passage) => passage !== focus && isOpen(passage));
   return open.find(({ index }) => index > (focus?.index ?? -1)) ?? open[0];
 }
 
 /** Changes of the title, and new paragraphs at the start, are discussed with the first paragraph. */
-function waitingInFocus({ text, focus }: Outline): ReturnType<typeof proposalsAt> {
-  if (!focus) return [];
-  return (focus.index === 0 ? [focus.id, text.id] : [focus.id]).flatMap((id) => proposalsAt(text, id));
+function waitingAt({ text }: Outline, passage: Passage): ReturnType<typeof proposalsAt> {
+  return (passage.index === 0 ? [passage.id, text.id] : [passage.id]).flatMap((id) => proposalsAt(text, id));
 }
+
+const NEEDS_BALLOT: readonly DraftingStep["kind"][] = ["agree", "vote", "choose", "voteOnText"];
 
 /** Returns why the server would refuse a step. `text` is null while it loads. */
 export function obstacleToDrafting(
@@ -43,8 +60,7 @@ export function obstacleToDrafting(
   text: TextDetails | null,
 ): Obstacle | null {
   // A drafting group gives its copy back without a vote.
-  if (kind === "mark" || kind === "takeUp" || kind === "translate" || (kind === "voteOnText" && text?.copyFor))
-    return null;
+  if (!NEEDS_BALLOT.includes(kind) || (kind === "voteOnText" && text?.copyFor)) return null;
   const obstacle = text && obstacleToBallot(roundTable, text, kind === "voteOnText" ? "TEXT" : "AMENDMENT");
   // An agreement needs the quorum under all rules.
   return obstacle ?? (kind === "agree" && !roundTable.quorum.isMet ? "quorum" : null);
@@ -52,11 +68,11 @@ export function obstacleToDrafting(
 
 /**
  * Whether the page suggests agreeing a change to the paragraph in focus. Silence is not enough: somebody other than the proposer
- * must support it.
+ * must support it. In a merged text, the chair's wording stands against one that a region has adopted, so it is never suggested.
  */
-function isReadyToAgree(change: Change, { focus }: Outline): boolean {
-  if (!focus || !mayAgree(change)) return false;
+function isReadyToAgree(change: Change, { text, focus }: Outline): boolean {
   const { supporterIds, proposedBy } = change.amendment;
+  if (!focus || !mayAgree(change) || (text.isFromMerge && proposedBy.isChair)) return false;
   return !hasUnopposedRival(change, focus.changes) && supporterIds.some((id) => id !== proposedBy.id);
 }
 

@@ -1,13 +1,14 @@
 import { list } from "../../messages/formats.js";
 import { type Key, t, type Values } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
+import { proposingRegions } from "../../parts/text/merge-difference.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import type { Amendment, Bracketed } from "./drafting-state.js";
 import { type Change, type Edit, groupBy, type Passage, wordingOf } from "./outline.js";
 
 /** The most characters of a wording that a button quotes, and that a row of positions shows. */
 const FITS_BUTTON = 24;
-const FITS_ROW = 80;
+export const FITS_ROW = 80;
 
 /** Returns what follows the word "paragraph": its number, its place in the preamble, or its first words. */
 export function numberIn(
@@ -23,12 +24,13 @@ export function numberIn(
 export function nameOfChange({ amendment, edits, elsewhere }: Change): string {
   const words =
     edits.length === 1 && elsewhere.length === 0 && edits[0]!.kind === "words" ? edits[0]!.after.trim() : "";
-  return words !== "" && words.length <= FITS_BUTTON
-    ? t("drafting.quoted", { words })
-    : t(amendment.proposedBy.isChair ? "drafting.chairsChange" : "drafting.changeOf", {
-        name: nameOf(amendment.proposedBy),
-      });
+  if (words !== "" && words.length <= FITS_BUTTON) return t("drafting.quoted", { words });
+  const isChairs = amendment.proposedBy.isChair && !proposingRegions(amendment);
+  return t(isChairs ? "drafting.chairsChange" : "drafting.changeOf", { name: proposerOf(amendment) });
 }
+
+/** Returns the name of the delegation, or of the regions whose wording a merge has left in brackets. */
+export const proposerOf = (amendment: Amendment): string => proposingRegions(amendment) ?? nameOf(amendment.proposedBy);
 
 /** Returns the two lines that head the positions on a change. */
 export function headingOf({ amendment, edits, elsewhere }: Change): { words: string; note: string } {
@@ -95,7 +97,7 @@ export function optionsOf({ pieces }: Pick<Bracketed, "pieces">, say: (key: Key)
 
 /** Returns the names of the delegations that proposed these amendments, each once. */
 export function proposersOf(ids: readonly { readonly id: string }[], open: ReadonlyMap<string, Amendment>): string[] {
-  return [...new Set(ids.flatMap(({ id }) => (open.has(id) ? nameOf(open.get(id)!.proposedBy) : [])))];
+  return [...new Set(ids.flatMap(({ id }) => (open.has(id) ? proposerOf(open.get(id)!) : [])))];
 }
 
 /** Returns for example "Mali, Senegal and 19 more". */
@@ -104,7 +106,7 @@ export function someOf(names: readonly string[]): string {
   return t("drafting.andMore", { first: names[0]!, second: names[1]!, count: names.length - 2 });
 }
 
-function shortened(text: string, length: number): string {
+export function shortened(text: string, length: number): string {
   const characters = [...text.slice(0, 2 * length + 2)];
   if (characters.length <= length) return text;
   return `${characters

@@ -3,6 +3,7 @@ import {
   DraftingEndFocusDocument,
   DraftingMarkParagraphDocument,
   DraftingUndoAgreementDocument,
+  DraftingWithdrawAmendmentDocument,
 } from "../../api/generated/drafting.js";
 import { FacilitatorFocusParagraphDocument } from "../../api/generated/facilitator-actions.js";
 import { forgetKey } from "../../api/send-with-key.js";
@@ -78,6 +79,15 @@ export function useChairActions() {
       const words = t("drafting.agreedOn", { change: nameOfChange(change) });
       const shown: Shown = [desk.store, ({ amendments }) => amendments.every(({ id }) => id !== amendmentId)];
       await finish(sending, words, ({ ballot }) => undoAgreement(ballot.id), shown);
+    },
+    keep: async (desk: Desk, { amendment }: Change): Promise<void> => {
+      const { text, focus: here } = desk.outline;
+      const next = here?.changes.length === 1 ? nextPassage(desk.outline) : undefined;
+      const sending = send(DraftingWithdrawAmendmentDocument, { input: { amendmentId: amendment.id } });
+      const words = t("drafting.kept", { number: numberIn(here!) });
+      const shown: Shown = [desk.store, ({ amendments }) => amendments.every(({ id }) => id !== amendment.id)];
+      if (!(await finish(sending, words, null, shown)) || !next) return;
+      await finish(focus(text.id, next.id), words, null, [desk.store, ({ focusId }) => focusId === next.id]);
     },
     undoAgreement: async (desk: Desk, ballotId: string): Promise<void> => {
       const shown: Shown = [desk.store, ({ text }) => text.undoableAgreement?.id !== ballotId];

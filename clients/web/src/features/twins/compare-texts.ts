@@ -3,11 +3,12 @@ import { areTwins } from "./are-twins.js";
 
 export interface ComparedText {
   readonly id: string;
+  readonly isFromMerge: boolean;
   readonly currentVersion: TwinWordingsFragment;
 }
 
 export interface Comparison {
-  /** The earlier text first. */
+  /** The one that would give the wording comes first: one whose differences the room has settled, or else the earlier one. */
   readonly texts: readonly [ComparedText, ComparedText];
   /** Null if they have no language in common. */
   readonly areTwins: boolean | null;
@@ -16,7 +17,8 @@ export interface Comparison {
 const LANGUAGES = ["en", "fr", "es", "ar"] as const;
 
 /** Compares each text with each other one, in all languages that both have. A translation counts before it is checked. */
-export function compareTexts(texts: readonly ComparedText[]): Comparison[] {
+export function compareTexts(all: readonly ComparedText[]): Comparison[] {
+  const texts = all.toSorted((a, b) => Number(b.isFromMerge) - Number(a.isFromMerge));
   const wordings = texts.map(({ currentVersion }) =>
     LANGUAGES.map((language) => operativeIn(currentVersion[language])),
   );

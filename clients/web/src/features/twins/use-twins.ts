@@ -9,7 +9,7 @@ import { useRoundTable } from "../chair/round-table-context.js";
 import type { Item, Text } from "../chair/types.js";
 import { compareTexts, type Comparison } from "./compare-texts.js";
 
-/** The ids of two texts, the earlier one first. */
+/** The ids of two texts. In a merge, the first gives the wording. */
 export type Pair = readonly [string, string];
 
 export interface Twin {
@@ -31,7 +31,7 @@ export interface Twins {
   readonly keepApart: (pair: Pair) => () => void;
 }
 
-const CHANGES_WORDS = ofType(
+export const CHANGES_WORDS = ofType(
   /^(Recommendations?(Proposed|Received|Merged|Moved|Revised|StateChanged)|Amendment(Adopted|Accepted|Reopened|Erased)|Text|References|Translation|Corrigendum|DraftingGroup|BallotAnnulled|DecisionDeclared)/,
 );
 

@@ -1,5 +1,7 @@
 import type { ComponentProps } from "react";
 import type { Language } from "../../messages/messages.js";
+import { MeaningOfVotes } from "../../parts/ballot/meaning-of-votes.js";
+import { proposingRegions } from "../../parts/text/merge-difference.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { Multilingual, useDelegationName, useHallLanguages } from "../../features/hall/hall-languages.js";
@@ -24,7 +26,7 @@ export function Headline({
       text={({ t, language }) =>
         t("ballot.amendment", {
           number: numberOf(amendment),
-          name: amendment.proposedBy.isChair ? t("name.chair") : nameIn(language),
+          name: amendment.proposedBy.isChair ? (proposingRegions(amendment) ?? t("name.chair")) : nameIn(language),
         })
       }
     />
@@ -58,6 +60,7 @@ export function Passage({ ballot }: { readonly ballot: HallBallot }) {
         </div>
       </div>
       {pages > 1 && <PageNumber page={page} pages={pages} />}
+      <MeaningOfVotes ballot={ballot} pieces={ballot.amendment?.[languages[0]!]?.pieces} />
     </>
   );
 }

@@ -5,11 +5,11 @@ import { Count } from "../../../features/drafting/brackets.js";
 import { useDesk } from "../../../features/drafting/chair-context.js";
 import { withoutPosition } from "../../../features/drafting/drafting-state.js";
 import { draftingStep } from "../../../features/drafting/drafting-step.js";
-import { headingOf, someOf } from "../../../features/drafting/labels.js";
+import { FITS_ROW, headingOf, proposerOf, shortened, someOf } from "../../../features/drafting/labels.js";
 import type { Change, Passage } from "../../../features/drafting/outline.js";
 import { LengthWarning } from "../../../features/limits/warnings.js";
 import { t } from "../../../messages/messages.js";
-import { nameOf } from "../../../parts/names.js";
+import { regionNames } from "../../../parts/text/merge-difference.js";
 import { useChangeActions } from "./change-actions.js";
 import { nameOfAmendment, namesAmong } from "./change-details.js";
 
@@ -21,16 +21,17 @@ export function ChangeCards({ passage: { changes } }: { readonly passage: Passag
   if (changes.length === 0) return null;
   return (
     <ul className="change-cards">
+      {changes.length === 1 && <KeptWording change={changes[0]!} isNext={step.kind === "keep"} />}
       {changes.map((change) => {
         const { words, note } = headingOf(change);
-        const isNext = "change" in step && step.change === change;
+        const isNext = "change" in step && step.change === change && step.kind !== "keep";
         const details = isNext && text?.amendments.find(({ id }) => id === change.amendment.id);
         return (
           <li key={change.amendment.id} className="change-card" data-next={isNext || undefined}>
             {change.amendments.map((amendment, index) => (
               <div key={amendment.id} className="top">
                 <strong>
-                  <bdi>{nameOf(amendment.proposedBy)}</bdi>
+                  <bdi>{proposerOf(amendment)}</bdi>
                 </strong>
                 {isNext && index === 0 && changes.length > 1 && <span className="pill">{t("drafting.first")}</span>}
                 <ActionMenu subject={nameOfAmendment(amendment)} actions={actionsOf(amendment.id)} />
@@ -45,6 +46,24 @@ export function ChangeCards({ passage: { changes } }: { readonly passage: Passag
         );
       })}
     </ul>
+  );
+}
+
+/** The words in the text stand beside those that a merge has left in brackets, because a region has adopted each. */
+function KeptWording({ change, isNext }: { readonly change: Change; readonly isNext: boolean }) {
+  const { amendment, edits } = change;
+  const regions = regionNames(amendment.mergeDifference?.keptRegions ?? []);
+  const words = edits.flatMap(({ before }) => before.trim() || []).join(" … ");
+  if (!regions || !words) return null;
+  return (
+    <li className="change-card" data-next={isNext || undefined}>
+      <div className="top">
+        <strong>{regions}</strong> <span className="small quiet">{t("drafting.inText")}</span>
+      </div>
+      <p className="change-card-words">
+        <bdi>{shortened(words, FITS_ROW)}</bdi>
+      </p>
+    </li>
   );
 }
 

@@ -10,6 +10,7 @@ import { commentedVersion } from "../../../features/drafting/commented-text.js";
 import { wordingOf } from "../../../features/drafting/outline.js";
 import { t } from "../../../messages/messages.js";
 import { Loading } from "../../../parts/loading.js";
+import { mergedFrom } from "../../../parts/text/merge-difference.js";
 import { useHeld } from "../../../parts/use-held.js";
 import { BallotPanel } from "../ballot/ballot-panel.js";
 import { CommentsInPanel } from "./comments-panel.js";
@@ -60,6 +61,7 @@ export function ShownText({ id, isInView }: { readonly id: string; readonly isIn
 function TextLead() {
   const { item, textId } = useRoundTable();
   const outline = use(DeskContext)?.outline;
+  const origin = outline && mergedFrom(outline.text);
   const title = outline
     ? wordingOf(outline.text.negotiatingText.title)
     : item?.recommendations.find(({ id }) => id === textId)?.title;
@@ -69,8 +71,9 @@ function TextLead() {
         {title}
       </h1>
       <ActionMenu subject={t("stage.text")} actions={useTextActions()} />
-      {outline && outline.agreedCount > 0 && <span className="small quiet">{progressOf(outline)}</span>}
+      {outline && !origin && outline.agreedCount > 0 && <span className="small quiet">{progressOf(outline)}</span>}
       <TextChoice />
+      {origin && <p className="lead-note">{origin}</p>}
     </header>
   );
 }

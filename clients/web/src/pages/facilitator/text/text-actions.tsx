@@ -19,6 +19,7 @@ import { FormGroupDialog } from "../../../features/drafting-group/form-dialog.js
 import { DeskContext } from "../../../features/drafting/chair-context.js";
 import { useChairActions } from "../../../features/drafting/use-chair-actions.js";
 import { Downloads } from "../../../features/files/downloads.js";
+import { useCompareAction } from "../../../features/twins/compare-step.js";
 import { locale, t } from "../../../messages/messages.js";
 import { CopyButton } from "../../../parts/copy-button.js";
 import type { Closable } from "../../../parts/form-dialog.js";
@@ -56,6 +57,7 @@ export function useTextActions(): ChairAction[] {
       ? action("hideText", needs.chair, () => leave(id, desk?.outline.focus?.id ?? null))
       : action("showText", leads, () => discuss(id)),
     action("draftingGroup", leads ?? unless(!text!.copyFor, "draftingGroup"), opening(FormGroupDialog, { textId: id })),
+    useCompareAction(),
     action("withdrawText", own ?? unless(withdraw, "votedOn"), opening(WithdrawDialog, { id })),
     action("downloadText", unless(textId, "noText"), opening(TextFilesDialog, { id })),
   ];

@@ -20,6 +20,7 @@ import { useDraft } from "../../../parts/use-draft.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { ObstacleStep } from "../ballot/obstacle.js";
 import { VoteStep } from "../ballot/vote-step.js";
+import { ChooseStep, KeepStep } from "./difference-steps.js";
 import { ShowTextDialog } from "./lazy-dialogs.js";
 import { useDiscussWithUndo } from "./text-actions.js";
 
@@ -65,6 +66,8 @@ export function ShowTextStep() {
   return <NextButton label={`${t("steps.showText")} …`} onPress={ask} />;
 }
 
+const NEEDS_DETAILS: readonly DraftingStep["kind"][] = ["vote", "choose", "keep", "voteOnText"];
+
 /** The filled button while the room goes through a text. */
 export function DraftingButton() {
   const desk = use(DeskContext);
@@ -75,7 +78,7 @@ export function DraftingButton() {
   const step = draftingStep(desk.outline);
   const obstacle = obstacleToDrafting(step, roundTable, text);
   if (obstacle) return <ObstacleStep key={obstacle} obstacle={obstacle} />;
-  if (step.kind !== "vote" && step.kind !== "voteOnText") return <ParagraphStep desk={desk} step={step} />;
+  if (!NEEDS_DETAILS.includes(step.kind)) return <ParagraphStep desk={desk} step={step} />;
   const change = "change" in step ? step.change : undefined;
   const amendmentId = change?.amendment.id ?? null;
   const version = desk.outline.text.currentVersion.number;
@@ -83,6 +86,9 @@ export function DraftingButton() {
   const isLoaded =
     text?.currentVersion.number === version && (!change || text.amendments.some(({ id }) => id === amendmentId));
   if (!isLoaded) return <NextButton label={t("page.loading")} />;
+  const key = `${amendmentId} ${version}`;
+  if (step.kind === "choose") return <ChooseStep key={key} text={text} change={step.change} />;
+  if (step.kind === "keep") return <KeepStep key={key} desk={desk} text={text} change={step.change} />;
   // A drafting group need not adopt its copy.
   if (!change && text.copyFor)
     return (
@@ -91,19 +97,21 @@ export function DraftingButton() {
         onPress={opening(ReturnDialog, { textId: text.id, label: t("drafting.giveBack") })}
       />
     );
-  return (
-    <VoteStep
-      key={`${amendmentId} ${version}`}
-      text={text}
-      amendmentId={amendmentId}
-      change={change && nameOfChange(change)}
-    />
-  );
+  return <VoteStep key={key} text={text} amendmentId={amendmentId} change={change && nameOfChange(change)} />;
 }
 
 function ParagraphStep({ desk, step }: { readonly desk: Desk; readonly step: DraftingStep }) {
   const { id } = useRoundTable().roundTable;
-  const { agree, mark, takeUp } = useChairActions();
+  const { agree, mark, takeUp, leave } = useChairActions();
+  if (step.kind === "leave")
+    return (
+      <NextButton
+        key="leave"
+        label={t("action.hideText")}
+        note={<p className="quiet">{t("drafting.allSettled")}</p>}
+        onPress={() => leave(desk.id, desk.outline.focus?.id ?? null)}
+      />
+    );
   if (step.kind === "translate") {
     const change = t("drafting.changeOf", { name: nameOf(step.proposal.proposedBy) });
     return <NextButton label={t("drafting.step.translate", { change })} onPress={() => openDesk(id)} />;

@@ -1,6 +1,6 @@
 import { type FormEvent, useMemo, useState } from "react";
 import { useLocation } from "wouter";
-import { TextsMergeDocument } from "../../../api/generated/texts.js";
+import { TextsMergeDocument } from "../../../api/generated/twins.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { list } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
@@ -13,15 +13,20 @@ import { useDraft } from "../../../parts/use-draft.js";
 import type { Conference } from "../parts/types.js";
 import {
   type Choices,
-  choicesOf,
-  chosenFrom,
+  inputOf,
+  type MergePlan,
+  planMerge,
+  type PlannedInput,
+  toggleAlternative,
+} from "../../../features/twins/merge-plan.js";
+import {
+  isIn,
+  MAX_PARAGRAPHS,
   type MergedParagraph,
-  mergedParagraphs,
   paragraphsOf,
   type Source,
-  toggle,
-} from "./merge.js";
-import { MAX_PARAGRAPHS, MergeResult } from "./merge-result.js";
+} from "../../../features/twins/merge.js";
+import { MergeResult } from "./merge-result.js";
 import { directionOf, titleIn } from "./translation.js";
 import { useFormattedPaste } from "../../../features/pasting/use-formatted-paste.js";
 
@@ -36,25 +41,18 @@ interface MergeFormProps {
   readonly onLanguage: (language: Locale) => void;
 }
 
-/** The texts beside each other, and the new text that consists of the chosen paragraphs. */
+/** The texts beside each other, and the new text that they make. */
 export function MergeForm({ conference, sources, choices, onChoose, ...props }: MergeFormProps) {
   const { languages, language, onLanguage } = props;
-  const all = useMemo(() => mergedParagraphs(sources, language), [sources, language]);
-  const chosen = chosenFrom(all, choices);
-  const isChosen = new Set(chosen);
-  const setChosen = (next: readonly MergedParagraph[]): void => onChoose(choicesOf(all, next));
+  const plan = useMemo(() => planMerge(sources, language, choices), [sources, language, choices]);
+  const setOrder = (next: readonly MergedParagraph[]): void =>
+    onChoose({ ...choices, order: next.map(({ id }) => id) });
   const title = useDraft(`merge ${conference.id}`);
   const openDialog = useDialogs();
   const attributes = { lang: language.toLowerCase(), dir: directionOf(language) } as const;
   const ask = (event: FormEvent): void => {
     event.preventDefault();
-    const input = {
-      recommendationIds: sources.map(({ id }) => id),
-      expectedVersions: sources.map(({ currentVersion }) => currentVersion.number),
-      paragraphIds: chosen.map(({ id }) => id),
-      title: title.text.trim(),
-      locale: language,
-    };
+    const input = { ...inputOf(plan), title: title.text.trim() };
     const items = [...new Map(sources.map(({ agendaItem }) => [agendaItem.id, agendaItem])).values()];
     openDialog((close) => (
       <MergeDialog conference={conference} items={items} input={input} onMerged={title.remove} onClose={close} />
@@ -81,20 +79,18 @@ export function MergeForm({ conference, sources, choices, onChoose, ...props }: 
             <h2 id={`merge-${source.id}`} {...attributes}>
               {titleIn(source, language)}
             </h2>
-            {paragraphsOf(source, all).map((paragraph) => (
-              <label key={paragraph.id} className="merge-paragraph" data-level={paragraph.level}>
-                <input
-                  type="checkbox"
-                  checked={isChosen.has(paragraph)}
-                  onChange={() => setChosen(toggle(all, chosen, paragraph))}
+            {paragraphsOf(source, plan.all).map((paragraph) => (
+              <div key={paragraph.id} className="merge-paragraph" data-level={paragraph.level}>
+                <p className="words" {...attributes}>
+                  {paragraph.text}
+                </p>
+                <Fate
+                  paragraph={paragraph}
+                  source={source}
+                  plan={plan}
+                  onToggle={() => onChoose(toggleAlternative(choices, paragraph))}
                 />
-                <span>
-                  <span className="words" {...attributes}>
-                    {paragraph.text}
-                  </span>
-                  {paragraph.sources.size > 1 && <Identical paragraph={paragraph} source={source} all={sources} />}
-                </span>
-              </label>
+              </div>
             ))}
           </section>
         ))}
@@ -114,12 +110,8 @@ export function MergeForm({ conference, sources, choices, onChoose, ...props }: 
           />
         </label>
         {paste.note}
-        <MergeResult chosen={chosen} language={language} onChange={setChosen} />
-        <button
-          type="submit"
-          className="button is-main"
-          disabled={chosen.length === 0 || chosen.length > MAX_PARAGRAPHS}
-        >
+        <MergeResult chosen={plan.kept} language={language} onChange={setOrder} />
+        <button type="submit" className="button is-main" disabled={plan.kept.length > MAX_PARAGRAPHS}>
           {t("merge.merge")}
         </button>
       </form>
@@ -127,30 +119,44 @@ export function MergeForm({ conference, sources, choices, onChoose, ...props }: 
   );
 }
 
-interface IdenticalProps {
+interface FateProps {
   readonly paragraph: MergedParagraph;
   readonly source: Source;
-  readonly all: readonly Source[];
+  readonly plan: MergePlan;
+  readonly onToggle: () => void;
 }
 
-/** Says which other texts have the same paragraph. It is printed once. */
-function Identical({ paragraph, source, all }: IdenticalProps) {
-  const others = all.filter(({ id }) => id !== source.id && paragraph.sources.has(id));
-  const names = others.map((one) => titleIn(one, locale()));
-  return <span className="small quiet merge-identical">{t("merge.identical", { texts: list(names) })}</span>;
+/** Says which other texts have the same paragraph, which is printed once, and what becomes of a similar one. */
+function Fate({ paragraph, source, plan, onToggle }: FateProps) {
+  const others = plan.sources.filter((other) => other !== source && isIn(other, paragraph));
+  const names = others.map((other) => titleIn(other, locale()));
+  const match = plan.matches.get(paragraph);
+  const counterpart = match && plan.sources.find((other) => isIn(other, match.counterpart))!;
+  return (
+    <>
+      {names.length > 0 && <p className="small quiet">{t("merge.identical", { texts: list(names) })}</p>}
+      {counterpart && (
+        <p className="small quiet">
+          {t(match.use === "ALTERNATIVE" ? "merge.alternative" : "merge.similar", {
+            title: titleIn(counterpart, locale()),
+          })}
+        </p>
+      )}
+      {match && match.use !== "MUST" && (
+        <label className="radio small">
+          <input type="checkbox" checked={match.use === "CHOSEN"} onChange={onToggle} />
+          {t("merge.keepBoth")}
+        </label>
+      )}
+    </>
+  );
 }
 
 interface MergeDialogProps {
   readonly conference: Conference;
   /** The items of the merged texts. If they differ, the user chooses one for the new text. */
   readonly items: readonly Source["agendaItem"][];
-  readonly input: {
-    readonly recommendationIds: string[];
-    readonly expectedVersions: number[];
-    readonly paragraphIds: string[];
-    readonly title: string;
-    readonly locale: Locale;
-  };
+  readonly input: PlannedInput & { readonly title: string };
   readonly onMerged: () => void;
   readonly onClose: () => void;
 }

@@ -1,14 +1,11 @@
-import { TextsNumberingDocument } from "../../../api/generated/texts.js";
+import { TextsNumberingDocument } from "../../../api/generated/twins.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
 import { Loading } from "../../../parts/loading.js";
 import { MoveButtons } from "../../../parts/move-buttons.js";
 import { ParagraphLine } from "../../../parts/text/paragraph-line.js";
 import { useQuery } from "../../../parts/use-query.js";
-import { type MergedParagraph, siblingsOf, swap } from "./merge.js";
-
-/** As in the API. */
-export const MAX_PARAGRAPHS = 1_000;
+import { MAX_PARAGRAPHS, type MergedParagraph, siblingsOf, swap } from "../../../features/twins/merge.js";
 
 interface MergeResultProps {
   readonly chosen: readonly MergedParagraph[];

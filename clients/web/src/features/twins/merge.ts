@@ -1,6 +1,9 @@
-import type { Locale, ParagraphKind, ParagraphLevel, TextsToMergeQuery } from "../../../api/generated/types.js";
+import type { Locale, ParagraphKind, ParagraphLevel, TextsToMergeQuery } from "../../api/generated/types.js";
 
 export type Source = Extract<TextsToMergeQuery["nodes"][number], { __typename: "Recommendation" }>;
+
+/** The most paragraphs of a text, as in the API. */
+export const MAX_PARAGRAPHS = 1_000;
 
 /** A paragraph of the texts to merge. Identical paragraphs of several texts are one. */
 export interface MergedParagraph {
@@ -11,7 +14,7 @@ export interface MergedParagraph {
   readonly kind: ParagraphKind;
   readonly level: ParagraphLevel;
   readonly text: string;
-  /** The `paragraphId` of all of them, by the id of their text. */
+  /** The id of the text of each of them, by its `paragraphId`. */
   readonly sources: ReadonlyMap<string, string>;
 }
 
@@ -36,9 +39,9 @@ export function mergedParagraphs(sources: readonly Source[], locale: Locale): Me
     const keys = currentVersion.languages.find((one) => one.locale === locale)?.mergeKeys ?? [];
     for (const [index, { paragraphId, kind, level, texts }] of currentVersion.paragraphs.entries()) {
       const key = keys[index] ?? paragraphId;
-      const text = texts.find((one) => one.locale === locale)?.text ?? "";
       const known = found.get(key);
-      const paragraphs = new Map([...(known?.sources ?? []), [sourceId, paragraphId]]);
+      const text = known?.text ?? texts.find((one) => one.locale === locale)?.text ?? "";
+      const paragraphs = new Map([...(known?.sources ?? []), [paragraphId, sourceId]]);
       found.set(key, { id: known?.id ?? paragraphId, key, kind, level, text, sources: paragraphs });
     }
   }
@@ -47,46 +50,19 @@ export function mergedParagraphs(sources: readonly Source[], locale: Locale): Me
 
 /** Returns the paragraphs of one text, in its own order. */
 export function paragraphsOf(source: Source, all: readonly MergedParagraph[]): MergedParagraph[] {
-  const byId = new Map(all.map((one) => [one.sources.get(source.id), one]));
-  return source.currentVersion.paragraphs.flatMap(({ paragraphId }) => byId.get(paragraphId) ?? []);
+  const byId = new Map(all.flatMap((one) => [...one.sources.keys()].map((id) => [id, one] as const)));
+  return [...new Set(source.currentVersion.paragraphs.flatMap(({ paragraphId }) => byId.get(paragraphId) ?? []))];
 }
 
-/** What the user has decided about the paragraphs, as lists of `paragraphId`. It stays when another text is added. */
-export interface Choices {
-  readonly order: readonly string[];
-  readonly leftOut: readonly string[];
-}
+export const isIn = (source: Source, { sources }: MergedParagraph): boolean =>
+  [...sources.values()].includes(source.id);
 
-export const NO_CHOICES: Choices = { order: [], leftOut: [] };
-
-export function choicesOf(all: readonly MergedParagraph[], chosen: readonly MergedParagraph[]): Choices {
-  const kept = new Set(chosen);
-  return {
-    order: chosen.map(({ id }) => id),
-    leftOut: all.flatMap((one) => (kept.has(one) ? [] : [...one.sources.values()])),
-  };
-}
-
-/** Returns the paragraphs of the new text. Those about which nothing was decided follow the others of their kind. */
-export function chosenFrom(all: readonly MergedParagraph[], { order, leftOut }: Choices): MergedParagraph[] {
-  const left = new Set(leftOut);
+/** Returns paragraphs in the order of a list of `paragraphId`. Those that it lacks follow the others of their kind. */
+export function inOrder(paragraphs: readonly MergedParagraph[], order: readonly string[]): MergedParagraph[] {
   const places = new Map(order.map((id, index) => [id, index]));
   const placeOf = ({ sources }: MergedParagraph): number =>
-    Math.min(...[...sources.values()].map((id) => places.get(id) ?? order.length));
-  const kept = all.filter(({ sources }) => ![...sources.values()].some((id) => left.has(id)));
-  return arrange(kept.toSorted((a, b) => placeOf(a) - placeOf(b)));
-}
-
-/** Removes a paragraph with its parts. Or adds it after the others of its kind, with its parts and what contains it. */
-export function toggle(
-  all: readonly MergedParagraph[],
-  chosen: readonly MergedParagraph[],
-  paragraph: MergedParagraph,
-): MergedParagraph[] {
-  const kept = new Set(chosen);
-  if (kept.has(paragraph)) return arrange(chosen.filter((one) => one !== paragraph));
-  const related = all.filter((one) => isWithin(one, paragraph) || isWithin(paragraph, one));
-  return arrange([...chosen, ...related.filter((one) => !kept.has(one))]);
+    Math.min(...[...sources.keys()].map((id) => places.get(id) ?? order.length));
+  return arrange(paragraphs.toSorted((a, b) => placeOf(a) - placeOf(b)));
 }
 
 /** Returns for each paragraph the list of those with which it can change places, including itself. */
@@ -99,9 +75,7 @@ export function siblingsOf(chosen: readonly MergedParagraph[]): (paragraph: Merg
 export const swap = (chosen: readonly MergedParagraph[], a: MergedParagraph, b: MergedParagraph): MergedParagraph[] =>
   arrange(chosen.map((one) => (one === a ? b : one === b ? a : one)));
 
-const isWithin = (part: MergedParagraph, whole: MergedParagraph): boolean => `${part.key}/`.startsWith(`${whole.key}/`);
-
-/** Puts the preamble first, annexes last, and parts after their parent. Parts without their parent are left out. */
+/** Puts the preamble first, annexes last, and parts after their parent. */
 function arrange(paragraphs: readonly MergedParagraph[]): MergedParagraph[] {
   const groups = groupSiblings(paragraphs);
   const expand = (group: string): MergedParagraph[] =>

@@ -1,0 +1,2 @@
+export { Comparison } from "./comparison.js";
+export { MergeButton } from "./merge-button.js";
