@@ -1,7 +1,8 @@
+import type { AmendmentReadingFragment } from "../../api/generated/types.js";
 import { list } from "../../messages/formats.js";
 import { type Key, t, type Values } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
-import { proposingRegions } from "../../parts/text/merge-difference.js";
+import { proposingRegions, wordingsOf } from "../../parts/text/merge-difference.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import type { Amendment, Bracketed } from "./drafting-state.js";
 import { type Change, type Edit, groupBy, type Passage, wordingOf } from "./outline.js";
@@ -31,6 +32,12 @@ export function nameOfChange({ amendment, edits, elsewhere }: Change): string {
 
 /** Returns the name of the delegation, or of the regions whose wording a merge has left in brackets. */
 export const proposerOf = (amendment: Amendment): string => proposingRegions(amendment) ?? nameOf(amendment.proposedBy);
+
+/** Returns the words in the text and those of an amendment, short enough for a sentence that names both. */
+export function shortWordingsOf({ pieces, inLanguage }: AmendmentReadingFragment): { kept: string; proposed: string } {
+  const { kept, proposed } = wordingsOf(inLanguage?.pieces ?? pieces);
+  return { kept: shortened(kept, FITS_ROW / 2), proposed: shortened(proposed, FITS_ROW / 2) };
+}
 
 /** Returns the two lines that head the positions on a change. */
 export function headingOf({ amendment, edits, elsewhere }: Change): { words: string; note: string } {

@@ -1,19 +1,13 @@
-import {
-  FacilitatorCloseBallotDocument,
-  FacilitatorDeclareDecisionDocument,
-} from "../../../api/generated/facilitator-actions.js";
 import { NextButton } from "../../../features/chair/next-button.js";
 import { obstacleToBallot } from "../../../features/chair/questions.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
-import type { Ballot, TextDetails } from "../../../features/chair/types.js";
-import { useAct } from "../../../features/chair/use-act.js";
+import type { TextDetails } from "../../../features/chair/types.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import type { Desk } from "../../../features/drafting/chair-context.js";
-import { FITS_ROW, nameOfChange, shortened } from "../../../features/drafting/labels.js";
+import { nameOfChange, shortWordingsOf } from "../../../features/drafting/labels.js";
 import type { Change } from "../../../features/drafting/outline.js";
 import { useChairActions } from "../../../features/drafting/use-chair-actions.js";
 import { t } from "../../../messages/messages.js";
-import { wordingsOf } from "../../../parts/text/merge-difference.js";
 import { VoteDialog } from "../ballot/vote-dialog.js";
 import { VoteStep } from "../ballot/vote-step.js";
 
@@ -54,23 +48,4 @@ export function KeepStep({ desk, text, change }: DifferenceProps & { readonly de
     </p>
   );
   return <NextButton label={t("drafting.step.keep")} note={note} onPress={() => keep(desk, change)} />;
-}
-
-/** Ends a choice between two wordings in which everybody has voted. If the second request fails, "Announce" follows. */
-export function EndChoiceStep({ ballot }: { readonly ballot: Ballot }) {
-  const { act, report } = useAct();
-  const input = { ballotId: ballot.id };
-  const end = async (): Promise<void> => {
-    const { kept, proposed } = shortWordingsOf(ballot.amendment!);
-    if (!(await act(FacilitatorCloseBallotDocument, { input }))) return;
-    const outcome = (await act(FacilitatorDeclareDecisionDocument, { input }))?.ballot.decision?.outcome;
-    if (outcome === "ADOPTED") report(t("drafting.chosen", { words: proposed }), null);
-    if (outcome === "NOT_ADOPTED") report(t("drafting.stays", { words: kept }), null);
-  };
-  return <NextButton label={t("steps.closeAndAnnounce")} onPress={end} />;
-}
-
-function shortWordingsOf({ pieces, inLanguage }: Pick<TextDetails["amendments"][number], "pieces" | "inLanguage">) {
-  const { kept, proposed } = wordingsOf(inLanguage?.pieces ?? pieces);
-  return { kept: shortened(kept, FITS_ROW / 2), proposed: shortened(proposed, FITS_ROW / 2) };
 }

@@ -1,3 +1,4 @@
+// Covers: domain/forwarding/ features/twins/
 import { expect, it } from "@jest/globals";
 import { inputOf, planMerge } from "../../clients/web/src/features/twins/merge-plan.js";
 import type { Source } from "../../clients/web/src/features/twins/merge.js";
