@@ -73,6 +73,9 @@ const ADDED_TO_THE_VALUES = [
   "CreatePriorityRowInput.titleFromId",
   "ForwardRecommendationInput.unlessAnnulmentProposed",
   "MakeAnnouncementInput.endsWithSplit",
+  "MergeAlternativeInput.insteadOfId",
+  "MergeAlternativeInput.paragraphId",
+  "MergeRecommendationsInput.alternatives",
   "OpenRankingInput.includesIdeas",
   "ReopenRoundTableInput.restoreSittingIds",
 ];

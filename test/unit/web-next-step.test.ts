@@ -47,6 +47,14 @@ const stopped = (ideaCount: number, choiceCount = 2) => ({
   breakout: { ...breakout(ideaCount, choiceCount).breakout, isOpen: false },
 });
 
+const RETURNED = {
+  ...WAITING_TEXT,
+  stage: "priorities",
+  showsPriorities: true,
+  endorsement: "WAITING",
+  showsList: true,
+} as const;
+
 describe("the filled button", () => {
   it.each<[string, Partial<Situation>, string | null]>([
     ["the meeting has ended", { sitting: "CLOSED", mayTakeChair: true }, "download"],
@@ -91,6 +99,13 @@ describe("the filled button", () => {
     ["the draft is open", { question: "TEXT", draft: "OPEN" }, "showText"],
     ["the regions' priorities cover a text", { showsPriorities: true, question: "TEXT" }, "hidePriorities"],
     ["the regions' cards are shown", { ...WAITING_TEXT, stage: "priorities", mayShowTable: true }, "showTable"],
+    ["the table comes before the twins", { stage: "priorities", mayShowTable: true, hasTwins: true }, "showTable"],
+    ["twins wait below the table", { ...RETURNED, hasTwins: true }, "compare"],
+    ["the chair presses Vote all the same", { ...RETURNED, hasTwins: true, otherStage: "vote" }, "endorse"],
+    ["the chair presses Vote on one of them", { ...RETURNED, showsList: false, otherStage: "vote" }, "vote"],
+    ["their ballots run, and the chair looks elsewhere", { endorsement: "RUNNING", otherStage: "ideas" }, "toList"],
+    ["a delegation has objected", { question: "TEXT", stage: "vote", objection: "UNCHANGED" }, "changeText"],
+    ["the text has changed since", { question: "TEXT", isDrafting: true, objection: "CHANGED" }, "vote"],
     ["the regions have brought nothing", { ...EMPTY, stage: "priorities", hasRegionsMet: true }, "closeSitting"],
     ["they cover nothing", { ...EMPTY, stage: "priorities", showsPriorities: true }, "closeSitting"],
     ["a text is on the screens", { ...WAITING_TEXT, isDrafting: true }, "drafting"],

@@ -48,6 +48,10 @@ export interface Situation {
   readonly showsList?: boolean;
   /** Whether the room goes through the text paragraph by paragraph. */
   readonly isDrafting?: boolean;
+  /** Whether two undecided texts of the item under discussion are twins, and not kept apart. */
+  readonly hasTwins?: boolean;
+  /** Whether the page shows two texts side by side. */
+  readonly isComparing?: boolean;
   /** Whether the page shows another text than the one that the round table works on. */
   readonly showsOtherText?: boolean;
   /** Whether the item has a text that is not withdrawn. */
@@ -84,7 +88,7 @@ export type SittingStep =
 export type BallotStep = "callNext" | "adoptByConsensus" | "closeVote" | "countdown" | "announce";
 export type BreakoutStep = "waitForIdeas" | "askForPriorities" | "closeRanking" | "reportPriorities";
 export type TextStep = "toText" | "openDraft" | "discuss" | "forward" | "nextText";
-export type PlenaryStep = "showTable" | "endorse" | "toList";
+export type PlenaryStep = "showTable" | "compare" | "merge" | "endorse" | "toList";
 
 /** "drafting": the paragraph on the screens decides, in `draftingStep()`. */
 export type Step =
@@ -150,16 +154,27 @@ function workStep(situation: Situation): Step | null {
   if (otherItem) return "backToItem";
   if (breakout?.ranking?.isOpen) return "closeRanking";
   if (situation.draft === "OPEN") return "showText";
+  const afterRegions = plenaryStep(situation);
+  if (afterRegions !== undefined) return afterRegions;
   const shownStage = otherStage ?? stage;
-  if (situation.mayShowTable && shownStage === "priorities") return "showTable";
-  if (situation.endorsement === "LOADING") return null;
-  if (situation.endorsement === "WAITING" && situation.showsList) return "endorse";
   const isHidden = situation.showsPriorities && shownStage !== "vote" && situation.endorsement !== "WAITING";
   if (isHidden && (breakout?.isOpen || situation.question)) return "hidePriorities";
   if (situation.breakout === "LOADING" && shownStage === "ideas") return null;
   if (otherStage) return stepThatBegins(otherStage, situation, breakout) ?? "backToStage";
   const ofIdeas = stage === "ideas" || stage === "priorities" ? breakoutStep(situation, breakout) : null;
   return ofIdeas ?? textStep(situation) ?? followingStep(situation);
+}
+
+/** From the regions' cards to the joint table, the twins and the endorsement. Undefined if none of these is next. */
+function plenaryStep(situation: Situation): PlenaryStep | null | undefined {
+  const { stage, otherStage, endorsement } = situation;
+  if (situation.isComparing) return "merge";
+  if (situation.mayShowTable && (otherStage ?? stage) === "priorities") return "showTable";
+  // A text with open changes cannot be merged, so those on the screens are settled first.
+  const isSettling = situation.isDrafting && situation.question !== "TEXT";
+  if (situation.hasTwins && !isSettling && !otherStage && stage !== "ideas") return "compare";
+  if (endorsement === "LOADING") return null;
+  return endorsement === "WAITING" && situation.showsList ? "endorse" : undefined;
 }
 
 /** This is how the chair skips a step. Null if it has begun already, or cannot begin. */

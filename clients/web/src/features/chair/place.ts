@@ -11,6 +11,8 @@ export interface Place {
   readonly itemId?: string | undefined;
   readonly draftId?: string | undefined;
   readonly stage?: Stage | undefined;
+  /** The ids of two texts side by side. */
+  readonly compared?: readonly string[] | undefined;
 }
 
 export type GoTo = (place: Place, options?: { readonly replace: boolean }) => void;
@@ -41,10 +43,13 @@ function placeAt(address: string): Place {
     itemId: searchParams.get("item") ?? undefined,
     draftId: /^#draft-(.+)/.exec(hash)?.[1],
     stage: STAGES.find((stage) => stage === searchParams.get("step")),
+    compared: searchParams.get("compare")?.split(","),
   };
 }
 
-function addressOf({ textId, itemId, draftId, stage }: Place): string {
-  const search = [itemId && `item=${itemId}`, stage && `step=${stage}`].filter(Boolean).join("&");
+function addressOf({ textId, itemId, draftId, stage, compared }: Place): string {
+  const search = [itemId && `item=${itemId}`, stage && `step=${stage}`, compared && `compare=${compared.join()}`]
+    .filter(Boolean)
+    .join("&");
   return [textId && `/text/${textId}`, search && `?${search}`, draftId && `#draft-${draftId}`].join("");
 }

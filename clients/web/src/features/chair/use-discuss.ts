@@ -14,13 +14,16 @@ import { useRoundTable } from "./round-table-context.js";
 import { currentItem } from "./shown.js";
 import { useAct } from "./use-act.js";
 
-/** Returns a function that puts a text on all screens, at its first open paragraph. It resolves to its Undo, or to null. */
-export function useDiscuss(): (recommendationId: string) => Promise<(() => Promise<Outcome<unknown>>) | null> {
+/** Returns a function that puts a text on all screens, `at` a paragraph or at its first open one. It resolves to its Undo, or to null. */
+export function useDiscuss(): (
+  recommendationId: string,
+  at?: string,
+) => Promise<(() => Promise<Outcome<unknown>>) | null> {
   const { urql } = useApp().api;
   const { roundTable } = useRoundTable();
   const { breakout } = useProgress().situation;
   const { act, send } = useAct();
-  return async (recommendationId) => {
+  return async (recommendationId, at) => {
     const item = currentItem(roundTable)!;
     const { data } = await queryServer(urql, FacilitatorOpenParagraphsDocument, { id: recommendationId });
     const text = data?.recommendation;
@@ -28,7 +31,7 @@ export function useDiscuss(): (recommendationId: string) => Promise<(() => Promi
     const first = text?.currentVersion.paragraphs.find(
       ({ paragraphId }) => !text.agreedParagraphIds.includes(paragraphId),
     );
-    const input = { recommendationId, paragraphId: first?.paragraphId ?? null };
+    const input = { recommendationId, paragraphId: at ?? first?.paragraphId ?? null };
     if (!(await act(FacilitatorFocusParagraphDocument, { input }))) return null;
     // The end of a breakout would close an open ranking for good.
     const endsIdeas = typeof breakout === "object" && breakout.isOpen && !breakout.ranking?.isOpen;

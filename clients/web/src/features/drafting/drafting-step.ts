@@ -29,7 +29,9 @@ export function draftingStep(outline: Outline): DraftingStep {
   return isAgreedByRegions(outline) ? { kind: "leave" } : { kind: "voteOnText" };
 }
 
-const isAgreedByRegions = ({ text }: Outline): boolean => text.isFromMerge && text.originRegions.length > 0;
+/** A text of one region is gone through too, unless the plenary has only taken it up to amend it. */
+const isAgreedByRegions = ({ text, agreedCount }: Outline): boolean =>
+  text.originRegions.length > 0 && (text.isFromMerge || (agreedCount === 0 && text.currentVersion.number > 1));
 
 /** The room chooses between figures. Other words that a merge has left give way. */
 function wayToDecide({ amendment: { mergeDifference } }: Change): "vote" | "choose" | "keep" {

@@ -5,6 +5,8 @@ import { enumLabel } from "../../parts/action.js";
 import { type Key, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { useDelegationNames } from "../../parts/use-delegation-names.js";
+import { MeaningOfVotes } from "../../parts/ballot/meaning-of-votes.js";
+import { proposingRegions } from "../../parts/text/merge-difference.js";
 import { changeOf } from "../../parts/text/change-of.js";
 import { AmendmentWords } from "../../features/translation/amendment-words.js";
 import { numberOf } from "../../parts/text/voting-order.js";
@@ -83,6 +85,7 @@ export function BallotCard({ id, viewer, besideId, isBelowOther, place, read }: 
               isUnread={ballot.mode === "CONSENSUS" || regionalItem(viewer.roundTable) !== undefined}
             />
           )}
+          <MeaningOfVotes ballot={ballot} pieces={ballot.amendment?.inLanguage?.pieces} />
           {ballot.motion && <p>{ballot.meaningOfYes}</p>}
           <ReadAndVote ballot={ballot} viewer={viewer} besideId={besideId} read={read} />
         </>
@@ -110,7 +113,9 @@ function subjectOf({ amendment, motion, mode }: Ballot, names: ReadonlyMap<strin
   if (!amendment) return mode === "RECORDED" ? "" : enumLabel("mode", mode);
   const subject = t("ballot.amendment", {
     number: numberOf(amendment),
-    name: amendment.proposedBy.isChair ? t("name.chair") : (names.get(amendment.proposedBy.id) ?? "?"),
+    name: amendment.proposedBy.isChair
+      ? (proposingRegions(amendment) ?? t("name.chair"))
+      : (names.get(amendment.proposedBy.id) ?? "?"),
   });
   return mode === "RECORDED" ? subject : `${enumLabel("mode", mode)} · ${subject}`;
 }

@@ -13,6 +13,8 @@ import { useText } from "../../features/chair/text-query.js";
 import type { Ballot, TextDetails } from "../../features/chair/types.js";
 import { useJoining } from "../../features/joining/use-joining.js";
 import { WatchPolls } from "../../features/presentation/watch-polls.js";
+import { useCompared } from "../../features/twins/compare-step.js";
+import { useTwins } from "../../features/twins/use-twins.js";
 import { isHearingRegions } from "../../parts/rests-on-cards.js";
 import { useHeld } from "../../parts/use-held.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
@@ -37,12 +39,15 @@ export function ProgressProvider({ children }: { readonly children: ReactNode })
   const found = stageOf(work);
   const stage = useHeld(found, (held) => isLoading && held === "vote" && found === "text" && !place.draftId);
   const isBreakoutLinked = place.textId !== undefined && place.textId === item?.breakout?.id;
-  const shownStage = place.stage ?? (isBreakoutLinked ? "ideas" : stage);
+  const isComparing = useCompared() !== undefined;
+  const shownStage = isComparing ? "text" : (place.stage ?? (isBreakoutLinked ? "ideas" : stage));
   useFollowing(isLoading ? null : stage);
   const ofRoom = useSituation(ballot, text);
   const situation: Situation = {
     ...ofRoom,
     hasPoll: hasPoll && Boolean(presentationId),
+    hasTwins: useTwins(currentItem(roundTable)).pairs.length > 0,
+    isComparing,
     stage,
     otherStage: shownStage === stage ? undefined : shownStage,
     draft: work.draft,
@@ -51,7 +56,7 @@ export function ProgressProvider({ children }: { readonly children: ReactNode })
     breakout: work.breakout ?? (item?.breakout ? "LOADING" : undefined),
   };
   const showStage = (wanted: Stage): void => {
-    if (wanted === shownStage && item) return;
+    if (wanted === shownStage && item && !isComparing) return;
     const draft = wanted === "text" && !textId && shown.drafts.find(({ agendaItemId }) => agendaItemId === item?.id);
     if (draft) return shown.chooseDraft(draft.id);
     const keepsText = place.textId === textId && (wanted === "text" || wanted === "vote");

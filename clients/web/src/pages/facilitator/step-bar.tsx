@@ -15,6 +15,8 @@ import { obstacleTo } from "../../features/chair/situation.js";
 import { LastChange } from "../../features/chair/undo.js";
 import { ShowTableStep } from "../../features/report-back/lazy-cards.js";
 import { CloseStep } from "../../features/straw-poll/chair.js";
+import { CompareStep, MergeStep } from "../../features/twins/compare-step.js";
+import { useTwins } from "../../features/twins/use-twins.js";
 import { t } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { BallotButton } from "./ballot/ballot-steps.js";
@@ -44,13 +46,17 @@ function NextStep() {
   const { roundTable, mayPreside, liveBallotId, currentTextId, item } = useRoundTable();
   const { situation, ballot, text, stage } = useProgress();
   const step = nextStep(situation);
+  // No ballot may open before its twins are known.
+  const awaitsTwins =
+    useTwins(item).isLoading &&
+    (step === "vote" || step === "discuss" || (step === "endorse" && situation.endorsement === "WAITING"));
   if (step === "download") return <DownloadStep />;
   if (roundTable.state === "CANCELLED") return null;
   if (!mayPreside) return <p className="step-note steps-follow">{t("steps.follow")}</p>;
   // A ballot, the ideas and the paragraphs do not need the details of the text, so they work even if those cannot be loaded.
   const needsText = step !== "drafting" && step !== "endorse" && step !== "closeRanking" && stage !== "ideas";
   const isLoading = liveBallotId && step !== "endorse" ? !ballot : needsText && currentTextId !== null && !text;
-  if (!step || isLoading) return <NextButton label={t("page.loading")} />;
+  if (!step || isLoading || awaitsTwins) return <NextButton label={t("page.loading")} />;
   const obstacle = obstacleTo(step, roundTable, text);
   const button = obstacle ? (
     <ObstacleStep key={obstacle} obstacle={obstacle} />
@@ -89,6 +95,8 @@ const BUTTONS: Readonly<Record<Exclude<Step, "download">, () => ReactNode>> = {
   openDraft: () => <TextButton step="openDraft" />,
   showText: () => <ShowTextStep />,
   discuss: () => <TextButton step="discuss" />,
+  compare: () => <CompareStep />,
+  merge: () => <MergeStep />,
   drafting: () => <DraftingButton />,
   vote: () => <NextVoteStep />,
   changeText: () => <ChangeTextStep />,

@@ -12,6 +12,8 @@ import { MoveNotices } from "../../features/moving/move-notices.js";
 import { LatestNotice } from "../../features/notices/latest-notice.js";
 import { LatestStrawPoll } from "../../features/straw-poll/chair.js";
 import { ReopeningNote } from "../../features/structure/reopening-note.js";
+import { CompareScreen, useCompared } from "../../features/twins/compare-step.js";
+import { TwinNote } from "../../features/twins/twin-note.js";
 import { t } from "../../messages/messages.js";
 import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
@@ -43,7 +45,7 @@ export function Work() {
   const ballotId = situation.otherStage || situation.showsList ? null : liveBallotId;
   useLayoutEffect(() => main.current?.scrollTo(0, 0), [stage, item?.id, textId, ballotId]);
   // While people vote, another text is shown only below the ballot.
-  const showsText = ballotId ? textId !== currentTextId : stage === "text" && !draftId;
+  const showsText = ballotId ? textId !== currentTextId : stage === "text" && !draftId && !situation.isComparing;
   return (
     <main className="facilitator-main" ref={main} tabIndex={0}>
       {isLead && (
@@ -99,6 +101,8 @@ function LiveBallot({ id }: { readonly id: string }) {
 function StageView() {
   const { roundTable, item, draftId, textId } = useRoundTable();
   const { stage, situation } = useProgress();
+  const compared = useCompared();
+  if (compared) return <CompareScreen pair={compared} />;
   if (draftId && stage === "text")
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
@@ -111,7 +115,7 @@ function StageView() {
     return (
       <>
         <BoardRanking />
-        {roundTable.kind === "PLENARY" && <RegionsResults item={item} />}
+        {roundTable.kind === "PLENARY" && <RegionsResults item={item} noteOnText={(id) => <TwinNote textId={id} />} />}
         {situation.showsList && <TextList heading="h2" />}
       </>
     );

@@ -14,6 +14,7 @@ import { locale, t } from "../../../messages/messages.js";
 import { enumLabel, useAction } from "../../../parts/action.js";
 import { announceFigures } from "../../../parts/announcer.js";
 import { majorityLabel } from "../../../parts/ballot/majority-label.js";
+import { MeaningOfVotes } from "../../../parts/ballot/meaning-of-votes.js";
 import { separatedLines } from "../../../parts/ballot/separated-lines.js";
 import { TallyBars } from "../../../parts/ballot/tally-bars.js";
 import { absenceSentence, turnoutOf, turnoutSentence } from "../../../parts/ballot/turnout.js";
@@ -21,6 +22,7 @@ import { Countdown, useSecondsUntil } from "../../../parts/countdown.js";
 import { Loading } from "../../../parts/loading.js";
 import { nameOf, sortNames } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
+import { proposingRegions } from "../../../parts/text/merge-difference.js";
 import { Paragraphs } from "../../../parts/text/paragraphs.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 import { Objections } from "./objections.js";
@@ -93,7 +95,10 @@ function Question({ ballot, menu }: { readonly ballot: Ballot; readonly menu: Re
   const subject = ballot.motion
     ? `${t(`motion.${ballot.motion.kind}`)} · ${ballot.recommendation.title}`
     : amendment
-      ? t("ballot.amendment", { number: numberOf(amendment), name: nameOf(amendment.proposedBy) })
+      ? t("ballot.amendment", {
+          number: numberOf(amendment),
+          name: proposingRegions(ballot.amendment!) ?? nameOf(amendment.proposedBy),
+        })
       : text && originOf(text);
   return (
     <>
@@ -131,6 +136,7 @@ function Question({ ballot, menu }: { readonly ballot: Ballot; readonly menu: Re
           )}
         </div>
       )}
+      <MeaningOfVotes ballot={ballot} pieces={ballot.amendment?.inLanguage?.pieces} />
     </>
   );
 }

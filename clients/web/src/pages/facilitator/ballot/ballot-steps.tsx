@@ -10,6 +10,7 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { Ballot, Seat } from "../../../features/chair/types.js";
 import { useAct } from "../../../features/chair/use-act.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
+import { EndChoiceStep } from "../../../features/twins/end-choice-step.js";
 import { t } from "../../../messages/messages.js";
 import { useSecondsUntil } from "../../../parts/countdown.js";
 import { nameOf } from "../../../parts/names.js";
@@ -34,6 +35,7 @@ export function BallotButton({ step }: { readonly step: BallotStep }) {
         <NextButton label={t(ballot.motion ? "steps.decideByConsensus" : "steps.adoptByConsensus")} onPress={ask} />
       );
     case "closeVote":
+      if (ballot.amendment?.mergeDifference && haveAllVoted(ballot, seats)) return <EndChoiceStep ballot={ballot} />;
       return (
         <NextButton
           label={t("close.now")}

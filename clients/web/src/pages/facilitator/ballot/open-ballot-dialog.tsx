@@ -7,6 +7,7 @@ import type { Amendment, TextDetails } from "../../../features/chair/types.js";
 import { CredentialsWarning, LengthWarning } from "../../../features/limits/warnings.js";
 import { AmendmentWords } from "../../../features/translation/amendment-words.js";
 import { Unreadable } from "../../../features/translation/unreadable.js";
+import { TwinNote } from "../../../features/twins/twin-note.js";
 import { t } from "../../../messages/messages.js";
 import { Dialog } from "../../../parts/dialog.js";
 import { Problem } from "../../../parts/problem.js";
@@ -90,6 +91,7 @@ function Subject({ text, amendmentId }: Pick<OpenBallotDialogProps, "text" | "am
         {amendmentId ? <AmendedText text={text} amendmentId={amendmentId} /> : <p dir="auto">{text.title}</p>}
       </div>
       {!amendmentId && <ProposalWarning count={waitingProposals.length} />}
+      {!amendmentId && <TwinNote textId={text.id} />}
       <References text={text} amendmentId={amendmentId} />
     </>
   );

@@ -1,3 +1,4 @@
+import type { BallotMode } from "../../../api/generated/types.js";
 import { isOpen } from "../../../features/chair/text-query.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { DecideDialog } from "./decide-dialog.js";
@@ -5,9 +6,9 @@ import { OpenBallotDialog } from "./open-ballot-dialog.js";
 import type { BallotSubject } from "./use-new-ballot.js";
 
 /** Opens a vote. If adopted amendments contradict the amendment, the chair first decides what happens to it. */
-export function VoteDialog({ text, amendmentId, onClose }: BallotSubject & Closable) {
+export function VoteDialog({ text, amendmentId, ...props }: BallotSubject & Closable & { readonly mode?: BallotMode }) {
   const amendment = text.amendments.find(({ id }) => id === amendmentId);
   if (amendment && isOpen(amendment) && amendment.contradictions.length > 0)
-    return <DecideDialog text={text} amendment={amendment} onClose={onClose} />;
-  return <OpenBallotDialog text={text} amendmentId={amendmentId} onClose={onClose} />;
+    return <DecideDialog text={text} amendment={amendment} onClose={props.onClose} />;
+  return <OpenBallotDialog text={text} amendmentId={amendmentId} {...props} />;
 }

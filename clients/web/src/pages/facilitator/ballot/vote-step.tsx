@@ -1,4 +1,6 @@
+import type { ReactNode } from "react";
 import { AmendmentReferencesDocument } from "../../../api/generated/references.js";
+import type { BallotMode } from "../../../api/generated/types.js";
 import { NextButton } from "../../../features/chair/next-button.js";
 import { useProgress } from "../../../features/chair/progress.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
@@ -6,6 +8,7 @@ import { changesText } from "../../../features/chair/text-query.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { waitsForCredentials, wouldBeTooLong } from "../../../features/limits/limits.js";
 import { useUnreadable } from "../../../features/translation/unreadable.js";
+import { TwinNote } from "../../../features/twins/twin-note.js";
 import { t } from "../../../messages/messages.js";
 import { Problem } from "../../../parts/problem.js";
 import { useSettled } from "../../../parts/step-button.js";
@@ -27,14 +30,16 @@ export function NextVoteStep() {
 interface VoteStepProps extends BallotSubject {
   /** What the room calls the amendment. Without it, the button has its number. */
   readonly change?: string | undefined;
+  /** For a choice between two wordings of a merged text. */
+  readonly choice?: { readonly label: string; readonly note: ReactNode; readonly mode: BallotMode | undefined };
 }
 
 /** Opens a ballot at once, with Undo. A secret ballot, a repeated one and one with warnings ask first. */
-export function VoteStep({ text, amendmentId, change }: VoteStepProps) {
-  const ballot = useNewBallot({ text, amendmentId });
+export function VoteStep({ text, amendmentId, change, choice }: VoteStepProps) {
+  const ballot = useNewBallot({ text, amendmentId }, choice?.mode);
   const { mode, isRepeated, question } = ballot.terms;
   const opening = useOpening();
-  const ask = opening(VoteDialog, { text, amendmentId });
+  const ask = opening(VoteDialog, { text, amendmentId, ...(choice && { mode }) });
   const amendment = text.amendments.find(({ id }) => id === amendmentId);
   const drop = opening(DropDialog, { text, amendment: amendment! });
   const isContradicted = Boolean(amendment?.contradictions.length);
@@ -49,13 +54,13 @@ export function VoteStep({ text, amendmentId, change }: VoteStepProps) {
     : t(mode === "CONSENSUS" ? "opening.open.CONSENSUS" : "steps.voteOnText");
   return (
     <NextButton
-      label={isRepeated ? t("action.voteAgain") : label}
+      label={isRepeated ? t("action.voteAgain") : (choice?.label ?? label)}
       summary={ballot.summary}
       note={
         ballot.problem ? (
           <Problem message={ballot.problem} />
         ) : (
-          amendment && <Dropped text={text} amendment={amendment} />
+          (choice?.note ?? (amendment ? <Dropped text={text} amendment={amendment} /> : <TwinNote textId={text.id} />))
         )
       }
       isBusy={asks === undefined}

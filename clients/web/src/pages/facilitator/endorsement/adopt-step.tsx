@@ -6,6 +6,7 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { endBallot, inTurn } from "../../../features/chair/several-ballots.js";
 import { useUndo } from "../../../features/chair/undo.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
+import { TwinNote } from "../../../features/twins/twin-note.js";
 import { t } from "../../../messages/messages.js";
 import { Dialog } from "../../../parts/dialog.js";
 import type { Closable } from "../../../parts/form-dialog.js";
@@ -109,7 +110,7 @@ function Entry({ row }: { readonly row: Row }) {
   return (
     <li>
       <strong dir="auto">{row.title}</strong>
-      {Boolean(ballot?.objections.length) && <p className="quiet">{t("endorse.staysOut")}</p>}
+      {ballot?.objections.length ? <p className="quiet">{t("endorse.staysOut")}</p> : <TwinNote textId={row.id} />}
       {ballot?.mode === "RECORDED" && !ballot.closedAt && <WithoutVote ballot={ballot} />}
       {unconfirmed > 0 && <p className="notice is-warning">{t("close.unconfirmed", { count: unconfirmed })}</p>}
     </li>

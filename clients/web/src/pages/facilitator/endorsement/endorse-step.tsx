@@ -3,7 +3,7 @@ import { NextButton } from "../../../features/chair/next-button.js";
 import { useProgress } from "../../../features/chair/progress.js";
 import type { Obstacle } from "../../../features/chair/questions.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
-import { useText } from "../../../features/chair/text-query.js";
+import { openAmendments, useText } from "../../../features/chair/text-query.js";
 import { t } from "../../../messages/messages.js";
 import { ChangeTextStep } from "../ballot/disagreement.js";
 import { ObstacleStep } from "../ballot/obstacle.js";
@@ -31,7 +31,9 @@ function OneTextStep({ kind, row }: { readonly kind: "settle" | "change" | "wait
       {row.title}
     </p>
   );
-  return <NextButton label={t("endorse.settle")} note={note} onPress={() => discuss(row.id)} />;
+  const [first] = openAmendments(text);
+  const at = (first?.paragraph ?? first?.afterParagraph)?.paragraphId;
+  return <NextButton label={t("endorse.settle")} note={note} onPress={() => discuss(row.id, at)} />;
 }
 
 export function ToListStep() {

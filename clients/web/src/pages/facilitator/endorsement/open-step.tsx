@@ -10,6 +10,8 @@ import { useProgress } from "../../../features/chair/progress.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { inTurn, openingKey } from "../../../features/chair/several-ballots.js";
 import { useUndo } from "../../../features/chair/undo.js";
+import { useTwins } from "../../../features/twins/use-twins.js";
+import { list as listOf } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import { majorityLabel } from "../../../parts/ballot/majority-label.js";
@@ -23,6 +25,7 @@ const fitsList = (mode: BallotMode): boolean => mode === "CONSENSUS" || mode ===
 export function OpenStep({ rows }: { readonly rows: readonly Row[] }) {
   const { roundTable, item, goTo } = useRoundTable();
   const { list } = useProgress();
+  const { twinsOf } = useTwins(item);
   const { ruleSet, rules } = useRules();
   const chosen = useDraft(`mode under ${item!.id}`, rules?.mode ?? "RECORDED");
   const modes = rules?.modes.filter(fitsList) ?? [];
@@ -39,6 +42,10 @@ export function OpenStep({ rows }: { readonly rows: readonly Row[] }) {
       />
     );
   const { isMet, presentCount: present, requiredCount: required } = roundTable.quorum;
+  const similar = rows.filter(({ id }) => twinsOf(id).length > 0).map(({ title }) => title);
+  const warning = isMet
+    ? similar.length > 0 && t("endorse.hasTwins", { texts: listOf(similar) })
+    : t("obstacle.quorum", { present, required });
   const rule = ruleSet.majorities.find(({ name }) => name === majority);
   const summary = [mode !== "CONSENSUS" && majorityLabel(majority, rule), enumLabel("mode", mode)];
   return (
@@ -46,7 +53,7 @@ export function OpenStep({ rows }: { readonly rows: readonly Row[] }) {
       label={t(running ? "endorse.openRest" : "endorse.open", { count: rows.length })}
       subject={rows.map(({ id, version }) => `${id} ${version}`).join()}
       isBusy={!list.isCurrent && !running}
-      note={!isMet && <p className="obstacle">{t("obstacle.quorum", { present, required })}</p>}
+      note={warning && <p className="obstacle">{warning}</p>}
       summary={running ? undefined : summary.filter(Boolean).join(" · ")}
       onPress={() => open(rows)}
     >

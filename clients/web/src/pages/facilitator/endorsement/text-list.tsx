@@ -11,6 +11,7 @@ import type { Ballot, TextDetails } from "../../../features/chair/types.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { CredentialsWarning } from "../../../features/limits/warnings.js";
 import { Unreadable } from "../../../features/translation/unreadable.js";
+import { TwinNote } from "../../../features/twins/twin-note.js";
 import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import { Reservations } from "../../../parts/ballot/reservations.js";
@@ -107,6 +108,7 @@ function TextRow({ row, heading: Heading }: { readonly row: Row; readonly headin
           ) : (
             <Notes row={row} text={text} ballot={ballot} />
           ))}
+        {row.standing !== "decided" && <TwinNote textId={row.id} />}
         {row.standing === "ready" && <Problem message={refusal ?? null} />}
       </div>
     </section>

@@ -116,12 +116,12 @@ function useUndoCorrection(): ChairAction | undefined {
   });
 }
 
-export function useDiscussWithUndo(): (textId: string) => Promise<void> {
+export function useDiscussWithUndo(): (textId: string, at?: string) => Promise<void> {
   const { chooseText } = useRoundTable();
   const discuss = useDiscuss();
   const report = useReportChange();
-  return async (textId) => {
-    const undo = await discuss(textId);
+  return async (textId, at) => {
+    const undo = await discuss(textId, at);
     if (!undo) return;
     chooseText(null);
     report(t("text.isOnScreens"), undo);
