@@ -120,7 +120,7 @@ describeInBrowser("regions that have their round tables", () => {
       const { page: chair } = await environment.visit(code, `/table/${tables.africa}`);
       await expectText(chair.locator(".split-bar"), /min left/);
       await confirm("Bring everybody back");
-      await desk.locator("table.regions").waitFor();
+      await desk.locator(".brought-cards").waitFor();
       await expectText(chair.locator(".split-bar"), /Everybody has gone back/);
       await expectAccessible(chair, "the region");
       await chair.close();

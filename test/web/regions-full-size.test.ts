@@ -1,4 +1,4 @@
-// Covers: domain/split/ domain/breakout/ pages/facilitator/regions/ features/wall/ features/region-step/ pages/hall/split-scene
+// Covers: domain/split/ domain/breakout/ pages/facilitator/regions/ features/wall/ features/region-step/ pages/hall/split-scene features/report-back/ features/twins/ pages/facilitator/endorsement/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { postIdea, readNode } from "../support/breakout.js";
@@ -19,6 +19,7 @@ import {
   expectText,
   launchBrowser,
 } from "./environment.js";
+import { AfterReturn } from "./four-steps/after-return.js";
 import { Room, type Way } from "./four-steps/room.js";
 
 const SIZES = { AFRICA: 37, AMERICAS: 22, ASIA_SOUTH_PACIFIC: 20, EUROPE: 49, MIDDLE_EAST_NORTH_AFRICA: 17 };
@@ -28,6 +29,13 @@ const SENTENCES = Object.entries({
   ES: "Los proveedores tardan meses en responder, y para entonces las pruebas ya no existen. ",
   AR: "يستغرق مقدمو الخدمات شهوراً للرد على طلباتنا، فتضيع الأدلة قبل أن تصل إلينا. ",
 });
+/** Those of the regions but Africa, whose text Kenya writes. */
+const TEXTS = [
+  "Urges bureaus to answer preservation requests within 48 hours.",
+  "Recommends that each region trains its own trainers.",
+  "Asks the Secretariat for one request form for all providers.",
+  "Calls for a joint operation against scam centres every six months.",
+];
 const QUESTION = "What stops you from acting on cybercrime requests?";
 const viewport = { width: 1366, height: 768 };
 
@@ -44,11 +52,11 @@ describeInBrowser("145 countries in five regions, from an empty meeting", () => 
   });
   afterAll(() => browser?.close());
 
-  it.each<Way>([
-    { language: "en", viewport, isByKeyboard: false },
-    { language: "ar", viewport, isByKeyboard: true },
+  it.each<Way & { hasTwins: boolean; presses: number }>([
+    { language: "en", viewport, isByKeyboard: false, hasTwins: false, presses: 14 },
+    { language: "ar", viewport, isByKeyboard: true, hasTwins: true, presses: 32 },
   ])(
-    "reach their results without an operator: $language, by keyboard: $isByKeyboard",
+    "reach endorsed texts and the report in $presses presses: $language, by keyboard: $isByKeyboard, twins: $hasTwins",
     async (way) => {
       const room = new Room(browser, way);
       const { t } = room;
@@ -66,6 +74,7 @@ describeInBrowser("145 countries in five regions, from an empty meeting", () => 
       let itemIds: string[] = [];
       let hall!: Page;
       let regions: Region[] = [];
+      let plenary!: AfterReturn;
 
       await step("145 countries join, Kenya on a phone and the others through the API", async () => {
         await chair.getByLabel(t("start.name")).first().fill("Heads of Bureaus");
@@ -103,11 +112,12 @@ describeInBrowser("145 countries in five regions, from an empty meeting", () => 
         const { accessCode } = await change(staff, "openHallScreen", { roundTableId }, "accessCode");
         const address = new URL(`/${way.language}/hall/${roundTableId}#code=${accessCode}`, room.meeting.link).href;
         hall = await room.open(address, { width: 1920, height: 1080 });
+        plenary = new AfterReturn(room, hall, roundTableId, [...heads.values()].flat());
       });
       const kenya = room.phones[0]!;
 
       async function splitItem(agendaItemId: string, bringsBack: "priorities" | "text"): Promise<void> {
-        await chair.evaluate("counts.clicks = 0");
+        await chair.evaluate("presses = counts.clicks = 0");
         await room.press(chair.locator(".ways").getByRole("button", { name: t("split.title") }));
         const choice = chair.getByRole("dialog").getByRole("radio", named(t(`split.bringsBack.${bringsBack}`)));
         if (!(await choice.isChecked())) await choice.check();
@@ -146,14 +156,12 @@ describeInBrowser("145 countries in five regions, from an empty meeting", () => 
         await waitForStep(staff, europe, next);
       }
 
-      async function bringBack(agendaItemId: string): Promise<void> {
+      async function bringBack(agendaItemId: string, joins = 0): Promise<void> {
         await take(`${t("split.bringBack")} …`);
         await chair.getByRole("dialog").getByText(t("return.results")).waitFor();
         await inspect(chair, "the return");
         await room.confirm(t("split.bringBack"));
-        for (const page of [chair, kenya, hall]) await page.locator("table.regions").waitFor();
-        for (const [where, page] of Object.entries({ chair, kenya, hall }))
-          await inspect(page, `the table for ${where}`);
+        await plenary.showTable(joins);
         const fields = "priorityTable { answerCount reports { isBySupport topics { count } } }";
         const { answerCount, reports } = (await readNode(staff, agendaItemId, "AgendaItem", fields)).priorityTable;
         expect(answerCount).toBe(145 - 9);
@@ -174,49 +182,58 @@ describeInBrowser("145 countries in five regions, from an empty meeting", () => 
         await change(staff, "takeUpAgendaItem", { agendaItemId: itemIds[1] });
       });
 
-      await step(
-        "with a text and a vote in each, the chair stays at the wall, and needs at most 10 clicks",
-        async () => {
-          await splitItem(itemIds[1]!, "text");
-          const visited = new Set([new URL(chair.url()).pathname]);
-          chair.on("framenavigated", (frame) => visited.add(new URL(frame.url()).pathname));
-          await shareAndRank("TEXT");
-          await inspect(kenya, "a phone with the result");
-          await kenya.getByRole("button", { name: t("inRegion.writeOnThis") }).click();
-          await kenya.locator("form").getByRole("textbox").first().fill("Digital evidence");
-          await kenya.locator("form textarea").last().fill("Urges members to accept digital evidence in court.");
-          await kenya.locator("form [type=submit]").click();
-          for (const [index, { agendaItemId, heads }] of regions.slice(1).entries()) {
-            const text = {
-              agendaItemId,
-              title: `Text ${index}`,
-              text: `Urges providers to answer within ${index + 2} days.`,
-            };
-            await change(heads[0]!, "proposeRecommendation", text);
-          }
-          // Only the screens act on this deadline, so they need its event.
-          for (const { breakoutId } of regions) await change(staff, "setBreakoutTimer", { breakoutId, seconds: 1 });
-          await expectCount(chair.locator(".wall-step[data-waiting]"), 5);
-          await inspect(chair, "the wall with texts");
-          await take(t("wall.all.voteOnTexts", { count: 5 }));
-          await choose(kenya, "FOR");
-          await inspect(kenya, "a phone with the vote");
-          await send(kenya);
-          await Promise.all(regions.map(voteFor));
-          const closing = t("wall.all.end", { count: 5 });
-          await filledButton(chair, `${closing} …`).waitFor();
-          await inspect(chair, "the wall with votes");
-          await take(`${closing} …`);
-          await room.confirm(closing);
-          await bringBack(itemIds[1]!);
-          expect([await clicks(), visited.size]).toEqual([way.isByKeyboard ? 0 : 7, 1]);
-          const { recommendations } = await readNode(staff, itemIds[1]!, "AgendaItem", "recommendations { title }");
-          expect(recommendations).toHaveLength(5);
-        },
-      );
+      await step("with a text and a vote in each, the chair stays at the wall", async () => {
+        await splitItem(itemIds[1]!, "text");
+        const visited = new Set([new URL(chair.url()).pathname]);
+        chair.on("framenavigated", (frame) => visited.add(new URL(frame.url()).pathname));
+        await shareAndRank("TEXT");
+        await inspect(kenya, "a phone with the result");
+        await kenya.getByRole("button", { name: t("inRegion.writeOnThis") }).click();
+        await kenya.locator("form").getByRole("textbox").first().fill("Digital evidence");
+        await kenya.locator("form textarea").last().fill("Urges members to accept digital evidence in court.");
+        await kenya.locator("form [type=submit]").click();
+        for (const [index, { agendaItemId, heads }] of regions.slice(1).entries()) {
+          const text = {
+            agendaItemId,
+            title: `Text ${index}`,
+            text: way.hasTwins && index === 1 ? TEXTS[0]!.replace("48", "72") : TEXTS[index],
+          };
+          await change(heads[0]!, "proposeRecommendation", text);
+        }
+        // Only the screens act on this deadline, so they need its event.
+        for (const { breakoutId } of regions) await change(staff, "setBreakoutTimer", { breakoutId, seconds: 1 });
+        await expectCount(chair.locator(".wall-step[data-waiting]"), 5);
+        await inspect(chair, "the wall with texts");
+        await take(t("wall.all.voteOnTexts", { count: 5 }));
+        await choose(kenya, "FOR");
+        await inspect(kenya, "a phone with the vote");
+        await send(kenya);
+        await Promise.all(regions.map(voteFor));
+        const closing = t("wall.all.end", { count: 5 });
+        await filledButton(chair, `${closing} …`).waitFor();
+        await inspect(chair, "the wall with votes");
+        await take(`${closing} …`);
+        await room.confirm(closing);
+        await bringBack(itemIds[1]!, way.hasTwins ? 3 : 0);
+        expect(visited.size).toBe(1);
+        const { recommendations } = await readNode(staff, itemIds[1]!, "AgendaItem", "recommendations { title }");
+        expect(recommendations).toHaveLength(5);
+      });
+
+      await step("the plenary settles what differs, endorses the texts, and has its report", async () => {
+        const count = way.hasTwins ? 4 : 5;
+        if (way.hasTwins) await plenary.mergeTwins();
+        await plenary.endorse(count, way.hasTwins ? "Text 3" : undefined);
+        if (way.hasTwins) await plenary.changeAndAskAgain(TEXTS[3]!.replace("six", "twelve"));
+        await plenary.downloadReport(count);
+        expect([await chair.evaluate("presses"), await clicks()]).toEqual([
+          way.presses,
+          way.isByKeyboard ? 0 : way.presses,
+        ]);
+      });
       expect(room.errors).toEqual([]);
     },
-    420_000,
+    600_000,
   );
 });
 

@@ -261,9 +261,11 @@ describeInBrowser("regions, from an empty meeting", () => {
       await askToReturn(chair);
       await expectText(dialog, /Fast answers/);
       await room.confirm("Bring everybody back");
-      await expectText(chair.locator("table.regions tbody tr").first(), /slow replies[^]*3$/i);
+      await expectText(chair.locator(".brought-cards"), /Africa[^]*Fast answers[^]*Europe[^]*Shared register/);
       expect(await clicksOn(chair)).toBe(2);
-      await expectText(chair.locator(".regions-texts"), /2 texts[^]*Africa\s*Fast answers[^]*Europe\s*Shared register/);
+      await takeStep(chair, /how the table$/);
+      await expectText(chair.locator("table.regions tbody tr").first(), /slow replies[^]*3$/i);
+      await expectText(chair.locator(".text-list"), /2 texts[^]*Fast answers\s*Africa[^]*Shared register\s*Europe/);
       for (const phone of room.phones) {
         await expectIn(phone, /Heads of Bureaus/);
         await phone.locator("table.regions").waitFor();
@@ -281,19 +283,24 @@ describeInBrowser("regions, from an empty meeting", () => {
       await takeStep(kenya, "Go to the plenary");
     });
 
-    await step("the plenary endorses a text, which becomes a conclusion", async () => {
-      await takeStep(chair, "Discuss “Fast answers”");
-      await takeStep(chair, /^Agree on paragraph/);
-      await takeStep(chair, "Vote on the text");
-      for (const phone of room.phones) {
-        await choose(phone, "FOR");
-        await send(phone);
-      }
-      await voteThroughApi(OTHERS, plenaryId);
-      const { openBallots } = await read(staff, "roundTable", plenaryId, "openBallots { id }");
-      await change(staff, "closeBallot", { ballotId: openBallots[0].id });
-      await takeStep(chair, room.t("steps.announce"));
-      await expectText(chair.locator(".facilitator-main"), /Adopted by \W*Africa[^]*adopted by 30 votes/);
+    await step("the plenary votes on both texts at once, and the endorsed one becomes a conclusion", async () => {
+      await takeStep(chair, "Endorse 2 texts");
+      for (const phone of room.phones)
+        for (const [title, choice] of [
+          ["Fast answers", "Yes"],
+          ["Shared register", "No"],
+        ]) {
+          const row = phone.getByRole("region", named(title!));
+          await row.getByRole("radio", named(choice!)).check();
+          await row.locator("[type=submit]").click();
+          await row.locator(".recorded").waitFor();
+        }
+      await takeStep(chair, "Close 2 votes …");
+      await room.confirm("Close 2 votes");
+      await expectText(
+        hall.locator(".hall-list"),
+        /Africa\s*Adopted. Yes 4, no 0[^]*Europe\s*Not adopted. Yes 0, no 4/,
+      );
       await germany.goto(new URL(`/en/conference/${conferenceId}/files`, germany.url()).href);
       const download = germany.waitForEvent("download");
       await germany.getByRole("button", named("Download as CSV: Conclusions")).click();

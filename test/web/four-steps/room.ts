@@ -21,6 +21,8 @@ const JARGON = /plenary|(?<!by |each )region|sitting|breakout|(?<!رئاسة )ا
 const COUNTING = `
   window.counts = { clicks: 0, dialogs: 0 };
   addEventListener("pointerdown", () => (counts.clicks += 1), true);
+  window.presses = 0;
+  addEventListener("click", (event) => (presses += event.isTrusted), true);
   new MutationObserver((changes) => (counts.dialogs += changes.filter(({ target }) => target.matches(".dialog[open]")).length))
     .observe(document, { subtree: true, attributeFilter: ["open"] });`;
 
