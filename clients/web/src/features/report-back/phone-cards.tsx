@@ -1,11 +1,13 @@
 import { RegionCardsDocument } from "../../api/generated/report-back.js";
 import { SHORT_SPREAD } from "../../live/round-table-feed.js";
-import { t } from "../../messages/messages.js";
+import { locale, t } from "../../messages/messages.js";
+import { useFeed } from "../../parts/app-context.js";
 import { withErrorBoundary } from "../../parts/error-boundary.js";
 import { Loading } from "../../parts/loading.js";
+import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { FirstPriorities, RegionCard } from "./card.js";
 import { cardsOf } from "./cards.js";
-import { useCards } from "./use-cards.js";
+import { changesCards } from "./use-cards.js";
 
 interface PhoneCardsProps {
   readonly itemId: string;
@@ -14,8 +16,11 @@ interface PhoneCardsProps {
 
 /** What the regions bring back, on the delegate page. */
 export const PhoneCards = withErrorBoundary(function PhoneCards({ itemId, read }: PhoneCardsProps) {
-  const { item, error, refetch } = useCards(RegionCardsDocument, itemId, SHORT_SPREAD);
-  if (!item) return <Loading error={error} retry={refetch} />;
+  const variables = { id: useFeed().roundTableId, locale: locale() };
+  const options = { changedBy: changesCards, spread: SHORT_SPREAD };
+  const { data, error, refetch } = useRoundTableQuery(RegionCardsDocument, variables, options);
+  const item = data?.roundTable?.currentAgendaItem;
+  if (item?.id !== itemId) return <Loading error={error} retry={refetch} />;
   return (
     <section className="brought">
       <h2>{t("brought.title")}</h2>

@@ -4,7 +4,7 @@ import { ofType } from "../../live/event-subjects.js";
 import { locale } from "../../messages/messages.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 
-const changedBy = ofType(
+export const changesCards = ofType(
   /^(PriorityTableChanged|(Split|Region)Changed|Recommendation(Received|Removed|Moved)|TranslationFiled)/,
 );
 
@@ -21,9 +21,8 @@ interface FollowedItem<Item> {
 export function useCards<Data extends { readonly node: { readonly __typename: string } | null }>(
   query: TypedDocumentNode<Data, { id: string; locale: Locale }>,
   id: string,
-  spread = 0,
 ): FollowedItem<ItemIn<Data>> {
-  const { data, error, refetch } = useRoundTableQuery(query, { id, locale: locale() }, { changedBy, spread });
+  const { data, error, refetch } = useRoundTableQuery(query, { id, locale: locale() }, { changedBy: changesCards });
   return { item: itemIn(data), error, refetch };
 }
 
