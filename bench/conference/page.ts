@@ -36,7 +36,7 @@ interface LoadedRoundTable {
   readonly agendaItems: readonly {
     readonly id: string;
     readonly state: string;
-    readonly showsPriorityTable: boolean;
+    readonly regionsThatMet: readonly object[];
     readonly breakout: { readonly id: string } | null;
   }[];
 }
@@ -85,7 +85,8 @@ export class Page {
     const item = agendaItems.find(({ state }) => state === "UNDER_DISCUSSION")!;
     this.place = { ...this.place, roundTableId, agendaItemId: item.id, breakoutId: item.breakout?.id ?? "" };
     this.follow(liveCursor);
-    await Promise.all([item.showsPriorityTable ? this.loadPriorities() : this.loadBreakout(), ...this.loadRest()]);
+    const work = item.regionsThatMet.length > 0 ? device.send("RegionCards", variables) : this.loadBreakout();
+    await Promise.all([work, ...this.loadRest()]);
   }
 
   /** A ballot takes the place of the breakout, whose translations are not followed meanwhile. */
@@ -130,12 +131,6 @@ export class Page {
     );
     if (role === "Delegate") stops.push(device.subscribe("DelegateOwnEvents", { roundTableId, after }));
     if (role !== "Hall") stops.push(device.subscribe("OwnNoticeChanges", { locale: device.locale }));
-  }
-
-  private async loadPriorities(): Promise<void> {
-    const variables = { id: this.place.roundTableId, locale: this.device.locale };
-    const { liveCursor } = await this.device.send<{ liveCursor: string }>("PlenaryPriorities", variables);
-    this.stops.push(this.device.subscribe("PriorityTableEvents", { ...variables, after: liveCursor }));
   }
 
   private async loadBreakout(following?: Promise<void>): Promise<void> {

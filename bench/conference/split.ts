@@ -47,7 +47,7 @@ export async function measureSplit(venue: Venue): Promise<void> {
     await Promise.all(ranking.send());
     await ranking.end!();
   }
-  await move("return", "BringEverybodyBack", { agendaItemId });
+  await move("return", "BringEverybodyBack", { agendaItemId, showsTable: false });
   requirePlaces([plenary]);
   await measure("endorsing five texts", await prepareEndorsing(venue, plenary, agendaItemId));
 }
