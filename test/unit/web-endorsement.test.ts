@@ -62,6 +62,16 @@ describe("the ballots of one list", () => {
   });
 });
 
+it("returns to the cards when a second split has brought priorities", () => {
+  const item = itemWith([ballot(2, 3)]);
+  item.recommendations[0].state = "ENDORSED";
+  const sceneAfterReportAt = (minute: number): string => {
+    const returned = { ...item, regionsThatMet: [{}], priorityTable: { reports: [{ reportedAt: at(minute) }] } };
+    return sceneOf({ state: "OPEN", agendaItems: [returned] } as any, 60 * 60_000).kind;
+  };
+  expect([1, 50].map(sceneAfterReportAt)).toEqual(["ballot", "cards"]);
+});
+
 const objected = ballot(1, 2, { decision: { outcome: "NOT_ADOPTED" } });
 const text = (more: object = {}): any => ({
   state: "UNDER_CONSIDERATION",
@@ -81,7 +91,11 @@ const untranslated = text({ currentVersion: { number: 1, languages: [{ locale: "
 function stepFor(list: any[], intent: Record<string, number> = {}, hasLanguageGate = false): string | null {
   const texts = list.map((one, index) => ({ ...one, id: String(index) }));
   const item: any = { recommendations: texts };
-  const ruleSet = { minimumSponsors: 0, quorum: { at: [] }, bodies: [{ kind: "PLENARY", hasLanguageGate }] };
+  const ruleSet = {
+    minimumSponsors: 0,
+    quorum: { at: [] },
+    bodies: [{ kind: "PLENARY", hasLanguageGate, majority: "SIMPLE", majorities: [], questions: [] }],
+  };
   const roundTable: any = {
     kind: "PLENARY",
     agendaItems: [item],
@@ -109,6 +123,22 @@ describe("the step below the list", () => {
     expect(stepFor([text({ ballots: [objected] }), text()])).toBe("open 1");
     expect(stepFor([text({ ballots: [objected] })])).toBe("change 0");
     expect(stepFor([changed])).toBe("open 0");
+  });
+
+  it("keeps a text out whose last vote had other terms, or that may have another round", () => {
+    const after = (mode: string, name: string) =>
+      text({ ballots: [ballot(1, undefined, { state: "CANCELLED", mode, majorityRule: { name } })] });
+    expect(stepFor([after("SECRET", "SIMPLE"), after("RECORDED", "TWO_THIRDS"), after("RECORDED", "SIMPLE")])).toBe(
+      "open 2",
+    );
+    const rejected = (allowsAnotherRound: boolean) =>
+      text({ state: "NOT_ADOPTED", ballots: [ballot(1, 2, { allowsAnotherRound })] });
+    expect(stepFor([rejected(false), rejected(true)])).toBe("alone 1");
+  });
+
+  it("does not wait for the changes of a text that a drafting group has", () => {
+    const referred = text({ amendments: [{ state: "PROPOSED" }], draftingGroups: [{ returnedAt: null }] });
+    expect([stepFor([referred, text()]), stepFor([referred])]).toEqual(["open 1", "wait 0"]);
   });
 
   it("waits for translations only behind a language gate", () => {

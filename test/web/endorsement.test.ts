@@ -84,9 +84,12 @@ describeInBrowser("the plenary endorses the texts of its regions", () => {
     await step("one confirmation adopts the rest", async () => {
       await takeStep(chair, "Adopt 3 texts …");
       await expectText(chair.getByRole("dialog"), /One channel\s*Taken out/);
+      const sent: unknown[] = [];
+      phone.on("request", (request) => sent.push(operationOf(request)?.name));
       await confirm(chair, "Adopt 3 texts");
       for (const page of [chair, hall, phone]) await expectCount(page.locator(".standing[data-outcome=ADOPTED]"), 3);
       await inspect(screens, "adopted");
+      expect(sent).not.toContain("DelegateBallot");
     });
 
     await step("the chair changes the text, and asks again", async () => {

@@ -7,23 +7,17 @@ import type { Region } from "../conference/region.entity.js";
 import type { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { copiesOfItem, roundTableById } from "../round-table/round-table.loaders.js";
 
-export interface RegionThatMet {
-  readonly region: Region;
-  /** The region's copy of the item. It leads to unreported work, so check the reader's admission to its round table. */
-  readonly copy: AgendaItem;
-}
-
 /**
  * Returns the regions that took part in any split on this item of the plenary, in the order of their round tables. There are
  * none until the first return.
  */
-export async function loadRegionsThatMet(loads: Loads, item: AgendaItem): Promise<RegionThatMet[]> {
+export async function loadRegionsThatMet(loads: Loads, item: AgendaItem): Promise<Region[]> {
   const copies = await loads.load(copiesOfItem, item.id);
   if (copies.length === 0 || !(await hasReturned(loads, item))) return [];
   return Promise.all(
     copies.map(async (copy) => {
       const { regionId } = (await loads.load(roundTableById, copy.roundTableId))!;
-      return { region: (await loads.load(regionById, regionId!))!, copy };
+      return (await loads.load(regionById, regionId!))!;
     }),
   );
 }

@@ -133,7 +133,7 @@ export class AgendaItemSplitResolver {
     description:
       "The regions that took part in any split on this item of the plenary, also those that brought nothing back, in the order of their round tables. It is empty until the first return.",
   })
-  async regionsThatMet(@Root() item: AgendaItem, @Ctx() context: Context): Promise<Region[]> {
-    return (await loadRegionsThatMet(context, item)).map(({ region }) => region);
+  regionsThatMet(@Root() item: AgendaItem, @Ctx() context: Context): Promise<Region[]> {
+    return loadRegionsThatMet(context, item);
   }
 }

@@ -30,7 +30,10 @@ export class AfterReturn {
     await this.inspect("the cards");
     for (let place = 0; place < joins; place += 1)
       for (const region of [0, 1])
-        await this.room.press(chair.locator(".brought-card").nth(region).locator("button.brought-priority").nth(place));
+        await this.room.press(
+          chair.locator(".brought-card").nth(region).locator("button.brought-priority").nth(place),
+          true,
+        );
     await this.take(t(joins > 0 ? "brought.joinAndShow" : "brought.show"));
     for (const page of [chair, this.phone, this.hall]) await page.locator("table.regions").waitFor();
     await this.inspect("the table");

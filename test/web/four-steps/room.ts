@@ -87,13 +87,16 @@ export class Room {
     });
   }
 
-  /** Clicks, or goes there with Tab and presses Enter. */
-  async press(control: Locator): Promise<void> {
+  /** Clicks, or goes there with Tab, or back with Shift+Tab, and presses Enter. */
+  async press(control: Locator, mayGoBack = false): Promise<void> {
     if (!this.way.isByKeyboard) return control.click();
     await control.and(this.chair.locator(':not([aria-disabled="true"])')).waitFor();
     for (let tabs = 0; (await control.and(this.chair.locator(":focus")).count()) === 0; tabs += 1) {
       expect(tabs).toBeLessThan(50);
-      await this.chair.keyboard.press("Tab");
+      const isAhead = await control.evaluate(
+        (target: any) => target.compareDocumentPosition(target.ownerDocument.activeElement) & 2,
+      );
+      await this.chair.keyboard.press(isAhead || !mayGoBack ? "Tab" : "Shift+Tab");
     }
     await this.chair.keyboard.press("Enter");
   }

@@ -9,9 +9,20 @@ export const restsOnCards = (item: Item | undefined): boolean =>
   item !== undefined && item.regionsThatMet.length > 0 && !item.showsPriorityTable && !item.breakout?.isOpen;
 
 interface ItemWithTexts extends Item {
-  readonly recommendations: readonly { readonly state: string; readonly ballots: readonly unknown[] }[];
+  readonly priorityTable: { readonly reports: readonly { readonly reportedAt: string }[] } | null;
+  readonly recommendations: readonly {
+    readonly state: string;
+    readonly ballots: readonly { readonly openedAt: string }[];
+  }[];
 }
 
-/** Whether the room has not gone on from the cards to merging the texts or deciding on them. */
-export const isHearingRegions = (item: ItemWithTexts | undefined): boolean =>
-  restsOnCards(item) && item!.recommendations.every(({ state, ballots }) => state !== "MERGED" && ballots.length === 0);
+/** Whether the room has not gone on from the cards to merging the texts or deciding on them. A second split begins this anew. */
+export function isHearingRegions(item: ItemWithTexts | undefined): boolean {
+  if (!item || !restsOnCards(item)) return false;
+  const { recommendations: texts, priorityTable } = item;
+  const ballots = texts.flatMap((text) => text.ballots);
+  if (ballots.length === 0) return texts.every(({ state }) => state !== "MERGED");
+  return (
+    priorityTable?.reports.some(({ reportedAt }) => ballots.every(({ openedAt }) => openedAt < reportedAt)) ?? false
+  );
+}

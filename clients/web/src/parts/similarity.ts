@@ -23,7 +23,7 @@ export function orderBySimilarity<Candidate>(
 }
 
 /** Returns all pairs of the candidates, the closest first. A score is from 0 to 1. */
-export function similarPairs<Candidate>(
+export function pairsByCloseness<Candidate>(
   candidates: readonly Candidate[],
   textOf: (candidate: Candidate) => string,
   question: string,

@@ -34,7 +34,10 @@ export function isFinalTie(text: TextDetails): boolean {
   return text.state === "NOT_ADOPTED" && !!tally && tally.for === tally.against;
 }
 
-export const hasOpenChanges = ({ amendments, waitingProposals }: DisputedText<unknown>): boolean =>
+export const hasOpenChanges = ({
+  amendments,
+  waitingProposals,
+}: Pick<DisputedText<unknown>, "amendments" | "waitingProposals">): boolean =>
   amendments.some(isOpen) || waitingProposals.length > 0;
 
 /** Returns the last ballot on the adoption of the whole text. */

@@ -72,7 +72,7 @@ export const allowsConsensus = (roundTable: RoundTable): boolean =>
 export const missingLanguages = ({ currentVersion }: TextToVoteOn): TextToVoteOn["currentVersion"]["languages"] =>
   currentVersion.languages.filter(({ conformity }) => conformity !== "ORIGINAL" && conformity !== "CONFORMED");
 
-const rulesOf = ({ conference, kind }: RoundTable) => conference.ruleSet.bodies.find((one) => one.kind === kind);
+export const rulesOf = ({ conference, kind }: RoundTable) => conference.ruleSet.bodies.find((one) => one.kind === kind);
 
 /** Headings and annexes do not count. */
 function hasOperativeParagraph(paragraphs: TextDetails["currentVersion"]["paragraphs"]): boolean {
@@ -84,3 +84,10 @@ function hasOperativeParagraph(paragraphs: TextDetails["currentVersion"]["paragr
 
 export const isAdopted = ({ state }: Pick<Text, "state">): boolean =>
   state === "ADOPTED" || state === "FORWARDED" || state === "ENDORSED";
+
+/** Returns the majority that the rules prescribe for a vote on the text or an amendment. */
+export function majorityFor(amendmentId: string | null, rules: ReturnType<typeof rulesOf>): string {
+  const question = rules?.questions.find((one) => one.question === (amendmentId ? "AMENDMENT" : "RECOMMENDATION"));
+  const names = [question?.majority, rules?.majority, ...(rules?.majorities ?? [])];
+  return names.find((name) => name !== undefined && name !== "CONSENSUS") ?? "SIMPLE";
+}

@@ -10,6 +10,7 @@ import { LONG_SPREAD } from "../../live/round-table-feed.js";
 import { ask, Store } from "../../live/stores.js";
 import { locale } from "../../messages/messages.js";
 import { useApp, useFeed, useFeedState } from "../../parts/app-context.js";
+import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import type { Ballot } from "./viewer.js";
 
@@ -29,6 +30,13 @@ export function useBallot(id: string | undefined): {
     spread: LONG_SPREAD,
   });
   return { ballot: data?.ballot ?? undefined, error, refetch };
+}
+
+/** Returns one of the current ballots, which the page loads anyway. Unlike `useBallot`, it asks nothing when the id changes. */
+export function useWatchedBallot(id: string | undefined): Ballot | undefined {
+  const variables = { id: id ?? "", locale: locale() };
+  const [{ data }] = useQuery({ query: DelegateBallotDocument, variables, pause: !id, requestPolicy: "cache-only" });
+  return id && data?.ballot?.id === id ? data.ballot : undefined;
 }
 
 /** Keeps the delegation's own votes up to date. The events of the round table do not say which delegation has voted. */

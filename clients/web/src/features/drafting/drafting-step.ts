@@ -14,8 +14,9 @@ export type DraftingStep =
  * Returns the step of the chair that comes next. Paragraphs that were passed over come at the end. Of a text that was merged
  * from those of regions, the room takes up only what is in question.
  */
-export function draftingStep(outline: Outline): DraftingStep {
+export function draftingStep(outline: Outline, hasAmendments = false): DraftingStep {
   const { focus } = outline;
+  const isAgreed = isAgreedByRegions(outline, hasAmendments);
   const [proposal] = focus ? waitingAt(outline, focus) : [];
   if (proposal) return { kind: "translate", proposal };
   const changes = focus?.changes.toSorted((a, b) => a.rank - b.rank) ?? [];
@@ -23,15 +24,15 @@ export function draftingStep(outline: Outline): DraftingStep {
     const change = changes.find((candidate) => isReadyToAgree(candidate, outline));
     return change ? { kind: "agree", change } : { kind: wayToDecide(changes[0]), change: changes[0] };
   }
-  if (focus && !focus.isAgreed && !isAgreedByRegions(outline)) return { kind: "mark", passage: focus };
-  const passage = nextPassage(outline);
+  if (focus && !focus.isAgreed && !isAgreed) return { kind: "mark", passage: focus };
+  const passage = nextPassage(outline, hasAmendments);
   if (passage) return { kind: "takeUp", passage };
-  return isAgreedByRegions(outline) ? { kind: "leave" } : { kind: "voteOnText" };
+  return isAgreed ? { kind: "leave" } : { kind: "voteOnText" };
 }
 
 /** A text of one region is gone through too, unless the plenary has only taken it up to amend it. */
-const isAgreedByRegions = ({ text, agreedCount }: Outline): boolean =>
-  text.originRegions.length > 0 && (text.isFromMerge || (agreedCount === 0 && text.currentVersion.number > 1));
+const isAgreedByRegions = ({ text, agreedCount }: Outline, hasAmendments: boolean): boolean =>
+  text.originRegions.length > 0 && (text.isFromMerge || (agreedCount === 0 && hasAmendments));
 
 /** The room chooses between figures. Other words that a merge has left give way. */
 function wayToDecide({ amendment: { mergeDifference } }: Change): "vote" | "choose" | "keep" {
@@ -40,10 +41,12 @@ function wayToDecide({ amendment: { mergeDifference } }: Change): "vote" | "choo
 }
 
 /** Returns the open paragraph that follows the one in focus. */
-export function nextPassage(outline: Outline): Passage | undefined {
+export function nextPassage(outline: Outline, hasAmendments = false): Passage | undefined {
   const { passages, focus } = outline;
   const isOpen = (passage: Passage): boolean =>
-    isAgreedByRegions(outline) ? passage.changes.length + waitingAt(outline, passage).length > 0 : !passage.isAgreed;
+    isAgreedByRegions(outline, hasAmendments)
+      ? passage.changes.length + waitingAt(outline, passage).length > 0
+      : !passage.isAgreed;
   const open = passages.filter((passage) => passage !== focus && isOpen(passage));
   return open.find(({ index }) => index > (focus?.index ?? -1)) ?? open[0];
 }

@@ -1,4 +1,4 @@
-import { similarPairs } from "../../parts/similarity.js";
+import { pairsByCloseness } from "../../parts/similarity.js";
 import { type Arrangement, type Choices, type Group, groupsOf, groupWith, joined, stillValid } from "./joins.js";
 
 /** One line below the cards: a join that is ticked, was taken back, or is suggested. */
@@ -77,7 +77,7 @@ const SIMILAR_SENTENCES = 0.2;
 
 /** Returns the ids of priorities that have many words in common, the closest first. */
 export function likelyPairs(priorities: readonly Worded[], question: string): Pair[] {
-  return similarPairs(priorities, ({ title, ideas }) => [title, ...ideas].join(" "), question)
+  return pairsByCloseness(priorities, ({ title, ideas }) => [title, ...ideas].join(" "), question)
     .filter(
       ({ pair, score }) => score >= (pair.every(({ ideas }) => ideas.length > 1) ? SIMILAR_IDEAS : SIMILAR_SENTENCES),
     )

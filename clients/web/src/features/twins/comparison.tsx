@@ -5,7 +5,7 @@ import { Icon } from "../../parts/icon.js";
 import { LimitedInput } from "../../parts/limited-field.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
-import { regionNames } from "../../parts/text/merge-difference.js";
+import { regionNames } from "../../parts/text/regions-of.js";
 import type { DraftField } from "../../parts/use-draft.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";

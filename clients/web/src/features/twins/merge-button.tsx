@@ -1,6 +1,6 @@
 import { TextsMergeDocument } from "../../api/generated/twins.js";
 import { t } from "../../messages/messages.js";
-import { isOpen } from "../../parts/text/voting-order.js";
+import { hasOpenChanges } from "../chair/disagreement.js";
 import { NextButton } from "../chair/next-button.js";
 import { openDesk } from "../chair/open-desk.js";
 import { useRoundTable } from "../chair/round-table-context.js";
@@ -23,7 +23,7 @@ export function MergeButton({ pair }: { readonly pair: Pair }) {
     </p>
   );
   if (!sources) return <NextButton label={t("page.loading")} note={note("")} />;
-  const amended = sources.find(({ amendments }) => amendments.some(isOpen));
+  const amended = sources.find(hasOpenChanges);
   if (amended)
     return (
       <NextButton

@@ -4,7 +4,7 @@ import { useDraft } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { sharedStore } from "../../parts/use-store.js";
-import { isAdopted, isUndecided } from "../chair/questions.js";
+import { isAdopted, isUndecided, isWithGroup } from "../chair/questions.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import type { Item, Text } from "../chair/types.js";
 import { compareTexts, type Comparison } from "./compare-texts.js";
@@ -54,11 +54,12 @@ export function useTwins(item: Item | undefined): Twins {
   const twins = comparisons.filter(({ areTwins }) => areTwins);
   const missing = [...texts.keys()].filter((textId) => !loaded?.recommendations.some((text) => text.id === textId));
   const withoutLanguage = comparisons.filter(({ areTwins }) => areTwins === null).flatMap(idsOf);
+  const withGroup = loaded?.recommendations.filter(isWithGroup).map((text) => text.id) ?? [];
   return {
     pairs: twins
       .filter((twin) => !apart.text.includes(keyOf(twin)))
       .map(idsOf)
-      .filter((pair) => pair.every((textId) => isMergeable(texts.get(textId)!))),
+      .filter((pair) => pair.every((textId) => isMergeable(texts.get(textId)!) && !withGroup.includes(textId))),
     twinsOf: (textId) =>
       twins
         .map(idsOf)

@@ -1,6 +1,6 @@
 import { useEffect, useId } from "react";
 import { Link } from "wouter";
-import { useBallot } from "../../features/delegation/ballot-query.js";
+import { useBallot, useWatchedBallot } from "../../features/delegation/ballot-query.js";
 import { type Ballot, isTakingVotes, type Viewer, whyNotVotingNow } from "../../features/delegation/viewer.js";
 import { type Key, t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
@@ -25,7 +25,7 @@ interface ListProps {
 export function BallotList({ ballots, viewer, read }: ListProps) {
   const heading = useId();
   const open = ballots.find(isTakingVotes);
-  const first = useBallot(open?.id).ballot;
+  const first = useWatchedBallot(open?.id);
   const isConsensus = ballots.every(({ mode }) => mode === "CONSENSUS");
   const isOver = !ballots.some(isRunning);
   const why = first && isConsensus && whyNotVotingNow(viewer, first);

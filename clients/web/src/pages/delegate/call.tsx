@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import type { Asked } from "../../features/delegation/asked.js";
-import { useBallot } from "../../features/delegation/ballot-query.js";
+import { useWatchedBallot } from "../../features/delegation/ballot-query.js";
 import { type Key, t } from "../../messages/messages.js";
 import { announce } from "../../parts/announcer.js";
 import { Countdown } from "../../parts/countdown.js";
@@ -38,7 +38,7 @@ export function Call({ asked: { kind, id }, showsNow, hasView, showNow }: CallPr
   const isBallot = parts === ".ballot";
   // A list of consensuses asks one question, so any part of it will do.
   const selector = isBallot ? `.ballot-list[data-consensus], .ballot[data-id="${id}"]` : parts;
-  const closesAt = useBallot(isBallot ? id : undefined).ballot?.closesAt;
+  const closesAt = useWatchedBallot(isBallot ? id : undefined)?.closesAt;
   const isShown = useIsOutOfSight(selector, showsNow, hasView);
   // Ballots and the floor are announced on every tab.
   const said = !showsNow && !isBallot && kind !== "FLOOR" && t(words);

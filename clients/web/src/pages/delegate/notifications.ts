@@ -6,7 +6,7 @@ import { useApp, useTimes } from "../../parts/app-context.js";
 import { decisionSentence } from "../../parts/ballot/decision-sentences.js";
 import { useSecondsUntil } from "../../parts/countdown.js";
 import { t } from "../../messages/messages.js";
-import { useBallot } from "../../features/delegation/ballot-query.js";
+import { useWatchedBallot } from "../../features/delegation/ballot-query.js";
 import {
   type Ballot,
   currentBallots,
@@ -28,7 +28,7 @@ export function useNotifications({ roundTable }: Viewer): {
   readonly opened: string | null;
   readonly newest: Ballot | undefined;
 } {
-  const newest = useBallot(currentBallots(roundTable)[0]).ballot;
+  const newest = useWatchedBallot(currentBallots(roundTable)[0]);
   const ballots = roundTable.agendaItems.flatMap(({ recommendations }) =>
     recommendations.flatMap((one) => one.ballots),
   );

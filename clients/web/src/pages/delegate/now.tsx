@@ -177,11 +177,11 @@ function useBallotCards(roundTable: RoundTable): { ids: readonly string[]; leave
   const hasDraft = (id: string): boolean => isWriting(objectionDraft(id)) || isWriting(reservationDraft(id));
   const [newest] = currentBallots(roundTable);
   const ids = shownBallots(roundTable);
-  const held = useHeld(newest, (id) => id !== undefined && hasDraft(id));
+  const held = useHeld(ballotsInOrder(roundTable), (earlier) => earlier.some(hasDraft));
   const [isFresh, leave] = useFreshResult(newest);
   const ended = isFresh && breakoutItem(roundTable) ? newest : undefined;
-  const written = held && !draftedText(roundTable) && hasDraft(held) ? held : undefined;
-  const all = new Set([...ids, ended ?? [], written ?? []].flat());
+  const written = draftedText(roundTable) ? [] : held.filter(hasDraft);
+  const all = new Set([...ids, ended ?? [], written].flat());
   return { ids: [...all], leave: ended ? leave : null };
 }
 

@@ -30,7 +30,7 @@ export function ProgressProvider({ children }: { readonly children: ReactNode })
   const [hasPoll, setHasPoll] = useState(false);
   const presentationId = shown.mayPreside && currentItem(roundTable)?.presentation?.id;
   const { list, endorsement } = useEndorsement();
-  const work = { ...useItemWork(), endorsement };
+  const work = { ...useItemWork(), endorsement: otherItem ? undefined : endorsement };
   const { text } = useText(shown.currentTextId);
   const ballot = useBallot(liveBallotId);
   const isMissing = (textId && !work.text) || (item?.breakout && !work.breakout) || endorsement === "LOADING";
@@ -91,8 +91,8 @@ function showsList(
   shown: ReturnType<typeof useRoundTable>,
   mayShowTable: boolean,
 ): boolean {
-  const { place, item, draftedId, liveBallotId } = shown;
-  if (!endorsement || endorsement === "LOADING" || place.textId || place.draftId) return false;
+  const { place, item, otherItem, draftedId, liveBallotId } = shown;
+  if (!endorsement || endorsement === "LOADING" || otherItem || place.textId || place.draftId) return false;
   if (endorsement === "RUNNING") return stage === "vote";
   if (liveBallotId) return false;
   if (stage === "vote") return !draftedId;

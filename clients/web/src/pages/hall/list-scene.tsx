@@ -7,6 +7,7 @@ import { PageNumber, usePagination } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import { ofType } from "../../live/event-subjects.js";
 import { type Key, locale, t } from "../../messages/messages.js";
+import { isRunning } from "../../parts/ballot/joint-ballots.js";
 import { Standing } from "../../parts/ballot/standing.js";
 import { regionsOf } from "../../parts/text/regions-of.js";
 import { MAX_UNREAD_PARAGRAPHS } from "../../parts/text/short-text.js";
@@ -16,7 +17,7 @@ import { InLanguages } from "./in-languages.js";
 type Ballot = NonNullable<HallListedBallotQuery["ballot"]>;
 
 interface ListProps {
-  readonly ballots: readonly Pick<Ballot, "id" | "state" | "mode" | "declaredAt">[];
+  readonly ballots: readonly Pick<Ballot, "id" | "state" | "mode">[];
   readonly roundTable: HallRoundTable;
 }
 
@@ -46,7 +47,7 @@ export function ListScene({ ballots, roundTable }: ListProps) {
 }
 
 function headlineOf(ballots: ListProps["ballots"]): Key {
-  if (ballots.every(({ declaredAt }) => declaredAt)) return "endorse.results";
+  if (!ballots.some(isRunning)) return "endorse.results";
   if (ballots.every(({ state }) => state !== "OPEN" && state !== "LOCKING")) return "hall.counting";
   if (ballots.some(({ mode }) => mode !== "CONSENSUS")) return "endorse.voteQuestion";
   return ballots.length > 1 ? "endorse.question" : "hall.anyObjection";

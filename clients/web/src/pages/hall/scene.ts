@@ -1,7 +1,7 @@
 import type { HallBallotQuery } from "../../api/generated/types.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import { isRunning, type JointBallot, jointBallots } from "../../parts/ballot/joint-ballots.js";
-import { restsOnCards } from "../../parts/rests-on-cards.js";
+import { isHearingRegions, restsOnCards } from "../../parts/rests-on-cards.js";
 import { focusedText, RESULT_WHILE_DRAFTING } from "../../parts/text/focus.js";
 
 export type HallBallot = NonNullable<HallBallotQuery["ballot"]>;
@@ -55,7 +55,7 @@ export function sceneOf(roundTable: HallRoundTable, now: number, draftedAt = 0):
   if (item?.showsPriorityTable) return { kind: "regions" };
   const texts = item?.recommendations.filter(({ state }) => IS_OPEN_TEXT.includes(state)) ?? [];
   const isDecided = over !== undefined && texts.length === 0;
-  if (item && restsOnCards(item) && !isDecided) return { kind: "cards", item };
+  if (item && restsOnCards(item) && (!isDecided || isHearingRegions(item))) return { kind: "cards", item };
   if (item?.breakout?.isOpen) return { kind: "breakout", item };
   if (item?.presentation) return { kind: "presentation", presentationId: item.presentation.id };
   if (roundTable.speaker) return { kind: "speaker" };

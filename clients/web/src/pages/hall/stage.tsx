@@ -1,5 +1,6 @@
 import type { HallTextQuery } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
+import { isRunning } from "../../parts/ballot/joint-ballots.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { BallotScene } from "./ballot-scene.js";
@@ -47,7 +48,7 @@ function SceneOrStrawPoll(content: HallContent) {
   const { roundTable, scene, ballot } = content;
   const id = useStrawPollId(roundTable);
   const shown = scene.kind === "list" ? scene.ballots : scene.kind === "ballot" && ballot ? [ballot] : [];
-  const declaredAt = (shown.find(({ declaredAt }) => !declaredAt) ?? shown.at(-1))?.declaredAt;
+  const declaredAt = (shown.find(isRunning) ?? shown.at(-1))?.declaredAt;
   const other = <SceneOf {...content} />;
   if (!id || declaredAt === null || roundTable.state !== "OPEN") return other;
   return (

@@ -1,7 +1,8 @@
 import "./meaning-of-votes.css";
 import type { BallotMode } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { type MergeDifference, regionNames, wordingsOf } from "../text/merge-difference.js";
+import { type MergeDifference, wordingsOf } from "../text/merge-difference.js";
+import { regionNames } from "../text/regions-of.js";
 import { Mark } from "./mark.js";
 
 type Pieces = Parameters<typeof wordingsOf>[0];

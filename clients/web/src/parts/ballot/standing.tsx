@@ -25,6 +25,7 @@ export function Standing({ ballot, seats }: StandingProps) {
   const objectorIds = ballot.objections.map(({ delegation }) => delegation.id);
   const names = useDelegationNames(seats, objectorIds);
   const { decision, declaredAt, mode } = ballot;
+  if (ballot.state === "ANNULLED") return <p className="standing">{t("outcome.ANNULLED")}</p>;
   if (objectorIds.length > 0)
     return (
       <p className="standing" data-outcome="NO_CONSENSUS">

@@ -1,6 +1,6 @@
 import type { MergeDifferenceFieldsFragment, MergeOriginFragment, PieceOperation } from "../../api/generated/types.js";
-import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
+import { regionNames } from "./regions-of.js";
 
 export type MergeDifference = NonNullable<MergeDifferenceFieldsFragment["mergeDifference"]>;
 
@@ -8,10 +8,6 @@ interface Piece {
   readonly op: PieceOperation;
   readonly text: string;
 }
-
-/** Empty if there are none. */
-export const regionNames = (regions: readonly { readonly name: string }[]): string =>
-  list(regions.map(({ name }) => name));
 
 /** Returns "Merged from Africa and Americas"; null unless the text was merged from texts of regions. */
 export const mergedFrom = ({ isFromMerge, originRegions }: MergeOriginFragment): string | null =>

@@ -38,13 +38,6 @@ export function useRules(previous?: TextDetails["ballots"][number]): RulesOfBall
   return { ruleSet, rules: ruleSet.bodies.find((one) => one.kind === kind), areKnown };
 }
 
-/** Returns the majority that the rules prescribe for a vote on the text or an amendment. */
-export function majorityFor(amendmentId: string | null, rules: BodyRules | undefined): string {
-  const question = rules?.questions.find((one) => one.question === (amendmentId ? "AMENDMENT" : "RECOMMENDATION"));
-  const names = [question?.majority, rules?.majority, ...(rules?.majorities ?? [])];
-  return names.find((name) => name !== undefined && name !== "CONSENSUS") ?? "SIMPLE";
-}
-
 interface TermsProps {
   readonly terms: {
     readonly mode: BallotMode;

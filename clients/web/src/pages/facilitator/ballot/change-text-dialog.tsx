@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from "react";
+import { useCallback, useEffect, useMemo, useState } from "react";
 import { FacilitatorFocusParagraphDocument } from "../../../api/generated/facilitator-actions.js";
 import { useNeeds } from "../../../features/chair/actions.js";
 import { lastOnText } from "../../../features/chair/disagreement.js";
@@ -13,6 +13,7 @@ import { locale, t } from "../../../messages/messages.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
 import { nameOf } from "../../../parts/names.js";
+import { useSend } from "../../../parts/use-send.js";
 import { useBallot } from "./ballot-panel.js";
 
 /** After an objection: asks which paragraph is to change, puts it on the screens if nobody votes, and opens the amendment form. */
@@ -22,18 +23,16 @@ export function ChangeTextDialog({ text, onClose }: Closable & { readonly text: 
   const ballot = useBallot(lastOnText(text)?.id ?? null);
   const { outline, store, error } = useDrafting(text.id, null, locale());
   const desk = useMemo(() => outline && { id: outline.text.id, outline, store }, [outline, store]);
-  const { act, send } = useAct();
+  const { act } = useAct();
   const isFree = !useNeeds().free;
-  const closedId = ballot?.state === "CLOSED" ? ballot.id : null;
-  // In a list, the objection is not announced yet, and a text with such a ballot takes no amendment.
-  useEffect(() => void (closedId && endBallot(send, { id: closedId, state: "CLOSED" })), [closedId, send]);
+  const announcing = useAnnouncing(ballot?.state === "CLOSED" ? ballot.id : null);
   useEffect(() => {
     const input = { recommendationId: text.id, paragraphId };
     if (paragraphId && isFree) void act(FacilitatorFocusParagraphDocument, { input });
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Only the choice of a paragraph changes the screens.
   }, [paragraphId]);
   const objection = ballot?.objections[0];
-  if (paragraphId && desk && ballot)
+  if (paragraphId && desk && ballot && ballot.state !== "CLOSED")
     return (
       <DeskContext value={desk}>
         <AloudDialog
@@ -51,7 +50,14 @@ export function ChangeTextDialog({ text, onClose }: Closable & { readonly text: 
           <bdi>{nameOf(objection.delegation)}</bdi>: <bdi>{objection.reason}</bdi>
         </p>
       )}
-      {paragraphId ? (
+      {announcing.problem ? (
+        <p role="alert">
+          {announcing.problem}{" "}
+          <button type="button" className="button is-small" onClick={announcing.retry}>
+            {t("page.tryAgain")}
+          </button>
+        </p>
+      ) : paragraphId ? (
         <Loading error={error} retry={store.reload} />
       ) : (
         <div className="paragraph-choice">
@@ -64,4 +70,17 @@ export function ChangeTextDialog({ text, onClose }: Closable & { readonly text: 
       )}
     </PlainDialog>
   );
+}
+
+/** Announces an objection in a list, because a text takes no amendment before that. */
+function useAnnouncing(id: string | null): { readonly problem: string | null; readonly retry: () => void } {
+  const send = useSend();
+  const [problem, setProblem] = useState<string | null>(null);
+  const announce = useCallback(async (): Promise<void> => {
+    setProblem(null);
+    const outcome = id ? await endBallot(send, { id, state: "CLOSED" }) : null;
+    if (outcome && outcome.kind !== "done") setProblem(outcome.message);
+  }, [id, send]);
+  useEffect(() => void announce(), [announce]);
+  return { problem, retry: () => void announce() };
 }

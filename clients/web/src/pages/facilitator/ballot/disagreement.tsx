@@ -1,3 +1,4 @@
+import { lazy } from "react";
 import { action, type ChairAction, unless, useNeeds } from "../../../features/chair/actions.js";
 import { isFinalTie } from "../../../features/chair/disagreement.js";
 import { InlineAction } from "../../../features/chair/inline-action.js";
@@ -8,9 +9,12 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { TextDetails } from "../../../features/chair/types.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { t } from "../../../messages/messages.js";
-import { ReviseAgainDialog } from "../text/lazy-dialogs.js";
 import { ChangeTextDialog } from "./change-text-dialog.js";
 import { OpenBallotDialog } from "./open-ballot-dialog.js";
+
+const ReviseAgainDialog = lazy(async () => ({
+  default: (await import("../../../features/writing/staff-dialogs.js")).ReviseAgainDialog,
+}));
 
 /** The filled button after an objection. The other ways on stand beside it. */
 export function ChangeTextStep({ of }: { readonly of?: TextDetails }) {

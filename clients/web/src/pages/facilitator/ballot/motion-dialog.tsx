@@ -5,6 +5,7 @@ import {
   MotionParagraphsDocument,
 } from "../../../api/generated/motions.js";
 import type { BallotMode, MotionKind, TallyVisibility } from "../../../api/generated/types.js";
+import { majorityFor } from "../../../features/chair/questions.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { changesText } from "../../../features/chair/text-query.js";
 import type { TextDetails } from "../../../features/chair/types.js";
@@ -22,7 +23,6 @@ import {
   ApplicableRules,
   Deadlines,
   hasDeadline,
-  majorityFor,
   Terms,
   termsOf,
   useDeadline,

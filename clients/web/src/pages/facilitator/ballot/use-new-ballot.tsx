@@ -4,7 +4,7 @@ import {
   FacilitatorOpenBallotDocument,
 } from "../../../api/generated/facilitator-actions.js";
 import type { BallotMode, TallyVisibility } from "../../../api/generated/types.js";
-import { ballotToRepeat } from "../../../features/chair/questions.js";
+import { ballotToRepeat, majorityFor } from "../../../features/chair/questions.js";
 import type { TextDetails } from "../../../features/chair/types.js";
 import { useAct } from "../../../features/chair/use-act.js";
 import { t } from "../../../messages/messages.js";
@@ -12,7 +12,7 @@ import { enumLabel, useAction } from "../../../parts/action.js";
 import { useApp } from "../../../parts/app-context.js";
 import { majorityLabel } from "../../../parts/ballot/majority-label.js";
 import { useDraft } from "../../../parts/use-draft.js";
-import { hasDeadline, majorityFor, termsOf, useRules } from "./ballot-terms.js";
+import { hasDeadline, termsOf, useRules } from "./ballot-terms.js";
 import { trackOpenings } from "./track-openings.js";
 import { usualTerms } from "../../../features/chair/usual-terms.js";
 

@@ -20,8 +20,9 @@ export function EndorseStep() {
   return step.kind === "open" ? <OpenStep rows={step.rows} /> : <AdoptStep rows={step.rows} />;
 }
 
-function OneTextStep({ kind, row }: { readonly kind: "settle" | "change" | "wait"; readonly row: Row }) {
+function OneTextStep({ kind, row }: { readonly kind: "settle" | "alone" | "change" | "wait"; readonly row: Row }) {
   const { text } = useText(row.id);
+  const { goTo } = useRoundTable();
   const discuss = useDiscussWithUndo();
   if (!text) return <NextButton label={t("page.loading")} />;
   if (kind === "change") return <ChangeTextStep of={text} />;
@@ -31,6 +32,10 @@ function OneTextStep({ kind, row }: { readonly kind: "settle" | "change" | "wait
       {row.title}
     </p>
   );
+  if (kind === "alone")
+    return (
+      <NextButton label={t("endorse.oneByOne")} note={note} onPress={() => goTo({ textId: row.id, stage: "vote" })} />
+    );
   const [first] = openAmendments(text);
   const at = (first?.paragraph ?? first?.afterParagraph)?.paragraphId;
   return <NextButton label={t("endorse.settle")} note={note} onPress={() => discuss(row.id, at)} />;

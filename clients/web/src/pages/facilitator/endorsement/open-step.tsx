@@ -7,6 +7,7 @@ import type { BallotMode } from "../../../api/generated/types.js";
 import type { Row } from "../../../features/chair/endorsement.js";
 import { NextButton } from "../../../features/chair/next-button.js";
 import { useProgress } from "../../../features/chair/progress.js";
+import { majorityFor } from "../../../features/chair/questions.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { inTurn, openingKey } from "../../../features/chair/several-ballots.js";
 import { useUndo } from "../../../features/chair/undo.js";
@@ -17,14 +18,14 @@ import { enumLabel } from "../../../parts/action.js";
 import { majorityLabel } from "../../../parts/ballot/majority-label.js";
 import { useDraft } from "../../../parts/use-draft.js";
 import { useSend } from "../../../parts/use-send.js";
-import { Choice, majorityFor, termsOf, useRules } from "../ballot/ballot-terms.js";
+import { Choice, termsOf, useRules } from "../ballot/ballot-terms.js";
 
 const fitsList = (mode: BallotMode): boolean => mode === "CONSENSUS" || mode === "RECORDED";
 
 /** Opens a ballot on each of these texts, with Undo. Roll-call and secret ballots go one at a time. */
 export function OpenStep({ rows }: { readonly rows: readonly Row[] }) {
   const { roundTable, item, goTo } = useRoundTable();
-  const { list } = useProgress();
+  const { list, stage } = useProgress();
   const { twinsOf } = useTwins(item);
   const { ruleSet, rules } = useRules();
   const chosen = useDraft(`mode under ${item!.id}`, rules?.mode ?? "RECORDED");
@@ -53,7 +54,16 @@ export function OpenStep({ rows }: { readonly rows: readonly Row[] }) {
       label={t(running ? "endorse.openRest" : "endorse.open", { count: rows.length })}
       subject={rows.map(({ id, version }) => `${id} ${version}`).join()}
       isBusy={!list.isCurrent && !running}
-      note={warning && <p className="obstacle">{warning}</p>}
+      note={
+        <p className="step-choice">
+          {warning && <span className="obstacle">{warning}</span>}
+          {stage !== "vote" && (
+            <button type="button" className="button is-plain" onClick={() => goTo({ stage: "vote" })}>
+              {t("endorse.read")}
+            </button>
+          )}
+        </p>
+      }
       summary={running ? undefined : summary.filter(Boolean).join(" · ")}
       onPress={() => open(rows)}
     >

@@ -175,6 +175,15 @@ function Notes({
         <AfterTie text={text} />
       </>
     );
+  if (standing === "alone")
+    return (
+      <>
+        {result}
+        <p className="notice">
+          {t(ballot?.decision?.outcome === "NOT_ADOPTED" ? "endorse.anotherRound" : "endorse.ownTerms")}
+        </p>
+      </>
+    );
   if (standing === "ready")
     return (
       <>

@@ -34,7 +34,7 @@ export function useEndorsement(): { readonly list: EndorsementList; readonly end
   const [refusals, setRefusals] = useState({});
   const setIntent = (next: Intent | null): void => stored.write(JSON.stringify(next ?? {}));
   const list = { rows, isCurrent: isCurrent === true, error, refetch, intent, setIntent, refusals, setRefusals };
-  if (!id) return { list, endorsement: undefined };
+  if (!id) return { list, endorsement: joint.some(isRunning) ? "RUNNING" : undefined };
   const isInterrupted =
     leftOver(rows, intent).length > 0 && rows.some(({ id, standing }) => standing === "running" && id in intent);
   if (joint.some(isRunning) || isInterrupted) return { list, endorsement: "RUNNING" };

@@ -9,7 +9,7 @@ import { FITS_ROW, headingOf, proposerOf, shortened, someOf } from "../../../fea
 import type { Change, Passage } from "../../../features/drafting/outline.js";
 import { LengthWarning } from "../../../features/limits/warnings.js";
 import { t } from "../../../messages/messages.js";
-import { regionNames } from "../../../parts/text/merge-difference.js";
+import { regionNames } from "../../../parts/text/regions-of.js";
 import { useChangeActions } from "./change-actions.js";
 import { nameOfAmendment, namesAmong } from "./change-details.js";
 

@@ -9,4 +9,3 @@ export const ChairsTextDialog = lazy(async () => ({ default: (await load()).Chai
 export const SaidAloudDialog = lazy(async () => ({ default: (await load()).SaidAloudDialog }));
 export const ReviseDialog = lazy(async () => ({ default: (await load()).ReviseDialog }));
 export const WithdrawDialog = lazy(async () => ({ default: (await load()).WithdrawDialog }));
-export const ReviseAgainDialog = lazy(async () => ({ default: (await load()).ReviseAgainDialog }));

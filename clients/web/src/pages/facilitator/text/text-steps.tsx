@@ -75,7 +75,7 @@ export function DraftingButton() {
   const { text } = useProgress();
   const opening = useOpening();
   if (!desk) return <NextButton label={t("page.loading")} />;
-  const step = draftingStep(desk.outline);
+  const step = draftingStep(desk.outline, text?.id === desk.id && text.amendments.length > 0);
   const obstacle = obstacleToDrafting(step, roundTable, text);
   if (obstacle) return <ObstacleStep key={obstacle} obstacle={obstacle} />;
   if (!NEEDS_DETAILS.includes(step.kind)) return <ParagraphStep desk={desk} step={step} />;
