@@ -272,7 +272,7 @@ describeInBrowser("regions, from an empty meeting", () => {
         expect(await clicksOn(phone)).toBe(0);
       }
       expect(await kenya.locator("#say-politely").textContent()).not.toMatch(/quorum is lost/);
-      expect(await zambia.locator("textarea[name^=idea]").inputValue()).toBe(TYPED);
+      await expectText(zambia.locator(".unsent-words"), TYPED);
       await expectText(france.locator(".unsent-words"), "We have doubts");
       await expectCount(germany.locator(".latest-notice"), 0);
       await hall.locator("table.regions").waitFor();

@@ -171,6 +171,7 @@ describeInBrowser("twins in the plenary", () => {
     await expectCount(filledButton(page, "Compare similar texts"), 0);
 
     await agree(chair, await replaceWords(heads["KE"]!, africa.id, "48", "36"));
+    await showStep(page, "Text");
     await filledButton(page, "Compare similar texts").waitFor();
     await declare(chair, await voteFor(chair, Object.values(heads), africa.id));
     await page.goto(`${environment.origin}/en/table/${roundTableId}/text/${americas.id}?step=vote`);

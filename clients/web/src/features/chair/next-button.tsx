@@ -21,7 +21,12 @@ interface NextButtonProps {
 let hadFocus = false;
 
 /** The filled button of the chair's page, with its settings. Give each step a `key`, so that it ignores clicks at first. */
-export function NextButton({ label, onPress, subject, isBusy = false, note, summary, children }: NextButtonProps) {
+export function NextButton(props: NextButtonProps) {
+  // Only a component that is removed learns in time that its element has the focus.
+  return <ButtonOrWords key={props.onPress ? "button" : "words"} {...props} />;
+}
+
+function ButtonOrWords({ label, onPress, subject, isBusy = false, note, summary, children }: NextButtonProps) {
   const [isRunning, setRunning] = useState(false);
   const { report } = useUndo();
   const place = useRef<HTMLDivElement>(null);
@@ -34,7 +39,7 @@ export function NextButton({ label, onPress, subject, isBusy = false, note, summ
     // A dialog cannot return the focus to a button that has gone.
     document.querySelector("dialog[open]")?.addEventListener("close", takeFocus);
     return () => void (hadFocus = document.activeElement === button || !!document.activeElement?.closest("dialog"));
-  }, [isWaiting]);
+  }, []);
   const press = async (): Promise<void> => {
     report(null); // the Undo of the step before
     setRunning(true);

@@ -43,7 +43,7 @@ export function Work() {
   // The message to all regions must reach those who lead them.
   const isLead = situation.split === "REGION" && !roundTable.conference.myParticipation?.isSecretariat;
   const ballotId = situation.otherStage || situation.showsList ? null : liveBallotId;
-  useLayoutEffect(() => main.current?.scrollTo(0, 0), [stage, item?.id, textId, ballotId]);
+  useLayoutEffect(() => main.current?.scrollTo(0, 0), [stage, item?.id, item?.showsPriorityTable, textId, ballotId]);
   // While people vote, another text is shown only below the ballot.
   const showsText = ballotId ? textId !== currentTextId : stage === "text" && !draftId && !situation.isComparing;
   return (
