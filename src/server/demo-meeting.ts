@@ -1,9 +1,11 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import type { DemoLanguage } from "../extensions/rehearsal/demo/live-demo-files.rules.js";
 import {
+  hasFacilitator,
   hasLostCodes,
   isSplit,
   type LiveDemoConference,
@@ -17,6 +19,8 @@ import { packageRoot } from "../platform/package-root.js";
 export const DEMO_INTERVALS = {
   /** Looks who follows the live meeting of the demo. */
   checkDemoAudience: 500,
+  /** A visitor keeps a role for this long without a subscription, for example while a page loads. */
+  demoAbsence: 8_000,
   /** Its process ends if nobody has followed it for this long. */
   demoIdle: 15_000,
   /** After this time without an audience, a visitor gets a new meeting. */
@@ -43,6 +47,7 @@ interface Opening {
   /** The one of them in which visitors take part, and the access code of its hall screen. */
   readonly visitedId: string;
   readonly hallCode: string;
+  readonly plenaryHallCode: string;
 }
 
 /** A meeting that visitors can enter. */
@@ -57,6 +62,10 @@ interface Report {
 /** How long a new meeting may take to begin, and its process to end. */
 const START_TIMEOUT_MS = 120_000;
 const STOP_TIMEOUT_MS = 30_000;
+const SEATING_TIMEOUT_MS = 30_000;
+
+/** The facilitator of the region in which visitors take part. */
+export const VISITED_FACILITATOR = "facilitator-africa";
 
 /**
  * The live meeting of the demo. A separate process plays it through the public API, but only while somebody has a
@@ -69,6 +78,8 @@ export class DemoMeeting {
   private child: ChildProcess | null = null;
   private ended: Promise<void> = Promise.resolve();
   private followedAt = 0;
+  /** When a visitor last played each person, by their refs. */
+  private readonly playedAt = new Map<string, number>();
   /** Visitors enter one after the other, so that two clicks begin one meeting. */
   private entries: Promise<unknown> = Promise.resolve();
   private timer: NodeJS.Timeout | undefined;
@@ -77,13 +88,14 @@ export class DemoMeeting {
   constructor(private readonly dependencies: Dependencies) {}
 
   /** Returns the meeting that is under way, or begins one. From now on its texts are drafted in the chosen language. */
-  enter(chosen?: DemoLanguage): Promise<ReadyMeeting & { readonly isSplit: boolean }> {
+  enter(ref: string | undefined, chosen?: DemoLanguage): Promise<ReadyMeeting & { readonly isSplit: boolean }> {
     const entry = this.entries.then(async () => {
       const language = chosen ?? this.language;
       const running = (await this.mayBeJoined(language)) ? this.meeting : null;
       this.language = language;
       const meeting = running ?? (await this.begin());
-      this.followedAt = performance.now();
+      if (ref === VISITED_FACILITATOR) await this.seatFacilitator(meeting);
+      this.noteEntry(ref);
       return { ...meeting, isSplit: await isSplit(this.dependencies.database, meeting) };
     });
     this.entries = entry.catch(() => undefined);
@@ -97,6 +109,22 @@ export class DemoMeeting {
     await Promise.all([this.ended, this.entries]);
   }
 
+  private noteEntry(ref: string | undefined): void {
+    this.followedAt = performance.now();
+    if (ref) this.playedAt.set(ref, this.followedAt);
+    this.checkAudience();
+  }
+
+  /** The simulated chair appoints the facilitator of a region when a visitor plays them. */
+  private async seatFacilitator({ visitedId }: ReadyMeeting): Promise<void> {
+    const end = performance.now() + SEATING_TIMEOUT_MS;
+    while (!this.isClosed && !this.isOver && performance.now() < end) {
+      if (await hasFacilitator(this.dependencies.database, visitedId)) return;
+      this.noteEntry(VISITED_FACILITATOR);
+      await sleep(200);
+    }
+  }
+
   private async mayBeJoined(language: DemoLanguage): Promise<boolean> {
     const { database, intervals } = this.dependencies;
     if (!this.meeting || this.isOver) return false;
@@ -108,6 +136,7 @@ export class DemoMeeting {
   private async begin(): Promise<ReadyMeeting> {
     const { loader, intervals } = this.dependencies;
     this.meeting = null;
+    this.playedAt.clear();
     clearInterval(this.timer);
     this.child?.kill("SIGKILL");
     await this.ended;
@@ -126,7 +155,7 @@ export class DemoMeeting {
 
   private checkAudience(): void {
     const { meeting, child } = this;
-    if (!meeting) return;
+    if (!meeting || this.isClosed) return;
     const followers = this.followers();
     if (followers.size > 0) this.followedAt = performance.now();
     const isWanted = performance.now() - this.followedAt < this.dependencies.intervals.demoIdle;
@@ -173,7 +202,12 @@ export class DemoMeeting {
 
   private audience({ people }: LiveDemoConference): object {
     const followers = this.followers();
-    const visitors = Object.keys(people).filter((ref) => followers.has(people[ref]!.accountId));
+    const now = performance.now();
+    for (const [ref, { accountId }] of Object.entries(people))
+      if (followers.has(accountId)) this.playedAt.set(ref, now);
+    const visitors = [...this.playedAt].flatMap(([ref, at]) =>
+      now - at < this.dependencies.intervals.demoAbsence ? ref : [],
+    );
     return { locale: this.language.toUpperCase(), visitors };
   }
 

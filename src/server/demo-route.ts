@@ -3,11 +3,12 @@ import { RequestError } from "../platform/graphql/errors.js";
 import type { OriginCheck } from "../platform/http/cors.js";
 import type { HttpRoute } from "../platform/http/routes.js";
 import { sendJson } from "../platform/http/send-json.js";
-import type { DemoMeeting } from "./demo-meeting.js";
+import { type DemoMeeting, VISITED_FACILITATOR } from "./demo-meeting.js";
 
-/** The person that a visitor plays in each role. The hall screen has a code that the chair has issued. */
+/** The person that a visitor plays in each role. The hall screens have codes that the chair has issued. */
 const PEOPLE: Readonly<Record<string, string>> = {
-  facilitator: "facilitator-africa",
+  chair: "facilitator-plenary",
+  facilitator: VISITED_FACILITATOR,
   delegate: "head-zm",
   secretariat: "secretariat",
 };
@@ -16,17 +17,17 @@ const PEOPLE: Readonly<Record<string, string>> = {
 export function demoRoute(meeting: DemoMeeting, allowsOrigin: OriginCheck): HttpRoute {
   return {
     method: "POST",
-    path: /^\/demo\/(?<role>facilitator|delegate|secretariat|hall)(\/(?<language>ar|en|fr|es))?$/,
+    path: /^\/demo\/(?<role>chair|facilitator|delegate|secretariat|hall|plenary-hall)(\/(?<language>ar|en|fr|es))?$/,
     template: "/demo/{role}/{language}",
     access: "public",
     parallelRequests: Infinity,
     handle: async ({ message, parameters: { role, language } }, response) => {
       // A page of any site can send a POST without a body, even if it may not read the response.
       if (!allowsOrigin(message)) throw new RequestError("FORBIDDEN", "Pages of this origin may not enter the demo.");
-      const { conferenceId, plenaryId, visitedId, isSplit, people, hallCode } = await meeting.enter(
-        language as DemoLanguage | undefined,
-      );
-      const accessCode = role === "hall" ? hallCode : people[PEOPLE[role!]!]!.accessCode;
+      const ref = PEOPLE[role!];
+      const entered = await meeting.enter(ref, language as DemoLanguage | undefined);
+      const { conferenceId, plenaryId, visitedId, isSplit, people, hallCode, plenaryHallCode } = entered;
+      const accessCode = ref ? people[ref]!.accessCode : role === "hall" ? hallCode : plenaryHallCode;
       sendJson(response, 200, { accessCode, conferenceId, roundTableId: visitedId, plenaryId, isSplit });
     },
   };

@@ -11,7 +11,7 @@ import { Statistics } from "../statistics.js";
 import { playPlenary } from "./plenary.js";
 import type { Audience, Meeting } from "./sitting.js";
 
-interface Start extends Pick<Meeting, "plenaryId" | "stories"> {
+interface Start extends Pick<Meeting, "plenaryId" | "parts"> {
   readonly url: string;
   readonly conferenceId: string;
   readonly people: Readonly<Record<string, { readonly participationId: string; readonly accessCode: string }>>;

@@ -1,52 +1,55 @@
 import { textIn } from "../phrases.js";
 import { SeededRandom } from "../random.js";
-import { type Activity, action, type Action, ideasOfStory, inTurn, type Scene } from "./scene.js";
+import { type Activity, action, type Action, inTurn, type Scene } from "./scene.js";
+import { says } from "./script.js";
 import { type Breakout, nodesOf } from "./state.js";
 
 /** Returns what the delegations do in the open breakout: they post and support ideas, and name their priorities. */
 export function breakoutActivities(scene: Scene): Activity[] {
   const breakout = scene.item?.breakout;
   if (!breakout?.isOpen) return [];
-  // Without the topics of the story, a visitor would rank the first ideas as they are, and no text would fit.
-  const awaitsTopics = scene.isChairedByVisitor && breakout.topics.length < 2 && breakout.ideas.edges.length === 0;
+  // The first two come at once, so that there is something to see and to rank. The others fill the minute of the plan.
+  const seconds = breakout.ideas.edges.length === 0 ? 1 : 12;
   return [
-    { name: "ideas", seconds: 1.4, actions: breakout.ranking || awaitsTopics ? [] : postIdeas(scene, breakout) },
-    { name: "support for ideas", seconds: 0.3, actions: supportIdeas(scene, breakout) },
-    { name: "priorities", seconds: 6 / scene.cast.length, actions: namePriorities(scene, breakout) },
+    { name: "ideas", seconds, actions: breakout.ranking ? [] : postIdeas(scene, breakout) },
+    { name: "support for ideas", seconds: 2.5, actions: breakout.ranking ? [] : supportIdeas(scene, breakout) },
+    { name: "priorities", seconds: 10 / scene.cast.length, actions: namePriorities(scene, breakout) },
   ];
 }
 
 function postIdeas(scene: Scene, { id: breakoutId, ideas }: Breakout): Action[] {
   const authorIds = new Set(nodesOf(ideas).map(({ delegation }) => delegation?.id));
-  return ideasOfStory(scene)
-    .filter(({ author }) => !authorIds.has(author.delegationId))
-    .map(({ author: { head, locale }, kind, body }) =>
-      action(scene, head, "PostIdea", { breakoutId, kind, locale, body: textIn(body, locale) }),
-    );
+  return scene.part.ideas.flatMap(({ kind, body }, place) => {
+    const { delegationId, head, locale } = scene.cast[place]!;
+    const input = { breakoutId, kind, locale, body: textIn(body, locale) };
+    return authorIds.has(delegationId) ? [] : action(scene, head, "PostIdea", input);
+  });
 }
 
-/** The newest idea comes first, so that a visitor sees an answer at once. */
+/** The newest idea comes first, so that a visitor sees an answer soon. */
 function supportIdeas(scene: Scene, { ideas }: Breakout): Action[] {
   return nodesOf(ideas)
     .reverse()
     .flatMap(({ id: ideaId, delegation, supportCount }) => {
       const others = inTurn(scene, ideaId).filter(({ delegationId }) => delegationId !== delegation?.id);
-      const count = others.length === scene.cast.length ? 7 : SeededRandom.forPart(1, ideaId).int(1, 6);
+      const count = others.length === scene.cast.length ? 7 : SeededRandom.forPart(1, ideaId).int(2, 5);
       return others
         .slice(supportCount, count)
         .map(({ head }) => action(scene, head, "SupportIdea", { ideaId, isSupported: true }));
     });
 }
 
-/** Most delegations name the favourite topic, because its text is about that one. */
+/** Most delegations name the first three ideas of their part. Who leaves one out names another topic. */
 function namePriorities(scene: Scene, { ranking, topics }: Breakout): Action[] {
   if (!ranking?.isOpen) return [];
-  const favourite = topics.filter(({ title }) => title === scene.favourite.title.en);
-  const random = SeededRandom.forPart(1, ranking.id);
+  const favourites = scene.part.ideas.slice(0, 3).map(({ body }) => topics.find(({ title }) => says(body, title)));
+  const others = topics.filter((topic) => !favourites.includes(topic));
+  const count = Math.min(ranking.priorityCount, Math.max(1, topics.length - 1));
   return inTurn(scene, ranking.id).map(({ head }, turn) => {
-    const liked = new Set([...(turn % 6 === 5 ? [] : favourite), ...random.shuffled(topics)]);
-    const count = Math.min(ranking.priorityCount, Math.max(1, topics.length - 1));
-    const topicIds = [...liked].slice(0, count).map(({ id }) => id);
+    const isLeftOut = [turn % 8 === 7, turn % 4 === 2, turn % 5 === 1 || turn % 5 === 3];
+    const liked = favourites.filter((_, place) => !isLeftOut[place]);
+    const named = new Set([...liked, others[turn % others.length], ...others, ...topics]);
+    const topicIds = [...named].flatMap((topic) => topic?.id ?? []).slice(0, count);
     return action(scene, head, "NamePriorities", { rankingId: ranking.id, topicIds });
   });
 }

@@ -1,34 +1,36 @@
+import { textIn } from "../phrases.js";
 import { SeededRandom } from "../random.js";
 import type { Choice } from "../script-types.js";
 import { castSealed } from "../votes.js";
-import { opponentsOf } from "./delegations-text.js";
+import { moverOf, opponentsOf } from "./delegations-text.js";
 import { type Activity, action, type Action, inTurn, type Member, type Scene } from "./scene.js";
+import { textTitled } from "./script.js";
 import type { Ballot } from "./state.js";
 
-/** Returns what the delegations do in the room: they name their language, ask for the floor, answer a straw poll and vote. */
+/** Returns what the delegations do in the room: they name their language, answer a straw poll, object and vote. */
 export function floorActivities(scene: Scene): Activity[] {
-  const { ballot, cast, roundTableId } = scene;
+  const { ballots, cast, roundTableId } = scene;
   const languages = cast.map(({ head, locale }) => action(scene, head, "SetReadingLanguage", { roundTableId, locale }));
   return [
     { name: "languages", seconds: 0.02, actions: languages },
-    { name: "floor", seconds: 0.5, actions: requestFloor(scene) },
     { name: "straw poll", seconds: 6 / cast.length, actions: answerStrawPoll(scene) },
-    {
-      name: "votes",
-      seconds: 10 / cast.length,
-      actions: ballot && ballot.state !== "CLOSED" ? vote(scene, ballot) : [],
-    },
+    { name: "objections", seconds: 1, after: 9, actions: takeOut(scene) },
+    ...ballots
+      .filter(({ state }) => state !== "CLOSED")
+      .map((ballot) => ({ name: `votes ${ballot.id}`, seconds: 10 / cast.length, actions: vote(scene, ballot) })),
   ];
 }
 
-function requestFloor(scene: Scene): Action[] {
-  const { item } = scene;
-  if (!item?.speakersList.isOpen) return [];
-  const heardIds = new Set(item.speakersList.interventions.map(({ delegation }) => delegation.id));
-  return inTurn(scene, item.id)
-    .slice(0, 1)
-    .filter(({ delegationId }) => !heardIds.has(delegationId))
-    .map(({ head }) => action(scene, head, "RequestFloor", { agendaItemId: item.id, kind: "STATEMENT" }));
+/** One delegation objects when the plenary is first asked for consensus on a certain text. */
+function takeOut(scene: Scene): Action[] {
+  const { item, parts } = scene;
+  if (!item?.regionalItems.length) return [];
+  return item.recommendations.flatMap(({ title, ballots: [first] }) => {
+    const { objection } = textTitled(parts, title) ?? {};
+    if (!objection || first?.mode !== "CONSENSUS" || first.state !== "OPEN" || first.amendment) return [];
+    const input = { ballotId: first.id, reason: textIn(objection.reason, scene.locale) };
+    return action(scene, moverOf(scene).head, "ObjectToConsensus", input);
+  });
 }
 
 function answerStrawPoll(scene: Scene): Action[] {
@@ -42,7 +44,7 @@ function answerStrawPoll(scene: Scene): Action[] {
   });
 }
 
-/** Nobody objects to a consensus. In a roll call, only those vote who were called. */
+/** In a roll call, only those vote who were called. */
 function vote(scene: Scene, ballot: Ballot): Action[] {
   const { id: ballotId, mode, calledDelegations, eligibleDelegations } = ballot;
   if (mode === "CONSENSUS") return [];

@@ -1,11 +1,17 @@
 import { textIn } from "../phrases.js";
 import { type Activity, action, type Action, inTurn, type Member, otherLanguages, type Scene } from "./scene.js";
-import { CHANGES, FIRST_WORDS, paragraphsOf, REMARKS, REPLY, withWords } from "./script.js";
-import { type Amendment, isOpen, isUndecided, type Item, nodesOf, type Text } from "./state.js";
+import { type Demand, type PartText, REPLY, says, textTitled, withWords, wordingOf } from "./script.js";
+import {
+  type Amendment,
+  isObjected,
+  isOpen,
+  isUndecided,
+  type Item,
+  nodesOf,
+  operativeOf,
+  type Text,
+} from "./state.js";
 
-/** The places in the cast of those who write. The first delegation proposes the text. */
-const FIRST_COMMENTER = 1;
-const FIRST_MOVER = 1;
 const SPONSOR_COUNT = 4;
 
 /** Returns what the delegations do with the texts of the item: they propose, sponsor, comment, amend and take positions. */
@@ -14,57 +20,56 @@ export function textActivities(scene: Scene): Activity[] {
   if (!item) return [];
   const texts = item.recommendations.filter(isUndecided);
   // The texts that the regions have sent to the plenary are already negotiated.
-  const drafts = item.regionalItems.length > 0 ? [] : texts;
-  const own = drafts.find(({ proposedBy }) => proposedBy.id === cast[0]!.delegationId);
-  const isUntouched = own?.currentVersion.number === 1 && own.ballots.length === 0;
-  const [remarks, changes] = isUntouched ? [postRemarks(scene, own), proposeChanges(scene, own)] : [[], []];
-  const [early, writing] = scene.isChairedByVisitor ? [changes, remarks] : [[], [...remarks, ...changes]];
+  const isReportBack = item.regionalItems.length > 0;
   return [
-    { name: "proposal", seconds: 1, actions: proposeText(scene, item) },
-    { name: "sponsors", seconds: 0.7, actions: drafts.flatMap((text) => sponsor(scene, text)) },
-    { name: "early changes", seconds: 0.1, actions: early },
-    { name: "writing", seconds: 1.6, actions: writing },
+    { name: "proposal", seconds: 1, after: 8, actions: isReportBack ? [] : proposeText(scene, item) },
+    { name: "sponsors", seconds: 0.7, actions: isReportBack ? [] : texts.flatMap((text) => sponsor(scene, text)) },
+    {
+      name: "changes",
+      seconds: 1,
+      after: 4,
+      actions: texts.flatMap((text) => askForChange(scene, text, isReportBack)),
+    },
     { name: "replies", seconds: 1, actions: item.recommendations.flatMap((text) => answerComments(scene, text)) },
-    { name: "positions", seconds: 4 / cast.length, actions: texts.flatMap((text) => takePositions(scene, text)) },
+    { name: "positions", seconds: 5 / cast.length, actions: texts.flatMap((text) => takePositions(scene, text)) },
   ];
 }
 
+/** Returns the delegation that asks for changes. The first one of the cast proposes the text. */
+export const moverOf = ({ cast }: Scene): Member => cast[1]!;
+
 /** Returns the delegations that are against an amendment. Nobody is against that of a visitor. */
-export function opponentsOf(scene: Scene, { id, proposedBy }: Amendment): Set<Member> {
-  const place = scene.cast.findIndex(({ delegationId }) => delegationId === proposedBy.id);
-  const share = place < 0 ? 0 : (CHANGES[place - FIRST_MOVER]?.opposition ?? 0);
+export function opponentsOf(scene: Scene, { id, proposedBy, text }: Amendment): Set<Member> {
+  const share = wordingOf(scene.parts, text)?.opposition ?? 0;
   const others = inTurn(scene, `against ${id}`).filter(({ delegationId }) => delegationId !== proposedBy.id);
   return new Set(others.slice(0, Math.round(others.length * share)));
 }
 
-/** The text follows the breakout. A visitor who chairs finds it waiting after the ranking. */
+/** The text follows the priorities, unless the plan of the split has none. */
 function proposeText(scene: Scene, { id: agendaItemId, breakout, recommendations }: Item): Action[] {
-  const { simulation, story, favourite, locale, cast } = scene;
-  const isDue = breakout && (!breakout.isOpen || (breakout.ranking && scene.isChairedByVisitor));
-  if (!isDue || recommendations.some(({ proposedBy }) => proposedBy.id === cast[0]!.delegationId)) return [];
-  const wordings = paragraphsOf(story, favourite).map((paragraph, index) => withWords(paragraph, FIRST_WORDS[index]!));
+  const { simulation, part, locale, cast } = scene;
+  if (!breakout || recommendations.some(({ proposedBy }) => proposedBy.id === cast[0]!.delegationId)) return [];
+  const { isOpen, ranking, plan, plannedStep, topics } = breakout;
+  if (isOpen && (ranking?.isOpen !== false || (plan && plannedStep !== "TEXT"))) return [];
+  const wordings = [part.text.preamble, withWords(part.text, part.text.proposed)];
+  const proposal = {
+    agendaItemId,
+    locale,
+    topicId: topics.find(({ title }) => says(part.ideas[0]!.body, title))?.id,
+    title: textIn(part.text.title, locale),
+    paragraphs: wordings.map((words, index) => ({
+      kind: index === 0 ? "PREAMBULAR" : "OPERATIVE",
+      text: textIn(words, locale),
+    })),
+  };
   const run = async (): Promise<unknown> => {
-    const proposed = await simulation.mutate<{ recommendation: { id: string } }>(
-      cast[0]!.head,
-      "ProposeRecommendation",
-      {
-        agendaItemId,
-        locale,
-        topicId: breakout.topics.find(({ title }) => title === favourite.title.en)?.id,
-        title: textIn(favourite.text.title, locale),
-        paragraphs: wordings.map((words, index) => ({
-          kind: index === 0 ? "PREAMBULAR" : "OPERATIVE",
-          text: textIn(words, locale),
-        })),
-      },
-    );
+    type Found = { recommendation: Text };
+    const proposed = await simulation.mutate<Found>(cast[0]!.head, "ProposeRecommendation", proposal);
     if (!proposed) return null;
     const recommendationId = proposed.recommendation.id;
-    const secretariat = simulation.person("facilitator-plenary");
-    const found = await simulation.query<{ recommendation: Text }>(secretariat, "ParagraphsToDiscuss", {
-      recommendationId,
-    });
-    for (const [other, title] of found ? otherLanguages(favourite.text.title, locale) : []) {
+    const secretariat = simulation.person("secretariat");
+    const found = await simulation.query<Found>(secretariat, "ParagraphsToDiscuss", { recommendationId });
+    for (const [other, title] of found ? otherLanguages(part.text.title, locale) : []) {
       const paragraphs = found!.recommendation.currentVersion.paragraphs.map(({ paragraphId }, index) => ({
         paragraphId,
         text: textIn(wordings[index]!, other),
@@ -86,41 +91,32 @@ function sponsor(scene: Scene, { id: recommendationId, sponsors, ballots }: Text
     .map(({ head }) => action(scene, head, "SponsorRecommendation", { recommendationId }));
 }
 
-function postRemarks(scene: Scene, { id: recommendationId, comments, currentVersion }: Text): Action[] {
-  const { cast } = scene;
-  const authorIds = new Set(nodesOf(comments).map(({ author }) => author.delegation?.id));
-  return REMARKS.flatMap(({ paragraph, body }, index) => {
-    const { delegationId, head, locale } = cast[FIRST_COMMENTER + index]!;
-    const { paragraphId } = currentVersion.paragraphs[paragraph]!;
-    // The playground follows the meeting as an observer, and reads only public comments.
-    const input = { recommendationId, paragraphId, locale, body: textIn(body, locale), audience: "PUBLIC" };
-    return authorIds.has(delegationId) ? [] : action(scene, head, "CommentOnParagraph", input);
-  });
+/** A change comes before the region's vote, or after the objection in the plenary. */
+function askForChange(scene: Scene, text: Text, isReportBack: boolean): Action[] {
+  const prepared = textTitled(scene.parts, text.title);
+  const demand = isReportBack ? prepared?.objection : prepared?.change;
+  const isDue = isReportBack ? isObjected(text) : text.ballots.length === 0;
+  const isMade = text.amendments.some(({ proposedBy }) => proposedBy.id === moverOf(scene).delegationId);
+  if (!demand || !isDue || isMade || text.currentVersion.number > 1) return [];
+  return [{ key: `change ${text.id}`, run: () => proposeChange(scene, text, prepared!, demand) }];
 }
 
-function proposeChanges(scene: Scene, { id: recommendationId, amendments, currentVersion }: Text): Action[] {
-  const { simulation, story, favourite, cast } = scene;
-  const { originalLocale, paragraphs } = currentVersion;
-  return CHANGES.flatMap(({ paragraph, words }, index) => {
-    const { delegationId, head } = cast[FIRST_MOVER + index]!;
-    if (amendments.some(({ proposedBy }) => proposedBy.id === delegationId)) return [];
-    const wording = withWords(paragraphsOf(story, favourite)[paragraph]!, words);
-    const run = async (): Promise<unknown> => {
-      const proposed = await simulation.mutate<{ amendment: { id: string } }>(head, "ProposeAmendment", {
-        recommendationId,
-        expectedVersion: 1,
-        kind: "REPLACE",
-        paragraphId: paragraphs[paragraph]!.paragraphId,
-        text: textIn(wording, originalLocale),
-      });
-      for (const [locale, text] of proposed ? otherLanguages(wording, originalLocale) : []) {
-        const input = { amendmentId: proposed!.amendment.id, locale, text };
-        await simulation.mutate(simulation.person("facilitator-plenary"), "FileAmendmentTranslation", input);
-      }
-      return proposed;
-    };
-    return { key: `amendment ${recommendationId} ${index}`, run };
-  });
+async function proposeChange(scene: Scene, text: Text, prepared: PartText, demand: Demand): Promise<unknown> {
+  const { simulation } = scene;
+  const { head, locale } = moverOf(scene);
+  const { originalLocale } = text.currentVersion;
+  const place = { recommendationId: text.id, paragraphId: operativeOf(text) };
+  // The playground follows the meeting as an observer, and reads only public comments.
+  const comment = { ...place, locale, body: textIn(demand.reason, locale), audience: "PUBLIC" };
+  await simulation.mutate(head, "CommentOnParagraph", comment);
+  const wording = withWords(prepared, demand);
+  const change = { ...place, expectedVersion: 1, kind: "REPLACE", text: textIn(wording, originalLocale) };
+  const proposed = await simulation.mutate<{ amendment: { id: string } }>(head, "ProposeAmendment", change);
+  for (const [other, words] of proposed ? otherLanguages(wording, originalLocale) : []) {
+    const input = { amendmentId: proposed!.amendment.id, locale: other, text: words };
+    await simulation.mutate(simulation.person("secretariat"), "FileAmendmentTranslation", input);
+  }
+  return proposed;
 }
 
 /** Each comment that begins a thread finds support, and that of a visitor gets a reply too. */
@@ -141,14 +137,11 @@ function answerComments(scene: Scene, { id: recommendationId, comments }: Text):
   });
 }
 
-/** The room answers the amendments to the paragraph on the screens, and those of visitors at once. */
+/** The room answers each amendment, except the other figure of a merged text: on that one it votes. */
 function takePositions(scene: Scene, { amendments }: Text): Action[] {
-  const { cast, focus } = scene;
-  const isOfVisitor = ({ proposedBy }: Amendment): boolean =>
-    !cast.some(({ delegationId }) => delegationId === proposedBy.id);
-  const due = amendments
-    .filter(isOpen)
-    .filter((one) => isOfVisitor(one) || one.paragraph?.paragraphId === focus?.paragraphId);
+  const isOtherFigure = ({ text }: Amendment): boolean =>
+    scene.parts.some((part) => part.text.isTwin && part.text.proposed === wordingOf(scene.parts, text));
+  const due = amendments.filter((amendment) => isOpen(amendment) && !isOtherFigure(amendment));
   const turns = due.flatMap((amendment) => {
     const answeredIds = new Set([...amendment.supporterIds, ...amendment.opponentIds, amendment.proposedBy.id]);
     const opponents = opponentsOf(scene, amendment);

@@ -4,38 +4,39 @@ query DemoSeats($id: ID!) {
   roundTable(id: $id) { state seats { delegation { id country { code } } } }
 }
 query DemoSplit($id: ID!) {
-  roundTable(id: $id) { state splitItem { id } }
+  roundTable(id: $id) { state splitItem { id } agendaItems { id } }
 }
 query DemoRegions($id: ID!) {
   node(id: $id) {
-    ... on AgendaItem { position regionalItems { roundTable { id region { code } facilitator { id } } } }
+    ... on AgendaItem { regionalItems { roundTable { id region { code } appointments { role } } } }
   }
 }
 query DemoRoundTable($id: ID!) {
   roundTable(id: $id) {
-    state splitItem { id } agendaItems { id state } focus { recommendationId paragraphId } speaker { id state ...By }
+    state splitItem { id } agendaItems { id state } focus { recommendationId } speaker { id state }
     openStrawPoll { id options answers { delegation { id } } }
   }
 }
-fragment By on Intervention { delegation { id } }
 query DemoItem($id: ID!) {
   node(id: $id) {
     ... on AgendaItem {
-      id regionalItems { id }
-      speakersList { isOpen interventions { id state ...By } }
+      id regionalItems { id } showsPriorityTable
+      priorityTable { reports { topics { id title(locale: EN) } } rows { id isArranged } }
+      speakersList { isOpen interventions { id state delegation { id } } }
       breakout {
-        id isOpen topics { id title(locale: EN) } ranking { id isOpen answerCount priorityCount }
-        ideas(first: 100) { edges { node { id supportCount delegation { id } topic { id } } } }
+        id isOpen plan { ideaMinutes } plannedStep timerEndsAt
+        topics { id title(locale: EN) } ranking { id isOpen answerCount priorityCount }
+        ideas(first: 100) { edges { node { id supportCount delegation { id } } } }
       }
       recommendations {
-        id state title(locale: EN) agreedParagraphIds proposedBy { id } sponsors { delegation { id } }
-        currentVersion { number originalLocale paragraphs { paragraphId } }
+        id state title(locale: EN) proposedBy { id } sponsors { delegation { id } }
+        currentVersion { number originalLocale paragraphs { paragraphId kind } }
         comments(last: 100) { edges { node { id parentId supportCount author { delegation { id } } } } }
         amendments {
-          id state wordingHash canBeAgreed supporterIds opponentIds proposedBy { id } paragraph { paragraphId }
+          id state text wordingHash canBeAgreed supporterIds opponentIds proposedBy { id } paragraph { paragraphId }
         }
         votingOrder { amendment { id } }
-        ballots(withMotions: true) { id state }
+        ballots(withMotions: true) { id state mode version amendment { id } }
       }
     }
   }
@@ -58,20 +59,5 @@ query DemoTasks($roundTableId: ID!) {
 fragment DemoTask on TranslationTask { subjectId part locale original originalLocale wordingHash }
 query DemoFollowUp($id: ID!) {
   conference(id: $id) { followUp { conclusions { id actions(first: 1) { edges { node { id } } } } } }
-}
-mutation DemoSplitByRegion($input: SplitByRegionInput!) {
-  splitByRegion(input: $input) { __typename ... on DomainError { code message } }
-}
-mutation DemoReturnToPlenary($input: ReturnToPlenaryInput!) {
-  returnToPlenary(input: $input) { __typename ... on DomainError { code message } }
-}
-mutation DemoAppoint($input: AppointInput!) {
-  appoint(input: $input) { __typename ... on DomainError { code message } }
-}
-mutation ResumeRoundTable($input: ResumeRoundTableInput!) {
-  resumeRoundTable(input: $input) { __typename ... on DomainError { code message } }
-}
-mutation FileAmendmentTranslation($input: FileAmendmentTranslationInput!) {
-  fileAmendmentTranslation(input: $input) { __typename ... on DomainError { code message } }
 }
 `;

@@ -3,7 +3,7 @@ import { type Locale, LOCALES, textIn } from "../phrases.js";
 import { SeededRandom } from "../random.js";
 import type { Translations } from "../regions.js";
 import type { Simulation } from "../simulation.js";
-import type { Story, Topic } from "./script.js";
+import type { Part } from "./script.js";
 import type { State } from "./state.js";
 
 /** What the simulated people know when they decide what to do next at a round table. */
@@ -13,18 +13,15 @@ export interface Scene extends State {
   readonly chair: Person;
   /** The language of the visitor. Texts are drafted in it, so that the visitor can amend them without a translator. */
   readonly locale: Locale;
-  /** The story of the item under discussion. */
-  readonly story: Story;
-  /** The topic of the story that most delegations here choose, and on which they write their text. */
-  readonly favourite: Topic;
+  /** What all regions say, and what is said here. */
+  readonly parts: readonly Part[];
+  readonly part: Part;
   /** The simulated delegations that are present, in another order for each item. Their place gives them their part. */
   readonly cast: readonly Member[];
   /** The delegation of a visitor who follows this round table now. */
   readonly visitorId: string | null;
-  /** Whether a visitor chairs it. Each step is then prepared early, because the visitor may press the next one at once. */
+  /** Whether a visitor chairs it. The simulated chair then does nothing. */
   readonly isChairedByVisitor: boolean;
-  /** Whether a visitor follows as the secretariat, and so could split the plenary. */
-  readonly hasSecretariat: boolean;
 }
 
 export interface Member {
@@ -47,6 +44,8 @@ export interface Activity {
   readonly name: string;
   /** The time between two of them. */
   readonly seconds: number;
+  /** The time before the first. */
+  readonly after?: number;
   readonly actions: readonly Action[];
 }
 
@@ -72,17 +71,4 @@ export function mixLanguages(members: readonly Member[]): Member[] {
     .map((member) => ({ member, turn: turnOf(member) }))
     .sort((a, b) => a.turn - b.turn)
     .map(({ member }) => member);
-}
-
-/** Returns the ideas of the story with their authors, so that ideas of different topics alternate. */
-export function ideasOfStory({ story, cast }: Scene): (Topic["ideas"][number] & IdeaPart)[] {
-  const ideas = story.topics.flatMap(({ title, ideas }) =>
-    ideas.map((idea, turn) => ({ ...idea, topic: title, turn })),
-  );
-  return ideas.sort((a, b) => a.turn - b.turn).map((idea, index) => ({ ...idea, author: cast[index]! }));
-}
-
-interface IdeaPart {
-  readonly topic: Translations;
-  readonly author: Member;
 }

@@ -1,4 +1,3 @@
-import type { Person } from "../person.js";
 import type { Locale } from "../phrases.js";
 import { SeededRandom } from "../random.js";
 import type { Simulation } from "../simulation.js";
@@ -8,17 +7,20 @@ import { floorActivities } from "./delegations-floor.js";
 import { textActivities } from "./delegations-text.js";
 import { languageOf } from "./languages.js";
 import { type Activity, type Action, type Member, mixLanguages, type Scene } from "./scene.js";
-import type { Story } from "./script.js";
+import type { Part } from "./script.js";
 import { isUndecided, readState } from "./state.js";
 import { Translator } from "./translator.js";
 
 /** The delegation that visitors play. It is present, and the simulation never acts for it in a sitting. */
 export const VISITORS_DELEGATION = "zm";
 
+/** The chair of the plenary, who also leads the regions from the wall. */
+export const CHAIR = "facilitator-plenary";
+
 /** Who follows the meeting now, as the server reports it. */
 export interface Audience {
   readonly locale: Locale;
-  /** The refs of the people who have a subscription. */
+  /** The refs of the people whom visitors play. */
   readonly visitors: readonly string[];
 }
 
@@ -28,19 +30,18 @@ export interface Meeting {
   readonly plenaryId: string;
   /** By their refs. */
   readonly people: Readonly<Record<string, { readonly participationId: string }>>;
-  readonly stories: readonly Story[];
+  readonly parts: readonly Part[];
   readonly audience: () => Audience;
   readonly isStopping: () => boolean;
 }
 
 interface Setting {
   readonly roundTableId: string;
-  readonly chair: Person;
   readonly steps: (scene: Scene) => Steps;
-  /** The index of the story. By default it is that of the item under discussion. */
-  readonly story?: number;
-  /** The index of the favourite topic. */
-  readonly topic: number;
+  /** The index of what its delegations say. */
+  readonly part: number;
+  /** The ref of the person as whom a visitor can chair this region alone. */
+  readonly facilitator?: string;
   /** How fast its time passes, compared with that of the simulation. */
   readonly tempo: number;
 }
@@ -52,11 +53,8 @@ interface Seats {
   }[];
 }
 
-/** Each idea of a story needs an author. With fewer simulated delegations, a round table is left to the visitor. */
+/** Each idea and change needs an author. With fewer simulated delegations, a round table is left to the visitor. */
 const SMALLEST_CAST = 7;
-const LINGERING_TEMPO = 0.5;
-/** The activities that `skipTo` leaves for later, because no step depends on them. */
-const POSTPONED = new Set(["languages", "floor", "support for ideas", "replies"]);
 /** Then the meeting ends, for example because a visitor has revoked the chair's access code. */
 const MAX_FAILED_READS = 10;
 
@@ -76,11 +74,12 @@ export class Sitting {
   private readonly failedSteps: string[] = [];
   /** When the next action of each activity is due. All times are seconds of the simulation. */
   private readonly dueAt = new Map<string, number>();
+  /** When the first action of an activity became possible. */
+  private readonly possibleAt = new Map<string, number>();
   private next: { readonly key: string; readonly since: number } | null = null;
   private now = 0;
   private turnedAt: number | null = null;
   private restsUntil = 0;
-  private lingersUntil = 0;
   private failedReads = 0;
   private readonly translator: Translator;
 
@@ -88,13 +87,14 @@ export class Sitting {
     private readonly meeting: Meeting,
     private readonly setting: Setting,
   ) {
-    this.translator = new Translator(meeting.simulation.person("translator-plenary"), meeting.stories);
+    this.translator = new Translator(meeting.simulation.person("translator-plenary"), meeting.parts);
   }
 
   /** Finds the delegations. If the sitting has not begun, calls the roll and opens it. Returns whether it can be played. */
   async open(): Promise<boolean> {
     const { simulation, people } = this.meeting;
-    const { roundTableId, chair } = this.setting;
+    const { roundTableId } = this.setting;
+    const chair = simulation.person(CHAIR);
     const { state, seats } = (await chair.query<{ roundTable: Seats }>("DemoSeats", { id: roundTableId })).roundTable;
     for (const { delegation } of seats) {
       const ref = delegation.country?.code.toLowerCase();
@@ -114,26 +114,6 @@ export class Sitting {
     return this.members.length >= SMALLEST_CAST;
   }
 
-  /** Plays without pauses until the scene is reached, or a visitor has ended the work. */
-  async skipTo(isReached: (scene: Scene) => boolean): Promise<void> {
-    while (!this.meeting.isStopping()) {
-      const scene = await this.readScene();
-      if (!scene || isReached(scene)) return;
-      await this.translator.look(scene, -Infinity);
-      const actions = this.activities(scene, 0).flatMap(({ name, actions }) => (POSTPONED.has(name) ? [] : actions));
-      await Promise.all(actions.map((one) => this.perform(one)));
-      if (actions.length > 0) continue;
-      const step = this.nextStep(scene);
-      if (!step) return;
-      await this.perform(step);
-    }
-  }
-
-  /** For so many seconds, the chair takes no step and the delegations act slowly. */
-  linger(seconds: number): void {
-    this.restsUntil = this.lingersUntil = this.now + seconds * LINGERING_TEMPO;
-  }
-
   /** Plays one turn at the pace of a meeting. */
   async turn(): Promise<void> {
     const scene = await this.readScene();
@@ -143,8 +123,8 @@ export class Sitting {
     const activities = this.activities(scene, now).filter(({ actions }) => actions.length > 0);
     const due = activities.flatMap((activity) => this.takeDue(activity, now));
     await Promise.all(due.map((one) => this.perform(one)));
-    const step = this.nextStep(scene);
-    this.isDone = scene.isChairedByVisitor ? hasDecided(scene) : !step && !scene.ballot && activities.length === 0;
+    const step = scene.isChairedByVisitor ? undefined : this.nextStep(scene);
+    this.isDone = !step && activities.length === 0 && hasDecided(scene);
     if (!step) for (const key of this.failedSteps.splice(0)) this.tried.delete(key);
     const mayGoOn = step && now >= this.restsUntil && (step.isUrgent || activities.length === 0);
     if (!mayGoOn) return void (this.next = null);
@@ -152,14 +132,12 @@ export class Sitting {
     if (now - this.next.since < step.after) return;
     if ((await this.perform(step)) === null) this.failedSteps.push(step.key);
     else this.restsUntil = now + (step.rest ?? 0);
-    // A sitting can be suspended more than once.
-    if (step.name === "ResumeRoundTable") this.tried.delete(step.key);
+    if (step.isRepeated) this.tried.delete(step.key);
   }
 
   private advanceClock(): number {
     const time = (performance.now() / 1_000) * this.meeting.simulation.pace.speed;
-    this.now +=
-      (time - (this.turnedAt ?? time)) * (this.now < this.lingersUntil ? LINGERING_TEMPO : this.setting.tempo);
+    this.now += (time - (this.turnedAt ?? time)) * this.setting.tempo;
     this.turnedAt = time;
     return this.now;
   }
@@ -167,14 +145,17 @@ export class Sitting {
   private activities(scene: Scene, now: number): Activity[] {
     if (scene.state !== "OPEN") return [];
     // While a vote is open, the delegations do nothing else.
-    const others = scene.ballot ? [] : [...breakoutActivities(scene), ...textActivities(scene)];
-    return [...floorActivities(scene), ...others, this.translator.activity(now)].map((activity) => ({
+    const others = scene.ballots.length > 0 ? [] : [...breakoutActivities(scene), ...textActivities(scene)];
+    return [...floorActivities(scene), ...others, this.translator.activity(scene, now)].map((activity) => ({
       ...activity,
       actions: activity.actions.filter(({ key }) => !this.tried.has(key)),
     }));
   }
 
-  private takeDue({ name, seconds, actions }: Activity, now: number): Action[] {
+  private takeDue({ name, seconds, after = 0, actions }: Activity, now: number): Action[] {
+    const { key } = actions[0]!;
+    if (after > 0 && !this.possibleAt.has(key)) this.possibleAt.set(key, now);
+    if (after > 0 && now < this.possibleAt.get(key)! + after) return [];
     // A slow turn is made up for, but the time before an activity has begun is not.
     const planned = this.dueAt.get(name) ?? now;
     const start = now - planned > 2 ? now : planned;
@@ -193,14 +174,13 @@ export class Sitting {
   }
 
   private async readScene(): Promise<Scene | null> {
-    const { simulation, stories, audience } = this.meeting;
-    const { roundTableId, chair, topic } = this.setting;
+    const { simulation, parts, audience } = this.meeting;
+    const { roundTableId, part, facilitator } = this.setting;
+    const chair = simulation.person(CHAIR);
     const state = await readState(simulation, chair, roundTableId);
     this.failedReads = state ? 0 : this.failedReads + 1;
     if (this.failedReads >= MAX_FAILED_READS) throw new Error(`${chair.ref} cannot read the round table any more.`);
     if (!state) return null;
-    const position = this.setting.story ?? state.agendaItems.findIndex(({ id }) => id === state.item?.id);
-    const story = stories[Math.max(0, position) % stories.length]!;
     const { locale, visitors } = audience();
     const isVisited = visitors.includes(`head-${VISITORS_DELEGATION}`);
     return {
@@ -209,17 +189,17 @@ export class Sitting {
       roundTableId,
       chair,
       locale,
-      story,
-      favourite: story.topics[topic]!,
+      parts,
+      part: parts[part]!,
       cast: mixLanguages(SeededRandom.forPart(1, state.item?.id ?? "").shuffled(this.members)),
       visitorId: isVisited ? (this.delegationIds.get(VISITORS_DELEGATION) ?? null) : null,
-      isChairedByVisitor: visitors.includes(chair.ref),
-      hasSecretariat: visitors.includes("secretariat"),
+      isChairedByVisitor: visitors.some((ref) => ref === CHAIR || ref === facilitator),
     };
   }
 }
 
-/** A visitor who chairs has finished when the item is closed, or all its texts are decided. */
-function hasDecided({ item, ballot }: Scene): boolean {
-  return !item || (!ballot && item.recommendations.length > 0 && !item.recommendations.some(isUndecided));
+/** A region has finished when its item is closed, or it has its priorities and all its texts are decided. */
+function hasDecided({ item, ballots }: Scene): boolean {
+  const isRanked = !item?.breakout?.isOpen || item.breakout.ranking?.isOpen === false;
+  return isRanked && ballots.length === 0 && !item?.recommendations.some(isUndecided);
 }

@@ -6,8 +6,8 @@ import type { Simulation } from "../simulation.js";
 export interface State extends RoundTableState {
   /** The item under discussion. */
   readonly item: Item | null;
-  /** The ballot that is open, or whose result is not announced yet. */
-  readonly ballot: Ballot | null;
+  /** The ballots that are open, or whose result is not announced yet. */
+  readonly ballots: readonly Ballot[];
 }
 
 interface RoundTableState {
@@ -15,8 +15,8 @@ interface RoundTableState {
   /** Not null while the round table takes part in a split. */
   readonly splitItem: WithId | null;
   readonly agendaItems: readonly WithState[];
-  readonly focus: { readonly recommendationId: string; readonly paragraphId: string | null } | null;
-  readonly speaker: (WithState & OfDelegation) | null;
+  readonly focus: object | null;
+  readonly speaker: WithState | null;
   readonly openStrawPoll: (WithId & { options: readonly string[]; answers: readonly OfDelegation[] }) | null;
 }
 
@@ -24,37 +24,45 @@ export interface Item extends WithId {
   readonly speakersList: { readonly isOpen: boolean; readonly interventions: readonly (WithState & OfDelegation)[] };
   /** The copies of an item of the plenary that was split. */
   readonly regionalItems: readonly WithId[];
+  readonly showsPriorityTable: boolean;
+  readonly priorityTable: {
+    readonly reports: readonly { readonly topics: readonly (WithId & { title: string })[] }[];
+    readonly rows: readonly (WithId & { isArranged: boolean })[];
+  } | null;
   readonly breakout: Breakout | null;
   readonly recommendations: readonly Text[];
 }
 
 export interface Breakout extends WithId {
   readonly isOpen: boolean;
+  readonly plan: object | null;
+  readonly plannedStep: string | null;
+  readonly timerEndsAt: string | null;
   readonly topics: readonly (WithId & { title: string })[];
   readonly ranking: (WithId & { isOpen: boolean; answerCount: number; priorityCount: number }) | null;
-  readonly ideas: Page<WithId & { supportCount: number; delegation: WithId | null; topic: WithId | null }>;
+  readonly ideas: Page<WithId & { supportCount: number; delegation: WithId | null }>;
 }
 
 export interface Text extends WithState {
   /** In English. */
   readonly title: string;
-  readonly agreedParagraphIds: readonly string[];
   readonly proposedBy: WithId;
   readonly sponsors: readonly OfDelegation[];
   readonly currentVersion: {
     readonly number: number;
     readonly originalLocale: Locale;
-    readonly paragraphs: readonly { paragraphId: string }[];
+    readonly paragraphs: readonly { paragraphId: string; kind: string }[];
   };
   readonly comments: Page<
     WithId & { parentId: string | null; supportCount: number; author: { delegation: WithId | null } }
   >;
   readonly amendments: readonly Amendment[];
   readonly votingOrder: readonly { amendment: WithId }[];
-  readonly ballots: readonly WithState[];
+  readonly ballots: readonly (WithState & { mode: string; version: number; amendment: WithId | null })[];
 }
 
 export interface Amendment extends WithState {
+  readonly text: string | null;
   readonly wordingHash: string;
   readonly canBeAgreed: boolean;
   readonly supporterIds: readonly string[];
@@ -92,14 +100,17 @@ export async function readState(simulation: Simulation, chair: Person, id: strin
     (await simulation.query<{ roundTable: RoundTableState }>(chair, "DemoRoundTable", { id })) ?? {};
   if (!roundTable) return null;
   const current = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
-  if (!current) return { ...roundTable, item: null, ballot: null };
+  if (!current) return { ...roundTable, item: null, ballots: [] };
   const item = (await simulation.query<{ node: Item }>(chair, "DemoItem", { id: current.id }))?.node;
   if (!item) return null;
-  const ballots = item.recommendations.flatMap((text) => text.ballots);
-  const pending = ballots.find(({ state }) => ["OPEN", "LOCKING", "CLOSED"].includes(state));
-  if (!pending) return { ...roundTable, item, ballot: null };
-  const ballot = (await simulation.query<{ ballot: Ballot }>(chair, "DemoBallot", { id: pending.id }))?.ballot;
-  return ballot ? { ...roundTable, item, ballot } : null;
+  const ballots: Ballot[] = [];
+  for (const { id, state } of item.recommendations.flatMap((text) => text.ballots)) {
+    if (!["OPEN", "LOCKING", "CLOSED"].includes(state)) continue;
+    const found = await simulation.query<{ ballot: Ballot }>(chair, "DemoBallot", { id });
+    if (!found) return null;
+    ballots.push(found.ballot);
+  }
+  return { ...roundTable, item, ballots };
 }
 
 export const nodesOf = <Node>({ edges }: Page<Node>): Node[] => edges.map(({ node }) => node);
@@ -107,3 +118,14 @@ export const nodesOf = <Node>({ edges }: Page<Node>): Node[] => edges.map(({ nod
 export const isUndecided = ({ state }: Text): boolean => state === "PROPOSED" || state === "UNDER_CONSIDERATION";
 
 export const isOpen = ({ state }: Amendment): boolean => state === "PROPOSED" || state === "IN_ORDER";
+
+/** Returns whether a delegation has objected to an undecided text in its present words. */
+export const isObjected = ({ ballots, currentVersion }: Text): boolean =>
+  ballots.some(
+    ({ mode, state, version, amendment }) =>
+      mode === "CONSENSUS" && state === "DECLARED" && !amendment && version === currentVersion.number,
+  );
+
+/** Returns the id of the first operative paragraph. */
+export const operativeOf = ({ currentVersion }: Text): string | undefined =>
+  currentVersion.paragraphs.find(({ kind }) => kind === "OPERATIVE")?.paragraphId;

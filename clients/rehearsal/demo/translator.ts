@@ -3,8 +3,8 @@ import { type Locale, textIn } from "../phrases.js";
 import type { Translations } from "../regions.js";
 import { QUESTION } from "../script-breakout.js";
 import type { Action, Activity, Scene } from "./scene.js";
-import { REMARKS, REPLY, type Story } from "./script.js";
-import { nodesOf } from "./state.js";
+import { type Part, REPLY } from "./script.js";
+import { isUndecided, nodesOf, type Text } from "./state.js";
 
 interface Task {
   readonly subjectId: string;
@@ -13,6 +13,12 @@ interface Task {
   readonly original: string;
   readonly originalLocale: Locale;
   readonly wordingHash: string;
+}
+
+interface Languages {
+  readonly currentVersion: {
+    readonly languages: readonly { locale: string; conformity: string | null; missingParagraphs: readonly object[] }[];
+  };
 }
 
 /** How long readers see that a translation is waiting, in seconds. */
@@ -27,16 +33,19 @@ export class Translator {
 
   constructor(
     private readonly person: Person,
-    stories: readonly Story[],
+    parts: readonly Part[],
   ) {
-    const ideas = stories.flatMap(({ topics }) => topics.flatMap((topic) => topic.ideas));
-    this.prepared = [...[...ideas, ...REMARKS].map(({ body }) => body), REPLY, QUESTION];
+    const ideas = parts.flatMap((part) => part.ideas).map(({ body }) => body);
+    const reasons = parts
+      .flatMap(({ text }) => [text.change, text.objection])
+      .flatMap((demand) => demand?.reason ?? []);
+    this.prepared = [...ideas, ...reasons, REPLY, QUESTION];
   }
 
-  /** Reads the desk if the item has new ideas or comments. Times are seconds of the simulation. */
+  /** Reads the desk if the item has new ideas, topics or comments. Times are seconds of the simulation. */
   async look(scene: Scene, now: number): Promise<void> {
     const { simulation, roundTableId, item } = scene;
-    const ideas = item?.breakout ? nodesOf(item.breakout.ideas) : [];
+    const ideas = item?.breakout ? [...nodesOf(item.breakout.ideas), ...item.breakout.topics] : [];
     const written = [...ideas, ...(item?.recommendations.flatMap(({ comments }) => nodesOf(comments)) ?? [])];
     if (written.every(({ id }) => this.knownIds.has(id))) return;
     type Desk = { translationDesk: Record<string, readonly Task[]> | null };
@@ -53,10 +62,11 @@ export class Translator {
     for (const id of [...written.map((one) => one.id), ...tasks.map((one) => one.subjectId)]) this.knownIds.add(id);
   }
 
-  /** Returns the translations that are ready by now. */
-  activity(now: number): Activity {
+  /** Returns the translations that are ready by now, and the checks of the plenary's texts. */
+  activity(scene: Scene, now: number): Activity {
     const actions = this.found.filter(({ at }) => now - at >= DELAY).map(({ action }) => action);
-    return { name: "translations", seconds: 0.3, actions };
+    const texts = scene.item?.regionalItems.length ? scene.item.recommendations.filter(isUndecided) : [];
+    return { name: "translations", seconds: 0.3, actions: [...texts.map((text) => checking(scene, text)), ...actions] };
   }
 
   /** Returns the inputs for each new idea or comment. With `expectedText`, none replaces the translation of a visitor. */
@@ -70,4 +80,19 @@ export class Translator {
     }
     return inputs;
   }
+}
+
+/** The plenary votes only on checked translations, and an adopted amendment makes them drafts again. */
+function checking({ simulation }: Scene, { id, currentVersion: { number } }: Text): Action {
+  const secretariat = simulation.person("secretariat");
+  const run = async (): Promise<unknown> => {
+    const found = await simulation.query<{ recommendation: Languages }>(secretariat, "DemoLanguages", { id });
+    for (const { locale, conformity, missingParagraphs } of found?.recommendation.currentVersion.languages ?? []) {
+      const input = { recommendationId: id, expectedVersion: number, locale, paragraphs: [], isConformed: true };
+      if (conformity === "DRAFT" && missingParagraphs.length === 0)
+        await simulation.mutate(secretariat, "FileTranslation", input);
+    }
+    return found;
+  };
+  return { key: `check ${id} ${number}`, run };
 }

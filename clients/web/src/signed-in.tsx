@@ -6,6 +6,7 @@ import type { Session } from "./api/session.js";
 import { ServerClock } from "./live/clock.js";
 import { AppProvider } from "./parts/app-context.js";
 import { keepFieldsInPlace } from "./parts/keep-fields-in-place.js";
+import { useVisit } from "./parts/demo-visit.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
 import { LoadingPage } from "./parts/page-loading.js";
 import { ignoreDroppedFiles } from "./parts/ignore-dropped-files.js";
@@ -19,6 +20,7 @@ const Desk = lazy(() => import("./pages/translation-desk/desk-page.js"));
 const Search = lazy(() => import("./pages/search/search-page.js"));
 const Start = lazy(() => import("./pages/start/start.js"));
 const ConferencePage = lazy(() => import("./pages/conference-page.js"));
+const DemoCaption = lazy(() => import("./pages/demo/demo-caption.js"));
 const Agenda = lazy(() => import("./pages/agenda/agenda-page.js"));
 
 /** Everything that needs a signed-in user: the API client, the server's clock and the routes to the pages. */
@@ -27,6 +29,7 @@ export default function SignedIn({ session }: { readonly session: Session }) {
     const api = openApi(session);
     return { session, api, clock: new ServerClock(api.urql) };
   }, [session]);
+  const visit = useVisit(session);
   useEffect(ignoreDroppedFiles, []);
   useEffect(keepFieldsInPlace, []);
   useEffect(() => {
@@ -42,6 +45,7 @@ export default function SignedIn({ session }: { readonly session: Session }) {
     <AppProvider value={app}>
       <Provider value={app.api.urql}>
         <ErrorBoundary>
+          <Suspense fallback={null}>{visit && <DemoCaption session={session} visit={visit} />}</Suspense>
           <Suspense fallback={<LoadingPage />}>
             <Switch>
               <Route path="/table/:id">{({ id }) => <RoundTablePage id={id} key={id} />}</Route>

@@ -12,26 +12,29 @@ export interface Visit {
   /** Changes with each entry, because the tab is then another person. */
   readonly id: number;
   readonly role: Role;
+  readonly plenaryId: string;
 }
 
-const KEY = "rotunda.demo-role";
+const KEY = "rotunda.demo-visit";
 const listeners = new Set<() => void>();
-const storedRole = isDemo ? (sessionStorage.getItem(KEY) as Role | "" | null) : null;
-let visit: Visit | null = storedRole ? { id: 0, role: storedRole } : null;
+let visit = JSON.parse((isDemo && sessionStorage.getItem(KEY)) || "null") as Visit | null;
+
+/** Whether the simulated chair leads, so that the pages must not offer the chair's buttons to this tab. */
+export const leavesChairing = (): boolean => visit?.role === "watch" || visit?.role === "secretariat";
 
 /** Returns null if the user has signed in with a code, or not at all. */
 export function useVisit(session: Session): Visit | null {
   useEffect(() => {
-    const endWithSession = (): void => void (visit && !session.isSignedIn && setRole(null));
+    const endWithSession = (): void => void (visit && !session.isSignedIn && setVisit(null));
     endWithSession();
     return session.onChange(endWithSession);
   }, [session]);
   return useSyncExternalStore(subscribe, () => visit);
 }
 
-export function setRole(role: Role | null): void {
-  visit = role && { id: (visit?.id ?? 0) + 1, role };
-  tryToStore(sessionStorage, KEY, role ?? "");
+export function setVisit(entry: Omit<Visit, "id"> | null): void {
+  visit = entry && { ...entry, id: (visit?.id ?? 0) + 1 };
+  tryToStore(sessionStorage, KEY, JSON.stringify(visit));
   for (const listener of listeners) listener();
 }
 

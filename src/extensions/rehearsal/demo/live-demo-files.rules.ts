@@ -15,7 +15,9 @@ export interface LiveDemoTexts {
   readonly countries: string;
   readonly bilateralMeetings: Words;
   readonly earlierText: { readonly title: Words; readonly text: Words };
-  readonly stories: readonly { readonly subject: Words }[];
+  readonly subject: Words;
+  /** What the regions say. */
+  readonly parts: readonly object[];
 }
 
 export interface LiveDemoSources {
@@ -35,7 +37,7 @@ const LANGUAGES: readonly DemoLanguage[] = ["ar", "en", "fr", "es"];
 /** Returns the conference file of an edition that meets now. It has only a plenary: the first split creates the regions. */
 export function presentEdition(sources: LiveDemoSources, number: number): object {
   const { texts, now } = sources;
-  const agenda = texts.stories.map(({ subject }) => ({ ...titled(subject), kind: "DECISION", minutes: 45 }));
+  const agenda = [{ ...titled(texts.subject), kind: "DECISION", minutes: 45 }];
   const hours = (from: number, until: number): object => ({
     startsAt: hoursAfter(now, from),
     endsAt: hoursAfter(now, until),
@@ -102,7 +104,7 @@ function edition(
         roles: [{ role: "SECRETARIAT" }, atPlenary("FACILITATOR")],
       },
       { ref: "translator-plenary", name: texts.names.translator[language], roles: [atPlenary("TRANSLATOR")] },
-      // The first split takes the translators along, and the chair then appoints the facilitators to their regions.
+      // The split takes the translators along. A facilitator is appointed to the region only when a visitor plays them.
       ...SUGGESTED_REGIONS.flatMap(({ code, names }) =>
         (["facilitator", "translator"] as const).map((role) => ({
           ref: `${role}-${code.toLowerCase().replaceAll("_", "-")}`,

@@ -8,6 +8,7 @@ import {
   readConferenceFile,
 } from "../../../domain/conference-import/file/conference-file.rules.js";
 import type { ConferenceLoader } from "../../../domain/conference-import/conference-loader.service.js";
+import { Appointment, AppointmentRole } from "../../../domain/round-table/appointment.entity.js";
 import { RoundTable } from "../../../domain/round-table/round-table.entity.js";
 import { DEMO_CODES_EXPIRE_AT } from "./demo-data.js";
 import {
@@ -25,7 +26,7 @@ export interface LiveDemoConference {
   readonly plenaryId: string;
   /** The people by their refs: `secretariat`, `facilitator-africa`, `head-zm`. */
   readonly people: Readonly<Record<string, DemoPerson>>;
-  readonly stories: LiveDemoTexts["stories"];
+  readonly parts: LiveDemoTexts["parts"];
 }
 
 interface DemoPerson {
@@ -64,7 +65,7 @@ export async function loadLiveDemo(
       conferenceId,
       plenaryId: roundTableIds["PLENARY"]!,
       people: Object.fromEntries(people),
-      stories: texts.stories,
+      parts: texts.parts,
     };
   });
 }
@@ -72,6 +73,10 @@ export async function loadLiveDemo(
 /** Returns whether the regions of the conference are meeting. */
 export function isSplit(database: Database, { plenaryId }: LiveDemoConference): Promise<boolean> {
   return database.read((tx) => tx.existsBy(RoundTable, { id: plenaryId, splitItemId: Not(IsNull()) }));
+}
+
+export function hasFacilitator(database: Database, roundTableId: string): Promise<boolean> {
+  return database.read((tx) => tx.existsBy(Appointment, { roundTableId, role: AppointmentRole.FACILITATOR }));
 }
 
 /** Returns whether an access code of the conference was revoked or has expired, so that an entrance may be closed. */

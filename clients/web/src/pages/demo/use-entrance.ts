@@ -2,10 +2,19 @@ import { useState } from "react";
 import { useLocation } from "wouter";
 import type { Session } from "../../api/session.js";
 import { language } from "../../messages/messages.js";
-import { type Role, setRole } from "../../parts/demo-visit.js";
+import { type Role, setVisit } from "../../parts/demo-visit.js";
 
 /** The roles in which a visitor takes part, in the order of the start page. */
 export const ROLES = ["facilitator", "delegate", "secretariat", "hall"] as const;
+
+/** The entrance of the server for each role. */
+const ENTRANCES: Readonly<Record<Role, string>> = {
+  watch: "secretariat",
+  facilitator: "chair",
+  delegate: "delegate",
+  secretariat: "secretariat",
+  hall: "plenary-hall",
+};
 
 interface Entrance {
   readonly enter: (role: Role) => void;
@@ -27,12 +36,12 @@ export function useEntrance(session: Session): Entrance {
   const [, navigate] = useLocation();
   const [state, setState] = useState<Entrance["state"]>("idle");
   const enter = async (role: Role): Promise<void> => {
-    const response = await fetch(`/demo/${role === "watch" ? "secretariat" : role}/${language()}`, { method: "POST" });
+    const response = await fetch(`/demo/${ENTRANCES[role]}/${language()}`, { method: "POST" });
     if (!response.ok) return setState("failed");
     const admission = (await response.json()) as Admission;
     if ((await session.signIn(admission.accessCode)) !== "SIGNED_IN") return setState("failed");
     setState("idle");
-    setRole(role);
+    setVisit({ role, plenaryId: admission.plenaryId });
     navigate(pathOf(role, admission));
   };
   return {
@@ -47,6 +56,6 @@ export function useEntrance(session: Session): Entrance {
 
 function pathOf(role: Role, { conferenceId, roundTableId, plenaryId, isSplit }: Admission): string {
   if (role === "secretariat") return `/conference/${conferenceId}`;
-  if (role === "hall") return `/hall/${roundTableId}`;
-  return `/table/${role === "watch" || !isSplit ? plenaryId : roundTableId}`;
+  if (role === "hall") return `/hall/${plenaryId}`;
+  return `/table/${role === "delegate" && isSplit ? roundTableId : plenaryId}`;
 }

@@ -6,7 +6,7 @@ import { post, send, type Session } from "../../api/session.js";
 import { type Key, t } from "../../messages/messages.js";
 import { Problem } from "../../parts/problem.js";
 import { VisitorStrip } from "../../parts/strip.js";
-import { setRole } from "../../parts/demo-visit.js";
+import { setVisit } from "../../parts/demo-visit.js";
 
 /** The same for all attempts of this page, so that the link still works after a lost response. */
 const KEY = idempotencyKey();
@@ -60,7 +60,7 @@ function Steps({ session, token, onDone, firstStep, invitation }: InvitationProp
   };
   const signIn = async (): Promise<void> => {
     if ((await session.signIn(token, KEY)) !== "SIGNED_IN") return setStep((await lookUp(token, "used")).firstStep);
-    setRole(null);
+    setVisit(null);
     onDone();
   };
   const request = async (): Promise<void> => {

@@ -18,6 +18,7 @@ import { shareSubscription } from "./share-subscription.js";
 import { TaskGroup, type TaskGroupProps } from "./task-group.js";
 import { findTasks, groupTasks } from "./tasks.js";
 import type { Conference, Delegation } from "../parts/types.js";
+import { leavesChairing } from "../../../parts/demo-visit.js";
 import { useWall } from "../../../features/wall/use-wall.js";
 import { Wall } from "../../../features/wall/wall.js";
 import { ReopenButton } from "../../../features/structure/reopen-button.js";
@@ -58,7 +59,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
           </Link>
         </p>
       )}
-      <Regions regions={found.filter(({ isOnWall }) => isOnWall)} mayLead={isSecretariat} />
+      <Regions regions={found.filter(({ isOnWall }) => isOnWall)} mayLead={isSecretariat && !leavesChairing()} />
       {roundTables && roundTables.length > 0 && (
         <div className="sheet">
           <table className="list glance">

@@ -1,0 +1,51 @@
+import type { DemoPlenaryQuery } from "../../api/generated/types.js";
+import { isRunning } from "../../parts/ballot/joint-ballots.js";
+
+export type Plenary = NonNullable<DemoPlenaryQuery["roundTable"]>;
+type Item = Plenary["agendaItems"][number];
+
+type InRegions = "regions" | "ideas" | "priorities" | "texts";
+type Hearing = "cards" | "joining" | "table" | "twins";
+type Merging = "merged" | "choosing" | "settled";
+type Endorsing = "endorsing" | "takenOut" | "changing" | "endorsingAgain" | "adopted";
+export type Caption = InRegions | Hearing | Merging | Endorsing | "ended";
+
+/** Returns what is happening in the demo's meeting, whoever chairs it. Null if no item is under discussion. */
+export function captionOf({ state, splitItem, focus, agendaItems }: Plenary): Caption | null {
+  if (state === "CLOSED") return "ended";
+  if (splitItem) return inRegions(splitItem.regionalItems.map(({ breakout }) => breakout?.plannedStep));
+  const item = agendaItems.find((candidate) => candidate.state === "UNDER_DISCUSSION");
+  return item ? (endorsing(item) ?? merging(item) ?? hearing(item, focus !== null)) : null;
+}
+
+/** The hall screen reads no region. */
+function inRegions(steps: readonly (string | null | undefined)[]): InRegions {
+  if (steps.includes("IDEAS")) return "ideas";
+  if (steps.includes("PRIORITIES")) return "priorities";
+  return steps.includes("TEXT") ? "texts" : "regions";
+}
+
+function hearing({ showsPriorityTable, priorityTable }: Item, showsText: boolean): Hearing {
+  if (showsText) return "twins";
+  if (showsPriorityTable) return "table";
+  return priorityTable?.rows.some(({ isArranged }) => isArranged) ? "joining" : "cards";
+}
+
+function merging({ recommendations }: Item): Merging | null {
+  if (recommendations.every(({ state }) => state !== "MERGED")) return null;
+  const ballots = recommendations.flatMap((text) => text.ballots);
+  return ballots.length === 0 ? "merged" : ballots.some(isRunning) ? "choosing" : "settled";
+}
+
+function endorsing({ recommendations }: Item): Endorsing | null {
+  const texts = recommendations.map(({ state, ballots }) => {
+    const onText = ballots.filter(({ amendment }) => !amendment);
+    const isObjected = onText.some(({ mode, decision }) => mode === "CONSENSUS" && decision?.outcome === "NOT_ADOPTED");
+    return { onText, isOut: isObjected && state === "UNDER_CONSIDERATION", isOpen: onText.at(-1)?.state === "OPEN" };
+  });
+  if (texts.every(({ onText }) => onText.length === 0)) return null;
+  const [out, open] = [texts.filter(({ isOut }) => isOut), texts.filter(({ isOpen }) => isOpen)];
+  if (out.length === 0) return open.length > 0 ? "endorsing" : "adopted";
+  if (out.some(({ isOpen }) => isOpen)) return "endorsingAgain";
+  return open.length > 0 ? "takenOut" : "changing";
+}

@@ -1,0 +1,42 @@
+import "./demo-caption.css";
+import { useLocation } from "wouter";
+import { DemoPlenaryDocument } from "../../api/generated/demo.js";
+import type { Session } from "../../api/session.js";
+import { t } from "../../messages/messages.js";
+import type { Visit } from "../../parts/demo-visit.js";
+import { usePolledQuery } from "../../parts/use-polled-query.js";
+import { captionOf } from "./caption.js";
+import { useEntrance } from "./use-entrance.js";
+
+interface DemoCaptionProps {
+  readonly session: Session;
+  readonly visit: Visit;
+}
+
+/** Stands above the pages of the live meeting. It says what is happening, and lets the visitor take the chair. */
+export default function DemoCaption(props: DemoCaptionProps) {
+  const [path] = useLocation();
+  return /^\/(table|hall)\//.test(path) && <Caption {...props} />;
+}
+
+function Caption({ session, visit: { role, plenaryId } }: DemoCaptionProps) {
+  const { enter, state } = useEntrance(session);
+  // The page may follow a region, so it gets no events of the plenary.
+  const plenary = usePolledQuery(DemoPlenaryDocument, { id: plenaryId }, 1).data?.roundTable;
+  const hasEnded = plenary?.state === "CLOSED";
+  const isChair = role === "facilitator" && !hasEnded;
+  const caption = isChair ? "chairing" : plenary && captionOf(plenary);
+  const progress = state !== "idle" && t(state === "failed" ? "demo.failed" : "demo.beginning");
+  return (
+    <aside className="demo-caption" aria-label={t("demo.tag")} data-caption={caption}>
+      <p role="status">{progress || (caption && t(`demo.caption.${caption}`))}</p>
+      <button
+        type="button"
+        className="button is-small"
+        onClick={() => enter(hasEnded ? role : isChair ? "watch" : "facilitator")}
+      >
+        {t(hasEnded ? "demo.startAgain" : isChair ? "demo.handBack" : "demo.takeOver")}
+      </button>
+    </aside>
+  );
+}
