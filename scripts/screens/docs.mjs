@@ -14,18 +14,13 @@ export const DOCS_PICTURES = {
   "breakout-5-regions": [1440, 810],
 };
 
-/** @type {(camera: Camera) => Promise<void>} Also prints how long a visitor waits for the five steps. */
+/** @type {(camera: Camera) => Promise<void>} The wall of the live demo, when some regions vote and others have a result. */
 export async function takeLiveDemo(camera) {
   const page = await camera.open("/en", [1440, 810]);
   page.setDefaultTimeout(180_000);
   await page.getByRole("button", { name: "Watch five regions live" }).click();
-  const clickedAt = performance.now();
-  const cards = ["ideas", "ranking", "change", "vote", "result"].map((kind) => `[data-card="${kind}"]`);
-  await page.locator(cards.join(" + ")).waitFor();
-  console.log(`From the click to five different steps: ${((performance.now() - clickedAt) / 1000).toFixed(1)} s`);
-  // Most countries have voted by then.
-  await page.waitForTimeout(15_000);
-  await page.locator(cards.join(" + ")).waitFor();
+  await page.locator(`[data-card="result"] + [data-card="result"]`).waitFor();
+  await page.locator(`[data-card="vote"]`).first().waitFor();
   await camera.save(page, "live-wall");
 }
 

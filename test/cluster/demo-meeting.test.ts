@@ -5,12 +5,11 @@ import { languageOf } from "../../clients/rehearsal/demo/languages.js";
 import { Visitor } from "../support/demo-meeting.js";
 import { eventually } from "../support/eventually.js";
 import { useProductionServer } from "../support/production-server.js";
-import { volume } from "../support/quick.mjs";
 import { type TestServer, useServer } from "../support/server.js";
 import { step } from "../support/step.js";
 import { tasksOf } from "../support/translation-desk.js";
 
-const FAST = { demoSecond: 100, checkDemoAudience: 50, demoIdle: 2_000 };
+const FAST = { demoSecond: 100, checkDemoAudience: 50, demoIdle: 2_000, demoAbsence: 2_000 };
 const LONG = 600_000;
 const post = (server: TestServer, path: string, headers = {}) =>
   fetch(new URL(path, server.url), { method: "POST", headers });
@@ -39,7 +38,7 @@ describe("the live meeting of the demo", () => {
   });
 
   it(
-    "plays while somebody watches, from the split to endorsed texts, and can be repeated",
+    "plays while somebody watches, from the split to the end of the meeting, and can be repeated",
     async () => {
       const [hall, desk] = await Promise.all([
         Visitor.enter(server, "hall", "fr"),
@@ -68,27 +67,26 @@ describe("the live meeting of the demo", () => {
         expect((await translator.send(query, { id: hall.roundTableId })).data.translationDesk).not.toBeNull();
       });
 
-      await step("the first item has ideas, comments and a negotiated text", async () => {
+      await step("the clock of the plan takes the regions to a text", async () => {
+        const { regionalItems } = (await desk.inPlenary.read()).item;
+        expect(regionalItems).toMatchObject(Array(5).fill({ breakout: { plan: { ideaMinutes: 1 } } }));
+        await desk.inPlenary.endTimeForIdeas();
         const text = await hall.until("a decision", ({ agendaItems }) =>
           agendaItems[0].recommendations.find(({ state }: any) => state === "FORWARDED"),
         );
-        expect(text.comments.nodes).toHaveLength(3);
-        expect(text.amendments.map(({ state }: any) => state).sort()).toEqual(["ADOPTED", "ADOPTED", "WITHDRAWN"]);
-        expect(text.currentVersion.text).toContain("dans un délai de douze mois");
-        expect(text.ballots.at(-1)).toMatchObject({ turnout: { voted: 11 }, decision: { outcome: "ADOPTED" } });
+        expect(text.currentVersion.text).toContain("dans un délai de 48 heures");
+        expect(text.ballots).toMatchObject([{ turnout: { voted: 11 }, decision: { outcome: "ADOPTED" } }]);
       });
 
       await step("delegations write and read in their own languages, and everything is translated", async () => {
         const isTranslated = ({ translations }: any) => translations.length === 3;
-        const { breakout, recommendations } = await hall.until(
+        const { breakout } = await hall.until(
           "translations",
-          ({ agendaItems: [first] }) =>
-            [...first.breakout.ideas.nodes, ...first.recommendations[0].comments.nodes].every(isTranslated) && first,
+          ({ agendaItems: [first] }) => first.breakout.ideas.nodes.every(isTranslated) && first,
         );
         const ideas: any[] = breakout.ideas.nodes;
         expect(ideas.map(({ locale }) => locale)).toEqual(ideas.map((one) => languageOf(one.delegation.country.code)));
         expect(new Set(ideas.map(({ locale }) => locale)).size).toBeGreaterThanOrEqual(3);
-        expect(new Set(recommendations[0].comments.nodes.map(({ locale }: any) => locale)).size).toBeGreaterThan(1);
         const inFrench = ideas.map(
           ({ body, translations }) => translations.find((one: any) => one.locale === "FR")?.text ?? body,
         );
@@ -112,21 +110,31 @@ describe("the live meeting of the demo", () => {
         expect(bilateralRequests).toEqual(Array(2).fill({ table: expect.any(Number) }));
       });
 
-      await step("the plenary gets the priorities, endorses the texts, and splits the next item", async () => {
-        const count = volume({ full: 4, quick: 1 });
-        const { agendaItems } = await desk.inPlenary.until(
-          "the plenary's decisions",
-          (plenary) =>
-            plenary.agendaItems[count - 1].state === "CLOSED" &&
-            (plenary.splitItem || plenary.state === "CLOSED") &&
-            plenary,
-          LONG,
-        );
-        for (const { priorityTable, recommendations } of agendaItems.slice(0, count)) {
-          expect(priorityTable.rows).toHaveLength(3);
-          const states = recommendations.map(({ state }: any) => state).sort();
-          expect(states).toEqual([...Array(3).fill("ENDORSED"), ...Array(4).fill("MERGED")]);
-        }
+      await step("the plenary joins priorities, settles the twins, endorses together and ends", async () => {
+        const ended = await desk.inPlenary.until("the end", (plenary) => plenary.state === "CLOSED" && plenary, LONG);
+        expect(ended.agendaItems).toHaveLength(1);
+        const [{ priorityTable, recommendations, regionalItems }] = ended.agendaItems;
+        // Only the hall screen of Africa has an appointment.
+        expect(regionalItems.flatMap(({ roundTable }: any) => roundTable.appointments)).toEqual([{ role: "OBSERVER" }]);
+        const joined = priorityTable.rows.filter(({ isArranged }: any) => isArranged);
+        expect(joined.map(({ cells }: any) => cells.filter(Boolean).length).sort()).toEqual([2, 2, 2, 3]);
+        // Of 25 different ideas, nine have become four rows.
+        expect(new Set(priorityTable.rows.map(({ title }: any) => title)).size).toBe(20);
+        const endorsed: any[] = recommendations.filter(({ state }: any) => state === "ENDORSED");
+        const story = endorsed.map(({ currentVersion, ballots }) => [
+          /délai de (.+)\./.exec(currentVersion.text)![1],
+          ...ballots.map(({ mode, amendment, decision }: any) => `${amendment ? "change" : mode} ${decision.outcome}`),
+        ]);
+        expect(story.sort()).toEqual([
+          ["48 heures", "change NOT_ADOPTED", "CONSENSUS ADOPTED"],
+          ["deux ans", "CONSENSUS NOT_ADOPTED", "change ADOPTED", "CONSENSUS ADOPTED"],
+          ["douze mois", "CONSENSUS ADOPTED"],
+          ["six mois", "CONSENSUS ADOPTED"],
+        ]);
+        expect(endorsed.at(-1).ballots[0]).toMatchObject({ mode: "RECORDED", turnout: { voted: 48 } });
+        const together = endorsed.map(({ ballots }) => ballots.find(({ amendment }: any) => !amendment));
+        for (const { declaredAt } of together)
+          expect(together.every(({ openedAt }) => openedAt < declaredAt)).toBe(true);
         expect(problemsOf(server)).toEqual([]);
       });
 
@@ -136,6 +144,7 @@ describe("the live meeting of the demo", () => {
         const next = await Visitor.enter(server, "hall", "ar");
         watch = next.follow();
         expect(next.conferenceId).not.toBe(hall.conferenceId);
+        await (await Visitor.enter(server, "secretariat", "ar")).inPlenary.endTimeForIdeas();
         await next.until(
           "an Arabic text",
           ({ agendaItems }) => agendaItems[0].recommendations[0]?.currentVersion.originalLocale === "AR",
@@ -158,19 +167,12 @@ describe("the simulated delegations", () => {
   const server = useServer({ DEMO: "on" }, FAST);
 
   it(
-    "follow a visitor who splits or chairs, answer a delegate, and rest while nobody watches",
+    "follow a visitor who has taken the chair, answer a delegate, and rest while nobody watches",
     async () => {
-      const chair = await Visitor.enter(server, "facilitator");
-      const zambia = await Visitor.enter(server, "delegate");
-      const desk = (await Visitor.enter(server, "secretariat")).inPlenary;
+      const chair = await Visitor.enter(server, "chair");
       const chairing = chair.follow();
-      // An event shows that the server has the subscription.
-      const checkInAgain = async () => {
-        for (const name of ["checkOut", "checkIn"])
-          await zambia.client.mutate(name, { roundTableId: zambia.roundTableId });
-        return chairing.messages.length > 0;
-      };
-      await eventually(checkInAgain, 60_000, "an event");
+      const zambia = await Visitor.enter(server, "delegate");
+      const desk = chair.inPlenary;
       const act = async (who: Visitor, name: string, input: object, fields = "__typename") => {
         const result = await who.client.mutate(name, input, fields);
         expect(result).not.toHaveProperty("code");
@@ -180,25 +182,10 @@ describe("the simulated delegations", () => {
       let text: any;
       let amendmentId: string;
 
-      await step("a visitor brings everybody back, and splits the last item", async () => {
-        // Votes that are open in the regions or in the plenary make the server refuse these for a while.
-        const splitLastItem = async () => {
-          const { splitItem, agendaItems } = await desk.read();
-          const lastId = agendaItems.at(-1).id;
-          if (splitItem?.id === lastId) return true;
-          if (splitItem) await desk.client.mutate("returnToPlenary", { agendaItemId: splitItem.id });
-          await desk.client.mutate("splitByRegion", { agendaItemId: lastId });
-          await sleep(100);
-          return false;
-        };
-        await eventually(splitLastItem, 120_000, "the last item");
-      });
-
-      await step("the simulated chair leaves the steps to the visitor", async () => {
-        item = await chair.until("seven ideas", ({ item }) => item.breakout?.ideas.nodes.length === 7 && item);
-        await chair.until("topics", ({ item }) => item.breakout.ideas.nodes.every(({ topic }: any) => topic));
-        await sleep(2_000); // more than twice as long as the simulated chair would wait before a ranking
-        expect((await chair.read()).item.breakout).toMatchObject({ isOpen: true, ranking: null });
+      await step("the facilitator of Africa is appointed when a visitor enters as that person", async () => {
+        const lead = await Visitor.enter(server, "facilitator");
+        item = await lead.until("five ideas", ({ item }) => item.breakout.ideas.nodes.length === 5 && item);
+        await act(lead, "setBreakoutTimer", { breakoutId: item.breakout.id, seconds: 600 });
       });
 
       await step("they support the idea of a visitor", async () => {
@@ -207,11 +194,14 @@ describe("the simulated delegations", () => {
         await chair.until("support", ({ item }) => item.breakout.ideas.nodes.at(-1).supportCount === 7);
       });
 
-      await step("they propose a text when the breakout ends, and reply to a comment", async () => {
-        await act(chair, "closeBreakout", { breakoutId: item.breakout.id });
-        const proposed = await chair.until("a text", ({ item }) =>
-          item.recommendations.find((one: any) => one.amendments.length === 3),
+      await step("they propose a text after the ranking, and reply to a comment", async () => {
+        await desk.endTimeForIdeas();
+        const { breakout } = await chair.until(
+          "a ranking",
+          ({ item }) => item.breakout.ranking?.answerCount === 11 && item,
         );
+        await act(chair, "closeRanking", { rankingId: breakout.ranking.id });
+        const proposed = await chair.until("a text", ({ item }) => item.recommendations[0]);
         const { comment } = await act(
           zambia,
           "postComment",
@@ -224,16 +214,19 @@ describe("the simulated delegations", () => {
         text = proposed;
       });
 
+      await step("the simulated chair leaves the steps to the visitor", async () => {
+        await sleep(3_000); // more than twice as long as the simulated chair would wait before the vote
+        expect((await chair.read()).item.recommendations[0].ballots).toEqual([]);
+      });
+
       await step("only the words of the visitor wait at the desk", async () => {
-        const position = (await chair.read()).agendaItems.length;
         const waiting = async () => {
           await sleep(300);
           const tasks = await tasksOf(chair.client, chair.roundTableId, null);
-          const ofItem = tasks.filter(({ itemPosition }) => itemPosition === position);
-          return ofItem.map(({ original }) => original).sort();
+          return [...new Set(tasks.map(({ original }) => original))].sort();
         };
-        await eventually(async () => (await waiting()).length <= 6, 60_000, "the prepared translations");
-        expect(await waiting()).toEqual([...Array(3).fill("More scanners."), ...Array(3).fill("Who pays?")]);
+        await eventually(async () => (await waiting()).length <= 2, 60_000, "the prepared translations");
+        expect(await waiting()).toEqual(["More scanners.", "Who pays?"]);
       });
 
       await step("they take positions on the amendment of a visitor", async () => {
@@ -268,21 +261,27 @@ describe("the simulated delegations", () => {
         expect((await chair.read()).state).toBe("OPEN");
       });
 
-      await step("a subscription wakes the meeting, and the simulated chair gives the visitor the floor", async () => {
-        const agendaItemId = item.id;
-        await chair.client.mutate("openSpeakersList", { agendaItemId });
-        const { intervention } = await act(
-          zambia,
-          "requestFloor",
-          { agendaItemId, kind: "STATEMENT" },
-          "intervention { id }",
-        );
-        zambia.follow();
-        await chair.until("the speech", ({ agendaItems }) =>
-          agendaItems.some(({ speakersList }: any) =>
-            speakersList.interventions.some(({ id, state }: any) => id === intervention.id && state === "DONE"),
-          ),
-        );
+      const watching = zambia.follow();
+      await step("a subscription wakes the meeting, and the simulated chair goes on to the return", async () => {
+        await desk.until("the return", ({ splitItem }) => splitItem === null);
+      });
+
+      await step("a visitor takes the chair again, and they vote in several ballots at once", async () => {
+        await Visitor.enter(server, "chair");
+        desk.follow();
+        watching.stop();
+        const { item } = await desk.read();
+        const isOpened = ({ title }: any) => /^(Stopping|Standard)/.test(title);
+        // The language gate opens when the simulated secretariat has checked the translations.
+        const opens = async (recommendationId: string) => {
+          await sleep(200);
+          return !("code" in (await desk.client.mutate("openBallot", { recommendationId, mode: "RECORDED" })));
+        };
+        for (const { id } of item.recommendations.filter(isOpened))
+          await eventually(() => opens(id), 60_000, "a ballot");
+        const turnouts = ({ item }: any) =>
+          item.recommendations.filter(isOpened).map((one: any) => one.ballots[0].turnout.voted);
+        await desk.until("all votes", (plenary) => turnouts(plenary).join() === "48,48");
         expect(problemsOf(server)).toEqual([]);
       });
     },
@@ -293,7 +292,7 @@ describe("the simulated delegations", () => {
 describe("a production server", () => {
   const server = useProductionServer();
 
-  it.each(["hall", "hall/en", "facilitator/en", "delegate/ar", "secretariat/fr"])(
+  it.each(["hall", "plenary-hall/en", "chair/en", "facilitator/en", "delegate/ar", "secretariat/fr"])(
     "has no entrance /demo/%s",
     async (path) => {
       expect((await post(server, `/demo/${path}`)).status).toBe(404);

@@ -6,16 +6,16 @@ const STATE = `query ($id: ID!) {
   roundTable(id: $id) {
     state liveCursor splitItem { id }
     agendaItems {
-      id state priorityTable { rows { title } }
-      speakersList { interventions { id state } }
-      breakout { id isOpen ranking { isOpen } ideas(first: 100) { nodes {
-        id body locale delegation { country { code } } translations { locale text } supportCount topic { title }
+      id state priorityTable { rows { title(locale: EN) isArranged cells { id } } }
+      regionalItems { roundTable { appointments { role } } breakout { id plan { ideaMinutes } ideas { nodes { id } } } }
+      breakout { id isOpen ranking { id isOpen answerCount } ideas(first: 100) { nodes {
+        id body locale delegation { country { code } } translations { locale text } supportCount
       } } }
       recommendations {
         id state title(locale: EN) currentVersion { number originalLocale text(locale: FR) paragraphs { paragraphId } }
         comments(first: 100) { nodes { id body locale translations { locale } parentId } }
         amendments { id state supporterIds }
-        ballots { id state turnout { voted } decision { outcome } }
+        ballots { id state mode openedAt declaredAt amendment { id } turnout { voted } decision { outcome } }
       }
     }
   }
@@ -52,6 +52,14 @@ export class Visitor {
     if (errors) throw new Error(JSON.stringify(errors));
     const { roundTable } = data;
     return { ...roundTable, item: roundTable.agendaItems.find((item: any) => item.state === "UNDER_DISCUSSION") };
+  }
+
+  /** Lets the plan's clock run out in all regions, once each has its five ideas. For the secretariat in the plenary. */
+  async endTimeForIdeas(): Promise<void> {
+    const hasIdeas = ({ breakout }: any): boolean => breakout.ideas.nodes.length >= 5;
+    const regions = await this.until("ideas", ({ item }) => item.regionalItems.every(hasIdeas) && item.regionalItems);
+    for (const { breakout } of regions)
+      await this.client.mutate("setBreakoutTimer", { breakoutId: breakout.id, seconds: 1 });
   }
 
   /** Waits until `find` finds something in the state of the round table, and returns it. */

@@ -17,7 +17,7 @@ import {
 } from "./environment.js";
 import { PlaygroundPage } from "./playground-page.js";
 
-/** A vote of the meeting lasts about twenty seconds. A slow machine that misses one waits for the next. */
+/** The regions need about two minutes, and the plenary three. */
 const PATIENCE = 240_000;
 const errors: string[] = [];
 let browser: Browser;
@@ -52,7 +52,7 @@ async function pressFilledButton(page: Page, before: readonly string[]): Promise
   const dialog = page.locator("dialog[open]");
   const problem = page.locator(".problem:not(:empty)");
   const label = await button.innerText();
-  if (label.startsWith("Close")) await page.waitForTimeout(7_000);
+  if (/^(Close|Adopt)/.test(label)) await page.waitForTimeout(12_000);
   try {
     await button.filter({ hasText: label }).click({ timeout: 5_000 });
   } catch {
@@ -88,7 +88,7 @@ describeInBrowser("the demo", () => {
     const demo = useDemoServer();
 
     it(
-      "shows five regions at different steps after one click, and lets the visitor take every role in the same meeting",
+      "shows five regions after one click, and lets the visitor take every role in the same meeting",
       async () => {
         const { origin, server } = demo;
         const page = await open(origin);
@@ -103,12 +103,10 @@ describeInBrowser("the demo", () => {
           await page.getByRole("button", { name: "Watch five regions live" }).click();
           await page.waitForURL(/\/en\/table\//);
           plenaryUrl = page.url();
-          const card = (kind: string) => `[data-card="${kind}"]`;
-          await page.locator(["ideas", "ranking", "change", "vote", "result"].map(card).join(" + ")).waitFor();
-          await page.locator(card("change")).getByText("beginning with the smallest bureaus").waitFor();
-          const tallies = new Set<string>();
-          const europe = page.getByRole("region", { name: "Europe" });
-          await eventually("moving votes", async () => tallies.add(await europe.innerText()).size > 2, PATIENCE);
+          await page.locator(Array(5).fill('[data-card="ideas"]').join(" + ")).waitFor();
+          await page.getByRole("status").getByText("The regions meet without a lead").waitFor();
+          await page.getByText("The chair conducts it").waitFor();
+          expect(await page.locator(".facilitator :is(.split-wall, .steps) button").allInnerTexts()).toEqual([]);
           const link = await page
             .getByRole("region", { name: "Africa", exact: true })
             .getByRole("link")
@@ -125,7 +123,8 @@ describeInBrowser("the demo", () => {
 
         await step("the facilitator has a next step, and the secretariat sees five regions", async () => {
           await become("Chair");
-          await page.locator(".facilitator .button.is-main").first().waitFor();
+          await page.getByText("You chair now").waitFor();
+          await page.getByRole("button", { name: "Bring everybody back" }).waitFor();
           await become("Secretariat");
           for (const region of [
             "Africa",
@@ -139,7 +138,7 @@ describeInBrowser("the demo", () => {
 
         await step("the hall screen leads back to the start page", async () => {
           await become("Hall screen");
-          await page.waitForURL(`${origin}/en/hall/${roundTableId}`);
+          await page.waitForURL(plenaryUrl.replace("/table/", "/hall/"));
           await page.locator(".hall").getByText("Africa").first().waitFor();
           await page.goto(`${origin}/en`);
           await page.getByRole("button", { name: "Watch five regions live" }).click();
@@ -181,27 +180,32 @@ describeInBrowser("the demo", () => {
     const demo = useDemoServer();
 
     it(
-      "leads a facilitator who presses only the filled button through ideas, ranking, brackets and the vote, and back to the plenary",
+      "lets a visitor take over after the return, and leads with the filled button to what was agreed",
       async () => {
         const page = await open(`${demo.origin}/en`, 1366);
-        await page.locator(".start-roles").getByRole("button", { name: "Chair" }).click();
+        await page.getByRole("button", { name: "Watch five regions live" }).click();
+        await page.getByRole("status").getByText("Everybody is back").waitFor();
+        await page.getByRole("button", { name: "Take over as chair" }).click();
+        await page.getByText("You chair now").waitFor();
         const route = [
-          /^Ask for priorities/,
-          /^Close the ranking/,
-          /^Discuss (“|the text)/,
-          /^Agree on (?!paragraph)/,
-          /^Agree on paragraph/,
-          /^Vote on the text/,
-          /^Announce the result/,
+          /^Compare/,
+          /^Merge/,
+          /^Let the room choose/,
+          /^Endorse 4 texts/,
+          /^Adopt 3 texts/,
+          /^End the meeting/,
         ];
         const pressed: string[] = [];
         for (const goal of route)
           do pressed.push(await pressFilledButton(page, pressed));
           while (!goal.test(pressed.at(-1)!));
-        expect(pressed.filter((label) => /^Vote on amendment/.test(label))).toEqual([]);
-        await page.getByText("The priorities of five regions").waitFor();
+        await page.getByRole("heading", { name: "What we agreed" }).waitFor();
+        const ended = page.url();
+        await page.getByRole("button", { name: "Start again" }).click();
+        await page.waitForURL((url) => url.href !== ended);
+        await page.locator('[data-card="ideas"]').first().waitFor();
       },
-      2 * PATIENCE,
+      3 * PATIENCE,
     );
   });
 

@@ -29,7 +29,7 @@ function* prioritySteps(scene: Scene, { id: agendaItemId, priorityTable, showsPr
   const { roundTableId, parts } = scene;
   const ideas = parts.flatMap((part) => part.ideas);
   const loose = priorityTable.rows.filter(({ isArranged }) => !isArranged);
-  const wait = loose.length === priorityTable.rows.length ? READING_TIME : 3;
+  const wait = loose.length === priorityTable.rows.length ? READING_TIME : 5;
   for (const meaning of new Set(ideas.flatMap((idea) => idea.meaning ?? []))) {
     const topicIds = priorityTable.reports
       .flatMap(({ topics }) => topics)

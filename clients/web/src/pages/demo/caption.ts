@@ -18,6 +18,15 @@ export function captionOf({ state, splitItem, focus, agendaItems }: Plenary): Ca
   return item ? (endorsing(item) ?? merging(item) ?? hearing(item, focus !== null)) : null;
 }
 
+/** Returns two of the priorities that were joined last. The cards of the room do not show that. */
+export function lastJoined({ agendaItems }: Plenary): { readonly one: string; readonly other: string } {
+  const rows = agendaItems.flatMap(({ priorityTable }) => priorityTable?.rows ?? []);
+  // Ids grow with time.
+  const [last] = rows.filter(({ isArranged }) => isArranged).sort((a, b) => (a.id < b.id ? 1 : -1));
+  const [one = "", other = ""] = last?.cells.flatMap((cell) => cell?.title ?? []) ?? [];
+  return { one, other };
+}
+
 /** The hall screen reads no region. */
 function inRegions(steps: readonly (string | null | undefined)[]): InRegions {
   if (steps.includes("IDEAS")) return "ideas";

@@ -2,10 +2,10 @@ import "./demo-caption.css";
 import { useLocation } from "wouter";
 import { DemoPlenaryDocument } from "../../api/generated/demo.js";
 import type { Session } from "../../api/session.js";
-import { t } from "../../messages/messages.js";
+import { locale, t } from "../../messages/messages.js";
 import type { Visit } from "../../parts/demo-visit.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
-import { captionOf } from "./caption.js";
+import { captionOf, lastJoined } from "./caption.js";
 import { useEntrance } from "./use-entrance.js";
 
 interface DemoCaptionProps {
@@ -22,14 +22,16 @@ export default function DemoCaption(props: DemoCaptionProps) {
 function Caption({ session, visit: { role, plenaryId } }: DemoCaptionProps) {
   const { enter, state } = useEntrance(session);
   // The page may follow a region, so it gets no events of the plenary.
-  const plenary = usePolledQuery(DemoPlenaryDocument, { id: plenaryId }, 1).data?.roundTable;
+  const plenary = usePolledQuery(DemoPlenaryDocument, { id: plenaryId, locale: locale() }, 1).data?.roundTable;
   const hasEnded = plenary?.state === "CLOSED";
   const isChair = role === "facilitator" && !hasEnded;
   const caption = isChair ? "chairing" : plenary && captionOf(plenary);
+  const words =
+    caption === "joining" ? t("demo.caption.joining", lastJoined(plenary!)) : caption && t(`demo.caption.${caption}`);
   const progress = state !== "idle" && t(state === "failed" ? "demo.failed" : "demo.beginning");
   return (
     <aside className="demo-caption" aria-label={t("demo.tag")} data-caption={caption}>
-      <p role="status">{progress || (caption && t(`demo.caption.${caption}`))}</p>
+      <p role="status">{progress || words}</p>
       <button
         type="button"
         className="button is-small"
