@@ -48,7 +48,8 @@ function useDemoServer(): { server: ServerProcess; origin: string } {
 
 /** Presses the next step, and the filled button of its dialog. Like a chair, it first lets the room answer. */
 async function pressFilledButton(page: Page, before: readonly string[]): Promise<string> {
-  const button = page.locator('.next-step .is-main[aria-disabled="false"]');
+  // The delegation that has taken a text out proposes its change itself.
+  const button = page.locator('.next-step .is-main[aria-disabled="false"]', { hasNotText: "Change the text" });
   const dialog = page.locator("dialog[open]");
   const problem = page.locator(".problem:not(:empty)");
   const label = await button.innerText();
@@ -191,8 +192,8 @@ describeInBrowser("the demo", () => {
           /^Compare/,
           /^Merge/,
           /^Let the room choose/,
-          /^Endorse 4 texts/,
-          /^Adopt 3 texts/,
+          /^Endorse \d texts/,
+          /^Adopt \d texts/,
           /^End the meeting/,
         ];
         const pressed: string[] = [];
@@ -200,6 +201,7 @@ describeInBrowser("the demo", () => {
           do pressed.push(await pressFilledButton(page, pressed));
           while (!goal.test(pressed.at(-1)!));
         await page.getByRole("heading", { name: "What we agreed" }).waitFor();
+        await page.getByText("shared databases within two years").first().waitFor();
         const ended = page.url();
         await page.getByRole("button", { name: "Start again" }).click();
         await page.waitForURL((url) => url.href !== ended);

@@ -60,7 +60,7 @@ export async function playPlenary(
     await simulation.pace.pause(YEAR_DELAY);
     await playYear(simulation, conferenceId, plenary.delegationIds, meeting.audience().locale);
   };
-  if (onOpening) onOpening(await begin(meeting));
+  if (onOpening) onOpening(await begin(meeting, conferenceId));
   const year = onOpening && fillYear();
   while (!meeting.isStopping()) {
     const { state, splitItem, agendaItems } = await readPlenary(meeting);
@@ -72,12 +72,14 @@ export async function playPlenary(
   await year;
 }
 
-async function begin(meeting: Meeting): Promise<Opening> {
+async function begin(meeting: Meeting, conferenceId: string): Promise<Opening> {
   const { simulation, plenaryId } = meeting;
   const chair = simulation.person(CHAIR);
   const { locale } = meeting.audience();
   const agendaItemId = (await readPlenary(meeting)).agendaItems[0]!.id;
   const question = textIn(QUESTION, locale);
+  // So the filled button of a visitor who takes over asks for consensus too.
+  await simulation.mutate(chair, "ChangeRules", { conferenceId, bodies: [{ kind: "PLENARY", mode: "CONSENSUS" }] });
   await simulation.mutate(chair, "TakeChair", { roundTableId: plenaryId });
   await simulation.mutate(chair, "TakeUpAgendaItem", { agendaItemId });
   await simulation.mutate(chair, "SplitByRegion", { agendaItemId, question, locale, ...SCHEDULE });
