@@ -3,6 +3,7 @@ import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.j
 import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
 import type { PrivateDraftsQuery } from "../../api/generated/types.js";
 import { TimesProvider, useFeed, useFeedState } from "../../parts/app-context.js";
+import { leavesChairing } from "../../parts/demo-visit.js";
 import { sortByName } from "../../parts/names.js";
 import { LoadingPage } from "../../parts/page-loading.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
@@ -48,7 +49,10 @@ export function useRoundTable(): RoundTableContextValue {
 export function RoundTableProvider({ children }: { readonly children: ReactNode }) {
   const { error, ended } = useFeedState();
   const data = useRoundTableData(FacilitatorRoundTableDocument);
-  const roundTable = useMemo(() => data?.roundTable && withSortedSeats(data.roundTable), [data?.roundTable]);
+  const roundTable = useMemo(
+    () => data?.roundTable && forVisitor(withSortedSeats(data.roundTable)),
+    [data?.roundTable],
+  );
   const value = useValue(roundTable ?? null);
   if (!roundTable || !value) {
     if (!error && !ended) return <LoadingPage />;
@@ -106,3 +110,14 @@ const withSortedSeats = (roundTable: RoundTable): RoundTable => ({
   ...roundTable,
   seats: sortByName(roundTable.seats, ({ delegation }) => delegation),
 });
+
+/** A visitor of the demo who watches the simulated chair gets the page without its controls. */
+function forVisitor(roundTable: RoundTable): RoundTable {
+  const { myAdmission, conference } = roundTable;
+  if (!leavesChairing() || !conference.myParticipation) return roundTable;
+  return {
+    ...roundTable,
+    myAdmission: { ...myAdmission, mayPreside: false, mayTakeChair: false },
+    conference: { ...conference, myParticipation: { ...conference.myParticipation, isSecretariat: false } },
+  };
+}
