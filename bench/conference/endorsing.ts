@@ -36,6 +36,9 @@ export async function prepareEndorsing(
   // Nobody translates in this conference.
   await chair.request(NO_GATE, { input: { conferenceId, bodies: [{ kind: "PLENARY", hasLanguageGate: false }] } });
   const texts = await readTexts();
+  // The people of this plenary stand region by region, each with its heads first.
+  const { countries, people } = plenary.seating;
+  const heads = countries.map((code) => plenary.phone(people.findIndex(({ country }) => country === code)));
   return async () => {
     const ballotIds: string[] = [];
     const loading: Promise<unknown>[] = [];
@@ -51,7 +54,7 @@ export async function prepareEndorsing(
     }
     await Promise.all(loading);
     await Promise.all(
-      plenary.heads.map(async (head) => {
+      heads.map(async (head) => {
         for (const ballotId of ballotIds) {
           await sleep(Math.random() * venue.plan.spreadMilliseconds);
           await venue.attempt(head.mutate("DelegateCastVote", { ballotId, choice: "FOR", expectedMode: "RECORDED" }));
@@ -60,11 +63,12 @@ export async function prepareEndorsing(
     );
     for (const ballotId of ballotIds)
       for (const name of ["StepCloseBallot", "StepDeclareDecision"]) await chair.mutate(name, { ballotId });
-    const endorsed = (await readTexts()).filter(
-      ({ state, ballots }) => state === "ENDORSED" && ballots[0]!.turnout.voted === plenary.heads.length,
+    const decided = await readTexts();
+    const endorsed = decided.filter(
+      ({ state, ballots }) => state === "ENDORSED" && ballots[0]!.turnout.voted === heads.length,
     );
     if (endorsed.length < Math.max(2, texts.length))
-      throw new Error(`${endorsed.length} texts were endorsed with all votes.`);
+      throw new Error(`Not all texts were endorsed with all votes: ${JSON.stringify(decided)}`);
   };
 }
 

@@ -110,7 +110,9 @@ describeInBrowser("twins in the plenary", () => {
     await meeting.vote("FOR", [...Object.values(meeting.heads), await environment.server.signIn(request.secret)]);
     await takeStep(page, "Close and announce");
     await page.getByText(named("The room has chosen “72 hours”.").name).waitFor();
+    await page.goto(`${environment.origin}/en/table/${roundTableId}/text/${(await meeting.texts())[0].id}`);
     await takeStep(page, "Take off all screens");
+    await filledButton(page, "Endorse 1 text").waitFor();
     await expectValue(meeting.focus, null);
     expect(await meeting.wordings()).toEqual([[form("one"), within(72), CONTACT]]);
   });

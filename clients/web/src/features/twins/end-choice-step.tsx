@@ -16,7 +16,7 @@ export function EndChoiceStep({ ballot }: { readonly ballot: Ballot }) {
     const { kept, proposed } = shortWordingsOf(ballot.amendment!);
     if (!(await act(FacilitatorCloseBallotDocument, { input }))) return;
     const outcome = (await act(FacilitatorDeclareDecisionDocument, { input }))?.ballot.decision?.outcome;
-    if (outcome === "ADOPTED") report(t("drafting.chosen", { words: proposed }), null);
+    if (outcome === "ADOPTED") report(t("drafting.roomChose", { words: proposed }), null);
     if (outcome === "NOT_ADOPTED") report(t("drafting.stays", { words: kept }), null);
   };
   return <NextButton label={t("steps.closeAndAnnounce")} onPress={end} />;

@@ -24,18 +24,23 @@ interface ListProps {
 /** Largest and smallest text size, as fractions of the screen height. */
 const SIZES = { largest: 1 / 22, smallest: 1 / 38 };
 
+/** The room would miss an objection on a later page. So a list that needs more shows its paragraphs only in the first language. */
+const MOST_PAGES = 2;
+
 /** Ballots on whole texts: each with its regions, its words and how it stands. A long list is shown in pages. */
 export function ListScene({ ballots, roundTable }: ListProps) {
   const [changes, setChanges] = useState(0);
   const layOut = useCallback(() => setChanges((count) => count + 1), []);
-  const { box, page, pages } = usePagination(`${ballots.length} ${changes}`, SIZES);
+  const [isBrief, setBrief] = useState(false);
+  const { box, page, pages } = usePagination(`${ballots.length} ${changes} ${isBrief}`, SIZES);
+  if (pages > MOST_PAGES && ballots.length > 1 && !isBrief) setBrief(true);
   return (
     <>
       <p className="hall-headline">
         <Multilingual text={({ t }) => t(headlineOf(ballots))} />
       </p>
       <div className="hall-paged">
-        <div ref={box} className="hall-text-columns hall-list">
+        <div ref={box} className="hall-text-columns hall-list" data-brief={isBrief || undefined}>
           {ballots.map(({ id }) => (
             <Row key={id} id={id} roundTable={roundTable} onChange={layOut} />
           ))}

@@ -1,7 +1,6 @@
 import type { ComponentProps } from "react";
 import type { Language } from "../../messages/messages.js";
 import { MeaningOfVotes } from "../../parts/ballot/meaning-of-votes.js";
-import { proposingRegions } from "../../parts/text/merge-difference.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { Multilingual, useDelegationName, useHallLanguages } from "../../features/hall/hall-languages.js";
@@ -21,12 +20,16 @@ export function Headline({
   const nameIn = useDelegationName(roundTable, amendment?.proposedBy.isChair ? undefined : amendment?.proposedBy.id);
   if (!amendment)
     return <Multilingual text={({ t }) => t(motion ? `motion.question.${motion.kind}` : "hall.wholeText")} />;
+  const regionsIn = (language: Language): string | undefined =>
+    amendment.mergeDifference?.proposedRegions
+      .map(({ name, names }) => names.find(({ locale }) => locale.toLowerCase() === language)?.name ?? name)
+      .join(" · ");
   return (
     <Multilingual
       text={({ t, language }) =>
         t("ballot.amendment", {
           number: numberOf(amendment),
-          name: amendment.proposedBy.isChair ? (proposingRegions(amendment) ?? t("name.chair")) : nameIn(language),
+          name: amendment.proposedBy.isChair ? regionsIn(language) || t("name.chair") : nameIn(language),
         })
       }
     />

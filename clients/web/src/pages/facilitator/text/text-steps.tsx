@@ -101,7 +101,7 @@ export function DraftingButton() {
 }
 
 function ParagraphStep({ desk, step }: { readonly desk: Desk; readonly step: DraftingStep }) {
-  const { id } = useRoundTable().roundTable;
+  const { roundTable, chooseText } = useRoundTable();
   const { agree, mark, takeUp, leave } = useChairActions();
   if (step.kind === "leave")
     return (
@@ -109,12 +109,12 @@ function ParagraphStep({ desk, step }: { readonly desk: Desk; readonly step: Dra
         key="leave"
         label={t("action.hideText")}
         note={<p className="quiet">{t("drafting.allSettled")}</p>}
-        onPress={() => leave(desk.id, desk.outline.focus?.id ?? null)}
+        onPress={() => (chooseText(null), leave(desk.id, desk.outline.focus?.id ?? null))}
       />
     );
   if (step.kind === "translate") {
     const change = t("drafting.changeOf", { name: nameOf(step.proposal.proposedBy) });
-    return <NextButton label={t("drafting.step.translate", { change })} onPress={() => openDesk(id)} />;
+    return <NextButton label={t("drafting.step.translate", { change })} onPress={() => openDesk(roundTable.id)} />;
   }
   if ("change" in step)
     return (
