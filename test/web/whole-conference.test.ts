@@ -221,6 +221,8 @@ describeInBrowser("a whole conference", () => {
       const president = await enter(CHAIRS.Plenary);
       await president.getByRole("link", { name: /^(?!Programme).*Plenary/ }).click();
       await openSitting(president);
+      await filledButton(president, "Endorse 1 text").waitFor();
+      await president.locator(".text-row").getByRole("heading").getByRole("button").click();
       await filledButton(president, /^Discuss/).waitFor();
       await showStep(president, "Vote");
       await press(president, "Vote on the text");
