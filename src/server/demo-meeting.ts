@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import type { DemoLanguage } from "../extensions/rehearsal/demo/live-demo-files.rules.js";
 import {
+  hasEnded,
   hasFacilitator,
   hasLostCodes,
   isSplit,
@@ -127,7 +128,8 @@ export class DemoMeeting {
 
   private async mayBeJoined(language: DemoLanguage): Promise<boolean> {
     const { database, intervals } = this.dependencies;
-    if (!this.meeting || this.isOver) return false;
+    // A visitor can see the end before the process reports it.
+    if (!this.meeting || this.isOver || (await hasEnded(database, this.meeting))) return false;
     // A visitor who has just entered has no subscription yet, but must not lose the meeting to one with another language.
     const patience = language === this.language ? intervals.demoStale : intervals.demoIdle;
     return performance.now() - this.followedAt < patience && !(await hasLostCodes(database, this.meeting.conferenceId));

@@ -9,7 +9,7 @@ import {
 } from "../../../domain/conference-import/file/conference-file.rules.js";
 import type { ConferenceLoader } from "../../../domain/conference-import/conference-loader.service.js";
 import { Appointment, AppointmentRole } from "../../../domain/round-table/appointment.entity.js";
-import { RoundTable } from "../../../domain/round-table/round-table.entity.js";
+import { RoundTable, RoundTableState } from "../../../domain/round-table/round-table.entity.js";
 import { DEMO_CODES_EXPIRE_AT } from "./demo-data.js";
 import {
   type DemoLanguage,
@@ -73,6 +73,10 @@ export async function loadLiveDemo(
 /** Returns whether the regions of the conference are meeting. */
 export function isSplit(database: Database, { plenaryId }: LiveDemoConference): Promise<boolean> {
   return database.read((tx) => tx.existsBy(RoundTable, { id: plenaryId, splitItemId: Not(IsNull()) }));
+}
+
+export function hasEnded(database: Database, { plenaryId }: LiveDemoConference): Promise<boolean> {
+  return database.read((tx) => tx.existsBy(RoundTable, { id: plenaryId, state: RoundTableState.CLOSED }));
 }
 
 export function hasFacilitator(database: Database, roundTableId: string): Promise<boolean> {
