@@ -1,5 +1,6 @@
 import { TwinsOfItemDocument } from "../../api/generated/twins.js";
 import { ofType } from "../../live/event-subjects.js";
+import { isRunning } from "../../parts/ballot/joint-ballots.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
@@ -76,8 +77,7 @@ export function useTwins(item: Item | undefined): Twins {
 }
 
 /** Whether a text is undecided, and no ballot on it is open or waits for its announcement. */
-export const isMergeable = (text: Text): boolean =>
-  isUndecided(text) && text.ballots.every(({ state }) => state !== "OPEN" && state !== "LOCKING" && state !== "CLOSED");
+export const isMergeable = (text: Text): boolean => isUndecided(text) && !text.ballots.some(isRunning);
 
 const idsOf = ({ texts: [first, second] }: Comparison): Pair => [first.id, second.id];
 

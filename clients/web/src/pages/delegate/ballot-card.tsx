@@ -1,5 +1,4 @@
-import { useEffect, useId } from "react";
-import { useApp } from "../../parts/app-context.js";
+import { useId } from "react";
 import { Countdown, useSecondsUntil } from "../../parts/countdown.js";
 import { enumLabel } from "../../parts/action.js";
 import { type Key, t } from "../../messages/messages.js";
@@ -10,13 +9,12 @@ import { proposingRegions } from "../../parts/text/merge-difference.js";
 import { changeOf } from "../../parts/text/change-of.js";
 import { AmendmentWords } from "../../features/translation/amendment-words.js";
 import { numberOf } from "../../parts/text/voting-order.js";
-import { useBallot } from "../../features/delegation/ballot-query.js";
 import { Consensus } from "./consensus.js";
 import { type Ballot, isTakingVotes, regionalItem, type Viewer } from "../../features/delegation/viewer.js";
 import { takesReservations } from "../../parts/ballot/reservations.js";
 import { RecordedVote } from "./recorded-vote.js";
 import { Result } from "./result.js";
-import { voteSenderOf } from "./vote-sender.js";
+import { useShownBallot } from "./use-shown-ballot.js";
 import { Vote } from "./vote.js";
 import { VotedText } from "./voted-text.js";
 import { separatedLines } from "../../parts/ballot/separated-lines.js";
@@ -36,13 +34,8 @@ interface CardProps {
 
 /** One ballot: the question, the rules and the form to vote; afterwards the result. */
 export function BallotCard({ id, viewer, besideId, isBelowOther, place, read }: CardProps) {
-  const { session } = useApp();
-  const { ballot, error, refetch } = useBallot(id);
+  const { ballot, error, refetch, isOver } = useShownBallot(id);
   const heading = useId();
-  const isOver = ballot ? !isTakingVotes(ballot) : false;
-  useEffect(() => {
-    if (isOver) voteSenderOf(session).close(id);
-  }, [isOver, session, id]);
   return (
     <section
       className="ballot"

@@ -1,9 +1,8 @@
-import { useEffect, useId } from "react";
+import { useId } from "react";
 import { Link } from "wouter";
-import { useBallot, useWatchedBallot } from "../../features/delegation/ballot-query.js";
+import { useWatchedBallot } from "../../features/delegation/ballot-query.js";
 import { type Ballot, isTakingVotes, type Viewer, whyNotVotingNow } from "../../features/delegation/viewer.js";
 import { type Key, t } from "../../messages/messages.js";
-import { useApp } from "../../parts/app-context.js";
 import { isRunning, type JointBallot } from "../../parts/ballot/joint-ballots.js";
 import { Reservations, takesReservations } from "../../parts/ballot/reservations.js";
 import { Standing } from "../../parts/ballot/standing.js";
@@ -11,7 +10,7 @@ import { Loading } from "../../parts/loading.js";
 import { Consensus } from "./consensus.js";
 import { RecordedVote } from "./recorded-vote.js";
 import { ReservationForm } from "./reservation-form.js";
-import { voteSenderOf } from "./vote-sender.js";
+import { useShownBallot } from "./use-shown-ballot.js";
 import { Vote } from "./vote.js";
 import { VotedText } from "./voted-text.js";
 
@@ -44,13 +43,8 @@ export function BallotList({ ballots, viewer, read }: ListProps) {
 }
 
 function Row({ id, viewer, read }: Omit<ListProps, "ballots"> & { readonly id: string }) {
-  const { session } = useApp();
-  const { ballot, error, refetch } = useBallot(id);
+  const { ballot, error, refetch, isOver } = useShownBallot(id);
   const heading = useId();
-  const isOver = ballot ? !isTakingVotes(ballot) : false;
-  useEffect(() => {
-    if (isOver) voteSenderOf(session).close(id);
-  }, [isOver, session, id]);
   if (!ballot) return <Loading error={error} retry={refetch} />;
   return (
     <section className="ballot" aria-labelledby={heading} data-id={id} data-state={ballot.state}>

@@ -25,8 +25,9 @@ export function jointBallots(item: Item | undefined): JointBallot[] {
 export const isRunning = ({ state }: Pick<Ballot, "state">): boolean =>
   state === "OPEN" || state === "LOCKING" || state === "CLOSED";
 
-const fitsList = ({ mode, amendment, motion }: Ballot): boolean =>
-  !amendment && !motion && (mode === "CONSENSUS" || mode === "RECORDED");
+export const isListMode = (mode: Ballot["mode"]): boolean => mode === "CONSENSUS" || mode === "RECORDED";
+
+const fitsList = ({ mode, amendment, motion }: Ballot): boolean => !amendment && !motion && isListMode(mode);
 
 /** A cancelled ballot belongs to no group, but one that opens after a group has ended replaces it. */
 function lastOverlapping(ballots: readonly JointBallot[]): JointBallot[] {

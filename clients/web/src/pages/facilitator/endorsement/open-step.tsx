@@ -3,7 +3,6 @@ import {
   FacilitatorOpenBallotDocument,
   FacilitatorShowPriorityTableDocument,
 } from "../../../api/generated/facilitator-actions.js";
-import type { BallotMode } from "../../../api/generated/types.js";
 import type { Row } from "../../../features/chair/endorsement.js";
 import { NextButton } from "../../../features/chair/next-button.js";
 import { useProgress } from "../../../features/chair/progress.js";
@@ -15,12 +14,11 @@ import { useTwins } from "../../../features/twins/use-twins.js";
 import { list as listOf } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
+import { isListMode } from "../../../parts/ballot/joint-ballots.js";
 import { majorityLabel } from "../../../parts/ballot/majority-label.js";
 import { useDraft } from "../../../parts/use-draft.js";
 import { useSend } from "../../../parts/use-send.js";
 import { Choice, termsOf, useRules } from "../ballot/ballot-terms.js";
-
-const fitsList = (mode: BallotMode): boolean => mode === "CONSENSUS" || mode === "RECORDED";
 
 /** Opens a ballot on each of these texts, with Undo. Roll-call and secret ballots go one at a time. */
 export function OpenStep({ rows }: { readonly rows: readonly Row[] }) {
@@ -29,12 +27,12 @@ export function OpenStep({ rows }: { readonly rows: readonly Row[] }) {
   const { twinsOf } = useTwins(item);
   const { ruleSet, rules } = useRules();
   const chosen = useDraft(`mode under ${item!.id}`, rules?.mode ?? "RECORDED");
-  const modes = rules?.modes.filter(fitsList) ?? [];
+  const modes = rules?.modes.filter(isListMode) ?? [];
   const running = list.rows.find(({ standing }) => standing === "running")?.ballot;
   const mode = running?.mode ?? modes.find((allowed) => allowed === chosen.text) ?? rules?.mode ?? "RECORDED";
   const majority = majorityFor(null, rules);
   const open = useOpening(termsOf(mode, majority, rules?.tallyVisibility ?? "TURNOUT"));
-  if (!fitsList(mode))
+  if (!isListMode(mode))
     return (
       <NextButton
         label={t("endorse.oneByOne")}
