@@ -112,9 +112,10 @@ describeInBrowser("a commission of 12 members on an empty server", () => {
       await press("Open the conference");
       await page.getByText("Nothing needs you now").waitFor();
       await follow("Enter: Plenary");
-      await phone.locator(".asked .is-main").click();
       for (const one of others) await expectSuccess(one.mutate("checkIn", { roundTableId: plenary!.id }));
       await press("Open the meeting");
+      // The conference is a month away, so the phone offers the check-in only now.
+      await phone.locator(".asked .is-main").click();
       await press("Agenda", phone);
       await press("Propose a text", phone);
       await phone.getByLabel("Title").fill("Shared gauges");
