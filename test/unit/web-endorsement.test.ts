@@ -3,6 +3,7 @@ import { afterObjection, isFinalTie } from "../../clients/web/src/features/chair
 import { endorsingStep, rowsOf } from "../../clients/web/src/features/chair/endorsement.js";
 import { inTurn } from "../../clients/web/src/features/chair/several-ballots.js";
 import { usualTerms } from "../../clients/web/src/features/chair/usual-terms.js";
+import { ballotsInOrder } from "../../clients/web/src/features/delegation/viewer.js";
 import { sceneOf } from "../../clients/web/src/pages/hall/scene.js";
 import { jointBallots } from "../../clients/web/src/parts/ballot/joint-ballots.js";
 
@@ -70,6 +71,17 @@ it("returns to the cards when a second split has brought priorities", () => {
     return sceneOf({ state: "OPEN", agendaItems: [returned] } as any, 60 * 60_000).kind;
   };
   expect([1, 50].map(sceneAfterReportAt)).toEqual(["ballot", "cards"]);
+});
+
+it("takes the results off the phones when a second split has brought priorities", () => {
+  const shownAfterReportAt = (minute: number): readonly string[] => {
+    const item = {
+      ...itemWith([ballot(2, 5)], [ballot(3, 6)]),
+      priorityTable: { reports: [{ reportedAt: at(minute) }] },
+    };
+    return ballotsInOrder({ kind: "PLENARY", agendaItems: [item] } as any);
+  };
+  expect([1, 50].map(shownAfterReportAt)).toEqual([["at 2", "at 3"], []]);
 });
 
 const objected = ballot(1, 2, { decision: { outcome: "NOT_ADOPTED" } });

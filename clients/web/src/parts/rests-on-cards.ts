@@ -19,9 +19,15 @@ interface ItemWithTexts extends Item {
 /** Whether the room has not gone on from the cards to merging the texts or deciding on them. A second split begins this anew. */
 export function isHearingRegions(item: ItemWithTexts | undefined): boolean {
   if (!item || !restsOnCards(item)) return false;
-  const { recommendations: texts, priorityTable } = item;
-  const ballots = texts.flatMap((text) => text.ballots);
-  if (ballots.length === 0) return texts.every(({ state }) => state !== "MERGED");
+  const texts = item.recommendations;
+  return texts.some(({ ballots }) => ballots.length > 0)
+    ? hasReportAfterBallots(item)
+    : texts.every(({ state }) => state !== "MERGED");
+}
+
+/** Whether the regions have reported since the last ballot on the item, whose result is then no longer news. */
+export function hasReportAfterBallots({ recommendations, priorityTable }: ItemWithTexts): boolean {
+  const ballots = recommendations.flatMap((text) => text.ballots);
   return (
     priorityTable?.reports.some(({ reportedAt }) => ballots.every(({ openedAt }) => openedAt < reportedAt)) ?? false
   );

@@ -1,6 +1,7 @@
 import type { DelegateBallotQuery, DelegateRoundTableQuery } from "../../api/generated/types.js";
 import type { Key } from "../../messages/messages.js";
 import { type JointBallot, jointBallots } from "../../parts/ballot/joint-ballots.js";
+import { hasReportAfterBallots } from "../../parts/rests-on-cards.js";
 import { focusedText } from "../../parts/text/focus.js";
 
 export type RoundTable = NonNullable<DelegateRoundTableQuery["roundTable"]>;
@@ -110,7 +111,7 @@ export function voteChangeMessage({ mode, ruleSet }: Ballot): Key {
 /** Returns the ids of the open ballots, newest first. If none is open, returns the last one on the current item, unless that is an agreement. */
 export function currentBallots(roundTable: RoundTable): readonly string[] {
   const open = roundTable.agendaItems.flatMap(ballotsOn).filter(isTakingVotes);
-  const item = currentItem(roundTable);
+  const item = itemWithResults(roundTable);
   const newestFirst = (ballots: ReturnType<typeof ballotsOn>) =>
     ballots.toSorted((a, b) => Date.parse(b.openedAt) - Date.parse(a.openedAt));
   const current = open.length > 0 || !item ? newestFirst(open) : newestFirst(ballotsOn(item)).slice(0, 1);
@@ -126,8 +127,14 @@ export function ballotsInOrder(roundTable: RoundTable): readonly string[] {
 
 /** Returns the ballots that the plenary decides together, also after their results. */
 export function listedBallots(roundTable: RoundTable): readonly JointBallot[] {
-  const joint = roundTable.kind === "PLENARY" ? jointBallots(currentItem(roundTable)) : [];
+  const joint = roundTable.kind === "PLENARY" ? jointBallots(itemWithResults(roundTable)) : [];
   return currentBallots(roundTable).every((id) => joint.some((ballot) => ballot.id === id)) ? joint : [];
+}
+
+/** Returns the current item, unless a second split has brought the room something newer than its results. */
+function itemWithResults(roundTable: RoundTable): Item | undefined {
+  const item = currentItem(roundTable);
+  return item && !hasReportAfterBallots(item) ? item : undefined;
 }
 
 const ballotsOn = ({ recommendations }: Item) => recommendations.flatMap(({ ballots }) => ballots);
