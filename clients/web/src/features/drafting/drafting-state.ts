@@ -39,3 +39,7 @@ export function withoutPosition({ supporterIds, opponentIds }: Amendment, seats:
     isPresent && kind === "MEMBER" && !answered.has(id) ? id : [],
   );
 }
+
+/** A region has adopted each side of a difference that a merge has left, so "nobody opposes" would mislead before the first position. */
+export const showsPositions = ({ mergeDifference, supporterIds, opponentIds }: Amendment): boolean =>
+  !mergeDifference || supporterIds.length + opponentIds.length > 0;

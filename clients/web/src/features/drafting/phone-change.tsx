@@ -8,7 +8,7 @@ import { useSend } from "../../parts/use-send.js";
 import { EnteredByStaff } from "../amendments/entered-by-staff.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
 import { type TextStore, unlessShown, untilShown } from "./use-drafting.js";
-import { type Drafting, stanceOf } from "./drafting-state.js";
+import { type Drafting, showsPositions, stanceOf } from "./drafting-state.js";
 import { headingOf } from "./labels.js";
 import type { Change } from "./outline.js";
 import { AmendmentButtons } from "../corrections/buttons.js";
@@ -36,6 +36,8 @@ export function ChangeRow({ change, textId, store, viewer }: ChangeRowProps) {
   const support = t("drafting.count.SUPPORT", { count: supporterIds.length });
   const opposition =
     opponentIds.length > 0 ? t("drafting.count.OPPOSE", { count: opponentIds.length }) : t("drafting.nobodyOpposes");
+  // The line keeps its height, so that the first position does not move the buttons.
+  const positions = showsPositions(change.amendment) ? `${support} · ${opposition}` : "\u00a0";
   return (
     <li>
       <div className="drafting-change" role="group" aria-labelledby={heading} aria-busy={isSending}>
@@ -46,7 +48,7 @@ export function ChangeRow({ change, textId, store, viewer }: ChangeRowProps) {
             </b>{" "}
             <small>{note}</small>
           </p>
-          <small className="number">{isSending ? t("drafting.sending") : `${support} · ${opposition}`}</small>
+          <small className="number">{isSending ? t("drafting.sending") : positions}</small>
         </div>
         {maySpeakForDelegation(viewer) &&
           (["SUPPORT", "OPPOSE"] as const).map((stance) => (

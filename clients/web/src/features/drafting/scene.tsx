@@ -8,6 +8,7 @@ import { Multilingual, Title, useHallLanguages } from "../hall/hall-languages.js
 import { PageNumber, usePagination } from "../hall/pagination.js";
 import type { HallRoundTable } from "../hall/types.js";
 import { Count, progressOf } from "./brackets.js";
+import { showsPositions } from "./drafting-state.js";
 import { headingOf, numberIn } from "./labels.js";
 import { LatestCorrection } from "./latest-correction.js";
 import { type Change, leadInOf, type Outline, type Passage } from "./outline.js";
@@ -118,8 +119,12 @@ function Positions({ changes }: { readonly changes: readonly Change[] }) {
           <li key={id}>
             <h3 dir="auto">{words}</h3>
             <small>{note}</small>
-            <Count stance="SUPPORT" count={supporterIds.length} />
-            <Count stance="OPPOSE" count={opponentIds.length} />
+            {showsPositions(change.amendment) && (
+              <>
+                <Count stance="SUPPORT" count={supporterIds.length} />
+                <Count stance="OPPOSE" count={opponentIds.length} />
+              </>
+            )}
           </li>
         );
       })}

@@ -3,7 +3,7 @@ import { useProgress } from "../../../features/chair/progress.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { Count } from "../../../features/drafting/brackets.js";
 import { useDesk } from "../../../features/drafting/chair-context.js";
-import { withoutPosition } from "../../../features/drafting/drafting-state.js";
+import { showsPositions, withoutPosition } from "../../../features/drafting/drafting-state.js";
 import { draftingStep } from "../../../features/drafting/drafting-step.js";
 import { FITS_ROW, headingOf, proposerOf, shortened, someOf } from "../../../features/drafting/labels.js";
 import type { Change, Passage } from "../../../features/drafting/outline.js";
@@ -40,7 +40,7 @@ export function ChangeCards({ passage: { changes } }: { readonly passage: Passag
             <p className="change-card-words">
               <bdi>{words}</bdi> <small>{note}</small>
             </p>
-            <Positions change={change} />
+            {showsPositions(change.amendment) && <Positions change={change} />}
             {text && details && <LengthWarning paragraphs={text.currentVersion.original} amendment={details} />}
           </li>
         );

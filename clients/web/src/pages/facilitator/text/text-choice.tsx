@@ -15,7 +15,7 @@ export function TextChoice({ isOfList = false }: { readonly isOfList?: boolean }
   const actions = useTextListActions();
   const texts = item?.recommendations ?? [];
   const own = drafts.filter(({ agendaItemId }) => agendaItemId === item?.id);
-  const ids = [...texts, ...own].map(({ id }) => id);
+  const ids = [...texts.filter(({ state }) => state !== "MERGED"), ...own].map(({ id }) => id);
   const shownId = isOfList ? "" : (draftId ?? textId ?? "");
   if (ids.length === 0 && actions.every(({ lack }) => lack)) return null;
   const label = ids.includes(shownId)
