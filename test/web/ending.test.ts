@@ -116,6 +116,9 @@ describeInBrowser("the ending of a meeting", () => {
     const { AFRICA: africa, EUROPE: europe } = await split(chair, agendaItemId);
     const { topicIds } = await rankInRegion(chair, heads["KE"]!, africa!, ["Training", "Money"]);
     await change(chair, "renameIdeaTopic", { topicId: topicIds[0], locale: "FR", title: "Formation" });
+    const [topicId] = (await rankInRegion(chair, heads["FR"]!, europe!, ["Money", "Fuel"])).topicIds;
+    for (const [locale, words] of Object.entries({ EN: "Too little money. ", FR: "Trop peu de moyens. " }))
+      await change(chair, "renameIdeaTopic", { topicId, locale, title: words.repeat(8).trim() });
     await adoptInRegion(chair, heads["KE"]!, africa!, "Ports");
     await adoptInRegion(chair, heads["FR"]!, europe!, "Ports");
     await bringBack(chair, agendaItemId);
@@ -134,7 +137,8 @@ describeInBrowser("the ending of a meeting", () => {
     const { page: laptop } = await environment.visit(meeting.accessCode, `/table/${roundTableId}`);
     await expectText(laptop, /Ports\s+By consensus\s+From: \W?Africa\W+and\W+Europe/);
     const { page: hall } = await environment.visit(accessCode, `/table/${roundTableId}`, { width: 1920, height: 1080 });
-    await expectText(hall, /Training\s+Formation/);
+    await expectText(hall, /Training\s+Formation[^]*Too little money/);
+    expect(await screenText(hall)).not.toMatch(/Trop peu|Les régions/);
     await expectText(hall, /From: \W?Africa, Europe[^]*Afrique, Europe[^]*Urges members[^]*Exhorte les membres/);
   });
 });

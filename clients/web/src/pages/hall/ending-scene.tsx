@@ -1,7 +1,7 @@
 import "./ending-scene.css";
 import type { ReactNode } from "react";
 import type { Locale } from "../../api/generated/types.js";
-import { type Agreed, resultOf, type Text, type Titled } from "../../features/ending/agreed.js";
+import { type Agreed, type Ranking, resultOf, type Text, type Titled } from "../../features/ending/agreed.js";
 import { AdoptedWording, NotAgreed, RankedTopics, Seal } from "../../features/ending/ending-parts.js";
 import { shortWordingOf, useAgreed } from "../../features/ending/use-agreed.js";
 import { Multilingual, useHallLanguages } from "../../features/hall/hall-languages.js";
@@ -9,6 +9,7 @@ import { PageNumber, usePagination } from "../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import { isRightToLeft, type Language, t } from "../../messages/messages.js";
 import { Mark } from "../../parts/ballot/mark.js";
+import { isLong } from "../../parts/topic-title.js";
 import { BreakScene } from "./break-scene.js";
 
 /** Largest and smallest text size, as fractions of the screen height. */
@@ -31,6 +32,13 @@ export function EndingScene({ roundTable }: { readonly roundTable: HallRoundTabl
   const titleOf = ({ id, title }: Titled): ReactNode => (
     <Multilingual text={({ language }) => titles.get(language)?.get(id) ?? title} />
   );
+  // In four languages, one long idea or its heading would fill a page.
+  const titleIn = (ranking: Ranking, titled: Titled): ReactNode =>
+    (titled === ranking ? ranking.topics : [titled]).some(({ title }) => isLong(title)) ? (
+      <bdi>{titled.title}</bdi>
+    ) : (
+      titleOf(titled)
+    );
   return (
     <>
       <div className="hall-ending-head">
@@ -44,7 +52,7 @@ export function EndingScene({ roundTable }: { readonly roundTable: HallRoundTabl
         {agreed.rankings.length > 0 && (
           <Column heading={t("ending.priorities")} content={all.map(({ rankings }) => rankings)}>
             {agreed.rankings.map((ranking) => (
-              <RankedTopics key={ranking.id} ranking={ranking} titleOf={titleOf} />
+              <RankedTopics key={ranking.id} ranking={ranking} titleOf={(titled) => titleIn(ranking, titled)} />
             ))}
           </Column>
         )}
