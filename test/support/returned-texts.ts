@@ -5,6 +5,8 @@ import { change, read } from "./structure.js";
 
 const REGIONS = { KE: "AFRICA", ZM: "AFRICA", BR: "AMERICAS", JP: "ASIA_SOUTH_PACIFIC", FR: "EUROPE" } as const;
 
+type Sent = readonly [country: keyof typeof REGIONS, title: string, text: string];
+
 /** The texts that `meetAndReturn` brings back by default, each with the country that proposes it. */
 export const REGIONAL_TEXTS = [
   ["KE", "Faster replies", "Asks the Secretariat for one request form.\n\nUrges bureaus to answer within 48 hours."],
@@ -14,7 +16,7 @@ export const REGIONAL_TEXTS = [
 ] as const;
 
 /** Opens a meeting of five countries, whose regions adopt these texts and bring them to the plenary. */
-export async function meetAndReturn(server: TestServer, input: object = {}, texts = REGIONAL_TEXTS) {
+export async function meetAndReturn(server: TestServer, input: object = {}, texts: readonly Sent[] = REGIONAL_TEXTS) {
   const meeting = await openMeeting(server, Object.keys(REGIONS).join(" "), { decisionMethod: "CONSENSUS", ...input });
   const { chair, heads, agendaItemId, roundTableId } = meeting;
   await chair.mutate("takeUpAgendaItem", { agendaItemId });

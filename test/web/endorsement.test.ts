@@ -6,7 +6,7 @@ import { recountAfter } from "../support/recount.js";
 import { meetAndReturn } from "../support/returned-texts.js";
 import { freePort, startServer } from "../support/server-process.js";
 import { step } from "../support/step.js";
-import { change } from "../support/structure.js";
+import { change, read } from "../support/structure.js";
 import { filledButton, named, openSettings, showStep, takeStep, undo } from "./chair-page.js";
 import {
   describeInBrowser,
@@ -19,6 +19,7 @@ import {
   type TestEnvironment,
 } from "./environment.js";
 import { operationOf } from "./requests.js";
+import { translateAtDesk } from "./translator.js";
 
 type Meeting = Awaited<ReturnType<typeof meetAndReturn>>;
 
@@ -176,6 +177,36 @@ describeInBrowser("the plenary endorses the texts of its regions", () => {
     await confirm(chair, "Adopt 2 texts");
     await filledButton(chair, "Translations").waitFor();
     expect(await statesIn(meeting)).toEqual(["PROPOSED", "ENDORSED DECLARED", "ENDORSED DECLARED", "PROPOSED"]);
+    await close({ chair });
+  }, 120_000);
+
+  it("behind a language gate, after a merge, by translating at the desk", async () => {
+    const within = (hours: number): string => `Urges bureaus to answer preservation requests within ${hours} hours.`;
+    const meeting = await meetAndReturn(environment.server, { workingLanguages: ["EN", "FR"] }, [
+      ["KE", "Faster replies", within(48)],
+      ["BR", "Quick answers", within(72)],
+    ]);
+    const { chair: staff, conferenceId, heads, roundTableId } = meeting;
+    await change(staff, "changeRules", { conferenceId, bodies: [{ kind: "PLENARY", hasLanguageGate: true }] });
+    const chair = await openChair(meeting);
+    for (const label of ["Compare similar texts", "Merge", "Let the room choose"]) await takeStep(chair, label);
+    await filledButton(chair, /^Close/).waitFor();
+    const [{ id: ballotId }] = (await read(staff, "roundTable", roundTableId, "openBallots { id }")).openBallots;
+    for (const head of Object.values(heads)) await change(head, "castVote", { ballotId, choice: "FOR" });
+    for (const label of ["Close and announce", "Take off all screens"]) await takeStep(chair, label);
+    await expectText(rowOf(chair, "Faster replies"), /waits for checked translations: \W*French/);
+    const [desk] = await Promise.all([chair.waitForEvent("popup"), takeStep(chair, "Translations")]);
+    await translateAtDesk(desk, "Faster replies", "fr", "Des réponses plus rapides");
+    await translateAtDesk(desk, within(72), "fr", "Exhorte les bureaux à répondre aux demandes dans les 72 heures.");
+    await expectText(rowOf(chair, "Faster replies"), /until the secretariat has checked the translations: \W*French/);
+    await takeStep(chair, "Check the translation");
+    for (const name of ["File the translation …", "Yes, it is checked"])
+      await desk.getByRole("button", { name }).click();
+    await takeStep(chair, "Endorse 1 text");
+    await takeStep(chair, "No objection: adopt …");
+    await confirm(chair, "No objection: adopt");
+    await takeStep(chair, "Announce the result");
+    await expectValue(async () => (await meeting.texts()).at(-1).state, "ENDORSED");
     await close({ chair });
   }, 120_000);
 

@@ -101,7 +101,9 @@ describeInBrowser("twins in the plenary", () => {
     for (const screen of [page, hall, phone]) {
       await screen.getByText(named("Merged from Africa and Americas").name).waitFor();
       await expectValue(() => plainText(screen, ".bracket"), "[48] [72 (Americas)]");
+      await expectCount(screen.getByText("Nobody opposes"), 0);
     }
+    await expectValue(() => plainText(page, ".text-choice"), "Text 1 of 1");
     await takeStep(page, "Let the room choose");
     for (const screen of [page, hall, phone])
       await expectValue(() => plainText(screen, ".meaning-of-votes"), "Yes 72 hours Americas No 48 hours Africa");
@@ -201,7 +203,7 @@ describeInBrowser("twins in the plenary", () => {
     };
     await change(chair, "fileTranslation", { ...translation, isConformed: false });
     await page.getByRole("heading", { name: "Two similar texts" }).waitFor();
-    await expectCount(filledButton(page, "Merge"), 0);
+    await filledButton(page, "Check the translation").waitFor();
     await change(chair, "fileTranslation", { ...translation, isConformed: true });
     await takeStep(page, "Merge");
     await filledButton(page, "Let the room choose").waitFor();

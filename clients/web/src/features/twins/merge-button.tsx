@@ -1,9 +1,10 @@
 import { TextsMergeDocument } from "../../api/generated/twins.js";
 import { t } from "../../messages/messages.js";
+import { labelOfAction } from "../chair/actions.js";
 import { hasOpenChanges } from "../chair/disagreement.js";
 import { NextButton } from "../chair/next-button.js";
-import { openDesk } from "../chair/open-desk.js";
 import { useRoundTable } from "../chair/round-table-context.js";
+import { translatingAction } from "../chair/translating-action.js";
 import { useAct } from "../chair/use-act.js";
 import { useDiscuss } from "../chair/use-discuss.js";
 import { inputOf, type MergePlan } from "./merge-plan.js";
@@ -35,15 +36,11 @@ export function MergeButton({ pair }: { readonly pair: Pair }) {
         onPress={async () => (await discuss(amended.id)) && goTo({})}
       />
     );
-  if (!plan)
-    return (
-      <NextButton
-        key="translate"
-        label={t("action.translations")}
-        note={note(t("twins.translateFirst"))}
-        onPress={() => openDesk(roundTable.id)}
-      />
-    );
+  if (!plan) {
+    const translating = translatingAction(roundTable, sources);
+    const label = labelOfAction(translating);
+    return <NextButton key={label} label={label} note={note(t("twins.translateFirst"))} onPress={translating.run} />;
+  }
   const merge = async (planned: MergePlan): Promise<void> => {
     const input = { ...inputOf(planned), agendaItemId: item!.id, title: title.text.trim() || title.present };
     const merged = (await act(TextsMergeDocument, { input }))?.recommendation;

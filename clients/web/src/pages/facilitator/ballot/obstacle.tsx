@@ -1,12 +1,13 @@
 import { useLocation } from "wouter";
 import { FacilitatorConferenceStateDocument } from "../../../api/generated/facilitator.js";
+import { labelOfAction } from "../../../features/chair/actions.js";
 import { NextButton } from "../../../features/chair/next-button.js";
-import { openDesk } from "../../../features/chair/open-desk.js";
 import { usePanel } from "../../../features/chair/panel-context.js";
 import { useProgress } from "../../../features/chair/progress.js";
 import { missingLanguages, type Obstacle } from "../../../features/chair/questions.js";
 import { type RoundTable, useRoundTable } from "../../../features/chair/round-table-context.js";
 import { nextText } from "../../../features/chair/situation.js";
+import { translatingAction } from "../../../features/chair/translating-action.js";
 import type { TextDetails } from "../../../features/chair/types.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { QUOTAS } from "../../../features/limits/limits.js";
@@ -34,6 +35,7 @@ export function ObstacleStep({ obstacle, of }: { readonly obstacle: Obstacle; re
     show("people");
     requestAnimationFrame(() => document.getElementById("side-body")?.focus());
   };
+  const translating = translatingAction(roundTable, text ? [text] : []);
   const ways: Record<Obstacle, readonly [label: string, run: () => unknown] | undefined> = {
     conference: myParticipation?.isSecretariat
       ? [t("action.setUp"), () => navigate(`/conference/${id}/set-up`)]
@@ -41,7 +43,7 @@ export function ObstacleStep({ obstacle, of }: { readonly obstacle: Obstacle; re
     ballots: undefined,
     credentials: [t("obstacle.why"), opening(NobodyMayVoteDialog, {})],
     quorum: [t("action.toPeople"), showPeople],
-    languages: [t("action.translations"), () => openDesk(roundTable.id)],
+    languages: [labelOfAction(translating), translating.run],
     draftingGroup: toOtherText,
     sponsors: toOtherText,
     operative: toOtherText,
@@ -63,6 +65,8 @@ export function sentenceOn(obstacle: Obstacle, text: TextDetails | null, { quoru
   if (obstacle === "sponsors")
     return t("obstacle.sponsors", { has: text!.sponsors.length, required: conference.ruleSet.minimumSponsors });
   if (obstacle !== "languages") return t(`obstacle.${obstacle}`);
-  const languages = missingLanguages(text!).map(({ locale }) => enumLabel("language", locale));
-  return t("obstacle.languages", { languages: list(languages) });
+  const missing = missingLanguages(text!);
+  const languages = list(missing.map(({ locale }) => enumLabel("language", locale)));
+  const areDrafts = missing.every(({ conformity }) => conformity === "DRAFT");
+  return t(areDrafts ? "obstacle.unchecked" : "obstacle.languages", { languages });
 }

@@ -3,10 +3,10 @@ import { ActionMenu } from "../../../features/chair/action-menu.js";
 import { action, unless, useNeeds } from "../../../features/chair/actions.js";
 import type { Row } from "../../../features/chair/endorsement.js";
 import { InlineAction } from "../../../features/chair/inline-action.js";
-import { openDesk } from "../../../features/chair/open-desk.js";
 import { useProgress } from "../../../features/chair/progress.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useText } from "../../../features/chair/text-query.js";
+import { translatingAction } from "../../../features/chair/translating-action.js";
 import type { Ballot, TextDetails } from "../../../features/chair/types.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { CredentialsWarning } from "../../../features/limits/warnings.js";
@@ -192,13 +192,10 @@ function Notes({
       </>
     );
   if (standing === "changes" || standing === "objected") return <p className="notice">{t("vote.changesFirst")}</p>;
-  const translate = action("translations", unless(standing === "languages", "oneLanguage"), () =>
-    openDesk(roundTable.id),
-  );
   return (
     <p className="notice is-warning leads-on">
       <span>{sentenceOn(standing, text, roundTable)}</span>
-      <InlineAction action={translate} />
+      {standing === "languages" && <InlineAction action={translatingAction(roundTable, [text])} />}
     </p>
   );
 }
