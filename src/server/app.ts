@@ -40,7 +40,7 @@ import { repeat } from "../platform/kernel/repeat.js";
 import { Sequencer } from "../audit-trail/sequencer.js";
 import { readinessCheck } from "./readiness.js";
 import { DEMO_INTERVALS, DemoMeeting } from "./demo-meeting.js";
-import { demoRoute } from "./demo-route.js";
+import { demoRoutes } from "./demo-route.js";
 import { RehearsalProcess, urlOf } from "./rehearsal-process.js";
 import { buildRotundaSchema } from "./schema.js";
 import { createServices, type ServerServices } from "./services.js";
@@ -111,7 +111,7 @@ export async function createApp(
   const options: RequestHandlerOptions = {
     ...common,
     apollo,
-    ...pagesAndFiles(config, infrastructure, services, common, demo && demoRoute(demo, allowsOrigin)),
+    ...pagesAndFiles(config, infrastructure, services, common, demo && demoRoutes(demo, allowsOrigin)),
     connections,
     eventStreams: live.streams,
     allowsOrigin,
@@ -147,15 +147,12 @@ function pagesAndFiles(
   { database }: Infrastructure,
   { routes }: ServerServices,
   { schema, makeContext }: CommonOptions,
-  demo: HttpRoute | null,
+  demo: readonly HttpRoute[] | null,
 ): Pick<RequestHandlerOptions, "webApp" | "manual" | "playground" | "routes"> {
   const built = join(packageRoot(), "dist/clients");
   const reference = loadReference(join(built, "reference"), config.introspection);
   return {
-    routes: [
-      ...routes({ schema, contextOf: (principal) => makeContext(principal, "", null) }),
-      ...(demo ? [demo] : []),
-    ],
+    routes: [...routes({ schema, contextOf: (principal) => makeContext(principal, "", null) }), ...(demo ?? [])],
     webApp: config.web ? loadWebApp(join(built, "web"), demo !== null) : null,
     manual: config.web || config.playground ? new Manual(packageRoot(), config.introspection) : null,
     playground: config.playground

@@ -103,6 +103,12 @@ export class DemoMeeting {
     return entry;
   }
 
+  /** Returns the plenary of the meeting that is being played or has come to its end. Null if there is none, or it has broken off. */
+  async plenaryId(): Promise<string | null> {
+    const { meeting, isOver } = this;
+    return meeting && (!isOver || (await hasEnded(this.dependencies.database, meeting))) ? meeting.plenaryId : null;
+  }
+
   async stop(): Promise<void> {
     this.isClosed = true;
     clearInterval(this.timer);

@@ -13,8 +13,13 @@ const PEOPLE: Readonly<Record<string, string>> = {
   secretariat: "secretariat",
 };
 
-/** The entrance of the demo's live meeting. It gives an access code to anybody, so only servers with demo data have it. */
-export function demoRoute(meeting: DemoMeeting, allowsOrigin: OriginCheck): HttpRoute {
+/** The addresses of the demo's live meeting. They give an access code to anybody, so only servers with demo data have them. */
+export const demoRoutes = (meeting: DemoMeeting, allowsOrigin: OriginCheck): HttpRoute[] => [
+  entranceRoute(meeting, allowsOrigin),
+  meetingRoute(meeting),
+];
+
+function entranceRoute(meeting: DemoMeeting, allowsOrigin: OriginCheck): HttpRoute {
   return {
     method: "POST",
     path: /^\/demo\/(?<role>chair|facilitator|delegate|secretariat|hall|plenary-hall)(\/(?<language>ar|en|fr|es))?$/,
@@ -30,5 +35,17 @@ export function demoRoute(meeting: DemoMeeting, allowsOrigin: OriginCheck): Http
       const accessCode = ref ? people[ref]!.accessCode : role === "hall" ? hallCode : plenaryHallCode;
       sendJson(response, 200, { accessCode, conferenceId, roundTableId: visitedId, plenaryId, isSplit });
     },
+  };
+}
+
+/** A tab stays signed in to its meeting after a restart. Here it learns that nobody plays that meeting any more. */
+function meetingRoute(meeting: DemoMeeting): HttpRoute {
+  return {
+    method: "GET",
+    path: /^\/demo\/meeting$/,
+    template: "/demo/meeting",
+    access: "public",
+    parallelRequests: Infinity,
+    handle: async (_, response) => sendJson(response, 200, { plenaryId: await meeting.plenaryId() }),
   };
 }

@@ -29,12 +29,14 @@ describe("the live meeting of the demo", () => {
   const server = useServer({ DEMO: "on" }, FAST);
   const demoCount = async () =>
     (await server.sql("SELECT FROM conference c JOIN series s ON s.id = c.series_id WHERE s.code = 'DEMO'")).length;
+  const playedPlenary = async () =>
+    ((await (await fetch(new URL("/demo/meeting", server.url))).json()) as any).plenaryId;
 
   it("does not begin for another site, an unknown role or a GET", async () => {
     expect((await post(server, "/demo/hall/en", { origin: "https://example.org" })).status).toBe(403);
     expect((await post(server, "/demo/administrator/en")).status).toBe(404);
     expect((await fetch(new URL("/demo/hall/en", server.url))).status).toBe(404);
-    expect(await demoCount()).toBe(0);
+    expect([await demoCount(), await playedPlenary()]).toEqual([0, null]);
   });
 
   it(
@@ -47,7 +49,7 @@ describe("the live meeting of the demo", () => {
       let watch = hall.follow();
 
       await step("two clicks at once begin one meeting, dated around today and marked as invented", async () => {
-        expect(desk.conferenceId).toBe(hall.conferenceId);
+        expect([desk.conferenceId, await playedPlenary()]).toEqual([hall.conferenceId, hall.plenaryId]);
         const query = "query ($id: ID!) { conference(id: $id) { title isDemo state startsOn endsOn } }";
         const { conference } = (await desk.client.send(query, { id: desk.conferenceId })).data;
         expect(conference).toMatchObject({
@@ -262,26 +264,41 @@ describe("the simulated delegations", () => {
       });
 
       const watching = zambia.follow();
+      let leading = watching;
       await step("a subscription wakes the meeting, and the simulated chair goes on to the return", async () => {
         await desk.until("the return", ({ splitItem }) => splitItem === null);
       });
 
       await step("a visitor takes the chair again, and they vote in several ballots at once", async () => {
         await Visitor.enter(server, "chair");
-        desk.follow();
+        leading = desk.follow();
         watching.stop();
         const { item } = await desk.read();
         const isOpened = ({ title }: any) => /^(Stopping|Standard)/.test(title);
-        // The language gate opens when the simulated secretariat has checked the translations.
-        const opens = async (recommendationId: string) => {
-          await sleep(200);
-          return !("code" in (await desk.client.mutate("openBallot", { recommendationId, mode: "RECORDED" })));
-        };
         for (const { id } of item.recommendations.filter(isOpened))
-          await eventually(() => opens(id), 60_000, "a ballot");
+          await act(desk, "openBallot", { recommendationId: id, mode: "RECORDED" });
         const turnouts = ({ item }: any) =>
           item.recommendations.filter(isOpened).map((one: any) => one.ballots[0].turnout.voted);
         await desk.until("all votes", (plenary) => turnouts(plenary).join() === "48,48");
+      });
+
+      await step("the simulated chair merges a twin that the visitor has amended, and endorses its words", async () => {
+        const isAfrican = ({ originRegions }: any) => originRegions[0].code === "AFRICA";
+        const { id, currentVersion } = (await desk.read()).item.recommendations.find(isAfrican);
+        const { paragraphId } = currentVersion.paragraphs[0];
+        const input = {
+          recommendationId: id,
+          expectedVersion: 1,
+          kind: "REPLACE",
+          paragraphId,
+          text: "Gravely alarmed,",
+        };
+        await act(zambia, "proposeAmendment", input);
+        (await Visitor.enter(server, "secretariat")).inPlenary.follow();
+        leading.stop();
+        const { agendaItems } = await desk.until("the end", (plenary) => plenary.state === "CLOSED" && plenary, LONG);
+        const states = agendaItems[0].recommendations.map(({ state }: any) => state);
+        expect(states.sort()).toEqual([...Array(4).fill("ENDORSED"), "MERGED", "MERGED"]);
         expect(problemsOf(server)).toEqual([]);
       });
     },

@@ -13,6 +13,7 @@ const STATE = `query ($id: ID!) {
       } } }
       recommendations {
         id state title(locale: EN) currentVersion { number originalLocale text(locale: FR) paragraphs { paragraphId } }
+        originRegions { code }
         comments(first: 100) { nodes { id body locale translations { locale } parentId } }
         amendments { id state supporterIds }
         ballots { id state mode openedAt declaredAt amendment { id } turnout { voted } decision { outcome } }

@@ -5,7 +5,11 @@ const split = (...steps: string[]) => ({
   splitItem: { regionalItems: steps.map((plannedStep) => ({ breakout: { plannedStep } })) },
 });
 const item = (fields: object) => ({ agendaItems: [{ state: "UNDER_DISCUSSION", recommendations: [], ...fields }] });
-const text = (state: string, ...ballots: object[]) => ({ state, ballots });
+const text = (state: string, ...ballots: object[]) => ({ state, ballots, originRegions: [] });
+const showing = (id: string, ...regions: string[]) => ({
+  ...item({ recommendations: regions.map((code) => ({ ...text("PROPOSED"), id: code, originRegions: [{ code }] })) }),
+  focus: { recommendationId: id },
+});
 const afterMerge = (...texts: object[]) => item({ recommendations: [text("MERGED"), ...texts] });
 const consensus = (state: string, outcome?: string) => ({ mode: "CONSENSUS", state, decision: outcome && { outcome } });
 const onChange = (state: string) => ({ mode: "RECORDED", state, amendment: {} });
@@ -24,7 +28,11 @@ it.each<[string | null, object]>([
   ["cards", item({ priorityTable: { rows: [{ isArranged: false }] } })],
   ["joining", item({ priorityTable: { rows: [{ isArranged: true }] } })],
   ["table", item({ showsPriorityTable: true })],
-  ["twins", { ...item({}), focus: {} }],
+  ["twins", showing("EUROPE", "AFRICA", "AMERICAS", "EUROPE")],
+  ["reading", showing("AMERICAS", "AFRICA", "AMERICAS", "EUROPE")],
+  ["reading", showing("EUROPE", "AMERICAS", "EUROPE")],
+  ["merged", afterMerge(text(WAITING, onChange("CANCELLED")))],
+  ["voting", afterMerge(text(WAITING, { mode: "RECORDED", state: "OPEN" }))],
   ["merged", afterMerge(text(WAITING))],
   ["choosing", afterMerge(text(WAITING, onChange("OPEN")))],
   ["settled", afterMerge(text(WAITING, onChange("DECLARED")))],
@@ -37,7 +45,16 @@ it.each<[string | null, object]>([
   [null, {}],
 ])("the caption of the demo is %s in its state", (caption, fields) => {
   const plenary: any = { state: "OPEN", splitItem: null, focus: null, agendaItems: [], ...fields };
-  expect(captionOf(plenary)).toBe(caption);
+  expect(captionOf(plenary, { isChair: false, hasStopped: false })).toBe(caption);
+});
+
+it.each<[string, object, boolean]>([
+  ["chairingRegions", split("IDEAS"), false],
+  ["chairing", item({}), false],
+  ["stopped", split("IDEAS"), true],
+  ["ended", { state: "CLOSED" }, true],
+])("the caption for a visitor in the chair is %s", (caption, plenary, hasStopped) => {
+  expect(captionOf(plenary as any, { isChair: true, hasStopped })).toBe(caption);
 });
 
 it("the caption quotes the priorities that were joined last, wherever their row stands", () => {

@@ -158,6 +158,12 @@ describeInBrowser("the demo", () => {
           await eventually("a result", async () => (await ide.answer()).includes('"agendaItems"'), PATIENCE);
           expect(sent.join()).toContain(roundTableId);
         });
+
+        await step("the caption says when the server has gone on to another meeting", async () => {
+          await page.route("**/demo/meeting", (route) => route.fulfill({ json: { plenaryId: null } }));
+          await page.getByText("no longer being simulated").waitFor();
+          await page.getByRole("button", { name: "Start again" }).waitFor();
+        });
         expect(server.output()).not.toContain("live meeting of the demo had errors");
       },
       2 * PATIENCE,

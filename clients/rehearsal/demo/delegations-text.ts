@@ -27,7 +27,8 @@ export function textActivities(scene: Scene): Activity[] {
     {
       name: "changes",
       seconds: 1,
-      after: 4,
+      // After an objection, the change is there before a visitor in the chair is asked to write one.
+      after: isReportBack ? 0 : 4,
       actions: texts.flatMap((text) => askForChange(scene, text, isReportBack)),
     },
     { name: "replies", seconds: 1, actions: item.recommendations.flatMap((text) => answerComments(scene, text)) },
@@ -49,8 +50,8 @@ export function opponentsOf(scene: Scene, { id, proposedBy, text }: Amendment): 
 function proposeText(scene: Scene, { id: agendaItemId, breakout, recommendations }: Item): Action[] {
   const { simulation, part, locale, cast } = scene;
   if (!breakout || recommendations.some(({ proposedBy }) => proposedBy.id === cast[0]!.delegationId)) return [];
-  const { isOpen, ranking, plan, plannedStep, topics } = breakout;
-  if (isOpen && (ranking?.isOpen !== false || (plan && plannedStep !== "TEXT"))) return [];
+  const { isOpen, ranking, plan, topics } = breakout;
+  if (isOpen && (ranking?.isOpen !== false || plan?.textMinutes === null)) return [];
   const wordings = [part.text.preamble, withWords(part.text, part.text.proposed)];
   const proposal = {
     agendaItemId,

@@ -22,9 +22,9 @@ query DemoItem($id: ID!) {
     ... on AgendaItem {
       id regionalItems { id } showsPriorityTable
       priorityTable { reports { topics { id title(locale: EN) } } rows { id isArranged } }
-      speakersList { isOpen interventions { id state delegation { id } } }
+      speakersList { interventions { id state delegation { id } } }
       breakout {
-        id isOpen plan { ideaMinutes } plannedStep timerEndsAt
+        id isOpen plan { textMinutes } plannedStep timerEndsAt
         topics { id title(locale: EN) } ranking { id isOpen answerCount priorityCount }
         ideas(first: 100) { edges { node { id supportCount delegation { id } } } }
       }

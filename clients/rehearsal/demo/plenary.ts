@@ -78,8 +78,9 @@ async function begin(meeting: Meeting, conferenceId: string): Promise<Opening> {
   const { locale } = meeting.audience();
   const agendaItemId = (await readPlenary(meeting)).agendaItems[0]!.id;
   const question = textIn(QUESTION, locale);
-  // So the filled button of a visitor who takes over asks for consensus too.
-  await simulation.mutate(chair, "ChangeRules", { conferenceId, bodies: [{ kind: "PLENARY", mode: "CONSENSUS" }] });
+  // So the filled button of a visitor asks for consensus too, and a visitor's words, which nobody translates, hold up no text.
+  const rules = { kind: "PLENARY", mode: "CONSENSUS", hasLanguageGate: false };
+  await simulation.mutate(chair, "ChangeRules", { conferenceId, bodies: [rules] });
   await simulation.mutate(chair, "TakeChair", { roundTableId: plenaryId });
   await simulation.mutate(chair, "TakeUpAgendaItem", { agendaItemId });
   await simulation.mutate(chair, "SplitByRegion", { agendaItemId, question, locale, ...SCHEDULE });

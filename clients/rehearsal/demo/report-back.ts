@@ -45,7 +45,8 @@ function* prioritySteps(scene: Scene, { id: agendaItemId, priorityTable, showsPr
 function* twinSteps(scene: Scene, item: Item, texts: readonly Text[]): Steps {
   const twins = texts.filter((text) => textTitled(scene.parts, text.title)?.isTwin && operativeOf(text));
   const [first, second] = twins;
-  if (!first || !second) return;
+  // The server merges only texts without open changes.
+  if (!first || !second || twins.some(({ amendments }) => amendments.some(isOpen))) return;
   for (const text of [first, second]) yield* showingSteps(scene, item, text);
   const locale = first.currentVersion.originalLocale;
   const paragraphs = [first, second].flatMap(({ currentVersion }) => currentVersion.paragraphs);
@@ -59,7 +60,7 @@ function* twinSteps(scene: Scene, item: Item, texts: readonly Text[]): Steps {
       .flatMap(({ paragraphId }) => (paragraphId === operativeOf(second) ? [] : paragraphId)),
     alternatives: [{ paragraphId: operativeOf(second), insteadOfId: operativeOf(first) }],
   };
-  yield step(scene, "MergeRecommendations", input, 0);
+  yield again(again(step(scene, "MergeRecommendations", input, 0), first), second);
 }
 
 function* changeSteps(scene: Scene, item: Item, text: Text): Steps {

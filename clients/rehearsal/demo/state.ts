@@ -21,7 +21,7 @@ interface RoundTableState {
 }
 
 export interface Item extends WithId {
-  readonly speakersList: { readonly isOpen: boolean; readonly interventions: readonly (WithState & OfDelegation)[] };
+  readonly speakersList: { readonly interventions: readonly (WithState & OfDelegation)[] };
   /** The copies of an item of the plenary that was split. */
   readonly regionalItems: readonly WithId[];
   readonly showsPriorityTable: boolean;
@@ -35,7 +35,7 @@ export interface Item extends WithId {
 
 export interface Breakout extends WithId {
   readonly isOpen: boolean;
-  readonly plan: object | null;
+  readonly plan: { readonly textMinutes: number | null } | null;
   readonly plannedStep: string | null;
   readonly timerEndsAt: string | null;
   readonly topics: readonly (WithId & { title: string })[];

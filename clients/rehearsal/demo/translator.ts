@@ -82,7 +82,7 @@ export class Translator {
   }
 }
 
-/** The plenary votes only on checked translations, and an adopted amendment makes them drafts again. */
+/** An adopted amendment makes translations drafts again, and the report would mark them as unchecked. */
 function checking({ simulation }: Scene, { id, currentVersion: { number } }: Text): Action {
   const secretariat = simulation.person("secretariat");
   const run = async (): Promise<unknown> => {

@@ -7,6 +7,7 @@ import type { Visit } from "../../parts/demo-visit.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { captionOf, lastJoined } from "./caption.js";
 import { useEntrance } from "./use-entrance.js";
+import { useHasStopped } from "./use-has-stopped.js";
 
 interface DemoCaptionProps {
   readonly session: Session;
@@ -23,9 +24,10 @@ function Caption({ session, visit: { role, plenaryId } }: DemoCaptionProps) {
   const { enter, state } = useEntrance(session);
   // The page may follow a region, so it gets no events of the plenary.
   const plenary = usePolledQuery(DemoPlenaryDocument, { id: plenaryId, locale: locale() }, 1).data?.roundTable;
-  const hasEnded = plenary?.state === "CLOSED";
-  const isChair = role === "facilitator" && !hasEnded;
-  const caption = isChair ? "chairing" : plenary && captionOf(plenary);
+  const hasStopped = useHasStopped(plenaryId);
+  const isChair = role === "facilitator";
+  const caption = plenary && captionOf(plenary, { isChair, hasStopped });
+  const hasEnded = caption === "ended" || caption === "stopped";
   const words =
     caption === "joining" ? t("demo.caption.joining", lastJoined(plenary!)) : caption && t(`demo.caption.${caption}`);
   const progress = state !== "idle" && t(state === "failed" ? "demo.failed" : "demo.beginning");
