@@ -1,3 +1,4 @@
+/** @import { Page } from "playwright-core" */
 /** @import { Camera } from "./camera.mjs" */
 
 /** @type {Record<string, number[]>} The screens that the documentation shows, with their width and height. */
@@ -14,7 +15,7 @@ export const DOCS_PICTURES = {
   "breakout-5-regions": [1440, 810],
 };
 
-/** @type {(camera: Camera) => Promise<void>} The wall of the live demo, when some regions vote and others have a result. */
+/** @type {(camera: Camera) => Promise<void>} The wall of the live demo, when some regions vote and others have a result, and the plenary after the return. */
 export async function takeLiveDemo(camera) {
   const page = await camera.open("/en", [1440, 810]);
   page.setDefaultTimeout(180_000);
@@ -22,6 +23,23 @@ export async function takeLiveDemo(camera) {
   await page.locator(`[data-card="result"] + [data-card="result"]`).waitFor();
   await page.locator(`[data-card="vote"]`).first().waitFor();
   await camera.save(page, "live-wall");
+  await page.setViewportSize({ width: 1440, height: 960 });
+  await takeAsChair(camera, page, "cards", ".brought-card", "back-1-cards");
+  await page.getByRole("button", { name: "Show the table" }).click();
+  await page.getByRole("button", { name: "Compare similar texts" }).click();
+  await page.locator(".comparison").waitFor();
+  await camera.save(page, "back-2-twins");
+  await page.getByRole("button", { name: "Hand the chair back" }).click();
+  await takeAsChair(camera, page, "takenOut", ".text-row[data-out] .standing", "back-3-endorse");
+}
+
+/** @type {(camera: Camera, page: Page, caption: string, ready: string, name: string) => Promise<void>} Takes over when the demo has this caption. */
+async function takeAsChair(camera, page, caption, ready, name) {
+  await page.locator(`[data-caption="${caption}"]`).getByRole("button").click();
+  await page.locator(`[data-caption="chairing"]`).waitFor();
+  await page.locator(ready).first().waitFor();
+  await page.waitForTimeout(1_500); // the words of the texts load after their rows
+  await camera.save(page, name);
 }
 
 /** @type {(camera: Camera, castVotes: () => Promise<void>) => Promise<void>} */
