@@ -1,6 +1,7 @@
 import { expect, it } from "@jest/globals";
 import { openBreakout, postIdea } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
+import { agree, replaceWords } from "../support/drafting.js";
 import { docxParagraphs, pdfWords } from "../support/file-contents.js";
 import { download } from "../support/files.js";
 import { adoptInRegion, decideText, mergeTexts, takeOut, textsTitled } from "../support/report-back.js";
@@ -68,13 +69,14 @@ it("the report has the decisions with their regions, then every region that met,
     await change(chair, "declareDecision", { ballotId });
   });
 
+  await agree(chair, await replaceWords(france, await idOf("Scanners"), "cars", "lorries"));
   await decideText(chair, await idOf("Scanners"));
   await change(chair, "closeRoundTable", { roundTableId });
   const words = (await report()).replace(/\S+\/R\.(\d+)/g, "R.$1");
 
   await step("decisions come first", async () => {
     expect(words).toContain("Report of the meeting\nDecisions on item 1: Borders\n");
-    expect(words).toContain("Scanners\nFrom: Africa\nR.2 · Adopted by consensus\n1.\tUrges");
+    expect(words).toContain("Scanners\nFrom: Africa · Changed in the plenary\nR.2 · Adopted by consensus\n1.\tUrges");
     expect(words).toContain("Fast replies\nMerged from the texts of: Africa, Europe\nR.6 · Adopted by consensus\n");
     expect(words).toContain("Fees\nR.5\nFrom: Europe\nNot adopted after a tie: 1 for, 1 against, 0 abstaining\n");
     expect(words).not.toMatch(/Objections|No consensus|Kenya|France|Provisional/);
@@ -85,6 +87,7 @@ it("the report has the decisions with their regions, then every region that met,
     expect(words).toMatch(
       /\nAfrica\n.*\n.*\n.*\n1\nTraining\n1 of 1\nForwarded text\n.*\nReplies\nR.1\nMerged into R.6\nAdopted\n/,
     );
+    expect(words).toContain("\nScanners\nR.2\nChanged in the plenary\nAdopted\n");
     expect(words).toContain("\nAmericas\nAmericas brought neither priorities nor a text to the plenary.\n");
     expect(words.trim()).toMatch(
       /\nRegisters\nR.4\nNot decided\n[^]*\nAttendance\n4 of 4 member delegations attended\.$/,
@@ -100,6 +103,17 @@ it("the report has the decisions with their regions, then every region that met,
           /undefined|null|plenary|Africa/,
         );
   });
+});
+
+it("a note says when priorities in other words were joined", async () => {
+  const { chair, roundTableId, agendaItemId } = await meet();
+  const report = () => wordsOf(chair, "report", roundTableId);
+  expect(await report()).not.toContain("joined under one title");
+  const fields = "priorityTable { reports { topics { id } } }";
+  const { reports } = (await read(chair, "agendaItem", agendaItemId, fields)).priorityTable;
+  const topicIds = [reports[0].topics[0].id, reports[1].topics[1].id];
+  await change(chair, "createPriorityRow", { roundTableId, topicIds, title: "Means" });
+  expect(await report()).toContain("joined under one title");
 });
 
 it("nobody gets the unpublished work of another region", async () => {

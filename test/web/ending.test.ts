@@ -78,7 +78,7 @@ describeInBrowser("the ending of a meeting", () => {
       expect(file.suggestedFilename()).toBe("report-HNCB-15-AFR-en.pdf");
       const record = phone.getByRole("button", { name: "Internal record, not for circulation" });
       const [internal] = await Promise.all([phone.waitForEvent("download"), record.click()]);
-      expect(internal.suggestedFilename()).toBe("full-report-HNCB-15-AFR-en.pdf");
+      expect(internal.suggestedFilename()).toBe("internal-record-HNCB-15-AFR-en.pdf");
     });
 
     await step("a corrigendum reaches both", async () => {

@@ -88,7 +88,9 @@ export class FileService {
     const content = await this.renderer.render(
       format === FileFormat.CSV ? { format, data: document.data! } : { format, pages: await withEmblem(query, pages!) },
     );
-    const name = [pathSegment(kind), document.reference.replace(/\W+/g, "-"), pathSegment(locale)].join("-");
+    // In a folder of downloads, a "full report" would look like the better file to pass on.
+    const label = kind === FileKind.FULL_REPORT ? "internal-record" : pathSegment(kind);
+    const name = [label, document.reference.replace(/\W+/g, "-"), pathSegment(locale)].join("-");
     response
       .setHeader("Content-Type", MEDIA_TYPES[format])
       .setHeader("Content-Length", content.length)

@@ -13,6 +13,7 @@ export const enReport = {
   "report.undecided": "Not decided",
   "report.reservations": "Reservations: {count}. Their words are in the summary record.",
   "report.from": "From: {names}",
+  "report.changed": "Changed in the plenary",
   "report.mergedFrom": "Merged from the texts of: {names}",
   "report.counted": "{outcome}: {for} for, {against} against, {abstain} abstaining",
   "report.tied": "{outcome} after a tie: {for} for, {against} against, {abstain} abstaining",
@@ -33,6 +34,8 @@ export const enReport = {
   "report.outcome": "Outcome",
   "report.question": "Question: “{question}”",
   "report.joint": "Leading and shared priorities",
+  "report.joined":
+    "Priorities that mean the same were joined under one title. The section of each region has its own words.",
   "report.regions": "Regions",
   "report.mostSupported": "Most supported ideas, as nobody named priorities",
   "report.countOf": "{count} of {total}",

@@ -14,6 +14,7 @@ export const esReport: typeof enReport = {
   "report.undecided": "Sin decidir",
   "report.reservations": "Reservas: {count}. Su texto figura en el acta resumida.",
   "report.from": "Origen: {names}",
+  "report.changed": "Modificado en el pleno",
   "report.mergedFrom": "Fusión de los textos de: {names}",
   "report.counted": "{outcome}: {for} a favor, {against} en contra, abstenciones: {abstain}",
   "report.tied": "{outcome} tras un empate: {for} a favor, {against} en contra, abstenciones: {abstain}",
@@ -34,6 +35,8 @@ export const esReport: typeof enReport = {
   "report.outcome": "Resultado",
   "report.question": "Pregunta: «{question}»",
   "report.joint": "Prioridades principales y comunes",
+  "report.joined":
+    "Las prioridades de igual sentido se unieron bajo un solo título. La sección de cada región conserva sus propias palabras.",
   "report.regions": "Regiones",
   "report.mostSupported": "Ideas con más apoyo, a falta de prioridades",
   "report.countOf": "{count} de {total}",

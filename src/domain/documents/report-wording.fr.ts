@@ -14,6 +14,7 @@ export const frReport: typeof enReport = {
   "report.undecided": "Sans décision",
   "report.reservations": "Réserves : {count}. Leur texte figure dans le compte rendu.",
   "report.from": "Origine\u00a0: {names}",
+  "report.changed": "Modifié en plénière",
   "report.mergedFrom": "Fusion des textes de\u00a0: {names}",
   "report.counted": "{outcome}\u00a0: {for} pour, {against} contre, abstentions\u00a0: {abstain}",
   "report.tied":
@@ -35,6 +36,8 @@ export const frReport: typeof enReport = {
   "report.outcome": "Résultat",
   "report.question": "Question\u00a0: «\u00a0{question}\u00a0»",
   "report.joint": "Priorités principales et communes",
+  "report.joined":
+    "Les priorités de même sens ont été réunies sous un seul titre. La section de chaque région garde ses propres termes.",
   "report.regions": "Régions",
   "report.mostSupported": "Idées les plus soutenues, faute de priorités citées",
   "report.countOf": "{count} sur {total}",

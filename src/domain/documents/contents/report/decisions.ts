@@ -62,10 +62,11 @@ function adoptedBlocks(text: Text, wording: Wording): Block[] {
   ];
 }
 
-function originOf({ bodies, mergedSymbols }: Text, wording: Wording): string | null {
+function originOf({ bodies, mergedSymbols, isChanged }: Text, wording: Wording): string | null {
   if (bodies.length === 0) return null;
   const names = wording.list(bodies.map(({ name }) => name));
-  return wording.text(mergedSymbols.length > 0 ? "report.mergedFrom" : "report.from", { names });
+  const origin = wording.text(mergedSymbols.length > 0 ? "report.mergedFrom" : "report.from", { names });
+  return isChanged ? factLine([origin, wording.text("report.changed")], wording) : origin;
 }
 
 function tableOf(texts: readonly Text[], { agendaItems }: Meeting, wording: Wording): Block[] {

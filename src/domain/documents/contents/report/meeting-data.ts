@@ -84,6 +84,8 @@ export interface Text {
   readonly bodies: readonly Body[];
   /** The symbols of the texts that were merged into it, and of their own sources. */
   readonly mergedSymbols: readonly string[];
+  /** Whether it came from regions, and no longer has the words with which it arrived or was merged. */
+  readonly isChanged: boolean;
 }
 
 export async function readMeeting(query: Query): Promise<Meeting> {
@@ -107,6 +109,7 @@ export async function readTexts(query: Query, id: string): Promise<Text[]> {
       ...text,
       decision: (attempts.has(text.id) ? attempts.get(text.id) : history?.decision) ?? null,
       bodies: history?.originRegions ?? [],
+      isChanged: history !== undefined && history.originRegions.length > 0 && history.currentVersion.number > 1,
       mergedSymbols: ancestors.flatMap(({ relation, symbol }) => (relation === "MERGED" ? symbol : [])),
     };
   });
@@ -165,7 +168,7 @@ const HISTORIES = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
     recommendations {
       id decision { ${DECISION} proof { isIntact } }
-      originRegions { ${REGION} } lineage { ancestors { relation symbol } }
+      currentVersion { number } originRegions { ${REGION} } lineage { ancestors { relation symbol } }
     }
     undecided: recommendations(filterBy: { state: [UNDER_CONSIDERATION] }) {
       id ballots { state amendment { id } decision { ${DECISION} } }
@@ -173,10 +176,11 @@ const HISTORIES = parse(`query ($id: ID!, $locale: Locale!) {
   }
 }`);
 
-type TextRow = Omit<Text, "decision" | "bodies" | "mergedSymbols">;
+type TextRow = Omit<Text, "decision" | "bodies" | "mergedSymbols" | "isChanged">;
 
 interface History {
   id: string;
+  currentVersion: { number: number };
   originRegions: Body[];
   lineage: { ancestors: { relation: string; symbol: string }[] };
   decision: Decision | null;

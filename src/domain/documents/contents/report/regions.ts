@@ -95,10 +95,12 @@ function forwardedBlocks(texts: readonly Text[], body: Body, wording: Wording): 
       const merged = texts.find(
         ({ state, mergedSymbols }) => state !== "MERGED" && mergedSymbols.includes(copy.symbol),
       );
-      const fate = merged
-        ? `${wording.text("report.mergedInto", { symbol: merged.symbol })}\n${stateOf(merged, wording)}`
-        : stateOf(copy, wording);
-      return [`${copy.correctedText?.title ?? copy.title}\n${copy.symbol}`, fate];
+      const fate = [
+        merged && wording.text("report.mergedInto", { symbol: merged.symbol }),
+        (copy.isChanged || merged?.isChanged) && wording.text("report.changed"),
+        stateOf(merged ?? copy, wording),
+      ];
+      return [`${copy.correctedText?.title ?? copy.title}\n${copy.symbol}`, fate.filter(Boolean).join("\n")];
     });
   const header = [wording.text("report.forwardedText"), wording.text("report.inPlenary")];
   return rows.length > 0 ? [{ kind: "table", widths: [62, 38], header, rows }] : [];

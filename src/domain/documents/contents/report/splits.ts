@@ -53,5 +53,7 @@ function jointBlocks({ reports, rows: all }: PriorityTable, wording: Wording): B
   });
   const keys = ["breakout.rank", "report.joint", "report.regions", "breakout.namedBy"] as const;
   const header = keys.map((key) => wording.text(key));
-  return rows.length > 0 ? [{ kind: "table", widths: [10, 48, 26, 16], header, rows }] : [];
+  const hasOtherWords = all.some(({ cells }) => new Set(cells.flatMap((cell) => cell?.title ?? [])).size > 1);
+  const note = optionalBlock("small", hasOtherWords && wording.text("report.joined"));
+  return rows.length > 0 ? [{ kind: "table", widths: [10, 48, 26, 16], header, rows }, ...note] : [];
 }
