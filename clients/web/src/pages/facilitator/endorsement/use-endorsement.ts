@@ -15,10 +15,14 @@ const changedBy = ofType(
   /^(Amendment|Corrigendum|Translation(Filed|Switched)|Sponsorship|Recommendation|DraftingGroup|Proposal|DecisionDeclared|Ballot(Opened|Closed|Cancelled|Annulled))/,
 );
 
+/** An item with more texts has no list: nobody could read it, and its query would near the server's limit of rows. */
+const MAX_TEXTS = 200;
+
 /** Loads the texts that the plenary endorses together under the item that it discusses, and says how far that is. */
 export function useEndorsement(): { readonly list: EndorsementList; readonly endorsement: Situation["endorsement"] } {
   const { roundTable, item, otherItem, joint } = useRoundTable();
-  const mayHaveList = roundTable.kind === "PLENARY" && (roundTable.conference.regions.length > 0 || joint.length > 0);
+  const mayBeOffered = roundTable.conference.regions.length > 0 && (item?.recommendations.length ?? 0) <= MAX_TEXTS;
+  const mayHaveList = roundTable.kind === "PLENARY" && (mayBeOffered || joint.length > 0);
   const id = mayHaveList && !otherItem && item?.recommendations.length ? item.id : "";
   const { data, error, isCurrent, refetch } = useRoundTableQuery(
     FacilitatorEndorsementDocument,
