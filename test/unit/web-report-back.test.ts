@@ -186,6 +186,11 @@ describe("suggestions", () => {
     expect(rowChanges(serverWith(ROW), NO_CHOICES)).toEqual([]);
   });
 
+  it("keep their letters when a line is added before them", () => {
+    const before = offersOf(serverWith(), NO_CHOICES, [["b2", "c2"]]);
+    expect(lines(serverWith(ROW), NO_CHOICES, [["b2", "c2"]], before)).toEqual(["A suggested b2,c2", "B ticked a1,b1"]);
+  });
+
   it("keep a join that was taken back, so that it can be ticked again", () => {
     const server = serverWith(ROW);
     const choices = untick(NO_CHOICES, groupsOf(server, NO_CHOICES)[0]!);

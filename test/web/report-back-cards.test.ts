@@ -155,7 +155,7 @@ describeInBrowser("what the regions bring back", () => {
       await press(laptop, "Late answers", "Retention", "Slow providers", "Waiting for data");
       await expectText(laptop.locator(".brought-hint"), "only one priority of each region");
       await press(laptop, "Retention");
-      await laptop.getByRole("button", { name: "Take it out of A" }).click();
+      await laptop.getByRole("button", { name: "Take it out of" }).click();
       await press(laptop, "Waiting for data", "Slow providers");
       await laptop.getByRole("button", { name: "Show 1 more" }).click();
       await press(laptop, "No laboratory", "Forensic tools");

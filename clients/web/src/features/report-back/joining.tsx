@@ -1,5 +1,5 @@
 import "./joining.css";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { t } from "../../messages/messages.js";
 import { nextStep } from "../chair/next-step.js";
 import { useProgress } from "../chair/progress.js";
@@ -22,7 +22,9 @@ interface JoiningProps {
 /** The cards with priorities that can be pressed, and the joins below them. */
 export function Joining({ item, cards, joins, list }: JoiningProps) {
   const { server, choices, choose } = joins;
-  const offers = offersOf(server, choices, usePairs(item, cards));
+  const shown = useRef<readonly Offer[]>([]);
+  const offers = offersOf(server, choices, usePairs(item, cards), shown.current);
+  useEffect(() => void (shown.current = offers));
   const { pressedId, isRefused, press, release } = usePressing(joins);
   const own = pressedId ? offerWith(offers, pressedId) : undefined;
   const leave = (): void => {

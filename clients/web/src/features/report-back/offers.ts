@@ -5,6 +5,8 @@ import { type Arrangement, type Choices, type Group, groupsOf, groupWith, joined
 export interface Offer {
   /** It stays the same when the line is ticked, so that the focus stays. */
   readonly key: string;
+  /** From 0. It gives the letter. */
+  readonly place: number;
   readonly letter: string;
   readonly group: Group;
   readonly kind: "ticked" | "unticked" | "suggested";
@@ -16,8 +18,13 @@ export type Pair = readonly [string, string];
 
 const MAX_SUGGESTIONS = 4;
 
-/** Returns the lines in the order of the cards. A topic has at most one letter. */
-export function offersOf(server: Arrangement, choices: Choices, pairs: readonly Pair[]): Offer[] {
+/** Returns the lines. Those of `before` keep their letters, and new ones follow in the order of the cards. A topic has at most one letter. */
+export function offersOf(
+  server: Arrangement,
+  choices: Choices,
+  pairs: readonly Pair[],
+  before: readonly Offer[] = [],
+): Offer[] {
   const groups = groupsOf(server, choices);
   const ticked = groups.filter(({ topicIds }) => topicIds.length > 1);
   const unticked = stillValid(server, choices.unticked).filter(
@@ -26,20 +33,39 @@ export function offersOf(server: Arrangement, choices: Choices, pairs: readonly 
   const order = [...server.topics.keys()];
   const firstOf = ({ topicIds }: Group): number => Math.min(...topicIds.map((id) => order.indexOf(id)));
   const suggested = suggestionsAmong(server, groups, pairs, unticked);
+  const placeOf = placesAfter(before);
   return [
     ...ticked.map((group) => ({ group, kind: "ticked" as const })),
     ...unticked.map((group) => ({ group, kind: "unticked" as const })),
     ...suggested.filter(({ addedId }) => !addedId).map(({ group }) => ({ group, kind: "suggested" as const })),
   ]
     .sort((a, b) => firstOf(a.group) - firstOf(b.group))
-    .flatMap(({ group, kind }, index): Offer[] => {
-      const letter = letterAt(index);
+    .map((line) => ({ ...line, place: placeOf(line.group) }))
+    .sort((a, b) => a.place - b.place)
+    .flatMap(({ group, kind, place }): Offer[] => {
+      const letter = letterAt(place);
       const additions = suggested.filter((other) => other.addedId && groupWith([other.group], group.topicIds[0]!));
       return [
-        { key: order[firstOf(group)]!, letter, group, kind },
-        ...additions.map((addition) => ({ ...addition, key: addition.addedId!, letter, kind: "suggested" as const })),
+        { key: order[firstOf(group)]!, place, letter, group, kind },
+        ...additions.map((addition) => ({
+          ...addition,
+          key: addition.addedId!,
+          place,
+          letter,
+          kind: "suggested" as const,
+        })),
       ];
     });
+}
+
+/** Returns a function that gives a group the place of an earlier line with one of its topics, or else a new one. Each is given once. */
+function placesAfter(before: readonly Offer[]): (group: Group) => number {
+  const free = new Set(before.filter(({ addedId }) => !addedId));
+  let next = Math.max(-1, ...before.map(({ place }) => place)) + 1;
+  return ({ topicIds }) => {
+    const earlier = [...free].find(({ group }) => group.topicIds.some((id) => topicIds.includes(id)));
+    return earlier && free.delete(earlier) ? earlier.place : next++;
+  };
 }
 
 function suggestionsAmong(
