@@ -130,6 +130,8 @@ describe("the plan of a merge", () => {
 it.each([
   ["Answer within 48 hours.", "Answer within 72 hours.", "48 hours", "72 hours"],
   ["Keep them for 6 weeks.", "Keep them for 6 months.", "6 weeks", "6 months"],
+  ["Cut losses by 30 per cent in cities.", "Cut losses by 15 per cent in cities.", "30 per cent", "15 per cent"],
+  ["Cut 30 per cent by 2030.", "Cut 15 per cent by 2035.", "30 per cent by 2030", "15 per cent by 2035"],
   ["Members shall pay it.", "Members shall not pay it.", "shall pay", "shall not pay"],
   ["Send one form to all of them in 2 days.", "Send a form to all of them in 5 days.", "one … 2 days", "a … 5 days"],
 ])("a ballot tells “%s” from “%s” in few words", (before, after, kept, proposed) => {

@@ -111,7 +111,7 @@ describeInBrowser("twins in the plenary", () => {
     await expectNoSidewaysScroll(phone, "a choice between figures");
     await meeting.vote("FOR", [...Object.values(meeting.heads), await environment.server.signIn(request.secret)]);
     await takeStep(page, "Close and announce");
-    await page.getByText(named("The room has chosen “72 hours”.").name).waitFor();
+    for (const screen of [page, hall]) await screen.getByText(named("The room has chosen “72 hours”.").name).waitFor();
     await page.goto(`${environment.origin}/en/table/${roundTableId}/text/${(await meeting.texts())[0].id}`);
     await takeStep(page, "Take off all screens");
     await filledButton(page, "Endorse 1 text").waitFor();

@@ -7,6 +7,7 @@ import type { TextDetails } from "./types.js";
 export function originOf(text: TextDetails): string {
   const { origins, isChairsText, proposedBy } = text;
   if (text.isFromMerge) return mergedFrom(text) ?? t("text.merged", { count: origins.length });
-  if (origins[0]) return t("text.adoptedBy", { name: origins[0].bodyTitle });
+  if (origins[0])
+    return t(text.currentVersion.number > 1 ? "text.changedFrom" : "text.adoptedBy", { name: origins[0].bodyTitle });
   return isChairsText ? t("text.chairs") : t("text.proposedBy", { name: nameOf(proposedBy) });
 }

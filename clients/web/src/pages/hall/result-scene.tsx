@@ -1,7 +1,7 @@
 import { type CSSProperties, useEffect, useState } from "react";
 import { outcomeOf, ruleSentence } from "../../parts/ballot/decision-sentences.js";
 import { Mark, type MarkKind } from "../../parts/ballot/mark.js";
-import { t } from "../../messages/messages.js";
+import { language, t } from "../../messages/messages.js";
 import { Figures } from "./figures.js";
 import { Multilingual, Title } from "../../features/hall/hall-languages.js";
 import { PAGE_DURATION } from "../../features/hall/pagination.js";
@@ -10,6 +10,7 @@ import type { HallBallot } from "./scene.js";
 import { fitByName, Seats } from "./seats.js";
 import { Headline } from "./subject.js";
 import { TextCorrigenda } from "../../features/corrigenda/text-corrigenda.js";
+import { shortWordingsOf } from "../../features/drafting/labels.js";
 import { list } from "../../messages/formats.js";
 import { regionsOf } from "../../parts/text/regions-of.js";
 import { useDelegationNames } from "../../parts/use-delegation-names.js";
@@ -58,6 +59,7 @@ export function ResultScene({ ballot, roundTable }: ResultProps) {
           )}
         </div>
         {!ballot.amendment && <p className="hall-note">{regionsOf(ballot.recommendation)}</p>}
+        {ballot.amendment?.mergeDifference && <ChosenWording ballot={ballot} />}
         <p className="hall-name" data-outcome={decision.outcome}>
           {verdict}
         </p>
@@ -73,6 +75,18 @@ export function ResultScene({ ballot, roundTable }: ResultProps) {
       </div>
       {isByName && <Ring ballot={ballot} />}
     </div>
+  );
+}
+
+/** In a choice between two wordings, "Not adopted" alone would read as the end of a region's text. */
+function ChosenWording({ ballot: { amendment, decision } }: Pick<ResultProps, "ballot">) {
+  const { kept, proposed } = shortWordingsOf({ pieces: amendment!.pieces, inLanguage: amendment![language()] });
+  if (decision!.outcome === "NO_QUORUM") return null;
+  const isAdopted = decision!.outcome === "ADOPTED";
+  return (
+    <p className="hall-note">
+      {isAdopted ? t("drafting.roomChose", { words: proposed }) : t("drafting.stays", { words: kept })}
+    </p>
   );
 }
 

@@ -17,15 +17,23 @@ export const mergedFrom = ({ isFromMerge, originRegions }: MergeOriginFragment):
 export const proposingRegions = ({ mergeDifference }: Partial<MergeDifferenceFieldsFragment>): string | null =>
   (mergeDifference && regionNames(mergeDifference.proposedRegions)) || null;
 
+/** Up to this many words between two changes are quoted with them. */
+const SHORT_GAP = 3;
+/** "Per cent" is one unit, in all four languages. */
+const NEXT_WORD = /^\s*(?:(?:per|pour|por|في)\s+)?\S*/u;
+
 /** Returns what tells the two wordings of a changed paragraph apart, such as "48 hours" and "72 hours". */
 export function wordingsOf(pieces: readonly Piece[]): { readonly kept: string; readonly proposed: string } {
   const changes = [{ before: "", kept: "", proposed: "", after: "" }];
-  for (const { op, text } of pieces) {
+  for (const [index, { op, text }] of pieces.entries()) {
     const last = changes.at(-1)!;
     if (op === "DELETE") last.kept += text;
     else if (op === "INSERT") last.proposed += text;
-    else {
-      last.after = /^\s*\S*/.exec(text)![0];
+    else if (index > 0 && index < pieces.length - 1 && text.trim().split(/\s+/).length <= SHORT_GAP) {
+      last.kept += text;
+      last.proposed += text;
+    } else {
+      last.after = NEXT_WORD.exec(text)![0];
       changes.push({ before: /\S*\s*$/.exec(text.slice(-40))![0], kept: "", proposed: "", after: "" });
     }
   }
