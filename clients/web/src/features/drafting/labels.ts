@@ -33,8 +33,13 @@ export function nameOfChange({ amendment, edits, elsewhere }: Change): string {
 /** Returns the name of the delegation, or of the regions whose wording a merge has left in brackets. */
 export const proposerOf = (amendment: Amendment): string => proposingRegions(amendment) ?? nameOf(amendment.proposedBy);
 
+interface Compared {
+  readonly pieces: AmendmentReadingFragment["pieces"];
+  readonly inLanguage: { readonly pieces: AmendmentReadingFragment["pieces"] | null } | null;
+}
+
 /** Returns the words in the text and those of an amendment, short enough for a sentence that names both. */
-export function shortWordingsOf({ pieces, inLanguage }: AmendmentReadingFragment): { kept: string; proposed: string } {
+export function shortWordingsOf({ pieces, inLanguage }: Compared): { kept: string; proposed: string } {
   const { kept, proposed } = wordingsOf(inLanguage?.pieces ?? pieces);
   return { kept: shortened(kept, FITS_ROW / 2), proposed: shortened(proposed, FITS_ROW / 2) };
 }
