@@ -88,6 +88,7 @@ const INNER_IDS = [
   "chairId",
   "movedById",
   "sittingId",
+  "titleFromId",
 ];
 /** priorities.test.ts, notices.test.ts, personal-data.test.ts and external-ids.test.ts test who may use these ids. */
 const PLENARY_AND_PERSONAL_IDS = ["rowId", "noticeId", "textId", "externalId"];
@@ -187,7 +188,7 @@ describe("a round table that does not admit the viewer", () => {
       ["recommendation", "{ negotiatingText { paragraphs { pieces { options { amendments { text } } } } } }"],
       ["amendment", "{ inLanguage(locale: FR) { originalLocale pieces { text } } }"],
       ["conference", "{ titleOfConclusions(locale: FR) }"],
-      ["roundTable", "{ priorityTable { rows { machineTitle(locale: FR) } } }"],
+      ["roundTable", "{ priorityTable { rows { machineTitle(locale: FR) cells { machineTitle(locale: FR) } } } }"],
       ["readText", "{ problem { objects { id } } }"],
       ["conference", "{ setUpFile }"],
       ["conference", '{ participantByExternalId(externalId: "1") { id } }'],
@@ -214,7 +215,7 @@ describe("a round table that does not admit the viewer", () => {
       for (const roundTableId of conference.roundTableIds.values())
         if (roundTableId !== roundTable.id)
           await expectSuccess(secretariat.execute("OpenRoundTable", { roundTableId }));
-  }, 40_000);
+  }, 180_000);
 
   /**
    * Subscribes a person to all round tables, from the current position on. A person has five sockets with 20 operations
