@@ -5,6 +5,7 @@ import { agree, replaceWords } from "../support/drafting.js";
 import { docxParagraphs, pdfWords } from "../support/file-contents.js";
 import { download } from "../support/files.js";
 import { adoptInRegion, decideText, mergeTexts, takeOut, textsTitled } from "../support/report-back.js";
+import { meetAndReturn } from "../support/returned-texts.js";
 import { useServer } from "../support/server.js";
 import { bringBack, openMeeting, proposeText, rank, split } from "../support/split.js";
 import { step } from "../support/step.js";
@@ -114,6 +115,21 @@ it("a note says when priorities in other words were joined", async () => {
   const topicIds = [reports[0].topics[0].id, reports[1].topics[1].id];
   await change(chair, "createPriorityRow", { roundTableId, topicIds, title: "Means" });
   expect(await report()).toContain("joined under one title");
+});
+
+it("a replaced translation is no change of a text", async () => {
+  const { chair, roundTableId, texts } = await meetAndReturn(server, { workingLanguages: ["EN", "FR"] });
+  const input = { recommendationId: (await texts())[1].id, expectedVersion: 1, locale: "FR", isConformed: true };
+  await change(chair, "fileTranslation", { ...input, text: "Recomande de former." });
+  await change(chair, "fileTranslation", {
+    ...input,
+    text: "Recommande de former.",
+    isConformed: false,
+    replacesConformed: true,
+  });
+  const { currentVersion } = await read(chair, "recommendation", input.recommendationId, "currentVersion { number }");
+  expect(currentVersion.number).toBe(2);
+  expect(await wordsOf(chair, "report", roundTableId)).not.toContain("Changed in the plenary");
 });
 
 it("nobody gets the unpublished work of another region", async () => {

@@ -7,7 +7,8 @@ import type { TextDetails } from "./types.js";
 export function originOf(text: TextDetails): string {
   const { origins, isChairsText, proposedBy } = text;
   if (text.isFromMerge) return mergedFrom(text) ?? t("text.merged", { count: origins.length });
-  if (origins[0])
-    return t(text.currentVersion.number > 1 ? "text.changedFrom" : "text.adoptedBy", { name: origins[0].bodyTitle });
+  const name = origins[0]?.bodyTitle;
+  // The region has adopted only the first version.
+  if (name) return text.currentVersion.number > 1 ? t("ending.from", { names: name }) : t("text.adoptedBy", { name });
   return isChairsText ? t("text.chairs") : t("text.proposedBy", { name: nameOf(proposedBy) });
 }

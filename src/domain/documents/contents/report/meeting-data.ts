@@ -102,6 +102,7 @@ export async function readTexts(query: Query, id: string): Promise<Text[]> {
   );
   const historyById = new Map(histories.map((history) => [history.id, history]));
   const attempts = new Map(undecided.map((text) => [text.id, lastAttemptOf(text)]));
+  const changedIds = await readChangedIds(query, histories);
   return texts.map((text) => {
     const history = historyById.get(text.id);
     const ancestors = history?.lineage.ancestors ?? [];
@@ -109,10 +110,21 @@ export async function readTexts(query: Query, id: string): Promise<Text[]> {
       ...text,
       decision: (attempts.has(text.id) ? attempts.get(text.id) : history?.decision) ?? null,
       bodies: history?.originRegions ?? [],
-      isChanged: history !== undefined && history.originRegions.length > 0 && history.currentVersion.number > 1,
+      isChanged: changedIds.has(text.id),
       mergedSymbols: ancestors.flatMap(({ relation, symbol }) => (relation === "MERGED" ? symbol : [])),
     };
   });
+}
+
+/** A replaced translation makes a new version too, but with the hash of the same original. */
+async function readChangedIds(query: Query, histories: readonly History[]): Promise<Set<string>> {
+  const ids = new Set<string>();
+  for (const { id, originRegions, currentVersion } of histories) {
+    if (originRegions.length === 0 || currentVersion.number === 1) continue;
+    const { versions } = await query<{ versions: { hash: string }[] }>(VERSIONS, { id });
+    if (versions[0]!.hash !== versions.at(-1)!.hash) ids.add(id);
+  }
+  return ids;
 }
 
 /** Returns the result of the last ballot on the whole text, if that is declared. */
@@ -175,6 +187,8 @@ const HISTORIES = parse(`query ($id: ID!, $locale: Locale!) {
     }
   }
 }`);
+
+const VERSIONS = parse("query ($id: ID!) { recommendation(id: $id) { versions { hash } } }");
 
 type TextRow = Omit<Text, "decision" | "bodies" | "mergedSymbols" | "isChanged">;
 
