@@ -160,6 +160,7 @@ it("nobody gets the unpublished work of another region", async () => {
       const [body, attendance] = (await full(chair)).split("\nAttendance\n");
       expect(body).toMatch(/not for circulation\nConfidential.*: Africa, Americas, Europe\.\n/);
       expect(body).toMatch(/Text: Savanna\n.* · Not adopted after a tie: 1 for, 1 against, 0 abstaining\n1\.\tUrges/);
+      expect(body).toContain("\nAmericas · Idea\nKind\nSupport\nSequoia\n");
       expect(body).not.toMatch(/Kenya|France|Peru/);
       expect(attendance).toContain("Members that attended (4)\nFrance, Kenya, Peru, Zambia");
       expect(await full(kenya)).toMatch(/Confidential.*: Africa\.\n/);

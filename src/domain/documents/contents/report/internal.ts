@@ -4,7 +4,7 @@ import type { Wording } from "../../wording.js";
 import { bySupport } from "../breakout-report.js";
 import { paragraphBlock } from "../paragraph-block.rules.js";
 import { translationLine, withTranslation } from "../translated-words.js";
-import type { Idea, Internal, WordedText, Work } from "./internal-data.js";
+import type { Idea, Internal, RegionWork, WordedText, Work } from "./internal-data.js";
 import { factLine } from "./layout.rules.js";
 import { isInMasthead, type Meeting } from "./meeting-data.js";
 import { outcomeOf } from "./outcome.js";
@@ -21,9 +21,10 @@ export function confidentialBlocks({ own, regions }: Internal, wording: Wording)
 }
 
 /** The ideas of a round table, and the words of the texts that it did not pass on. */
-export function internalBlocks({ breakouts, texts }: Work, meeting: Meeting, wording: Wording): Block[] {
+export function internalBlocks(work: Work | RegionWork, meeting: Meeting, wording: Wording): Block[] {
+  const regionName = "region" in work ? work.region.name : null;
   return [
-    ...breakouts.flatMap(({ item: { title }, ideas }): Block[] => [
+    ...work.breakouts.flatMap(({ item: { title }, ideas }): Block[] => [
       {
         kind: "subheading",
         text: wording.text(isInMasthead(title, meeting) ? "report.ideas" : "report.ideasOn", {
@@ -31,14 +32,14 @@ export function internalBlocks({ breakouts, texts }: Work, meeting: Meeting, wor
           count: ideas.length,
         }),
       },
-      ...ideaTables(ideas, wording),
+      ...ideaTables(ideas, regionName, wording),
     ]),
-    ...texts.flatMap((text) => textBlocks(text, wording)),
+    ...work.texts.flatMap((text) => textBlocks(text, wording)),
   ];
 }
 
-/** A table for each topic, and one for the ideas that stand alone. */
-function ideaTables(ideas: readonly Idea[], wording: Wording): Block[] {
+/** A table for each topic, and one for the ideas that stand alone. Headers name the region, because later pages repeat them. */
+function ideaTables(ideas: readonly Idea[], regionName: string | null, wording: Wording): Block[] {
   const byTopic = groupBy(bySupport(ideas, wording), ({ topic }) => topic?.id);
   const isTopic = (group: readonly Idea[]): boolean =>
     group[0]!.topic !== null && (group.length > 1 || group[0]!.topic.ideaId === null);
@@ -47,7 +48,11 @@ function ideaTables(ideas: readonly Idea[], wording: Wording): Block[] {
   const table = (heading: string, group: readonly Idea[]): Block => ({
     kind: "table",
     widths: [72, 17, 11],
-    header: [heading, wording.text("breakout.kind"), wording.text("breakout.support")],
+    header: [
+      regionName ? `${wording.list([regionName])} · ${heading}` : heading,
+      wording.text("breakout.kind"),
+      wording.text("breakout.support"),
+    ],
     rows: group.map((idea) => [
       withTranslation(idea.body, idea, wording),
       wording.text(`idea.${idea.kind}`),
