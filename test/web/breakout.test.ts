@@ -30,18 +30,29 @@ const idea = (page: Page, words: string): Locator => page.getByRole("listitem").
 
 /** Everything that a page has requested from the server, except its scripts, styles, fonts and pictures. */
 class Requests {
-  /** How often each page or query was requested. */
+  /** How often each page or query was requested, except during a mutation: the cache may send such a query again. */
   readonly loads = new Map<string, number>();
   readonly mutations: string[] = [];
+  private unanswered = 0;
 
   readonly record = (request: Request): void => {
     const { pathname } = new URL(request.url());
     const sent = operationOf(request);
     if (pathname.startsWith("/web/") || (pathname === "/graphql" && !sent)) return;
     const load = sent ? `${sent.name} ${JSON.stringify(sent.variables)}` : pathname;
-    if (sent?.isMutation) this.mutations.push(sent.name);
-    else this.loads.set(load, (this.loads.get(load) ?? 0) + 1);
+    if (sent?.isMutation) void this.recordMutation(sent.name, request);
+    else if (!sent || this.unanswered === 0) this.loads.set(load, (this.loads.get(load) ?? 0) + 1);
   };
+
+  private async recordMutation(name: string, request: Request): Promise<void> {
+    this.mutations.push(name);
+    this.unanswered += 1;
+    await request
+      .response()
+      .then((response) => response?.finished())
+      .catch(() => null);
+    this.unanswered -= 1;
+  }
 }
 
 /**
@@ -202,8 +213,7 @@ describeInBrowser("a whole breakout", () => {
     for (const [who, { loads }] of requests) {
       // Private drafts have no events, so the chair's page asks for them where it offers them.
       const live = [...loads].filter(([load]) => !load.startsWith("PrivateDrafts "));
-      // The cache sends a query again if events change its objects while it is under way, as those of a new breakout can.
-      const repeated = live.filter(([load, count]) => count > (load.startsWith("AgendaBreakouts ") ? 2 : 1));
+      const repeated = live.filter(([, count]) => count > 1);
       expect([who, repeated]).toEqual([who, []]);
     }
     expect(environment.errors).toEqual([]);
