@@ -157,9 +157,12 @@ describe("requests that share a read", () => {
     expect([status, text]).toEqual([400, expect.stringContaining('"code":"BAD_USER_INPUT"')]);
   });
 
-  /** Runs `work` while no query can load the agenda. `work` receives a function that waits until a read is blocked. */
-  const whileAgendaIsLocked = (work: (readWaits: Waits) => Promise<void>): Promise<void> =>
-    withLock(server, "LOCK TABLE agenda_item IN ACCESS EXCLUSIVE MODE", [], work);
+  /**
+   * Runs `work` while no query can load the sittings. `work` receives a function that waits until a read is blocked.
+   * The table must be one that no background job reads, or the job would be taken for the read.
+   */
+  const whileSittingsAreLocked = (work: (readWaits: Waits) => Promise<void>): Promise<void> =>
+    withLock(server, "LOCK TABLE sitting IN ACCESS EXCLUSIVE MODE", [], work);
 
   it("get nothing if their admission or session ended before the read", async () => {
     const query = webOperations.get("DelegateRoundTable")!;
@@ -168,7 +171,7 @@ describe("requests that share a read", () => {
     const { data } = await removed!.run("Me");
     let running: Promise<string>;
     let waiting: Promise<string>[] = [];
-    await whileAgendaIsLocked(async (readWaits) => {
+    await whileSittingsAreLocked(async (readWaits) => {
       running = read(first!, query, variables);
       await readWaits();
       waiting = [removed!, signedOut!].map((client) => read(client, query, variables));
@@ -192,7 +195,7 @@ describe("requests that share a read", () => {
     const variables = { id: roundTable.id, locale: "AR" };
     const client = [...roundTable.heads.values()].at(-1)!;
     let response: Promise<string>;
-    await whileAgendaIsLocked(async (readWaits) => {
+    await whileSittingsAreLocked(async (readWaits) => {
       response = read(client, webOperations.get("DelegateRoundTable")!, variables);
       for (let count = 0; count < failures; count += 1) {
         const [pid] = await readWaits();
