@@ -112,7 +112,7 @@ describeInBrowser("the frame of the pages, the lobby and the secretariat's overv
   it("shows live what happens at the round tables, in the lobby and above the fold of the overview", async () => {
     const { page: lobby } = await environment.visit("demo-delegate-ke", "/");
     const { page: desk } = await environment.visit("demo-secretariat", conference, { width: 1440, height: 900 });
-    const card = lobby.getByRole("link", { name: /Regional round table: Africa/ });
+    const card = lobby.getByRole("link", { name: /^In session.*Regional round table: Africa/ });
     const row = desk.getByRole("row", { name: /^Africa/ });
     const wall = desk.getByRole("region", { name: "Africa" });
     await step("before the sitting, equal warnings are one line", async () => {
@@ -147,6 +147,7 @@ describeInBrowser("the frame of the pages, the lobby and the secretariat's overv
       await africa.castVotes(ballotId, ["ao"]);
       await expectText(row, /Vote open[^]*1 of 30 have voted/);
       await expectText(wall, /Vote open[^]*1\D+of\D+30\D+have voted[^]*Yes/);
+      await lobby.getByRole("link", { name: "Go to Regional round table: Africa" }).waitFor();
       await expectText(card, "Vote open");
       await expectAccessible(lobby, "the lobby during a ballot");
       await expectAccessible(desk, "the overview during a ballot");
