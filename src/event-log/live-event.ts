@@ -63,6 +63,10 @@ export function follows(event: LiveEvent, seq: number, mark: number): boolean {
   return event.seq === seq + 1 && (event.mark === UNMARKED || marksMatch(event.prior, mark));
 }
 
+export function changesAccess({ revokes, rechecks }: LiveEvent): boolean {
+  return revokes.length > 0 || rechecks.length > 0;
+}
+
 /** The mark before the first event, and of events from versions without marks. It matches every mark. */
 const UNMARKED = 0;
 

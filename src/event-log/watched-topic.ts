@@ -1,4 +1,4 @@
-import { type EventPosition, follows, type LiveEvent, type TopicHead } from "./live-event.js";
+import { changesAccess, type EventPosition, follows, type LiveEvent, type TopicHead } from "./live-event.js";
 
 /** Events that a cohort has rendered together. */
 export interface Batch {
@@ -81,7 +81,7 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
     if (!this.kindsThatMayWait?.has(event.kind)) this.urgentSeq = event.seq;
     this.recent.push(event);
     if (this.recent.length > this.ringSize) this.recent.shift();
-    if (event.revokes.length > 0 || event.rechecks.length > 0)
+    if (changesAccess(event))
       for (const cohort of this.cohorts.values())
         for (const subscriber of cohort.subscribers) subscriber.applyAccessChange(event);
     for (const observer of this.observers) observer(event);

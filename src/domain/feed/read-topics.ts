@@ -13,6 +13,16 @@ export async function readTopics(tx: EntityManager, roundTableId: string): Promi
   return rows.map((row) => toHead(row, readAt));
 }
 
+/** Returns the topics of a conference and of all its round tables. */
+export async function readConferenceTopics(tx: EntityManager, conferenceId: string): Promise<TopicHead[]> {
+  const readAt = performance.now();
+  const rows: HeadRow[] = await queryPrepared(tx, "conference_topics", CONFERENCE_TOPICS, [conferenceId]);
+  return rows.map((row) => toHead(row, readAt));
+}
+
+const CONFERENCE_TOPICS = `
+  SELECT ${HEAD} FROM live_topic l WHERE topic_id = ANY(ARRAY(SELECT id FROM round_table WHERE conference_id = $1) || $1::uuid)`;
+
 const TOPICS = `
   SELECT ${HEAD} FROM live_topic l WHERE topic_id = ANY(ARRAY(
     SELECT unnest(ARRAY[id, conference_id]) FROM round_table WHERE id = $1

@@ -26,6 +26,9 @@ export const LIVE_QUERY_SHARES = {
   parallelAccounts: 2,
 } as const;
 
+/** After so many failed reads in a row the subscriptions end, so that no client takes an old result for the newest. */
+export const READ_ATTEMPTS = 3;
+
 /** The pace for a client that takes no patches. */
 export const WHOLE_RESULTS = { bytesPerSecond: 64 * 1024, longestPauseMs: 5_000 } as const;
 

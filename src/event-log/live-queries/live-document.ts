@@ -5,19 +5,16 @@ import { isTemporary } from "../../platform/database/errors.js";
 import type { Loaders } from "../../platform/graphql/context.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
 import type { Hub } from "../hub.js";
-import type { LiveEvent, TopicHead } from "../live-event.js";
+import { changesAccess, type LiveEvent, type TopicHead } from "../live-event.js";
 import { admissionEnded } from "../subscriber.js";
 import type { Follower } from "./follower.js";
-import { type LIVE_QUERY_INTERVALS, LIVE_QUERY_SHARES } from "./limits.js";
+import { type LIVE_QUERY_INTERVALS, LIVE_QUERY_SHARES, READ_ATTEMPTS } from "./limits.js";
 import type { Payer, ReadQueue } from "./read-queue.js";
 import { SharedResult } from "./shared-result.js";
-import type { LiveQueryTerms } from "./source.js";
+import type { ObjectTerms } from "./source.js";
 import { TopicPositions } from "./topic-positions.js";
 
-/** After so many failed reads in a row the subscriptions end, so that no client takes an old result for the newest. */
-const ATTEMPTS = 3;
-
-export interface LiveDocumentOptions extends Pick<LiveQueryTerms, "attributesOf" | "readTopics"> {
+export interface LiveDocumentOptions extends Pick<ObjectTerms, "attributesOf" | "readTopics" | "own"> {
   readonly topicId: string;
   readonly database: Database;
   readonly hub: Hub;
@@ -93,7 +90,12 @@ export class LiveDocument {
   private notice(event: LiveEvent | null): void {
     if (this.isDue) return;
     const parts = [...this.results.values()].flatMap(({ query }) => query.selection.parts);
-    if (!event || changesAccess(event) || parts.some((part) => part.isChangedBy(event))) this.wake();
+    if (!event || this.changesPersonal(event) || parts.some((part) => part.isChangedBy(event))) this.wake();
+  }
+
+  /** Whether the event can change what is read for each follower: the admission or the own data. */
+  private changesPersonal(event: LiveEvent): boolean {
+    return changesAccess(event) || this.options.own?.isChangedBy(event) === true;
   }
 
   /** Never rejects. */
@@ -117,7 +119,7 @@ export class LiveDocument {
   private recover(error: Error): void {
     this.positions.moveTo([]);
     this.failures += 1;
-    if (isTemporary(error) && this.failures < ATTEMPTS) this.isDue = true;
+    if (isTemporary(error) && this.failures < READ_ATTEMPTS) this.isDue = true;
     else for (const follower of this.followers) follower.fail(error);
   }
 
@@ -136,6 +138,7 @@ export class LiveDocument {
       const events = isRefresh ? null : await this.positions.eventsUntil(heads, snapshot);
       const read: Read = { snapshot, loaders: new Map(), head, events };
       await this.checkAdmissions(followers, read);
+      await this.updateOwnData(followers, read);
       const cohorts = groupBy(
         followers.filter(({ hasLeft }) => !hasLeft),
         ({ options, attributes }) => options.query.key + JSON.stringify(attributes),
@@ -165,6 +168,24 @@ export class LiveDocument {
     }
   }
 
+  private async updateOwnData(followers: readonly Follower[], { events, snapshot }: Read): Promise<void> {
+    const { own } = this.options;
+    const mayHaveChanged = !events || events.some((event) => this.changesPersonal(event));
+    const due = followers.filter(
+      ({ personal, hasLeft }) => personal && !hasLeft && (mayHaveChanged || personal.lacksOwn),
+    );
+    if (due.length === 0) return;
+    const accountIds = due.map(({ options }) => options.accountId);
+    const found = own && (await snapshot.read((tx) => own.read(tx, accountIds)));
+    await Promise.all(
+      due.map((follower) =>
+        follower
+          .personal!.setOwn(found?.get(follower.options.accountId) ?? null)
+          .catch((error: Error) => follower.fail(error)),
+      ),
+    );
+  }
+
   private async update(
     key: string,
     cohort: readonly Follower[],
@@ -188,10 +209,9 @@ export class LiveDocument {
         for (const follower of cohort) follower.fail(error as Error);
       }
     }
-    for (const follower of cohort) if (follower.send(result, this.wake) && head.ended) follower.complete();
+    for (const follower of cohort)
+      // A person stays at an object that has ended until the placement moves them.
+      if (follower.send(result, this.wake) && head.ended && !follower.personal) follower.complete();
+    result.forgetFramed();
   }
-}
-
-function changesAccess({ revokes, rechecks }: LiveEvent): boolean {
-  return revokes.length > 0 || rechecks.length > 0;
 }

@@ -29,55 +29,84 @@ export interface Part {
   readonly isChangedBy: (event: LiveEvent) => boolean;
 }
 
+/** A field of the document that returns the live object, with the parts below it. */
+interface Holder {
+  readonly node: FieldNode;
+  readonly parts: readonly Part[];
+}
+
 /** What a live query selects with its variables. */
 export class Selection {
   readonly parts: readonly Part[];
+  /** Whether the live object is a field of the result, and not the result itself. */
+  readonly isNested: boolean;
+  private readonly holders: readonly Holder[];
 
-  /** Throws `BAD_USER_INPUT` if a field cannot be live. */
+  /** Throws `BAD_USER_INPUT` if a field cannot be live. With `objectField`, the live object is this field of the result. */
   constructor(
-    private readonly info: GraphQLResolveInfo,
-    rule: ChangeRule,
-    private readonly adviceFor?: AdviceFor,
+    private readonly terms: SelectionTerms,
+    objectField?: string,
   ) {
-    const { schema, fragments, variableValues, returnType, fieldNodes } = info;
-    const type = getNamedType(returnType) as GraphQLObjectType;
+    const { info, changeRule } = terms;
+    const rootType = getNamedType(info.returnType) as GraphQLObjectType;
+    const type = objectField ? (getNamedType(rootType.getFields()[objectField]!.type) as GraphQLObjectType) : rootType;
+    const fields = objectField ? subfieldsOf(info, rootType, info.fieldNodes) : [];
+    const holding = objectField ? fields.filter(([node]) => node!.name.value === objectField) : [info.fieldNodes];
     const refused: Refused = new Map();
-    this.parts = [...collectSubfields(schema, fragments, variableValues, type, fieldNodes).values()].map((nodes) => ({
-      nodes,
-      isChangedBy: rule(this.fieldsIn(nodes, refused)),
+    this.holders = holding.map((holderNodes) => ({
+      node: holderNodes[0]!,
+      parts: subfieldsOf(info, type, holderNodes).map((nodes) => ({
+        nodes,
+        isChangedBy: changeRule(this.fieldsIn(type, nodes, refused)),
+      })),
     }));
     if (refused.size > 0) throw notLive(refused);
+    this.parts = this.holders.flatMap(({ parts }) => parts);
+    this.isNested = objectField !== undefined;
   }
 
-  /** The key of the live object in a result. */
+  /** The key of the subscription's field in a result. */
   get rootKey(): string {
-    return String(this.info.path.key);
+    return String(this.terms.info.path.key);
+  }
+
+  get wholeDocument(): DocumentNode {
+    return this.documentWith(this.terms.info.fieldNodes);
   }
 
   documentFor(parts: readonly Part[]): DocumentNode {
-    const { operation, fieldNodes, fragments } = this.info;
-    const root = { ...fieldNodes[0]!, selectionSet: selectionSetOf(parts.flatMap(({ nodes }) => nodes)) };
+    const wanted = new Set(parts);
+    const holders = this.holders.map(({ node, parts: all }) => ({
+      ...node,
+      selectionSet: selectionSetOf(all.filter((part) => wanted.has(part)).flatMap(({ nodes }) => nodes)),
+    }));
+    if (!this.isNested) return this.documentWith(holders);
+    return this.documentWith([{ ...this.terms.info.fieldNodes[0]!, selectionSet: selectionSetOf(holders) }]);
+  }
+
+  private documentWith(rootNodes: readonly FieldNode[]): DocumentNode {
+    const { operation, fragments } = this.terms.info;
     return {
       kind: Kind.DOCUMENT,
-      definitions: [{ ...operation, selectionSet: selectionSetOf([root]) }, ...Object.values(fragments)],
+      definitions: [{ ...operation, selectionSet: selectionSetOf(rootNodes) }, ...Object.values(fragments)],
     };
   }
 
   /** Returns the live fields at any depth, and adds the others to `refused`. */
-  private fieldsIn(nodes: readonly FieldNode[], refused: Refused): Set<string> {
-    const { schema, fragments, returnType } = this.info;
+  private fieldsIn(objectType: GraphQLObjectType, nodes: readonly FieldNode[], refused: Refused): Set<string> {
+    const { schema, fragments } = this.terms.info;
     const fields = new Set<string>();
     // The loop also reaches the fragments that it adds, each of them once.
     const roots = new Set<SelectionSetNode | FragmentDefinitionNode>([selectionSetOf(nodes)]);
     for (const root of roots) {
-      const types = new TypeInfo(schema, returnType);
+      const types = new TypeInfo(schema, objectType);
       const visitor = visitWithTypeInfo(types, {
         FragmentSpread: ({ name }) => void roots.add(fragments[name.value]!),
         Field: ({ name }) => {
           const parent = types.getParentType()!;
           const field = `${parent.name}.${name.value}`;
           const isShareable = isShareableField(schema, parent, name.value);
-          const advice = this.adviceFor?.(field, isShareable);
+          const advice = this.terms.adviceFor?.(field, isShareable);
           if (advice || !isShareable) {
             refused.set(field, advice);
             return false; // what is below it does not matter
@@ -91,6 +120,22 @@ export class Selection {
     }
     return fields;
   }
+}
+
+/** What the document and the domain say about the fields of a live query. */
+export interface SelectionTerms {
+  readonly info: GraphQLResolveInfo;
+  readonly changeRule: ChangeRule;
+  readonly adviceFor?: AdviceFor;
+}
+
+/** Returns the nodes of each key below a field. */
+function subfieldsOf(
+  { schema, fragments, variableValues }: GraphQLResolveInfo,
+  type: GraphQLObjectType,
+  nodes: readonly FieldNode[],
+): (readonly FieldNode[])[] {
+  return [...collectSubfields(schema, fragments, variableValues, type, nodes).values()];
 }
 
 /** Fields with their advice. */
