@@ -29,7 +29,7 @@ const CHECKS = [
   ["types", `node ${TSC}`],
   ["migrations", "node dist/scripts/check-migrations.js"],
   ["releases", "node dist/scripts/releases/check.js"],
-  ["schema.graphql", "node dist/scripts/emit-schema.js --check"],
+  ["schema files", "node dist/scripts/emit-schema.js --check"],
   ["tables of the manual", "node dist/scripts/docs/run.js --check"],
   ["types of the web app", `node ${TSC} -p clients/web`],
 ];

@@ -1,6 +1,6 @@
 /**
- * `npm run schema`: writes schema/schema.graphql, the JSON Schema of conference files, and the SDK's list of mutations that
- * are safe to repeat. With `--check`, only compares them and exits with 1 if one is outdated.
+ * `npm run schema`: writes schema/schema.graphql, its core, the JSON Schema of conference files, and the SDK's list of
+ * mutations that are safe to repeat. With `--check`, only compares them and exits with 1 if one is outdated.
  */
 import "reflect-metadata";
 import { readFile, writeFile } from "node:fs/promises";
@@ -13,6 +13,7 @@ import type { RehearsalRunner } from "../src/extensions/rehearsal/rehearsal.serv
 import type { Infrastructure } from "../src/server/infrastructure.js";
 import { buildRotundaSchema } from "../src/server/schema.js";
 import { createServices } from "../src/server/services.js";
+import { coreSchemaText } from "./core-schema.js";
 
 // Without a database: the schema needs only the classes of the resolvers.
 const schema = buildRotundaSchema(
@@ -24,6 +25,7 @@ const safeMutations = Object.values(schema.getMutationType()!.getFields())
   .sort();
 const files = {
   "schema/schema.graphql": `# Made by \`npm run schema\`. A test fails when the code differs.\n\n${schemaText(schema)}`,
+  "schema/core.graphql": `# Made by \`npm run schema\` from src/server/core-list.ts.\n\n${coreSchemaText(schema)}`,
   [`schema/${JSON_SCHEMA_FILE}`]: jsonSchemaText(),
   "clients/sdk/safe-mutations.ts": `/** The mutations that the schema marks as safe to repeat. Made by \`npm run schema\`. */
 export const SAFE_MUTATIONS: readonly string[] = [\n${safeMutations.join("")}];\n`,

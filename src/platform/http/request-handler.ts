@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
-import type { GraphQLSchema } from "graphql";
 import type { RequestObserver } from "../monitoring/request-record.js";
 import { endCompressed } from "./compression.js";
 import { applyCors, type OriginCheck } from "./cors.js";
@@ -11,7 +10,7 @@ import type { WebApp } from "./web-app.js";
 import type { Playground } from "./playground.js";
 import { finishWithResponse, recordOf, startRecord } from "./request-records.js";
 import { type HttpRoute, routeHandler } from "./routes.js";
-import { sendSchema } from "./schema-file.js";
+import { isSchemaPath, SCHEMA_ADDRESSES, sendSchema } from "./schema-file.js";
 import { sendSdk } from "./sdk-archive.js";
 import { sendJson } from "./send-json.js";
 
@@ -22,7 +21,6 @@ import { sendJson } from "./send-json.js";
 export type Readiness = "ok" | "disk full" | "unavailable";
 
 export interface RequestHandlerOptions extends GraphQLRequestOptions {
-  readonly schema: GraphQLSchema;
   /** Whether clients may read the schema. */
   readonly introspection: boolean;
   readonly playground: Playground | null;
@@ -44,7 +42,15 @@ export interface RequestHandlerOptions extends GraphQLRequestOptions {
  */
 const UNFINISHED_PER_CONNECTION = 2;
 
-export const FIXED_PATHS = new Set(["/", "/graphql", "/healthz", "/readyz", "/metrics", "/schema.graphql", "/sdk.tgz"]);
+export const FIXED_PATHS = new Set([
+  "/",
+  "/graphql",
+  "/healthz",
+  "/readyz",
+  "/metrics",
+  ...SCHEMA_ADDRESSES.values(),
+  "/sdk.tgz",
+]);
 
 /** Returns the handler for all HTTP requests: health checks, metrics, schema, SDK, manual, playground, web app, files and GraphQL. */
 export function requestHandler(
@@ -98,8 +104,7 @@ async function handle(
     return endCompressed(response.setHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8"), metrics);
   if (applyCors(options.allowsOrigin, request, response)) return;
   const isRead = request.method === "GET" || request.method === "HEAD";
-  if (path === "/schema.graphql" && isRead && options.introspection)
-    return sendSchema(options.schema, request, response);
+  if (isSchemaPath(path) && isRead && options.introspection) return sendSchema(path, request, response);
   if (path === "/sdk.tgz" && isRead) return sendSdk(options.introspection, request, response);
   if (options.manual && isRead && isManualPath(path)) {
     record.route = "/docs/*";

@@ -1,15 +1,26 @@
 import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { type GraphQLSchema, lexicographicSortSchema, printSchema } from "graphql";
+import { packageRoot } from "../package-root.js";
 import { acceptsEncoding, securityHeaders } from "./assets.js";
 
-const files = new WeakMap<GraphQLSchema, ReturnType<typeof createFile>>();
+/** The address of each schema file of the package. A server without introspection serves neither. */
+export const SCHEMA_ADDRESSES: ReadonlyMap<string, string> = new Map([
+  ["schema/schema.graphql", "/schema.graphql"],
+  ["schema/core.graphql", "/core.graphql"],
+]);
 
-/** Sends the schema in the schema definition language. It is created at the first request, because few servers need it. */
-export function sendSchema(schema: GraphQLSchema, request: IncomingMessage, response: ServerResponse): void {
-  const file = files.get(schema) ?? createFile(schema);
-  files.set(schema, file);
+const files = new Map<string, ReturnType<typeof readSchemaFile>>();
+
+export const isSchemaPath = (path: string): boolean => [...SCHEMA_ADDRESSES.values()].includes(path);
+
+/** Sends the schema or its core. A file is read at the first request, because few servers need it. */
+export function sendSchema(path: string, request: IncomingMessage, response: ServerResponse): void {
+  const file = files.get(path) ?? readSchemaFile(path);
+  files.set(path, file);
   const { etag, plain, gzip } = file;
   const headers = { ...securityHeaders(undefined), etag, "cache-control": "no-cache", vary: "accept-encoding, origin" };
   if (request.headers["if-none-match"]?.includes(etag)) return void response.writeHead(304, headers).end();
@@ -25,7 +36,8 @@ export function schemaText(schema: GraphQLSchema): string {
   return `${printSchema(lexicographicSortSchema(schema))}\n`;
 }
 
-function createFile(schema: GraphQLSchema): { etag: string; plain: Buffer; gzip: Buffer } {
-  const plain = Buffer.from(schemaText(schema));
+function readSchemaFile(path: string): { etag: string; plain: Buffer; gzip: Buffer } {
+  // The first line is a comment for those who work on Rotunda.
+  const plain = Buffer.from(readFileSync(join(packageRoot(), "schema", path), "utf8").replace(/^#.*\n\n/, ""));
   return { etag: `W/"${createHash("sha256").update(plain).digest("base64url")}"`, plain, gzip: gzipSync(plain) };
 }

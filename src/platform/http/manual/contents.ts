@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
+import { SCHEMA_ADDRESSES } from "../schema-file.js";
 
 export const MANUAL_PATH = "/docs/";
 
@@ -12,16 +13,13 @@ export interface Contents {
   readonly addresses: ReadonlyMap<string, string>;
 }
 
-/** It has its own address, which a server without introspection does not serve. */
-const SCHEMA = "schema/schema.graphql";
-
 /** Finds all that links lead to from the first page. No other file of the package is served. */
 export function readContents(root: string, introspection: boolean): Contents {
   const files = new Map<string, string>();
-  const addresses = new Map<string, string>(introspection ? [[SCHEMA, "/schema.graphql"]] : []);
+  const addresses = new Map<string, string>(introspection ? SCHEMA_ADDRESSES : []);
   const linked = new Set(["docs/README.md"]);
   for (const file of linked) {
-    if (file === SCHEMA || file.startsWith("../") || !existsSync(join(root, file))) continue;
+    if (SCHEMA_ADDRESSES.has(file) || file.startsWith("../") || !existsSync(join(root, file))) continue;
     const path = file.startsWith("docs/") ? `/${file}` : `${MANUAL_PATH}package/${file}`;
     const address = path.replace(/(README)?\.md$/, "");
     addresses.set(file, address);
