@@ -1,10 +1,11 @@
-// Covers: schema/schema.graphql event-log/ domain/feed/
+// Covers: schema/schema.graphql event-log/ domain/feed/ domain/split/read-places.ts
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
+import { PersonScreen } from "../support/live-round-table/person-screen.js";
 import { countsArePublished, LiveScreen, WITHOUT_REFRESH } from "../support/live-round-table/screen.js";
-import { openRoundTable } from "../support/open-round-table.js";
+import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { volume } from "../support/quick.mjs";
 import { rulesWith } from "../support/rules.js";
 import { optionsOf } from "../support/secret-ballots.js";
@@ -15,44 +16,54 @@ import { type ChairsPage, nextSteps, otherSteps, readChairsPage } from "../suppo
 import { answerTo, readAsked } from "../support/sitting-walk/delegation.js";
 import { happen } from "../support/sitting-walk/room.js";
 import { attempt, type Move, type Walk } from "../support/sitting-walk/walk.js";
+import { read } from "../support/structure.js";
 
 const STEPS = volume({ full: 400, quick: 120 });
 /** The sitting goes on until each of these has changed on a screen. */
 const EXPECTED = `AgendaItem.state Seat.isPresent SpeakersList.interventions Breakout.ideaCount Ranking.answerCount
   Poll.answerCount StrawPoll.counts Recommendation.amendments CommentConnection.totalCount Recommendation.motions
-  Turnout.voted Tally.for Ballot.decision`.split(/\s+/);
+  Turnout.voted Tally.for Ballot.decision RoundTable.splitItem`.split(/\s+/);
+/** And until a person's screen has shown each of these. */
+const EXPECTED_OF_PEOPLE = ["REGIONAL in a split", "REGIONAL", "PLENARY", "nowhere", "an own vote", "a secret ballot"];
 
 const server = useServer({}, WITHOUT_REFRESH);
 let other: OpenServer;
 const screens = new Map<string, LiveScreen>();
+const people = new Map<string, PersonScreen>();
 beforeAll(async () => {
   other = await openServer({ DATABASE_URL: server.databaseUrl, KEY_DIR: server.keyDir }, WITHOUT_REFRESH);
 }, 120_000);
 afterAll(async () => {
-  for (const screen of screens.values()) await screen.close();
+  for (const screen of [...screens.values(), ...people.values()]) await screen.close();
   await other?.close();
 });
 
-it("after each step of a random sitting on two nodes, the live result of each role equals its query", async () => {
+it("after each step of a random sitting with splits on two nodes, the live results of each role equal its queries", async () => {
   const rules = rulesWith({ code: "LIVE" });
   const conference = await buildConference(server, { rules, africanDelegations: 4, furtherItems: 8 });
   const table = await openRoundTable(conference);
+  const plenary = await openRoundTable(conference, "plenary", ["head-ca"]);
   const { accessCode } = await table.chair.mutate("openHallScreen", { roundTableId: table.id }, "accessCode");
   const codes = new Map([...conference.codes, ["hall", accessCode]]);
   const signIn = (ref: string, index: number) => new Client([server, other][index % 2]!.url).signIn(codes.get(ref)!);
   for (const [index, ref] of ["head-zm", "facilitator-africa", "observer-africa", "hall"].entries())
     screens.set(ref, new LiveScreen(server, await signIn(ref, index), table.id, table.agendaItemId));
 
-  const missing = new Set(EXPECTED);
+  for (const [index, ref] of ["head-zm", "head-ke", "head-ca", "facilitator-africa", "secretariat"].entries())
+    people.set(ref, new PersonScreen(server, await signIn(ref, index + 1), conference.id));
+
+  const missing = new Set([...EXPECTED, ...EXPECTED_OF_PEOPLE]);
   let steps = 0;
   const compare = async (name: string) => {
     await countsArePublished(server);
     const comparisons = [...screens].map(([ref, screen]) => screen.expectCurrent(`${steps}: ${name}, for ${ref}`));
     for (const field of (await Promise.all(comparisons)).flat()) missing.delete(field);
+    const results = [...people].map(([ref, screen]) => screen.expectCurrent(`${steps}: ${name}, following ${ref}`));
+    for (const shown of (await Promise.all(results)).flatMap(whatIsShown)) missing.delete(shown);
     steps += 1;
   };
-  const actors = await Promise.all(["facilitator-africa", ...conference.africanHeads].map(signIn));
-  const [chair, ...heads] = actors.map((actor) => afterEachSuccess(actor, compare));
+  const actors = await Promise.all(["secretariat", "facilitator-africa", ...conference.africanHeads].map(signIn));
+  const [secretariat, chair, ...heads] = actors.map((actor) => afterEachSuccess(actor, compare));
   const walk: Walk = {
     id: table.id,
     chair: chair!,
@@ -65,6 +76,7 @@ it("after each step of a random sitting on two nodes, the live result of each ro
   for (let turn = 0; turn < 2_000 && steps < (missing.size > 0 ? 500 : STEPS); turn += 1) {
     const page = await readChairsPage(walk, null);
     await walk.random.pick([preside, preside, answer, answer, happen, discuss])(walk, page);
+    if (walk.random.maybe(0.08)) await movePeople(walk, secretariat!, plenary);
   }
   // Another seed need not reach them.
   if (!process.env.TEST_SEED) expect([...missing]).toEqual([]);
@@ -78,6 +90,27 @@ function afterEachSuccess(client: Client, check: (name: string) => Promise<void>
     return result;
   };
   return client;
+}
+
+function whatIsShown({ roundTable, myVotes }: any): string[] {
+  if (!roundTable) return ["nowhere"];
+  return [
+    roundTable.splitItem ? `${roundTable.kind} in a split` : roundTable.kind,
+    ...(myVotes.length > 0 ? ["an own vote"] : []),
+    ...(roundTable.openBallots.some(({ mode }: any) => mode === "SECRET") ? ["a secret ballot"] : []),
+  ];
+}
+
+/** Splits the plenary, brings it back, or lets somebody enter or leave it. The server may refuse. */
+async function movePeople(walk: Walk, secretariat: Client, { id, agendaItemId }: OpenRoundTable): Promise<void> {
+  const { heads, random } = walk;
+  if (random.maybe(0.4))
+    return void (await attempt(walk, random.pick(heads), [random.pick(["checkIn", "checkOut"]), { roundTableId: id }]));
+  const { splitItem } = await read(secretariat, "roundTable", id, "splitItem { id }");
+  const refusal = await attempt(walk, secretariat, [splitItem ? "returnToPlenary" : "splitByRegion", { agendaItemId }]);
+  // The return has checked everybody out of the region, whose own sitting goes on.
+  if (splitItem && !refusal)
+    for (const head of heads) await attempt(walk, head, ["checkIn", { roundTableId: walk.id }]);
 }
 
 /** Takes a step that the chair's page offers, with any secrecy. */

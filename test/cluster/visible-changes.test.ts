@@ -2,6 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { STEPS } from "../support/live-round-table/every-mutation.js";
+import { PersonScreen } from "../support/live-round-table/person-screen.js";
 import { Player } from "../support/live-round-table/player.js";
 import { countsArePublished, LiveScreen, WITHOUT_REFRESH } from "../support/live-round-table/screen.js";
 import { rulesWith } from "../support/rules.js";
@@ -29,6 +30,7 @@ it("each mutation that changes a field of a round table sends it an event, and i
     new LiveScreen(server, secretariat, africaId!, africanItemId!),
     new LiveScreen(server, await conference.as("facilitator-plenary"), plenaryId!, plenaryItemId!),
   ];
+  const zambia = new PersonScreen(server, await conference.as("head-zm"), conference.id);
   const withoutEvent = new Set<string>();
   try {
     for (const screen of screens) await screen.expectCurrent("the start");
@@ -37,9 +39,10 @@ it("each mutation that changes a field of a round table sends it an event, and i
       await countsArePublished(server);
       for (const changed of await Promise.all(screens.map((screen) => screen.expectCurrent(step.name))))
         if (changed.length > 0 && !changed.includes("RoundTable.liveCursor")) withoutEvent.add(step.name);
+      await zambia.expectCurrent(step.name);
     }
   } finally {
-    for (const screen of screens) await screen.close();
+    for (const screen of [...screens, zambia]) await screen.close();
   }
   expect([...withoutEvent]).toEqual(WITHOUT_EVENT);
 }, 900_000);
