@@ -17,7 +17,7 @@ import { requests } from "./scenarios/requests.js";
 import { secret } from "./scenarios/secret.js";
 import { drafting } from "./scenarios/sitting-drafting.js";
 import { languages } from "./scenarios/sitting-languages.js";
-import { liveRoundTable } from "./scenarios/sitting-live.js";
+import { liveRoundTable, myRoundTable } from "./scenarios/sitting-live.js";
 import { comments, plenaryVote } from "./scenarios/sitting.js";
 import { stalled } from "./scenarios/stalled.js";
 import { textFiles } from "./scenarios/text-files.js";
@@ -44,6 +44,7 @@ const SCENARIOS: readonly Scenario[] = [
   plenaryVote,
   comments,
   liveRoundTable,
+  myRoundTable,
   languages,
   wifi,
   votes,

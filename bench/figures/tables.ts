@@ -153,6 +153,18 @@ export const TABLES: Readonly<Record<string, Table>> = {
       ratio: "CPU, live query ÷ events",
     },
   },
+  "my-round-table": {
+    scenario: "my-round-table",
+    columns: {
+      job: "job",
+      phones: "phones",
+      mineCpu: "`liveMyRoundTable`: CPU, ms",
+      mineMegabytes: "MB",
+      wholeCpu: "`liveRoundTable`: CPU, ms",
+      wholeMegabytes: "MB",
+      ratio: "ratio of CPU",
+    },
+  },
   "live-delays": {
     scenario: "live-round-table",
     title: "From sending",

@@ -1,14 +1,12 @@
 import { randomUUID } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { packageRoot } from "../../src/platform/package-root.js";
 import type { Device } from "../device.js";
 import { Failures } from "../failures.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
 import { alternateOrder, median, medianRows, percentile, ratio, type Row } from "../statistics.js";
-import { numberIn, Room } from "./sitting-room.js";
+import { EXAMPLE_FIELDS, WITH_SEATS } from "./example-selection.js";
+import { type LiveRequest, numberIn, Room } from "./sitting-room.js";
 import { cpuOf, type Environment, withSittingServer } from "./sitting-server.js";
 
 export const liveRoundTable: Scenario = {
@@ -18,16 +16,34 @@ export const liveRoundTable: Scenario = {
   run,
 };
 
+export const myRoundTable: Scenario = {
+  name: "my-round-table",
+  group: "sitting",
+  description: "liveMyRoundTable, beside liveRoundTable with whole results",
+  run: runMine,
+};
+
+const COSTS = "CPU time in ms, and megabytes to all phones";
 const FULL = { rounds: 3, plenary: 190, region: 49, milliseconds: 10_000, costlyAccounts: 10 };
 const SHORT: Plan = { rounds: 1, plenary: 10, region: 10, milliseconds: 300, costlyAccounts: 1 };
 type Plan = typeof FULL;
 
-const EXAMPLE = readFileSync(join(packageRoot(), "clients", "examples", "app", "breakout.graphql"), "utf8");
-/** The example with the names of all seats, in the language of each phone. */
-const WITH_SEATS = EXAMPLE.replace("$id: ID!", "$id: ID!, $locale: Locale!").replace(
-  "liveRoundTable(id: $id) {",
-  "$& quorum { isMet } seats { id isPresent delegation { name(locale: $locale) } }",
-);
+const EXAMPLE: LiveRequest = {
+  query: `subscription ($id: ID!) { liveRoundTable(id: $id) { ${EXAMPLE_FIELDS} } }`,
+  patches: true,
+};
+const ROUND_TABLE = `subscription ($id: ID!, $locale: Locale!) { liveRoundTable(id: $id) { ${WITH_SEATS} } }`;
+const MY_ROUND_TABLE = `subscription ($conferenceId: ID!, $locale: Locale!) {
+  liveMyRoundTable(conferenceId: $conferenceId) { roundTable { ${WITH_SEATS} } myVotes { ballotId choice } } }`;
+
+/** What the phones follow in turn, by the names of the columns; null is the events. The second is divided by the first. */
+type Sides = Readonly<Record<string, LiveRequest | null>>;
+const BESIDE_EVENTS: Sides = { events: null, live: { query: ROUND_TABLE, patches: true } };
+const BESIDE_WHOLE_RESULTS: Sides = {
+  whole: { query: ROUND_TABLE, patches: false },
+  mine: { query: MY_ROUND_TABLE, patches: false },
+};
+
 /** Each vote executes this again, with a row for each pair of delegations. */
 const COSTLY =
   "openBallots { eligibleDelegations { ballot { eligibleDelegations { hasVoted delegation { name } } } } }";
@@ -38,37 +54,64 @@ const COSTLY_PER_ACCOUNT = 9;
 type Job = (room: Room, plan: Plan, present: ReadonlyMap<Device, number>) => Promise<() => Promise<unknown>>;
 
 async function run(settings: Settings): Promise<Outcome> {
-  const usual = settings.short ? SHORT : FULL;
-  const plan = { ...usual, rounds: settings.rounds ?? usual.rounds };
+  const plan = planOf(settings);
   const failures = new Failures();
   const [costs, delays]: [Row[], Row[]] = [[], []];
-  const inRoom = (name: string, size: number, work: (room: Room, on: Environment) => Promise<void>): Promise<unknown> =>
-    failures.run(name, () =>
-      withSittingServer(async (environment) => {
-        const room = await Room.open(environment.server.port, name, size);
-        await work(room, environment).finally(() => room.close());
-      }),
-    );
-  await inRoom("plenary", plan.plenary, async (room, environment) => {
-    costs.push(...(await compare("a whole vote", vote, room, plan, environment)));
-    costs.push(...(await compare("check-in", checkIn, room, plan, environment)));
+  await inRoom(failures, "plenary", plan.plenary, async (room, on) => {
+    costs.push(...(await compare("a whole vote", vote, BESIDE_EVENTS, { room, plan, on })));
+    costs.push(...(await compare("check-in", checkIn, BESIDE_EVENTS, { room, plan, on })));
   });
-  await inRoom("africa", plan.region, async (room, environment) => {
-    costs.push(...(await compare("ideas that are not selected", postIdeas, room, plan, environment)));
+  await inRoom(failures, "africa", plan.region, async (room, on) => {
+    costs.push(...(await compare("ideas that are not selected", postIdeas, BESIDE_EVENTS, { room, plan, on })));
     delays.push(...(await measureDelays(room, plan)));
   });
-  const tables = { "CPU time in ms, and megabytes to all phones": costs, "From sending a vote, in ms": delays };
-  return { plan, tables, failures: failures.errors };
+  return { plan, tables: { [COSTS]: costs, "From sending a vote, in ms": delays }, failures: failures.errors };
+}
+
+async function runMine(settings: Settings): Promise<Outcome> {
+  const plan = planOf(settings);
+  const failures = new Failures();
+  const costs: Row[] = [];
+  await inRoom(failures, "plenary", plan.plenary, async (room, on) => {
+    costs.push(...(await compare("a whole vote", vote, BESIDE_WHOLE_RESULTS, { room, plan, on })));
+    costs.push(...(await compare("check-in", checkIn, BESIDE_WHOLE_RESULTS, { room, plan, on })));
+  });
+  return { plan, tables: { [COSTS]: costs }, failures: failures.errors };
+}
+
+function planOf({ short, rounds }: Settings): Plan {
+  const usual = short ? SHORT : FULL;
+  return { ...usual, rounds: rounds ?? usual.rounds };
+}
+
+function inRoom(
+  failures: Failures,
+  name: string,
+  size: number,
+  work: (room: Room, on: Environment) => Promise<void>,
+): Promise<unknown> {
+  return failures.run(name, () =>
+    withSittingServer(async (environment) => {
+      const room = await Room.open(environment.server.port, name, size);
+      await work(room, environment).finally(() => room.close());
+    }),
+  );
 }
 
 /** An extra first round warms the server up. */
-async function compare(name: string, job: Job, room: Room, plan: Plan, on: Environment): Promise<Row[]> {
+async function compare(
+  name: string,
+  job: Job,
+  sides: Sides,
+  { room, plan, on }: { readonly room: Room; readonly plan: Plan; readonly on: Environment },
+): Promise<Row[]> {
   const samples: Record<string, number>[] = [];
   const present = new Map<Device, number>();
+  const [base, measured] = Object.keys(sides) as [string, string];
   for (let round = plan.rounds > 1 ? 0 : 1; round <= plan.rounds; round += 1) {
     const sample: Record<string, number> = {};
-    for (const side of alternateOrder(["events", "live"], round)) {
-      await room.switchPhonesTo(side === "live" ? WITH_SEATS : null, (phone, message) =>
+    for (const side of alternateOrder([base, measured], round)) {
+      await room.switchPhonesTo(sides[side]!, (phone, message) =>
         present.set(phone, numberIn(message, "presentCount") ?? present.get(phone)!),
       );
       const work = await job(room, plan, present);
@@ -82,7 +125,7 @@ async function compare(name: string, job: Job, room: Room, plan: Plan, on: Envir
       sample[`${side}Megabytes`] = (room.bytesToPhones - before) / 1e6;
     }
     logProgress(`${name}: ${JSON.stringify(sample)}`);
-    if (round > 0) samples.push({ ...sample, ratio: ratio(sample["liveCpu"], sample["eventsCpu"]) });
+    if (round > 0) samples.push({ ...sample, ratio: ratio(sample[`${measured}Cpu`], sample[`${base}Cpu`]) });
   }
   return medianRows(
     samples,

@@ -13,6 +13,12 @@ const REFETCH_DELAY = 300;
 /** A subscription to events does not say when it has started. */
 const SUBSCRIBING_MS = 1_500;
 
+/** A live query whose variables are among `id`, `conferenceId` and `locale`. */
+export interface LiveRequest {
+  readonly query: string;
+  readonly patches: boolean;
+}
+
 /** Returns the value of a field in an event, a whole result or a patch, without parsing it. */
 export function numberIn(message: string, field: string): number | null {
   const found = new RegExp(`["/]${field}(?:","value)?":(\\d+)`).exec(message);
@@ -145,12 +151,15 @@ export class Room extends Crowd {
     return room;
   }
 
-  /** From now on the phones follow this live query with patches; or, without one, the events again. */
-  async switchPhonesTo(query: string | null, onMessage?: (phone: Device, message: string) => void): Promise<void> {
+  /** From now on the phones follow this live query; or, without one, the events again. */
+  async switchPhonesTo(live: LiveRequest | null, onMessage?: (phone: Device, message: string) => void): Promise<void> {
     const ofEvents = { roundTableId: this.id, filterBy: MAIN_FILTER, withOutlook: false, withVoters: false };
+    const page = { id: this.id, locale: "EN" };
+    const { conference } = await this.chair.send<{ conference: { id: string } }>("FacilitatorRoundTable", page);
     for (const phone of this.phones) {
-      const request = query
-        ? { query, variables: { id: this.id, locale: phone.locale }, extensions: { patches: true } }
+      const variables = { id: this.id, conferenceId: conference.id, locale: phone.locale };
+      const request = live
+        ? { query: live.query, variables, extensions: { patches: live.patches } }
         : webRequest("RoundTableEvents", ofEvents);
       const receive = (message: string): void => {
         const voted = numberIn(message, "voted");
