@@ -1,7 +1,15 @@
 import { expect, it } from "@jest/globals";
 import type { GraphQLObjectType } from "graphql";
 import { REFUSED_FIELDS } from "../../src/domain/feed/refused-fields.rules.js";
-import { builtSchema, isShareableField, rootFields, selectedFields, SOME_UUID } from "../support/built-schema.js";
+import {
+  builtSchema,
+  conferenceScope,
+  isShareableField,
+  ownVotesAt,
+  rootFields,
+  selectedFields,
+  SOME_UUID,
+} from "../support/built-schema.js";
 import { everyLiveField, homes, liveFieldsOf } from "../support/live-round-table/every-field.js";
 import { NOT_PLAYED, STEPS } from "../support/live-round-table/every-mutation.js";
 
@@ -11,6 +19,16 @@ const namesOf = (fields: typeof live) => fields.map(({ type, name }) => `${type.
 it("each field under RoundTable is @shareable, or liveRoundTable refuses it with advice", () => {
   expect(live.length).toBeGreaterThan(850);
   expect(namesOf(live.filter(({ type, name }) => !isShareableField(builtSchema, type, name)))).toEqual([]);
+});
+
+it("the turnout of a secret ballot makes liveMyRoundTable read neither votes nor places", () => {
+  const reads = (kind: string) =>
+    [ownVotesAt(SOME_UUID).isChangedBy, conferenceScope(SOME_UUID).movesPeople].map((test) => test({ kind } as never));
+  expect(["TURNOUT_CHANGED", "MOTION_TURNOUT_CHANGED", "VOTE_CAST"].map(reads)).toEqual([
+    [false, false],
+    [false, false],
+    [true, false],
+  ]);
 });
 
 it("each refused field exists", () => {

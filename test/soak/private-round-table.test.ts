@@ -422,6 +422,7 @@ describe("a round table that does not admit the viewer", () => {
       "ballotId",
       "roundTableId",
       "conferenceId",
+      "conferenceId",
       "id",
       "id",
       "roundTableId",

@@ -1,4 +1,6 @@
 import type { GraphQLSchema } from "graphql";
+import type * as scope from "../../src/domain/feed/conference-scope.js";
+import type * as ownVotes from "../../src/domain/feed/own-votes.js";
 import type * as frequentEvents from "../../src/domain/feed/frequent-events.js";
 import type * as readPlan from "../../src/platform/graphql/read-plan.js";
 import type * as sharing from "../../src/platform/graphql/sharing.js";
@@ -12,6 +14,8 @@ export const { builtSchema } = requireOnce("./build-schema.mjs") as { readonly b
 
 // These read what the decorators have stored, which only the copy of the code knows that built the schema.
 export const { changeRule } = requireOnce("../../dist/src/domain/feed/frequent-events.js") as typeof frequentEvents;
+export const { ownVotesAt } = requireOnce("../../dist/src/domain/feed/own-votes.js") as typeof ownVotes;
+export const { conferenceScope } = requireOnce("../../dist/src/domain/feed/conference-scope.js") as typeof scope;
 export const { planRead } = requireOnce("../../dist/src/platform/graphql/read-plan.js") as typeof readPlan;
 export const { isShareableField, sharingOf } = requireOnce(
   "../../dist/src/platform/graphql/sharing.js",

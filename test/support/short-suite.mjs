@@ -12,6 +12,7 @@ const MAIN_JOB = [
   "api/comments",
   "api/ballots",
   "api/live-round-table",
+  "api/my-round-table",
   "api/resuming",
 ];
 
