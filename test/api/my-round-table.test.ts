@@ -59,6 +59,9 @@ describe("liveMyRoundTable moves", () => {
     const [canada, secretariat] = [await follow(heads.CA!, conferenceId), await follow(chair, conferenceId)];
     const { AFRICA, AMERICAS } = await split(chair, agendaItemId);
     await Promise.all([kenya.until(2), canada.until(2)]);
+    // Canada is still checked in at the plenary, but the split decides.
+    await change(heads.CA!, "checkOut", { roundTableId: AMERICAS!.roundTableId });
+    expect(resultsOf(await follow(heads.CA!, conferenceId))).toEqual([at(AMERICAS!.roundTableId)]);
     const ballotId = await voteFor(chair, [heads.KE!, heads.ZM!], await proposeText(heads.KE!, AFRICA!, "Ports"));
     await kenya.until(3);
     await declare(chair, ballotId);
@@ -125,6 +128,8 @@ describe("liveMyRoundTable moves", () => {
     await change(table.chair, "suspendRoundTable", africa);
     const cancel = () => change(secretariat, "cancelRoundTable", { ...plenary, reason: "A storm." });
     await expectNext(watch, cancel, shows(tables.plenary, "CANCELLED"));
+    const reopen = () => change(secretariat, "reopenRoundTable", { ...plenary, reason: "It has passed." });
+    await expectNext(watch, reopen, shows(tables.plenary, "SCHEDULED"));
     await expectNext(watch, () => change(zambia, "checkIn", africa), shows(tables.africa, "SUSPENDED"));
   });
 });
