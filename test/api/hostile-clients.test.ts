@@ -78,6 +78,28 @@ describe("a person whose token has expired", () => {
     await Promise.all(others);
     expect(responses).toEqual(["expired 401", "refresh 200", ...Array<string>(9).fill("other 200")]);
   });
+
+  it("signs in through the queue of expired tokens, and not through that of the session", async () => {
+    const valid = (await server.administrator()).token!;
+    const expired = await new SignJWT({ ...decodeJwt(valid), exp: Math.floor(Date.now() / 1_000) - 3_600 })
+      .setProtectedHeader({ alg: "EdDSA", typ: "at+jwt" })
+      .sign(signingKeyOf(server));
+    const responses: string[] = [];
+    const send = async (name: string, body: object, headers: Record<string, string>): Promise<void> => {
+      const { status } = await post(server, JSON.stringify(body), headers);
+      responses.push(`${name} ${status}`);
+    };
+    let sent: Promise<void>[] = [];
+    await whileRefreshesAreBlocked(async (refreshesWait) => {
+      sent = Array.from({ length: 4 }, () => send("refresh", REFRESH, bearer(expired)));
+      await refreshesWait(4);
+      sent.push(send("behind them", QUERY, { "x-expired-token": expired }));
+      await send("owner", QUERY, bearer(valid));
+    });
+    await Promise.all(sent);
+    expect(responses.toSorted()).toEqual(["behind them 200", "owner 200", ...Array<string>(4).fill("refresh 200")]);
+    expect(responses[0]).toBe("owner 200");
+  });
 });
 
 describe("one connection", () => {

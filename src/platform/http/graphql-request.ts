@@ -3,9 +3,10 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { finished } from "node:stream";
 import { type ApolloServer, HeaderMap } from "@apollo/server";
 import type { FormattedExecutionResult } from "graphql";
+import { isLikeApiToken } from "../auth/api-tokens.js";
 import { bearerToken } from "../auth/tokens.js";
 import type { Context, Principal } from "../graphql/context.js";
-import { invalidToken } from "../graphql/errors.js";
+import { invalidToken, RequestError } from "../graphql/errors.js";
 import { LIMITS } from "../graphql/limits.js";
 import type { FairQueue } from "../kernel/fair-queue.js";
 import { TimeSlices } from "../kernel/time-slices.js";
@@ -18,6 +19,7 @@ import type { LargeRequests } from "./large-requests.js";
 import { CONNECTION_LIMITS } from "./limits.js";
 import { noteRejectedToken, recordOf } from "./request-records.js";
 import { sendJson, sendUnavailable } from "./send-json.js";
+import { onlySignsIn } from "./sign-in-request.js";
 
 export interface GraphQLRequestOptions {
   readonly apollo: ApolloServer<Context>;
@@ -102,8 +104,10 @@ async function execute(
       search: query < 0 ? "" : (request.url ?? "").slice(query),
       body,
     },
-    context: async () =>
-      (context = options.makeContext(await authenticate(), options.clientAddressOf(request), recordOf(request))),
+    context: async () => {
+      const principal = await authenticate().catch((error: unknown) => ignoreOldToken(error, request, body));
+      return (context = options.makeContext(principal, options.clientAddressOf(request), recordOf(request)));
+    },
   });
   for (const [name, value] of result.headers) response.setHeader(name, value);
   response.setHeader("Cache-Control", "no-store");
@@ -120,6 +124,17 @@ async function execute(
   // The compressed length would depend on the secret contents.
   else if (record.operation?.isConfidential) response.end(text);
   else await endCompressed(response, text);
+}
+
+/**
+ * Most clients add their last access token to every request, also to the one that replaces it. That request runs like one
+ * without a token. Throws the error for all others. After half a day, an expired token cannot be told from any other text.
+ */
+function ignoreOldToken(error: unknown, request: IncomingMessage, body: unknown): null {
+  const token = bearerToken(request.headers.authorization);
+  const isRejected = error instanceof RequestError && error.extensions["code"] === "UNAUTHENTICATED";
+  if (isRejected && token && !isLikeApiToken(token) && onlySignsIn(body)) return null;
+  throw error;
 }
 
 function noteErrorsIn(body: string, request: IncomingMessage): void {
