@@ -2,6 +2,7 @@ import type { Client, ClientOptions, SubscribePayload } from "graphql-ws";
 import type { Sink, Subscribe } from "./live.js";
 import { isObject, problemOf } from "./error-handling.js";
 import { socketWithFallback } from "./fallback-socket.js";
+import { startResumable } from "./resumable-start.js";
 import { jitter } from "./timers.js";
 
 export interface LiveClientSettings {
@@ -128,7 +129,7 @@ export function withConnection<Query>(client: Client, subscribe: Subscribe<Query
   const connection = connectionOf(client);
   return (payload, sink) => {
     connection.sinks.add(sink);
-    const unsubscribe = subscribe(payload, sink);
+    const unsubscribe = startResumable(() => subscribe(payload, sink));
     if (connection.isOpen) sink.opened();
     return () => {
       connection.sinks.delete(sink);

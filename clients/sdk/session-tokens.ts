@@ -37,6 +37,8 @@ export class SessionTokens {
   /** Null after the session has ended. */
   current: Tokens | null;
   private renewal: Promise<string | null> | null = null;
+  /** How far the clock of this device is ahead of the server's, in milliseconds. Each new token tells. */
+  private clockAhead = 0;
   private readonly otherTabs: ReturnType<typeof openChannel>;
 
   constructor(private readonly settings: TokenSettings) {
@@ -45,8 +47,17 @@ export class SessionTokens {
     this.otherTabs = settings.storage ? openChannel(settings.key) : null;
     this.otherTabs?.addEventListener("message", (event) => {
       const { spent, tokens } = (event as unknown as { data: { spent: string; tokens: Tokens } }).data;
-      if (this.current?.refreshToken === spent) this.store(tokens, this.ownsStorage());
+      if (this.current?.refreshToken === spent) this.storeNew(tokens, this.ownsStorage());
     });
+  }
+
+  /**
+   * An estimate. A wrong clock can make a stored token look expired, but never one that has just been issued, so it costs at
+   * most one renewal.
+   */
+  get hasExpired(): boolean {
+    const times = this.current?.refreshToken ? timesOf(this.current.accessToken) : null;
+    return times !== null && Date.now() - this.clockAhead >= times.expiresAt;
   }
 
   /** Returns the access token, or null if the session has ended. If the last one was rejected, gets a new one first. */
@@ -77,6 +88,13 @@ export class SessionTokens {
     } catch {
       // The storage is full. The session goes on in memory.
     }
+  }
+
+  /** Like `store`, for tokens that the server has just issued. */
+  storeNew(tokens: Tokens, isSaved = true): void {
+    const times = timesOf(tokens.accessToken);
+    if (times) this.clockAhead = Date.now() - times.issuedAt;
+    this.store(tokens, isSaved);
   }
 
   /** Forgets the tokens; does not tell the server. */
@@ -117,7 +135,7 @@ export class SessionTokens {
     // If the person has signed out or changed during the request, the response must not bring the old session back.
     if (isReplaced()) return this.token(false);
     if (!("accessToken" in data.refreshSession)) return this.end();
-    this.store(data.refreshSession, this.ownsStorage());
+    this.storeNew(data.refreshSession, this.ownsStorage());
     try {
       this.otherTabs?.postMessage({ spent, tokens: this.current });
     } catch {
@@ -146,6 +164,17 @@ export class SessionTokens {
     } catch {
       return null;
     }
+  }
+}
+
+/** The times in an access token, in milliseconds by the server's clock; null if it is no JWT. */
+function timesOf(accessToken: string): { issuedAt: number; expiresAt: number } | null {
+  try {
+    const claims = atob(accessToken.split(".")[1]!.replace(/-/g, "+").replace(/_/g, "/"));
+    const { iat, exp } = JSON.parse(claims) as { iat: number; exp: number };
+    return exp > iat ? { issuedAt: iat * 1_000, expiresAt: exp * 1_000 } : null;
+  } catch {
+    return null;
   }
 }
 

@@ -13,6 +13,7 @@ import {
   type Subscribe,
   type TypedDocument,
 } from "./live.js";
+import { keepSubscribed } from "./resubscribing.js";
 import { isRepeatable, type RetrySettings, sendWithRetries } from "./retries.js";
 import { SessionTokens, type Tokens, type TokenStorage } from "./session-tokens.js";
 
@@ -81,7 +82,8 @@ export async function signIn(options: SignInOptions): Promise<Session> {
   if (accessCode !== undefined) given = await exchangeCode(url, accessCode, options);
   const { fetch, onSignedOut } = options;
   const kept = new SessionTokens({ url, key: `rotunda.tokens ${url}`, storage, fetch, onSignedOut });
-  if (given) kept.store(given);
+  if (given && accessCode !== undefined) kept.storeNew(given);
+  else if (given) kept.store(given);
   if (kept.current) return new Session(url, kept, options);
   kept.close();
   const names = Object.entries(options).flatMap(([name, value]) => (value === undefined ? [] : [name]));
@@ -94,7 +96,10 @@ export async function signIn(options: SignInOptions): Promise<Session> {
 
 /** A signed-in person or program. `signIn` creates it. */
 export class Session {
-  /** The graphql-ws client for all subscriptions. It connects at the first one, over a WebSocket or server-sent events. */
+  /**
+   * The graphql-ws client for all subscriptions. It connects at the first one, over a WebSocket or server-sent events. Its
+   * subscriptions outlast lost connections and expired tokens, and its live queries also `UNAVAILABLE`.
+   */
   readonly sockets: Client;
   /** The transport for `followState` and `iterate`. */
   readonly subscribe: SessionTransport["subscribe"];
@@ -106,7 +111,9 @@ export class Session {
     private readonly kept: SessionTokens,
     private readonly options: SignInOptions,
   ) {
-    this.sockets = createLiveClient(createClient, { ...options, url: url.replace(/^http/, "ws"), token: this.token });
+    const token = (rejected: boolean): Promise<string | null> => this.token(rejected || kept.hasExpired);
+    this.sockets = createLiveClient(createClient, { ...options, url: url.replace(/^http/, "ws"), token });
+    keepSubscribed(this.sockets, options.backoff);
     const subscribe = overGraphqlWs(this.sockets);
     this.subscribe = (payload, sink) => subscribe({ ...payload, query: textOf(payload.query) }, sink);
   }

@@ -3,6 +3,7 @@ import type { DocumentNode } from "graphql";
 import type { Client } from "graphql-ws";
 import { withConnection, withPatches } from "./graphql-ws.js";
 import type { Sink, Subscribe } from "./live.js";
+import { startResumable } from "./resumable-start.js";
 
 /**
  * Subscribes through an urql client. Events pass through its exchanges, so they update its cache.
@@ -26,14 +27,15 @@ export function forwardOver(sockets: Client): SubscriptionForwarder {
     subscribe(results) {
       const live = context[SINK] as Sink | undefined;
       const payload = { query: query ?? "", operationName: operationName ?? null, variables, extensions };
-      const unsubscribe = withPatches(sockets).subscribe(payload, {
-        next: (message) => {
-          if (!live || live.next(message)) results.next(message as ExecutionResult);
-        },
-        error: (error) => (live ?? results).error(error),
-        complete: () => (live ?? results).complete(),
-      });
-      return { unsubscribe };
+      const start = (): (() => void) =>
+        withPatches(sockets).subscribe(payload, {
+          next: (message) => {
+            if (!live || live.next(message)) results.next(message as ExecutionResult);
+          },
+          error: (error) => (live ?? results).error(error),
+          complete: () => (live ?? results).complete(),
+        });
+      return { unsubscribe: live ? startResumable(start) : start() };
     },
   });
 }
