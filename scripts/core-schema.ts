@@ -19,8 +19,8 @@ import {
   printSchema,
   type TypeDefinitionNode,
 } from "graphql";
-import { schemaText } from "../src/platform/http/schema-file.js";
-import { CORE_FIELDS, CORE_OPERATIONS } from "../src/server/core-list.js";
+import { CORE_FIELDS, CORE_ROOT_FIELDS } from "../src/server/core-list.js";
+import { schemaText } from "../src/server/schema-order.js";
 
 const INTRODUCTION = `The core of Rotunda's API: regions, round tables, agenda items, recommendations, comments and votes.
 
@@ -30,7 +30,7 @@ Exchange an access code for a token with \`signIn\`, and send it as \`Authorizat
 This is a part of the schema at /schema.graphql, with the same names and the same endpoint, /graphql. Descriptions can
 name fields that only the full schema has. Later releases can add values to enums and members to unions.`;
 
-const ROOTS = ["Query", "Mutation", "Subscription"];
+const ROOTS = Object.keys(CORE_ROOT_FIELDS);
 
 /** The names of the types of the core. Objects and interfaces have the names of the fields that they keep. */
 type Core = Map<string, readonly string[]>;
@@ -75,27 +75,17 @@ function findCore(schema: GraphQLSchema): Core {
 
 function keptFields(type: GraphQLObjectType | GraphQLInterfaceType): GraphQLField<unknown, unknown>[] {
   const fields = type.getFields();
-  const listed = listedFields(type.name);
+  const listed = CORE_ROOT_FIELDS[type.name] ?? CORE_FIELDS[type.name]?.split(/\s+/);
   if (listed)
     return listed.map((name) => {
       if (!fields[name]) throw new Error(`The core lists ${type.name}.${name}, which does not exist.`);
       return fields[name];
     });
   const isWhole = /(Connection|Edge)$/.test(type.name);
-  return Object.values(fields)
-    .filter((field) => {
-      const target = getNamedType(field.type);
-      return !field.deprecationReason && (isWhole || isLeafType(target) || target.name in CORE_FIELDS);
-    })
-    .sort((a, b) => a.name.localeCompare(b.name, "en"));
-}
-
-function listedFields(type: string): string[] | undefined {
-  if (!ROOTS.includes(type)) return CORE_FIELDS[type]?.split(/\s+/);
-  return Object.values(CORE_OPERATIONS)
-    .flatMap((group) => Object.keys(group))
-    .filter((field) => field.startsWith(`${type}.`))
-    .map((field) => field.slice(type.length + 1));
+  return Object.values(fields).filter((field) => {
+    const target = getNamedType(field.type);
+    return !field.deprecationReason && (isWhole || isLeafType(target) || target.name in CORE_FIELDS);
+  });
 }
 
 function trim(type: TypeDefinitionNode, core: Core): DefinitionNode {

@@ -6,12 +6,12 @@ import "reflect-metadata";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { SAFE_TO_REPEAT } from "../src/platform/graphql/mutation.js";
-import { schemaText } from "../src/platform/http/schema-file.js";
 import { packageRoot } from "../src/platform/package-root.js";
 import { JSON_SCHEMA_FILE, jsonSchemaText } from "../src/domain/conference-import/file/json-schema.rules.js";
 import type { RehearsalRunner } from "../src/extensions/rehearsal/rehearsal.service.js";
 import type { Infrastructure } from "../src/server/infrastructure.js";
 import { buildRotundaSchema } from "../src/server/schema.js";
+import { schemaText } from "../src/server/schema-order.js";
 import { createServices } from "../src/server/services.js";
 import { coreSchemaText } from "./core-schema.js";
 

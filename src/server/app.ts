@@ -42,6 +42,7 @@ import { readinessCheck } from "./readiness.js";
 import { DEMO_INTERVALS, DemoMeeting } from "./demo-meeting.js";
 import { demoRoutes } from "./demo-route.js";
 import { RehearsalProcess, urlOf } from "./rehearsal-process.js";
+import { LIKELY_NAMES } from "./likely-names.js";
 import { buildRotundaSchema } from "./schema.js";
 import { createServices, type ServerServices } from "./services.js";
 
@@ -247,8 +248,10 @@ function commonOptions(
   const { introspection } = config;
   const report = (error: unknown, errorId: string): void => log.error({ err: error, errorId }, "an operation failed");
   const serverContext = { database: infrastructure.database, services };
+  const schema = buildRotundaSchema(services.resolvers);
+  const masking = { schema, likelyNames: LIKELY_NAMES, revealSchema: introspection, log: report };
   return {
-    schema: buildRotundaSchema(services.resolvers),
+    schema,
     introspection,
     observers,
     authenticate: (token) => infrastructure.signIns.authenticate(token),
@@ -262,7 +265,7 @@ function commonOptions(
     isUrgent: (query) => /\b(castVote|changeVote|castSecretVote)\b/.test(query),
     makeContext: (principal, clientAddress, record) => new Context(serverContext, principal, clientAddress, record),
     clientAddressOf: clientAddressReader(config.trustProxy),
-    mask: (formatted, thrown) => maskError(formatted, thrown, { revealSchema: introspection, log: report }),
+    mask: (formatted, thrown) => maskError(formatted, thrown, masking),
     log: (message, error, ids) => log.error({ err: error, ...ids }, message),
   };
 }

@@ -65,6 +65,17 @@ export const CORE_OPERATIONS: Readonly<Record<string, Readonly<Record<string, st
   },
 };
 
+/** The names of these fields by their root type. */
+export const CORE_ROOT_FIELDS: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
+  ["Query", "Mutation", "Subscription"].map((root) => [
+    root,
+    Object.values(CORE_OPERATIONS)
+      .flatMap((group) => Object.keys(group))
+      .filter((field) => field.startsWith(`${root}.`))
+      .map((field) => field.slice(root.length + 1)),
+  ]),
+);
+
 /**
  * The fields that the core keeps of these types. Any other type that it reaches keeps the fields that are not deprecated
  * and lead to a scalar, an enum or a type in this list. Connections, inputs, unions and enums stay whole. A field that

@@ -1,7 +1,9 @@
 import type { GraphQLSchema } from "graphql";
 import { buildSchemaSync, type NonEmptyArray } from "type-graphql";
 import { explainNotFound } from "../domain/conference-import/explain-not-found.js";
+import { describeRefusedFields } from "../domain/feed/describe-refused-fields.js";
 import { EVENTS, MODULES } from "./modules.js";
+import { sortFields } from "./schema-order.js";
 import { addIdempotencyKeys } from "../domain/repeating/add-idempotency-keys.js";
 import { RoundTableEvent } from "../domain/round-table/round-table-event.js";
 import { acceptFormerInputFields } from "../former-names/inputs.js";
@@ -13,6 +15,15 @@ import { DateTime } from "../platform/graphql/scalars.js";
 import { enforceScopes } from "../platform/graphql/scopes.js";
 import { recordDomainErrors } from "../platform/monitoring/operation.js";
 import { MUTATIONS_BY_SCOPE } from "../domain/identity/api-token.enums.js";
+
+const INTRODUCTION = `Rotunda runs the round tables of a conference. Delegations meet in a plenary and in their regions, work through
+agenda items, propose recommendations, comment on them and decide in ballots.
+
+Exchange an access code for a token with \`signIn\`, and send it as \`Authorization: Bearer TOKEN\`. One subscription,
+\`liveMyRoundTable\`, then keeps a screen current. A mutation returns its success type or a \`DomainError\`.
+
+Most clients need only the core, at /core.graphql. Its operations come first here, in the order of use; all other
+fields follow in alphabetical order. /reference/ has examples, and /docs/ the guides.`;
 
 /** type-graphql requires a PubSub, but events do not use it (see src/event-log/). */
 const UNUSED_PUB_SUB = {
@@ -47,5 +58,8 @@ export function buildRotundaSchema(resolvers: readonly object[]): GraphQLSchema 
   enforceRowBudget(schema);
   explainNotFound(schema);
   recordDomainErrors(schema);
-  return withFormerNames(schema);
+  const whole = withFormerNames(schema);
+  whole.description = INTRODUCTION;
+  describeRefusedFields(whole);
+  return sortFields(whole);
 }

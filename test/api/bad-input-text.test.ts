@@ -216,7 +216,7 @@ describe("texts and times in inputs", () => {
     it("gets an error that names its place and the expected type", async () => {
       const reply = await overHttp(server, head.token)({ query: castVote, variables: cast("CANARY-777") });
       expect(reply.errors![0]!.message).toBe(
-        'Variable "$input" got invalid value at "input.choice"; The value does not exist in "VoteChoice" enum.',
+        'Variable "$input" got invalid value at "input.choice"; The value does not exist in "VoteChoice" enum. Allowed values: FOR, AGAINST, ABSTAIN.',
       );
       const code = await overHttp(server)({ query: signIn, variables: { input: { accessCode: { x: 1 } } } });
       expect(code.errors![0]!.message).toBe(

@@ -49,11 +49,22 @@ it("allows no script, and serves no file to which no page links", async () => {
     expect([path, (await get(`/docs/${path}`)).status]).toEqual([path, 404]);
 });
 
+it("serves the core of the schema, and links to it", async () => {
+  expect(readFileSync("schema/core.graphql", "utf8").replace(/^#.*\n\n/, "")).toBe(await read("/core.graphql"));
+  expect(await read("/docs/")).toContain('<a href="/core.graphql">');
+});
+
 describe("without introspection and playground", () => {
   const closed = useServer({ INTROSPECTION: "off", PLAYGROUND: "off" });
 
   it("serves the manual, but does not link to the schema", async () => {
     expect(await read("/docs/api/integrators")).toContain('<a href="/schema.graphql">the schema</a> at');
     expect(await read("/docs/api/integrators", closed)).toContain("the schema at");
+  });
+
+  it("neither serves the core nor links to it", async () => {
+    for (const path of ["/core.graphql", "/docs/package/schema/core.graphql"])
+      expect([path, (await get(path, closed)).status]).toEqual([path, 404]);
+    expect(await read("/docs/", closed)).not.toContain('href="/core.graphql"');
   });
 });

@@ -46,3 +46,16 @@ it("each mutation is a step of the test that a visible change sends an event, or
   const listed = [...new Set(STEPS.map(({ name }) => name)), ...Object.values(NOT_PLAYED).flat()];
   expect(listed.sort()).toEqual(mutations.sort());
 });
+
+it("a field under RoundTable says that it is not live if, and only if, it is refused", () => {
+  const wrong = [...homes.keys()].flatMap((type) => {
+    const accepted = liveFieldsOf(type);
+    return Object.values(type.getFields())
+      .filter((field) => !field.deprecationReason)
+      .filter((field) => accepted.includes(field) === field.description!.includes("Not live in `liveRoundTable`"))
+      .map(({ name }) => `${type.name}.${name}`);
+  });
+  expect(wrong).toEqual([]);
+  const { room } = (builtSchema.getType("RoundTable") as GraphQLObjectType).getFields();
+  expect(room!.description).toMatch(/: it changes with the clock\. Select `sittings \{ room startsAt endsAt \}`\.$/);
+});

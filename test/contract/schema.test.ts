@@ -13,13 +13,12 @@ import {
   isObjectType,
   isSpecifiedScalarType,
   isUnionType,
-  lexicographicSortSchema,
-  printSchema,
   validate,
   validateSchema,
 } from "graphql";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { limitRules } from "../../src/platform/graphql/limits.js";
+import { schemaText } from "../../src/server/schema-order.js";
 import { contractDocument, contractOperation, contractOperations } from "../support/contract.js";
 import { builtSchema, rootFields } from "../support/built-schema.js";
 import { parse } from "graphql";
@@ -41,9 +40,9 @@ const domainErrors = types
 describe("the schema", () => {
   it("matches schema/schema.graphql: run `npm run schema` if this fails", () => {
     const stored = readFileSync(join(packageRoot(), "schema", "schema.graphql"), "utf8");
-    expect(
-      `# Made by \`npm run schema\`. A test fails when the code differs.\n\n${printSchema(lexicographicSortSchema(builtSchema))}\n`,
-    ).toBe(stored);
+    expect(`# Made by \`npm run schema\`. A test fails when the code differs.\n\n${schemaText(builtSchema)}`).toBe(
+      stored,
+    );
   });
 
   it("is a valid GraphQL schema", () => {

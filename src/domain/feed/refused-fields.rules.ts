@@ -1,6 +1,6 @@
 /**
- * Returns why `liveRoundTable` refuses a field such as `Ballot.myVote`, and what to use instead; undefined if the field is
- * live. A test requires that each field under `RoundTable` is `@shareable` or listed here.
+ * Returns why `liveRoundTable` and `liveMyRoundTable` refuse a field such as `Ballot.myVote`, and what to use instead;
+ * undefined if the field is live. A test requires that each field under `RoundTable` is `@shareable` or listed here.
  */
 export function adviceFor(field: string, isShareable: boolean): string | undefined {
   const listed = REFUSED_FIELDS.find(({ fields }) => fields.includes(field))?.advice;
@@ -12,8 +12,13 @@ const fieldsOf = (type: string, names: string): string[] => names.split(" ").map
 
 export const REFUSED_FIELDS: readonly { readonly advice: string; readonly fields: readonly string[] }[] = [
   {
+    advice:
+      "depends on the viewer. Use the query `ballot`, and `myBallotEvents` for later changes. Or select `myVotes` of `liveMyRoundTable`.",
+    fields: ["Ballot.myVote"],
+  },
+  {
     advice: "depends on the viewer. Use the query `ballot`, and `myBallotEvents` for later changes.",
-    fields: fieldsOf("Ballot", "myVote isMyVoteByHead isEligible"),
+    fields: fieldsOf("Ballot", "isMyVoteByHead isEligible"),
   },
   {
     advice: "depends on the viewer. Load it with the query `roundTable`.",

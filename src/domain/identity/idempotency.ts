@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
-import type { EntityManager } from "typeorm";
+import type { EntityManager, FindOptionsWhere } from "typeorm";
 import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import type { Written } from "../../platform/database/written.js";
-import { IdempotencyConflict } from "../../platform/graphql/domain-errors.js";
+import { IdempotencyConflict, resultGone } from "../../platform/graphql/domain-errors.js";
 import { canonicalJson, type Json } from "../../platform/kernel/json.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { ClientMutation } from "./client-mutation.entity.js";
@@ -41,6 +41,15 @@ export async function findEarlierResult(
 ): Promise<string | null> {
   const used = key === null ? null : await tx.findOneBy(ClientMutation, { accountId: viewer.accountId, key });
   return used && isRepeat(used, viewer, mutation, values) ? used.resultId : null;
+}
+
+/** Loads the result of an earlier request, for a kind of row that can be removed. */
+export async function loadEarlierResult<Row extends { id: string }>(
+  tx: EntityManager,
+  type: new () => Row,
+  id: string,
+): Promise<Row> {
+  return (await tx.findOneBy(type, { id } as FindOptionsWhere<Row>)) ?? refuse(resultGone());
 }
 
 /** The arguments of `claimIdempotencyKey` that differ between the requests of a batch. */

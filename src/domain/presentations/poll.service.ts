@@ -5,7 +5,7 @@ import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { ErrorReason } from "../error-reason.enums.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
+import { claimIdempotencyKey, loadEarlierResult } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
@@ -44,7 +44,7 @@ export class PollService {
         ...(input.locale && { locale: input.locale }),
       };
       const earlierId = await claimIdempotencyKey(tx, viewer, "preparePoll", key, content, id);
-      if (earlierId) return (await tx.findOneBy(Poll, { id: earlierId })) ?? refuse(new NotFound());
+      if (earlierId) return loadEarlierResult(tx, Poll, earlierId);
       requireNotOver(roundTable);
       if ((await tx.countBy(Poll, { presentationId })) >= MAX_POLLS)
         refuseState("TOO_MANY_POLLS", "FULL", `A presentation has at most ${MAX_POLLS} polls.`);

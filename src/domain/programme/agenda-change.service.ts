@@ -7,7 +7,7 @@ import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { MOST } from "../conference/structure.rules.js";
-import { asJson, claimIdempotencyKey, findEarlierResult } from "../identity/idempotency.js";
+import { asJson, claimIdempotencyKey, findEarlierResult, loadEarlierResult } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, requireRoom } from "../refusals.js";
 import {
@@ -61,7 +61,7 @@ export class AgendaChangeService {
       const agenda = await lockAgenda(tx, viewer, roundTableId);
       const item = toItem(roundTableId, input, null);
       const earlierId = await claimIdempotencyKey(tx, viewer, "addAgendaItem", key, asJson(input), item.id);
-      if (earlierId) return (await tx.findOneBy(AgendaItem, { id: earlierId })) ?? refuse(new NotFound());
+      if (earlierId) return loadEarlierResult(tx, AgendaItem, earlierId);
       requireNotOver(agenda.roundTable);
       requireRoomForItem(agenda);
       await saveAgenda(tx, agenda, withItemAt(agenda.items, item, input.position));

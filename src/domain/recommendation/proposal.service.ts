@@ -8,7 +8,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
+import { claimIdempotencyKey, loadEarlierResult } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
@@ -140,7 +140,7 @@ export class ProposalService {
       const id = uuidv7();
       const hashed = { ...values, wording: paragraphs.map(hashedContent) };
       const earlierId = acceptedId ?? (await claimIdempotencyKey(tx, viewer, mutation, key, hashed, id));
-      if (earlierId) return { recommendation: await requireNotRemoved(tx, earlierId), notes };
+      if (earlierId) return { recommendation: await loadEarlierResult(tx, Recommendation, earlierId), notes };
       const author = await requireAuthor(tx, access.admission, isForChair, onBehalfOfId);
       const text = { ...author, id, item, state, topicId, title, locale, paragraphs };
       return { recommendation: await insertText(tx, access, this.textQuota, text), notes };

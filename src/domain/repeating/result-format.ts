@@ -7,7 +7,7 @@ import {
   isObjectType,
 } from "graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { resultGone } from "../../platform/graphql/domain-errors.js";
 import type { Find } from "../../platform/graphql/node.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -67,13 +67,13 @@ export class ResultFormat {
     const fields: Record<string, unknown> = {};
     for (const [name, find] of this.stored) {
       const value = result[name];
-      if (typeof value === "string") fields[name] = (await find!(context, value)) ?? refuse(new NotFound());
+      if (typeof value === "string") fields[name] = (await find!(context, value)) ?? refuse(resultGone());
       else if (Array.isArray(value))
         fields[name] = (await Promise.all(value.map((id: string) => find!(context, id)))).filter(Boolean);
       else fields[name] = value;
     }
     for (const [name, derive] of this.derived)
-      fields[name] = (await derive(context, input as never)) ?? refuse(new NotFound());
+      fields[name] = (await derive(context, input as never)) ?? refuse(resultGone());
     return Object.assign(new RepeatedSuccess(), fields);
   }
 }

@@ -3,6 +3,7 @@ import { languageTag, Locale, type Translations } from "../../platform/graphql/l
 import type { TranslationInput } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { canonicalJson } from "../../platform/kernel/json.js";
+import { loadEarlierResult } from "../identity/idempotency.js";
 import { CONFERENCE_CONTENT } from "../conference/conference.audit.js";
 import type { Conference } from "../conference/conference.entity.js";
 import { orderLanguage } from "../conference/delegations/delegation-order.rules.js";
@@ -29,7 +30,7 @@ import { RegionChangedEvent, RegionCreatedEvent, RegionRemovedEvent } from "./st
 export async function createRegion(change: StructureChange, input: CreateRegionInput): Promise<Region> {
   const id = uuidv7();
   const earlierId = await claimKey(change, "createRegion", input, id);
-  if (earlierId) return findOwn(change, Region, earlierId);
+  if (earlierId) return loadEarlierResult(change.tx, Region, earlierId);
   requireConferenceNotClosed(change);
   return addRegion(change, input, id);
 }

@@ -7,7 +7,7 @@ import { Conference } from "../conference/conference.entity.js";
 import { Delegation, DelegationKind, TAKING_PART } from "../conference/delegations/delegation.entity.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, MOST, ROUND_TABLE_CODE } from "../conference/structure.rules.js";
-import { asJson } from "../identity/idempotency.js";
+import { asJson, loadEarlierResult } from "../identity/idempotency.js";
 import { removeItems } from "../programme/remove-items.js";
 import { Sitting } from "../programme/sitting.entity.js";
 import { refuseInput, refuseState, requireRoom } from "../refusals.js";
@@ -48,7 +48,7 @@ import {
 export async function createRoundTable(change: StructureChange, input: CreateRoundTableInput): Promise<RoundTable> {
   const id = uuidv7();
   const earlierId = await claimKey(change, "createRoundTable", input, id);
-  if (earlierId) return findOwn(change, RoundTable, earlierId);
+  if (earlierId) return loadEarlierResult(change.tx, RoundTable, earlierId);
   requireConferenceNotClosed(change);
   const roundTable = await addRoundTable(change, input, id);
   publishToAll(change, RoundTablesChangedEvent, {});

@@ -9,7 +9,7 @@ import type { Json } from "../../platform/kernel/json.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { lockConference } from "../../domain/conference/lock-conference.js";
 import { ErrorReason } from "../../domain/error-reason.enums.js";
-import { claimIdempotencyKey } from "../../domain/identity/idempotency.js";
+import { claimIdempotencyKey, loadEarlierResult } from "../../domain/identity/idempotency.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../../domain/refusals.js";
 import { Consultation, ConsultationQuestion, ConsultationState } from "./consultation.entity.js";
@@ -48,7 +48,7 @@ export class ConsultationService {
       const content = { conferenceId, changedId, expectedVersion, title, titleTranslations, questions, closesAt };
       const request = JSON.parse(JSON.stringify(content)) as Json;
       const earlierId = await claimIdempotencyKey(tx, viewer, "prepareConsultation", key, request, id);
-      if (earlierId) return (await tx.findOneBy(Consultation, { id: earlierId })) ?? refuse(new NotFound());
+      if (earlierId) return loadEarlierResult(tx, Consultation, earlierId);
       await requireClosingTime(tx, closesAt);
       if (changedId === null) await requireNotTooMany(tx, conferenceId);
       const current = changedId === null ? 0 : await versionOfPrepared(tx, viewer, changedId, conferenceId);

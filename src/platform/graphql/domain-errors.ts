@@ -42,6 +42,13 @@ export class NotFound extends DomainError {
   override message = "You can access nothing with this id. Check the id and the account you are signed in with.";
 }
 
+/** The answer to a repeated request whose first result is gone. The ids of the input are not at fault. */
+export function resultGone(): NotFound {
+  const message =
+    "This request succeeded earlier, and was not executed again. Its result has since been removed, or you may no longer see it.";
+  return Object.assign(new NotFound(), { message });
+}
+
 @domainError("The viewer can see the object, but may not perform this mutation.")
 export class NotEntitled extends DomainError {
   override code = "NOT_ENTITLED";

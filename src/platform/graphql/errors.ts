@@ -2,6 +2,7 @@ import { randomInt } from "node:crypto";
 import { GraphQLError, type GraphQLFormattedError } from "graphql";
 import { isTemporary } from "../database/errors.js";
 import { uuidv4 } from "../kernel/ids.js";
+import { type HintSources, withHint } from "./error-hints.js";
 
 /** All values of `extensions.code`. docs/reference/errors.md explains them. */
 export const ERROR_CODES = [
@@ -50,7 +51,7 @@ export function invalidToken(): RequestError {
 const TOO_MANY_TOKENS = /^Syntax Error: Document contains more tha[nt] (\d+) tokens/;
 const PUBLIC_KEYS = new Set(["earliest", "head", "retryAfterSeconds", "limit", "requiredScope"]);
 
-export interface MaskOptions {
+export interface MaskOptions extends HintSources {
   /** Called for each masked error, with the id that the client receives instead. */
   readonly log: (error: unknown, errorId: string) => void;
   /** False removes all names of the schema that the client has not sent itself. */
@@ -70,7 +71,7 @@ export function maskError(
   const code = codeOf(formatted, thrown);
   if (code === null) return masked(formatted, original, options);
   const text = redact(formatted.message, code);
-  const whole = options.revealSchema ? text : withoutUnsentNames(text, thrown);
+  const whole = options.revealSchema ? withHint(text, options) : withoutUnsentNames(text, thrown);
   const message = whole.length > 500 ? `${whole.slice(0, 500)}…` : whole;
   const tokens = TOO_MANY_TOKENS.exec(formatted.message)?.[1];
   const details = tokens

@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { type GraphQLSchema, lexicographicSortSchema, printSchema } from "graphql";
 import { packageRoot } from "../package-root.js";
 import { acceptsEncoding, securityHeaders } from "./assets.js";
 
@@ -29,11 +28,6 @@ export function sendSchema(path: string, request: IncomingMessage, response: Ser
   // There is no registered type for schemas. Browsers display this one.
   response.setHeader("content-type", "text/plain; charset=utf-8");
   response.writeHead(200, { ...headers, "content-length": body.length }).end(body);
-}
-
-/** Returns the schema as text, with all types and fields in alphabetical order. */
-export function schemaText(schema: GraphQLSchema): string {
-  return `${printSchema(lexicographicSortSchema(schema))}\n`;
 }
 
 function readSchemaFile(path: string): { etag: string; plain: Buffer; gzip: Buffer } {
