@@ -25,6 +25,7 @@ export const CORE_OPERATIONS: Readonly<Record<string, Readonly<Record<string, st
   "Or start at once": {
     "Mutation.startRoundTable": "Creates a round table with a joining code.",
     "Mutation.askToJoin": "Asks to take part for a country.",
+    "Query.joinRequest": "Whether that request is admitted.",
     "Mutation.admitJoinRequests": "Lets people in.",
   },
   "Hold a sitting": {
