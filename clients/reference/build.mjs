@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildSchema } from "graphql";
+import { CORE_OPERATIONS } from "../../dist/src/server/core-list.js";
 import { readExamples } from "../playground/examples.mjs";
 import { hashed, writeDirectory } from "../playground/static-files.mjs";
 import { readModules } from "./modules.mjs";
@@ -16,20 +17,25 @@ const read = (path) => readFileSync(at(path), "utf8");
 const fill = (template, values) => template.replace(/\{\{([^}]+)\}\}/g, (_all, name) => values[name]);
 
 const schema = buildSchema(read("../../schema/schema.graphql"), { assumeValidSDL: true });
-const { navigation, pages, names } = renderReference({
+const { navigation, pages, names, core } = renderReference({
   schema,
+  coreSchema: buildSchema(read("../../schema/core.graphql"), { assumeValidSDL: true }),
+  coreOperations: CORE_OPERATIONS,
   modules: readModules(schema, at("../../src")),
   examples: readExamples(),
   introduction: read("introduction.html"),
 });
 
-const content = hashed("content.js", `export default ${JSON.stringify({ pages, names })};\n`);
+const content = hashed("content.js", `export default ${JSON.stringify({ pages, corePages: core.pages, names })};\n`);
 const assets = {
   "reference.js": hashed("reference.js", read("reference.js").replace("./content.js", `./${content.file}`)),
   "reference.css": hashed("reference.css", read("reference.css")),
   "favicon.svg": hashed("favicon.svg", read("../playground/favicon.svg")),
 };
 const addresses = Object.fromEntries(Object.entries(assets).map(([name, { file }]) => [name, `/reference/${file}`]));
-const index = { file: "index.html", content: Buffer.from(fill(read("index.html"), { ...addresses, navigation })) };
+const index = {
+  file: "index.html",
+  content: Buffer.from(fill(read("index.html"), { ...addresses, navigation, coreNavigation: core.navigation })),
+};
 await writeDirectory(at("../../dist/clients/reference"), [index, content, ...Object.values(assets)]);
 console.log(`reference: ${Object.keys(pages).length} pages in dist/clients/reference`);

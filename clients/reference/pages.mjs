@@ -1,18 +1,21 @@
 import { codeBlock, definitions, link, membersOf, paragraph, section } from "./html.mjs";
-import { MAIN_OPERATIONS } from "./main-operations.mjs";
 import { operationsOf } from "./modules.mjs";
 import { operationPage } from "./operation-page.mjs";
 import { deprecatedPage, readTypes, typeListPage, typePage } from "./type-pages.mjs";
 
 const HEADINGS = { query: "Queries", mutation: "Mutations", subscription: "Subscriptions" };
 
-/** Returns the menu, the HTML of each page by its path, and the names that the search finds. */
-export function renderReference({ schema, modules, examples, introduction }) {
+/**
+ * Returns the menu, the HTML of each page by its path, and the names that the search finds. `core` has the menu of the core,
+ * and the pages that are shorter there.
+ */
+export function renderReference(sources) {
+  const { schema, coreSchema, modules, examples } = sources;
   const types = readTypes(schema);
   const operations = operationsOf(schema);
   const pages = {
-    "": introductionPage(introduction, { modules, operations, examples }),
-    types: typeListPage(types),
+    "": introductionPage(sources, operations, topics(modules)),
+    types: typeListPage("All types", types),
     deprecated: deprecatedPage(types, schema),
   };
   for (const module of modules) pages[`module/${module.id}`] = modulePage(module);
@@ -27,7 +30,37 @@ export function renderReference({ schema, modules, examples, introduction }) {
     link("types", "All types"),
     link("deprecated", "Deprecated names"),
   ];
-  return { navigation: list(menu), pages, names: namesOf(operations, types) };
+  const inCore = new Set(namesOf(operationsOf(coreSchema), readTypes(coreSchema)).map(({ path }) => path));
+  const names = namesOf(operations, types).map((name) => ({ ...name, isCore: inCore.has(name.path) }));
+  return { navigation: list(menu), pages, names, core: renderCore(sources) };
+}
+
+function renderCore(sources) {
+  const { schema, coreSchema, coreOperations } = sources;
+  const types = readTypes(coreSchema);
+  const beyond = `<h2>Beyond the core</h2><p>Amendments, speakers, translations, documents and much more are at the same endpoint. ${showAll("")}</p>`;
+  const pages = {
+    "": introductionPage(sources, operationsOf(coreSchema), beyond),
+    types: typeListPage("Types of the core", types),
+  };
+  for (const entry of types) {
+    const { name } = entry.type;
+    const [shown, all] = [entry.type, schema.getType(name)].map((type) => membersOf(type).length);
+    const rest = shown < all ? `The core has ${shown} of its ${all} fields. ${showAll(`type/${name}`)}` : "";
+    pages[`type/${name}`] = typePage(entry, coreSchema, rest);
+  }
+  const groups = Object.entries(coreOperations).map(
+    ([title, summaries]) => `<strong>${title}</strong>${list(Object.keys(summaries).map(operationLink))}`,
+  );
+  return { navigation: list([link("", "Introduction"), ...groups, link("types", "Types of the core")]), pages };
+}
+
+const showAll = (path) => `<a href="?all#/${path}">Show everything</a>`;
+
+/** Links a root field such as `Mutation.signIn`. */
+function operationLink(field) {
+  const [root, name] = field.split(".");
+  return link(`${root.toLowerCase()}/${name}`, name);
 }
 
 const pathOf = ({ kind, field }) => `${kind}/${field.name}`;
@@ -40,23 +73,25 @@ const list = (items) => `<ul><li>${items.join("</li><li>")}</li></ul>`;
 const groupsOf = (modules) =>
   [...new Set(modules.map(({ group }) => group))].map((name) => [name, modules.filter(({ group }) => group === name)]);
 
-function introductionPage(template, { modules, operations, examples }) {
+function topics(modules) {
+  const groups = groupsOf(modules).map(
+    ([group, members]) => `<h3>${group}</h3>${definitions(members.map((one) => [moduleLink(one), one.summary]))}`,
+  );
+  return section("Operations by topic", groups.join(""));
+}
+
+function introductionPage({ introduction, coreOperations, examples }, operations, end) {
   const parts = {
-    modules: () =>
-      groupsOf(modules)
-        .map(
-          ([group, members]) => `<h3>${group}</h3>${definitions(members.map((one) => [moduleLink(one), one.summary]))}`,
-        )
-        .join(""),
-    main: () => Object.entries(MAIN_OPERATIONS).map(mainGroup).join(""),
+    end: () => end,
+    main: () => Object.entries(coreOperations).map(mainGroup).join(""),
     subscriptions: () => operationList(operations, "subscription"),
     example: (wanted) => codeBlock(examples.find(({ name }) => name === wanted).query),
   };
-  return template.replace(/\{\{(\w+) ?(\w*)\}\}/g, (_all, part, argument) => parts[part](argument));
+  return introduction.replace(/\{\{(\w+) ?(\w*)\}\}/g, (_all, part, argument) => parts[part](argument));
 }
 
 function mainGroup([title, summaries]) {
-  const entry = ([path, summary]) => [`<code>${link(path, path.split("/")[1])}</code>`, summary];
+  const entry = ([field, summary]) => [`<code>${operationLink(field)}</code>`, summary];
   return `<section><h3>${title}</h3>${definitions(Object.entries(summaries).map(entry))}</section>`;
 }
 

@@ -2,21 +2,56 @@ import content from "./content.js";
 
 const SHOWN_RESULTS = 50;
 const NOT_FOUND = "<h1>Page not found</h1><p>The schema has no such name. Try the search.</p>";
+const OUTSIDE = '<p class="note">This is outside the core. It works at the same endpoint.</p>';
+const CORE_PATHS = new Set(content.names.filter(({ isCore }) => isCore).map(({ path }) => path));
 
 const element = (id) => document.getElementById(id);
 const [page, search, results, menu] = ["page", "search", "results", "menu"].map(element);
 const wide = window.matchMedia("(min-width: 800px)");
 
 wide.addEventListener("change", () => (menu.open = wide.matches));
-addEventListener("hashchange", () => showPage().focus({ preventScroll: true }));
-// A link to the current address causes no `hashchange`, but must still close the results and the menu.
+// Each step in the history causes this event, whether it changes the page or only the view.
+addEventListener("popstate", () => showPage().focus({ preventScroll: true }));
+// A link to the current address is no step in the history, but must still close the results and the menu.
 addEventListener("click", ({ target }) => {
   if (target.closest("a")?.href === location.href) showPage().focus({ preventScroll: true });
 });
 addEventListener("keydown", onKey);
 search.addEventListener("input", showResults);
 element("skip").addEventListener("click", () => page.focus());
+element("core").addEventListener("click", () => switchView(""));
+element("all").addEventListener("click", () => switchView("?all"));
 showPage();
+
+/** The view is part of the address, so that it survives a reload and can be linked. */
+function showsAll() {
+  return new URLSearchParams(location.search).has("all");
+}
+
+function switchView(query) {
+  if (query !== location.search) history.pushState(null, "", location.pathname + query + location.hash);
+  showPage();
+}
+
+function showView() {
+  for (const view of ["core", "all"]) {
+    const isChosen = (view === "all") === showsAll();
+    element(view).setAttribute("aria-pressed", isChosen);
+    element(`${view}-menu`).hidden = !isChosen;
+  }
+  element("schema").href = showsAll() ? "/schema.graphql" : "/core.graphql";
+}
+
+/** Each address works in both views: what the core lacks, be it only one field, is shown from the full schema. */
+function htmlOf(path, member) {
+  if (!Object.hasOwn(content.pages, path)) return NOT_FOUND;
+  if (showsAll()) return content.pages[path];
+  const isCore = member ? CORE_PATHS.has(`${path}/${member}`) : CORE_PATHS.has(path) || path in content.corePages;
+  if (isCore) return content.corePages[path] ?? content.pages[path];
+  // Lists, and types of the core, also have names that belong to it.
+  const isMixed = CORE_PATHS.has(path) || !/^(query|mutation|subscription|type)\//.test(path);
+  return isMixed ? content.pages[path] : content.pages[path].replace("</h1>", `</h1>${OUTSIDE}`);
+}
 
 /** Shows the page of an address such as `#/type/Ballot` or `#/type/Ballot/tally`. Returns the element that it names. */
 function showPage() {
@@ -24,12 +59,14 @@ function showPage() {
   const path = parts.slice(0, 2).join("/");
   search.value = "";
   showResults();
+  showView();
   menu.open = wide.matches;
   // The build has escaped this HTML, and nothing of the address becomes part of it.
-  page.innerHTML = Object.hasOwn(content.pages, path) ? content.pages[path] : NOT_FOUND;
+  page.innerHTML = htmlOf(path, parts[2]);
   document.title = `${page.querySelector("h1").textContent} · Rotunda API reference`;
-  const current = page.querySelector(".kind a")?.hash ?? `#/${path}`;
-  for (const link of menu.querySelectorAll("a")) link.ariaCurrent = link.hash === current ? "true" : null;
+  const current = [`#/${path}`, page.querySelector(".kind a")?.hash];
+  for (const link of menu.querySelectorAll("a"))
+    link.ariaCurrent = current.includes(link.hash) && !link.closest("[hidden]") ? "true" : null;
   const members = page.querySelectorAll(":scope > dl > dt, :scope > details > dl > dt");
   const member = parts[2] && [...members].find(({ dataset }) => dataset.name === parts[2]);
   window.scrollTo(0, 0);
@@ -62,7 +99,10 @@ function describeCount(count) {
   return count === 1 ? "1 result" : `${count} results`;
 }
 
-/** Returns the entries whose name or description has all words: exact names first, deprecated ones last. */
+/**
+ * Returns the entries whose name or description has all words: exact names first, deprecated ones last. The
+ * search covers the whole schema; of names that match equally well, those of the core come first.
+ */
 function find(words) {
   const hasAll = (text) => words.every((word) => text.toLowerCase().includes(word));
   const rank = ({ name, isDeprecated }) => {
@@ -72,15 +112,20 @@ function find(words) {
     if (hasAll(name.split(".").at(-1))) return name.includes(".") ? 2 : 1;
     return 3;
   };
-  return content.names.filter(({ name, about }) => hasAll(`${name} ${about}`)).sort((a, b) => rank(a) - rank(b));
+  return content.names
+    .filter(({ name, about }) => hasAll(`${name} ${about}`))
+    .sort((a, b) => rank(a) - rank(b) || b.isCore - a.isCore);
 }
 
-function resultItem({ name, kind, path, about, isDeprecated }) {
+function resultItem({ name, kind, path, about, isDeprecated, isCore }) {
   const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
   const item = create("li");
   item.append(
     create("a", { href: `#/${path}`, textContent: name }),
-    create("span", { className: "kind", textContent: isDeprecated ? `deprecated ${kind}` : kind }),
+    create("span", {
+      className: "kind",
+      textContent: isDeprecated ? `deprecated ${kind}` : `${isCore ? "core " : ""}${kind}`,
+    }),
     create("p", { textContent: about }),
   );
   return item;

@@ -53,7 +53,8 @@ export function readTypes(schema) {
 
 const possibleTypes = (schema, type) => (isAbstractType(type) ? schema.getPossibleTypes(type) : []);
 
-export function typePage({ type, kind, isDeprecated, usedBy }, schema) {
+/** `note` is HTML. */
+export function typePage({ type, kind, isDeprecated, usedBy }, schema, note = "") {
   const interfaces = type.getInterfaces?.() ?? [];
   const possible = possibleTypes(schema, type).map((one) => [typeLink(one), one.description]);
   return [
@@ -61,19 +62,20 @@ export function typePage({ type, kind, isDeprecated, usedBy }, schema) {
     isDeprecated ? '<p class="deprecated"><strong>Deprecated.</strong> Only deprecated names use this type.</p>' : "",
     paragraph(type.description),
     interfaces.length > 0 ? `<p>Implements ${interfaces.map(typeLink).join(", ")}.</p>` : "",
+    note && `<p class="note">${note}</p>`,
     section(isEnumType(type) ? "Values" : "Fields", members(membersOf(type))),
     section("Possible types", definitions(possible)),
     isScalarType(type) ? "" : section("Used by", list(usedBy)),
   ].join("");
 }
 
-export function typeListPage(types) {
+export function typeListPage(heading, types) {
   const groups = KINDS.map(([wanted, title]) => {
     const matching = types.filter(({ kind, isDeprecated }) => kind === wanted && !isDeprecated);
     const names = list(matching.map(({ type }) => typeLink(type)));
     return names && `<details><summary>${title} (${matching.length})</summary>${names}</details>`;
   });
-  return `<h1>All types</h1>${groups.join("")}`;
+  return `<h1>${heading}</h1>${groups.join("")}`;
 }
 
 export function deprecatedPage(types, schema) {

@@ -17,6 +17,7 @@ import {
   printType,
   validate,
 } from "graphql";
+import { readExamples } from "../../clients/playground/examples.mjs";
 import { CORE_ROOT_FIELDS } from "../../src/server/core-list.js";
 import { builtSchema, publishedSchema as full, rootFields } from "../support/built-schema.js";
 import { itForAll } from "../support/for-all.js";
@@ -111,6 +112,16 @@ describe("the core is enough for", () => {
   itForAll("the README", blocksOf(read("README.md"), "graphql"), itself, expectValid);
 
   itForAll("the first steps", documentsOfFirstSteps(), itself, expectValid);
+
+  const introduction = read("clients/reference/introduction.html");
+  const shown = readExamples().filter(({ name }) => introduction.includes(`{{example ${name}}}`));
+
+  itForAll(
+    "the examples on the first page of the reference",
+    shown,
+    ({ name }) => name,
+    ({ query }) => expectValid(query),
+  );
 
   const folder = "clients/examples/app/";
   const sources = (ending: RegExp) =>

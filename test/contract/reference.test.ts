@@ -4,18 +4,21 @@ import { buildSchema, extendSchema, type GraphQLSchema, parse } from "graphql";
 import { readExamples } from "../../clients/playground/examples.mjs";
 import { readModules } from "../../clients/reference/modules.mjs";
 import { renderReference } from "../../clients/reference/pages.mjs";
+import { CORE_OPERATIONS as coreOperations } from "../../src/server/core-list.js";
+import { rootFields } from "../support/published-schema.js";
 
 const schema = buildSchema(readFileSync("schema/schema.graphql", "utf8"));
+const coreSchema = buildSchema(readFileSync("schema/core.graphql", "utf8"));
 const introduction = readFileSync("clients/reference/introduction.html", "utf8");
 const examples = readExamples();
 
 function render(schema: GraphQLSchema) {
   const modules = readModules(schema, "src");
-  return { modules, ...renderReference({ schema, modules, examples, introduction }) };
+  return { modules, ...renderReference({ schema, coreSchema, coreOperations, modules, examples, introduction }) };
 }
 
 describe("the API reference", () => {
-  const { modules, navigation, pages, names } = render(schema);
+  const { modules, navigation, pages, names, core } = render(schema);
   const namesIn = (wanted: string): string[] =>
     modules.find(({ id }) => id === wanted)?.operations.map(({ field }) => field.name) ?? [];
 
@@ -42,11 +45,17 @@ describe("the API reference", () => {
     expect(texts).toEqual(["recommendation", "comments", "corrigenda", "forwarding", "conclusions"]);
   });
 
-  it("opens with 22 current operations", () => {
-    const [, first] = pages[""]!.split("<h2>");
-    const paths = first!.match(/(?<=href="#\/)(query|mutation|subscription)\/\w+/g)!;
-    expect(new Set(paths).size).toBe(22);
-    expect(paths.slice(0, 3)).toEqual(["mutation/signIn", "query/regions", "subscription/liveRoundTable"]);
+  it("opens with the operations of the core, which are also the core's menu", () => {
+    const pathsIn = (html: string) => html.match(/(?<=href="#\/)(query|mutation|subscription)\/\w+/g)!;
+    const paths = pathsIn(core.pages[""]!.split("<h2>")[1]!);
+    expect(paths.toSorted()).toEqual(
+      rootFields(coreSchema)
+        .map(({ kind, name }) => `${kind}/${name}`)
+        .sort(),
+    );
+    expect(paths.slice(0, 3)).toEqual(["mutation/signIn", "query/viewer", "subscription/liveMyRoundTable"]);
+    expect(pathsIn(pages[""]!.split("<h2>")[1]!)).toEqual(paths);
+    expect(pathsIn(core.navigation)).toEqual(paths);
     expect(paths).toContain("mutation/castVote");
     expect(names.filter(({ path, isDeprecated }) => isDeprecated && paths.includes(path))).toEqual([]);
   });
@@ -58,7 +67,7 @@ describe("the API reference", () => {
 
   it("has no link to a page or field that does not exist", () => {
     const known = new Set([...Object.keys(pages), ...names.map(({ path }) => path)]);
-    const html = navigation + Object.values(pages).join();
+    const html = navigation + core.navigation + [pages, core.pages].flatMap(Object.values).join();
     const linked = new Set([...html.matchAll(/href="#\/([^"]*)"/g)].map(([, path]) => path!));
     expect(linked.size).toBeGreaterThan(1_000);
     expect([...linked].filter((path) => !known.has(path))).toEqual([]);

@@ -1,4 +1,4 @@
-// Covers: clients/reference/
+// Covers: clients/reference/ server/core-list.ts
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { useServer } from "../support/server.js";
@@ -51,7 +51,7 @@ describeInBrowser("the API reference in a browser", () => {
     await page.keyboard.press("Enter");
     await expectTitle("castVote");
     await expectText(page.locator("#page"), /idempotencyKey.*CastVoteSuccess.*AlreadyVoted.*mutation CastVote/s);
-    await expectText(page.locator("nav [aria-current]"), "Ballots and votes");
+    await expectText(page.locator("nav [aria-current]"), "castVote");
     await expectAccessible(page, "a mutation");
 
     await page.keyboard.type("/viewer.facilitates");
@@ -61,6 +61,43 @@ describeInBrowser("the API reference in a browser", () => {
     await expectText(page.locator("dt:focus + dd"), "Deprecated. Use facilitatedRoundTables");
     await page.goBack();
     await expectTitle("castVote");
+  });
+
+  const view = (name: string, pressed: boolean) => page.getByRole("button", { name, pressed });
+  const field = (name: string) => page.locator(`#page > dl > dt[data-name="${name}"]`);
+
+  it("opens on the core, and keeps the page when it switches to everything", async () => {
+    await page.goto(at("/reference/#/type/Ballot"));
+    await view("Core", true).waitFor();
+    await expectText(page.locator(".note"), /The core has \d+ of its \d+ fields/);
+    expect([await field("tally").count(), await field("annulment").count()]).toEqual([1, 0]);
+    expect(await page.getByRole("link", { name: "Schema" }).getAttribute("href")).toBe("/core.graphql");
+
+    await view("Everything", false).click();
+    await field("annulment").waitFor();
+    expect(await page.getByRole("link", { name: "Schema" }).getAttribute("href")).toBe("/schema.graphql");
+    await page.goBack();
+    await field("annulment").waitFor({ state: "detached" });
+
+    await page.getByRole("link", { name: "Show everything" }).click();
+    await field("annulment").waitFor();
+    await page.getByRole("navigation").getByRole("link", { name: "Ballots and votes" }).click();
+    await page.getByRole("link", { name: "castVote", exact: true }).click();
+    await expectTitle("castVote");
+    await page.reload();
+    await view("Everything", true).waitFor();
+    await expectText(page.locator("nav [aria-current]"), "Ballots and votes");
+  });
+
+  it("shows an address outside the core without a switch", async () => {
+    await page.goto(at("/reference/#/mutation/proposeAmendment"));
+    await expectTitle("proposeAmendment");
+    await expectText(page.locator(".note"), "outside the core");
+    await page.goto(at("/reference/#/type/Ballot/annulment"));
+    await expectText(page.locator("dt.chosen"), "annulment");
+    await page.goto(at("/reference/#/module/comments"));
+    await expectTitle("Comments");
+    await view("Core", true).waitFor();
   });
 
   it("finds an operation by a phrase", async () => {
@@ -82,6 +119,7 @@ describeInBrowser("the API reference in a browser", () => {
     await page.goto("about:blank");
     await page.goto(at("/reference/"));
     await expectNoSidewaysScroll(page, "the introduction");
+    await view("Everything", false).click();
     await page.getByText("Contents").click();
     await page.getByRole("navigation").getByRole("link", { name: "Comments" }).click();
     await page.getByRole("link", { name: "postComment" }).click();
