@@ -37,7 +37,10 @@ export interface RootField {
   readonly field: GraphQLField<unknown, unknown>;
 }
 
-/** Returns every root field of the schema, so that tests include new fields automatically. */
+/**
+ * Returns every root field of the schema, so that tests include new fields automatically. Each kind is sorted by name, so
+ * that lists and seeded choices do not depend on which operations the core has.
+ */
 export function rootFields(schema: GraphQLSchema = publishedSchema): RootField[] {
   const roots: [RootKind, GraphQLObjectType | null | undefined][] = [
     ["query", schema.getQueryType()],
@@ -45,7 +48,9 @@ export function rootFields(schema: GraphQLSchema = publishedSchema): RootField[]
     ["subscription", schema.getSubscriptionType()],
   ];
   return roots.flatMap(([kind, type]) =>
-    Object.values(type?.getFields() ?? {}).map((field) => ({ kind, name: field.name, field })),
+    Object.values(type?.getFields() ?? {})
+      .sort((a, b) => (a.name < b.name ? -1 : 1))
+      .map((field) => ({ kind, name: field.name, field })),
   );
 }
 
