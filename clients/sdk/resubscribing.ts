@@ -1,8 +1,8 @@
-import { type DocumentNode, getOperationAST, Kind, parse, type SelectionSetNode } from "graphql";
 import type { Client, FormattedExecutionResult, Sink, SubscribePayload } from "graphql-ws";
 import { type Problem, problemOf } from "./error-handling.js";
 import type { LiveClientSettings } from "./live-client.js";
 import { isStartingResumable } from "./resumable-start.js";
+import { isLiveQuery } from "./retries.js";
 import { jitter } from "./timers.js";
 
 type Backoff = NonNullable<LiveClientSettings["backoff"]>;
@@ -101,26 +101,6 @@ class KeptSubscription {
     this.timer = setTimeout(() => this.start(), delay);
     return true;
   }
-}
-
-/** Events are left to `resume`: with its first variables, a subscription would repeat or miss some. */
-function isLiveQuery({ query, operationName }: SubscribePayload): boolean {
-  try {
-    const document = parse(query);
-    const operation = getOperationAST(document, operationName);
-    return String(operation?.operation) === "subscription" && selectsLiveField(operation?.selectionSet, document);
-  } catch {
-    return false;
-  }
-}
-
-function selectsLiveField(selectionSet: SelectionSetNode | undefined, document: DocumentNode): boolean {
-  const fragments = document.definitions.filter((definition) => definition.kind === Kind.FRAGMENT_DEFINITION);
-  return (selectionSet?.selections ?? []).some((selection) => {
-    if (selection.kind === Kind.FIELD) return /^live[A-Z]/.test(selection.name.value);
-    if (selection.kind === Kind.INLINE_FRAGMENT) return selectsLiveField(selection.selectionSet, document);
-    return selectsLiveField(fragments.find(({ name }) => name.value === selection.name.value)?.selectionSet, document);
-  });
 }
 
 /** Subscribes at once, and keeps the results until they are read. */

@@ -1,4 +1,13 @@
-import { getOperationAST, Kind, OperationTypeNode, parse, valueFromASTUntyped } from "graphql";
+import {
+  type DocumentNode,
+  getOperationAST,
+  Kind,
+  OperationTypeNode,
+  parse,
+  type SelectionSetNode,
+  valueFromASTUntyped,
+} from "graphql";
+import type { SubscribePayload } from "graphql-ws";
 import { isEventStream } from "./channel.js";
 import { isObject, problemOf } from "./error-handling.js";
 import { SAFE_MUTATIONS } from "./safe-mutations.js";
@@ -48,6 +57,28 @@ export function isRepeatable(
   } catch {
     return false;
   }
+}
+
+/** Only a live query can simply start again. With its first variables, a subscription to events would repeat or miss some. */
+export function isLiveQuery({ query, operationName }: SubscribePayload): boolean {
+  try {
+    const document = parse(query);
+    const operation = getOperationAST(document, operationName);
+    return (
+      operation?.operation === OperationTypeNode.SUBSCRIPTION && selectsLiveField(operation.selectionSet, document)
+    );
+  } catch {
+    return false;
+  }
+}
+
+function selectsLiveField(selectionSet: SelectionSetNode | undefined, document: DocumentNode): boolean {
+  const fragments = document.definitions.filter((definition) => definition.kind === Kind.FRAGMENT_DEFINITION);
+  return (selectionSet?.selections ?? []).some((selection) => {
+    if (selection.kind === Kind.FIELD) return /^live[A-Z]/.test(selection.name.value);
+    if (selection.kind === Kind.INLINE_FRAGMENT) return selectsLiveField(selection.selectionSet, document);
+    return selectsLiveField(fragments.find(({ name }) => name.value === selection.name.value)?.selectionSet, document);
+  });
 }
 
 /**

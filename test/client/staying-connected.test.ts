@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { afterEach, beforeAll, describe, expect, it, jest } from "@jest/globals";
 import { Client as UrqlClient, subscriptionExchange } from "@urql/core";
 import { parse } from "graphql";
@@ -12,6 +15,7 @@ import { buildConference, type TestConference } from "../support/conference.js";
 import { eventually } from "../support/eventually.js";
 import { expireTokens } from "../support/expire-tokens.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { freePort, startServer } from "../support/server-process.js";
 import { useServer } from "../support/server.js";
 import { BreakableProxy } from "./breakable-proxy.js";
 import { compileForRelay } from "./relay-subscription.js";
@@ -42,9 +46,9 @@ afterEach(async () => {
   jest.restoreAllMocks();
 });
 
-async function connect(options: Partial<SignInOptions>): Promise<void> {
+async function connect(options: Partial<SignInOptions>, url = server.url): Promise<void> {
   [counts, shown, errors] = [{ renewals: 0, refusals: 0, signOuts: 0 }, {}, {}];
-  proxy = new BreakableProxy(new URL(server.url));
+  proxy = new BreakableProxy(new URL(url));
   session = await signIn({
     url: `http://127.0.0.1:${await proxy.open()}/graphql`,
     ...(!options.tokens && { accessCode: conference.codes.get("head-zm")! }),
@@ -168,6 +172,35 @@ it.each(["websocket", "sse"] as const)(
     await eventually(() => problems.every((codes) => codes.includes("UNAVAILABLE")), 30_000);
     await expectAllToFollow();
   },
+);
+
+it.each(["websocket", "sse"] as const)(
+  "over %s, a live query of any library outlasts a restart during which its token expires",
+  async (transport) => {
+    const settings = {
+      DATABASE_URL: server.databaseUrl,
+      KEY_DIR: server.keyDir,
+      DATA_DIR: mkdtempSync(join(tmpdir(), "rotunda-restart-")),
+      DEMO: "off",
+      PORT: String(await freePort()),
+    };
+    let node = await startServer(settings);
+    try {
+      await connect({ transport }, node.url);
+      await followWithEachLibrary();
+      node.signal("SIGTERM");
+      await node.exited;
+      await expireTokens(server.databaseUrl);
+      node = await startServer(settings);
+      await expectAllToFollow();
+      expect(counts).toMatchObject({ renewals: 1, signOuts: 0 });
+    } finally {
+      node.signal("SIGKILL");
+      await node.exited;
+      rmSync(settings.DATA_DIR, { recursive: true, force: true });
+    }
+  },
+  120_000,
 );
 
 describe("a device whose clock is wrong", () => {
