@@ -59,7 +59,7 @@ const PAGES = [
   {
     title: "the package of the SDK",
     folder: "clients/sdk/archives",
-    sources: ["clients/sdk", "schema/schema.graphql", "package.json", "LICENSE"],
+    sources: ["clients/sdk", "schema/schema.graphql", "schema/core.graphql", "package.json", "LICENSE"],
   },
 ];
 const withPages = process.argv[2] !== "--no-pages";

@@ -1,5 +1,5 @@
 /**
- * `npm run pack:sdk`: writes the npm package of the SDK to dist/sdk/, with the schema and its types in TypeScript.
+ * `npm run pack:sdk`: writes the npm package of the SDK to dist/sdk/, with the schema, its core and its types in TypeScript.
  * With a folder as its argument, it writes to rotunda-sdk/ in that folder.
  */
 import { spawnSync } from "node:child_process";
@@ -41,6 +41,7 @@ const types = await codegen({
 });
 writeFileSync(join(output, "schema.d.ts"), types);
 writeFileSync(join(output, "schema.graphql"), schema);
+cpSync(join(root, "schema/core.graphql"), join(output, "core.graphql"));
 const constants = Object.entries(schemaTypes).map(
   ([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`,
 );

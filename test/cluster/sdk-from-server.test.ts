@@ -42,7 +42,7 @@ async function installAndUse(server: TestServer): Promise<string> {
 }
 
 const schemaFilesIn = (sdk: string): string[] =>
-  ["schema.graphql", "schema.d.ts"].filter((file) => existsSync(join(sdk, file)));
+  ["schema.graphql", "core.graphql", "schema.d.ts"].filter((file) => existsSync(join(sdk, file)));
 
 describe("/sdk.tgz", () => {
   const server = useServer({ DEMO: "on" });
@@ -51,7 +51,9 @@ describe("/sdk.tgz", () => {
   it("is the SDK in the version of the server, with the schema and a README without dead links", async () => {
     const sdk = await installAndUse(server);
     expect(JSON.parse(readFileSync(join(sdk, "package.json"), "utf8")).version).toBe(packageVersion());
-    expect(schemaFilesIn(sdk)).toHaveLength(2);
+    expect(schemaFilesIn(sdk)).toHaveLength(3);
+    const resolved = await run(sdk, process.execPath, "--print", 'require.resolve("rotunda-sdk/core.graphql")');
+    expect(readFileSync(resolved.trim(), "utf8")).toBe(readFileSync("schema/core.graphql", "utf8"));
     expect(linksOf(sdk, "README.md")).toEqual([]);
   }, 60_000);
 

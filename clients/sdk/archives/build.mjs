@@ -16,7 +16,7 @@ execFileSync(process.execPath, [join(import.meta.dirname, "../build.mjs"), work]
 rmSync(output, { recursive: true, force: true });
 mkdirSync(output, { recursive: true });
 pack("with-schema.tgz");
-for (const file of ["schema.graphql", "schema.d.ts"]) rmSync(join(folder, file));
+for (const file of ["schema.graphql", "core.graphql", "schema.d.ts"]) rmSync(join(folder, file));
 pack("without-schema.tgz");
 
 function pack(name) {
