@@ -151,9 +151,9 @@ export default tseslint.config(
   },
   { files: ["**/*.mjs", "**/*.cjs", "clients/sdk/*.js"], languageOptions: { globals: node } },
   { files: ["**/*.cjs"], languageOptions: { globals: { __dirname: "readonly" } } },
-  { files: ["clients/{playground,reference,web,examples/app}/*.js"], languageOptions: { globals: browser } },
+  { files: ["clients/{playground,reference,web,examples,examples/app}/*.js"], languageOptions: { globals: browser } },
   {
-    files: ["clients/examples/app/*.jsx"],
+    files: ["clients/examples/**/*.jsx"],
     languageOptions: { globals: browser, parserOptions: { ecmaFeatures: { jsx: true } } },
   },
   {

@@ -18,9 +18,9 @@ const section = (title: string, page = GUIDE): string => {
 describe("docs/api/integrators.md and procedures.md", () => {
   it("quotes each example of clients/examples/, which other tests run", () => {
     const unindented = (code: string): string => code.replace(/^ +/gm, "");
-    const quotes = [...GUIDE.matchAll(/^(?:<!-- (\S+) -->\n\n)?```(?:ts|python)\n([^]*?)^```$/gm)];
+    const quotes = [...GUIDE.matchAll(/^(?:<!-- (\S+) -->\n\n)?```(?:ts|jsx?|python)\n([^]*?)^```$/gm)];
     for (const [, path, code] of quotes) expect(unindented(read(path!))).toContain(unindented(code!));
-    const files = readdirSync(join(packageRoot(), "clients/examples")).filter((file) => /\.(ts|py)$/.test(file));
+    const files = readdirSync(join(packageRoot(), "clients/examples")).filter((file) => /\.(ts|jsx?|py)$/.test(file));
     expect(files.filter((file) => !quotes.some(([, path]) => path === `clients/examples/${file}`))).toEqual([]);
   });
 

@@ -9,6 +9,7 @@ import { packageRoot } from "../../src/platform/package-root.js";
 import { Client } from "../support/client.js";
 import { createTestDatabase, type TestDatabase } from "../support/database.mjs";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
+import { openServer } from "../support/server.js";
 import { type DelegateRoundTable, openDelegateRoundTable, voteOf } from "./delegate-round-table.js";
 import {
   describeInBrowser,
@@ -19,6 +20,7 @@ import {
   expectTexts,
   launchBrowser,
 } from "./environment.js";
+import { followSplitAndReturn } from "./moving-delegate.js";
 import { type Network, openNetwork } from "./network.js";
 
 it("the example app has at most 20 lines for its data, and names no event", () => {
@@ -75,6 +77,7 @@ describeInBrowser("the example app, on another origin and with the built package
     ];
     vite = spawn(process.execPath, command, { ...options, stdio: "ignore" });
     roundTable = await openDelegateRoundTable({ client, roundTableId });
+    await (await client("demo-delegate-zm")).mutate("checkIn", { roundTableId: roundTable.id });
     browser = await launchBrowser();
     await eventually("the app is served", async () => (await fetch(appUrl)).ok, 60_000);
   });
@@ -135,8 +138,10 @@ describeInBrowser("the example app, on another origin and with the built package
       restoreNetwork();
       await roundTable.recordPresence("ZM", false);
       await enter(width);
+      await expectText(page.locator("h1"), "Plenary");
+      await page.getByRole("combobox").selectOption(roundTable.id);
       await button(page.locator("header"), "Check in").click();
-      await expectText(page.locator("header"), /You are .+ \(Zambia\).*is checked in/s);
+      await expectText(page.locator("header"), /Africa.*You are .+ \(Zambia\).*is checked in/s);
       expect(await button(page.locator("header"), "Check in").count()).toBe(0);
       const recommendationId = await propose(name);
       const comment = (body: string) => roundTable.chair.mutate("postComment", { recommendationId, body });
@@ -172,6 +177,21 @@ describeInBrowser("the example app, on another origin and with the built package
     },
   );
 
+  it("follows a split, an expired token and a return while it is offline", async () => {
+    const ownServer = await openServer({ ALLOWED_ORIGINS: new URL(appUrl).origin });
+    network.setTarget(Number(new URL(ownServer.url).port));
+    try {
+      await followSplitAndReturn(ownServer, network, {
+        open: (accessCode) => enter(360, accessCode).then(() => page),
+        voteYes: () => vote(page.locator("#ballots"), "Yes"),
+        recorded: "has voted (Yes)",
+      });
+    } finally {
+      network.setTarget(port);
+      await ownServer.close();
+    }
+  }, 180_000);
+
   it("offers no Send in a ballot that takes the place of the chosen one", async () => {
     await enter(360);
     const olderId = await roundTable.openBallot();
@@ -189,7 +209,10 @@ describeInBrowser("the example app, on another origin and with the built package
     const ballotId = await roundTable.openBallot({ recommendationId: await propose("Decided text") });
     const ballot = await formOf(ballotId);
     await button(ballot, "No").click();
-    await roundTable.castVote("zm", ballotId, "FOR");
+    await page.route("**/graphql", async (route) => {
+      if (route.request().postData()?.includes("castVote")) await roundTable.castVote("zm", ballotId, "FOR");
+      await route.continue();
+    });
     await button(ballot, "Send").click();
     await expectText(ballot, /This vote was not counted.*has voted \(Yes\)/s);
     await roundTable.closeBallot(ballotId);
@@ -206,23 +229,25 @@ describeInBrowser("the example app, on another origin and with the built package
     await expectText(page.locator("#ballots"), `“${question}” was not counted`);
   });
 
-  it("shows the paragraph of a separate vote, and changes the round table", async () => {
+  it("shows the paragraph of a separate vote, and a vote from another device without a query", async () => {
     await enter(360);
     const recommendationId = roundTable.textId;
     const { data } = await roundTable.chair.send(
       `{ recommendation(id: "${recommendationId}") { currentVersion { paragraphs { paragraphId text } } } }`,
     );
     const { paragraphId, text } = data.recommendation.currentVersion.paragraphs.at(-1);
-    await roundTable.chair.mutate("openMotion", {
-      recommendationId,
-      kind: "SEPARATE_VOTE",
-      paragraphIds: [paragraphId],
-    });
+    await page.locator("#connection.live").waitFor();
+    const requests: unknown[] = [];
+    page.on(
+      "request",
+      (request) => void (request.postData()?.includes("ballot(") && requests.push(request.postData())),
+    );
+    const input = { recommendationId, kind: "SEPARATE_VOTE", paragraphIds: [paragraphId], mode: "RECORDED" };
+    const { motion } = await roundTable.chair.mutate("openMotion", input, "motion { ballot { id } }");
     await expectText(page.locator("#ballots"), text);
-    const label = await page.locator("option:not(:checked)").first().innerText();
-    await page.getByRole("combobox").selectOption({ label });
-    await expectText(page.locator("h1"), label);
-    await expectText(page.locator("#ballots"), "No ballot is open.");
+    await roundTable.castVote("zm", motion.ballot.id, "ABSTAIN");
+    await expectText(page.locator("#ballots"), "has voted (Abstain)");
+    expect(requests).toEqual([]);
   });
 
   it("votes on a motion and in a secret ballot, shows a refusal, and objects to a consensus", async () => {

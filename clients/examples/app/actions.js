@@ -1,9 +1,7 @@
 import { useState } from "preact/compat";
 
 /** Sends a mutation with a key, so that the SDK can repeat it, and throws the server's message if it is refused. */
-export async function mutate(session, name, input) {
-  const type = `${name[0].toUpperCase()}${name.slice(1)}Input`;
-  const mutation = `mutation ($input: ${type}!) { result: ${name}(input: $input) { ... on DomainError { code message } } }`;
+export async function mutate(session, mutation, input) {
   const { result } = await session.request(mutation, { input: { idempotencyKey: newKey(), ...input } });
   if (result.code === "ALREADY_VOTED") throw new Refusal("Your delegation had already voted.");
   if (result.message) throw new Refusal(result.message);
@@ -15,7 +13,7 @@ export class Refusal extends Error {}
 /** An `idempotencyKey`. Pages without HTTPS have no `crypto.randomUUID`. */
 export const newKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
 
-/** For a form: runs `send`, and keeps the words of its error as `message`. */
+/** For a form: runs `send`, and keeps the words that it returns or throws as `message`. */
 export function useSubmit(send) {
   const [state, setState] = useState({ isBusy: false, message: "" });
   async function onSubmit(event) {

@@ -1,5 +1,6 @@
 import { useState } from "preact/compat";
 import { mutate, newKey, useSubmit } from "./actions.js";
+import postComment from "./post-comment.graphql?raw";
 
 export function Agenda({ session, items }) {
   // Kept here, so that typed words also survive when the chair moves a text to another item.
@@ -51,7 +52,7 @@ function Decision({ outcome, tally }) {
 function Text({ session, text, draft, setDraft }) {
   const { nodes, totalCount } = text.comments;
   const { onSubmit, isBusy, message } = useSubmit(async () => {
-    await mutate(session, "postComment", { recommendationId: text.id, ...draft });
+    await mutate(session, postComment, { recommendationId: text.id, ...draft });
     setDraft(undefined);
   });
   // The key changes only with the words, so posting them again after a lost response makes no second comment.

@@ -1,9 +1,10 @@
-import { useMemo, useState, useSyncExternalStore } from "preact/compat";
+import { useState, useSyncExternalStore } from "preact/compat";
 import { createRoot } from "preact/compat/client";
 import { mutate, useSubmit } from "./actions.js";
 import { Agenda, State } from "./agenda.jsx";
 import { Ballots } from "./ballots.jsx";
-import { enter, roundTableStore } from "./data.js";
+import checkIn from "./check-in.graphql?raw";
+import { enter } from "./data.js";
 
 const url = import.meta.env.VITE_ROTUNDA_URL ?? "http://127.0.0.1:4000/graphql";
 createRoot(document.getElementById("app")).render(<App />);
@@ -27,56 +28,72 @@ function App() {
   );
 }
 
-function Breakout({ session, viewer, roundTables }) {
-  const [id, setId] = useState((roundTables.find(({ kind }) => kind === "REGIONAL") ?? roundTables[0]).id);
-  const store = useMemo(() => roundTableStore(session, id), [session, id]);
+function Breakout({ session, person, roundTables, store }) {
   const { data, isCurrent, problem, ended } = useSyncExternalStore(store.subscribe, store.getState);
-  const checkIn = useSubmit(() => mutate(session, "checkIn", { roundTableId: id }));
-  const table = data?.liveRoundTable;
-  const { delegation } = roundTables.find((roundTable) => roundTable.id === id).myAdmission;
-  const seat = table?.seats.find((seat) => seat.delegation.id === delegation?.id);
+  const { roundTable: table, myVotes } = data?.liveMyRoundTable ?? {};
+  const { displayName, delegation } = person;
   const trouble = ended
     ? "Your access has ended. Reload the page to sign in again."
     : `${problem?.message ?? ""} Connecting…`;
   return (
     <>
       <header>
-        <h1>{table?.title ?? "Round table"}</h1>
+        <h1>{table === null ? "You are at no round table" : (table?.title ?? "Round table")}</h1>
         <output id="connection" className={isCurrent ? "live" : ""}>
           {isCurrent ? "Live" : trouble}
         </output>
         <p>
-          You are <bdi>{viewer.displayName}</bdi>
+          You are <bdi>{displayName}</bdi>
           {delegation && ` (${delegation.name})`}.
         </p>
-        {roundTables.length > 1 && (
-          <select aria-label="Round table" value={id} onChange={({ target }) => setId(target.value)}>
-            {roundTables.map(({ id, title }) => (
-              <option key={id} value={id}>
-                {title}
-              </option>
-            ))}
-          </select>
-        )}
         {table && !ended && (
-          <form onSubmit={checkIn.onSubmit}>
-            <State value={table.state} /> {table.presentCount} present.{" "}
-            {seat &&
-              (seat.isPresent ? (
-                "Your delegation is checked in."
-              ) : (
-                <button disabled={checkIn.isBusy}>Check in</button>
-              ))}{" "}
-            <output>{checkIn.message}</output>
-          </form>
+          <p>
+            <State value={table.state} /> {table.presentCount} present.
+          </p>
+        )}
+        {table === null && !delegation && (
+          <p>This screen follows delegates. Others see the plenary, if it admits them.</p>
+        )}
+        {data && delegation && !ended && (
+          <CheckIn key={table?.id} session={session} delegation={delegation} table={table} roundTables={roundTables} />
         )}
       </header>
       {table && !ended && (
         <main>
-          <Ballots session={session} ballots={table.openBallots} isCurrent={isCurrent} />
+          <Ballots session={session} ballots={table.openBallots} myVotes={myVotes} isCurrent={isCurrent} />
           <Agenda session={session} items={table.agendaItems} />
         </main>
       )}
     </>
+  );
+}
+
+/** The server moves the screen: in a split to the person's region, and otherwise to the latest check-in. */
+function CheckIn({ session, delegation, table, roundTables }) {
+  const others = table?.splitItem ? [] : roundTables.filter(({ id }) => id !== table?.id);
+  const choices = table ? [table, ...others] : others;
+  const [roundTableId, setRoundTableId] = useState(choices[0]?.id);
+  const isHere = others.length === 0 || roundTableId === table?.id;
+  const { onSubmit, isBusy, message } = useSubmit(async () => {
+    await mutate(session, checkIn, { roundTableId: isHere ? table.id : roundTableId });
+    return isHere ? "" : "You are checked in. This screen follows your latest check-in at an open round table.";
+  });
+  const seat = table?.seats.find((seat) => seat.delegation.id === delegation.id);
+  return (
+    <form onSubmit={onSubmit}>
+      {others.length > 0 && (
+        <select aria-label="Round table" value={roundTableId} onChange={({ target }) => setRoundTableId(target.value)}>
+          {choices.map(({ id, title }) => (
+            <option key={id} value={id}>
+              {title}
+            </option>
+          ))}
+        </select>
+      )}
+      {isHere && seat?.isPresent
+        ? "Your delegation is checked in."
+        : (seat || !isHere) && <button disabled={isBusy}>Check in</button>}{" "}
+      <output>{message}</output>
+    </form>
   );
 }

@@ -1,7 +1,10 @@
 import { useState, useSyncExternalStore } from "preact/compat";
 import { mutate, Refusal, useSubmit } from "./actions.js";
 import { counts, Paragraphs, State } from "./agenda.jsx";
-import { ownVoteStore } from "./data.js";
+import castSecretVote from "./cast-secret-vote.graphql?raw";
+import castVote from "./cast-vote.graphql?raw";
+import { secretVoteStore } from "./data.js";
+import objectToConsensus from "./object-to-consensus.graphql?raw";
 
 const VOTES = { FOR: "Yes", AGAINST: "No", ABSTAIN: "Abstain" };
 const MODES = { RECORDED: "vote by name", ROLL_CALL: "roll call", SECRET: "secret ballot", CONSENSUS: "consensus" };
@@ -10,7 +13,7 @@ const MODES = { RECORDED: "vote by name", ROLL_CALL: "roll call", SECRET: "secre
  * A person chooses and then sends, and only one ballot has a choice at a time. So if a ballot closes and the next one slides
  * under the finger, the click sends nothing.
  */
-export function Ballots({ session, ballots, isCurrent }) {
+export function Ballots({ session, ballots, myVotes, isCurrent }) {
   const [chosen, setChosen] = useState({});
   // Kept here, because a vote that comes too late is refused when its card is gone.
   const [refused, setRefused] = useState(null);
@@ -29,6 +32,7 @@ export function Ballots({ session, ballots, isCurrent }) {
           key={ballot.id}
           session={session}
           ballot={ballot}
+          myVote={myVotes.find(({ ballotId }) => ballotId === ballot.id)}
           isCurrent={isCurrent}
           choice={chosen[ballot.id]}
           choose={(choice) => setChosen({ [ballot.id]: choice })}
@@ -39,24 +43,27 @@ export function Ballots({ session, ballots, isCurrent }) {
   );
 }
 
-function Ballot({ session, ballot, isCurrent, choice, choose, setRefused }) {
+function Ballot({ session, ballot, myVote, isCurrent, choice, choose, setRefused }) {
   const { question, mode, amendment, motion, disclosure, turnout, tally } = ballot;
-  const [ownVote] = useState(() => ownVoteStore(session, ballot.id));
-  const own = useSyncExternalStore(ownVote.subscribe, ownVote.getState);
+  const [secretVote] = useState(() => secretVoteStore(session, ballot));
+  const secret = useSyncExternalStore(secretVote.subscribe, secretVote.getState);
+  // The response can come before the live query has the vote.
+  const [isSent, setIsSent] = useState(false);
   const { onSubmit, isBusy, message } = useSubmit(async () => {
     setRefused(null);
     try {
       await vote(session, ballot, choice);
+      setIsSent(true);
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       setRefused(ballot);
       throw new Error(`This vote was not counted. ${error.message}`, { cause: error });
     } finally {
       // Also after an error: the response may be lost, or a colleague may have voted.
-      ownVote.reload();
+      if (mode === "SECRET") secretVote.reload();
     }
   });
-  const recorded = own.data?.hasVoted ? "secret" : VOTES[own.data?.myVote?.choice];
+  const recorded = secret.data?.hasVoted ? "secret" : VOTES[myVote?.choice];
   const called = ballot.calledDelegations.at(-1)?.delegation;
   return (
     <form className="card" aria-label={question} onSubmit={onSubmit}>
@@ -72,7 +79,7 @@ function Ballot({ session, ballot, isCurrent, choice, choose, setRefused }) {
         {ballot.meaningOfYes} {called && `The chair calls ${called.name}.`}
       </p>
       {!recorded && (
-        <fieldset disabled={!isCurrent || !own.isCurrent || isBusy}>
+        <fieldset disabled={!isCurrent || !secret.isCurrent || isBusy || isSent}>
           {Object.entries(mode === "CONSENSUS" ? { AGAINST: "Object" } : VOTES).map(([value, label]) => (
             <button key={value} type="button" aria-pressed={choice === value} onClick={() => choose(value)}>
               {label}
@@ -101,8 +108,8 @@ function Ballot({ session, ballot, isCurrent, choice, choose, setRefused }) {
 }
 
 function vote(session, { id: ballotId, mode, options }, choice) {
-  if (mode === "CONSENSUS") return mutate(session, "objectToConsensus", { ballotId });
-  if (mode !== "SECRET") return mutate(session, "castVote", { ballotId, choice, expectedMode: mode });
+  if (mode === "CONSENSUS") return mutate(session, objectToConsensus, { ballotId });
+  if (mode !== "SECRET") return mutate(session, castVote, { ballotId, choice, expectedMode: mode });
   const optionId = options.find((option) => option.choice === choice).id;
-  return mutate(session, "castSecretVote", { ballotId, optionId });
+  return mutate(session, castSecretVote, { ballotId, optionId });
 }

@@ -1,20 +1,19 @@
 import { signIn } from "rotunda-sdk/session";
 import { LiveStore } from "rotunda-sdk/store";
 import query from "./breakout.graphql?raw";
+import hasVoted from "./has-voted.graphql?raw";
+import start from "./start.graphql?raw";
 
 export async function enter(url, accessCode) {
   const session = await signIn({ url, accessCode });
-  const start = "{ viewer { displayName } roundTables { id title kind myAdmission { delegation { id name } } } }";
   const { viewer, roundTables } = await session.request(start);
-  if (roundTables.length === 0) throw new Error("This access code admits you to no round table.");
-  return { session, viewer, roundTables };
+  const [person] = viewer.participations;
+  if (!person) throw new Error("This access code admits you to no conference.");
+  const variables = { conferenceId: person.conference.id };
+  const store = new LiveStore({ subscription: { subscribe: session.subscribe, query, variables } });
+  return { session, person, roundTables, store };
 }
 
-export const roundTableStore = (session, id) =>
-  new LiveStore({ subscription: { subscribe: session.subscribe, query, variables: { id } } });
-
-/** A live query has only what viewers share, so the own vote needs a query. */
-export function ownVoteStore(session, id) {
-  const ownVote = "query ($id: ID!) { data: ballot(id: $id) { hasVoted myVote { choice } } }";
-  return new LiveStore({ load: () => session.request(ownVote, { id }) });
-}
+/** `myVotes` has all other votes. With `initial`, a store sends no query. */
+export const secretVoteStore = (session, { id, mode }) =>
+  new LiveStore({ load: () => session.request(hasVoted, { id }), initial: mode === "SECRET" ? undefined : {} });
