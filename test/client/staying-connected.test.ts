@@ -186,7 +186,7 @@ it.each(["websocket", "sse"] as const)(
     };
     let node = await startServer(settings);
     try {
-      await connect({ transport }, node.url);
+      await connect({ transport, backoff: { from: 200, to: 500 } }, node.url);
       await followWithEachLibrary();
       node.signal("SIGTERM");
       await node.exited;
