@@ -52,6 +52,7 @@ const PAGES = [
       "schema",
       "src/domain",
       "src/extensions",
+      "src/server/core-list.ts",
       "src/server/modules.ts",
     ],
   },
