@@ -73,9 +73,11 @@ const urqlClient = (): UrqlClient =>
 
 /** Subscribes as the manual of each library says, without any code for failures. */
 async function followWithEachLibrary(): Promise<void> {
+  // urql repeats its last result when a subscription completes, which can be during the next test.
+  const own = { shown, errors };
   const keep = (name: string) => (result: { data?: unknown; error?: unknown }) => {
-    if (result.error) errors[name] = result.error;
-    else shown[name] = result.data;
+    if (result.error) own.errors[name] = result.error;
+    else own.shown[name] = result.data;
   };
   createApolloClient(session)
     .subscribe({ query: parse(query) })
