@@ -1,6 +1,6 @@
+import { create, element } from "./elements.js";
+import { wireExamples } from "./example-menu.js";
 import { asSnippet } from "./snippet.js";
-
-const element = (id) => document.getElementById(id);
 
 /** Connects the bar above GraphiQL: roles, sign-in, token, examples, copying, the state of the WebSocket and the notice line. */
 export function createBar({ examples, roles, token, signIn, signOut, open, takeRole, activeTab }) {
@@ -15,9 +15,9 @@ export function createBar({ examples, roles, token, signIn, signOut, open, takeR
   });
   wireSignIn(signIn);
   wireMenu(element("roles"));
-  const addRole = (role) =>
-    element("role-list").append(menuItem(role.title, role.about, element("roles"), () => takeRole(role), true));
+  const addRole = (role) => element("role-list").append(roleButton(role, takeRole));
   roles.forEach(addRole);
+  wireMenu(element("examples"));
   wireExamples(examples, open);
   element("copy").addEventListener("click", async () => {
     if (!(await copy(asSnippet(activeTab())))) return notice("The browser did not allow copying.", "warning");
@@ -51,7 +51,8 @@ function wireRole(token) {
   const person = (name = "") => {
     element("person").textContent = element("person").title = name && `You are ${name}`;
   };
-  token.onChange(() => {
+  token.onChange((_value, { isRenewal }) => {
+    if (isRenewal) return;
     if (current) role(current, { isSignedIn: false });
     person();
   });
@@ -94,23 +95,6 @@ function wireSignIn(signIn) {
   });
 }
 
-function wireExamples(examples, open) {
-  const menu = element("examples");
-  const columns = element("example-columns");
-  for (const group of new Set(examples.map((example) => example.group))) {
-    const section = document.createElement("section");
-    const title = document.createElement("h2");
-    title.textContent = group;
-    const matching = examples.filter((example) => example.group === group);
-    section.append(
-      title,
-      ...matching.map((example) => menuItem(example.name, example.about, menu, () => open(example))),
-    );
-    columns.append(section);
-  }
-  wireMenu(menu);
-}
-
 function wireMenu(menu) {
   menu.addEventListener("keydown", (event) => {
     if (event.key !== "Escape") return;
@@ -122,18 +106,12 @@ function wireMenu(menu) {
   });
 }
 
-/** Creates an entry of a menu. `about` is shown below the name, or as a tooltip if `isAboutVisible` is false. */
-function menuItem(name, about, menu, choose, isAboutVisible = false) {
-  const button = document.createElement("button");
-  button.type = "button";
-  button.textContent = name;
-  if (isAboutVisible) button.append(Object.assign(document.createElement("small"), { textContent: about }));
-  else button.title = about;
-  button.addEventListener("click", () => {
-    menu.open = false;
-    void choose();
-  });
-  return button;
+function roleButton(role, takeRole) {
+  const onclick = () => {
+    element("roles").open = false;
+    void takeRole(role);
+  };
+  return create("button", { type: "button", onclick }, role.title, create("small", {}, role.about));
 }
 
 /** The clipboard API needs HTTPS or a loopback address. Elsewhere `execCommand` still works. Returns whether the text was copied. */

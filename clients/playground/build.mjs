@@ -7,6 +7,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { build } from "rolldown";
 import { readExamples } from "./examples.mjs";
 import { readRoles } from "./roles.mjs";
 import { hashed, writeDirectory } from "./static-files.mjs";
@@ -16,16 +17,23 @@ const PUBLIC_PATH = "/playground/";
 /** A module must come after the modules that it imports, because their hashed names are part of its content. */
 const MODULES = [
   "environment",
+  "elements",
   "token",
   "transport",
   "editors",
   "known-ids",
+  "changes",
+  "live-panel",
+  "subscriptions",
+  "stand-ins",
+  "schema-view",
   "live-role",
   "placeholders",
   "role-switch",
   "session",
   "storage",
   "snippet",
+  "example-menu",
   "bar",
   "rotunda",
 ];
@@ -46,12 +54,23 @@ async function collectAssets() {
   add("graphiql.js", graphiql.js);
   add("graphiql.css", graphiql.css);
   for (const worker of ["editorWorkerService", "jsonWorker", "graphqlWorker"]) add(`${worker}.js`, graphiql[worker]);
-  add("rotunda.css", read("rotunda.css"));
-  add("favicon.svg", read("favicon.svg"));
+  for (const file of ["rotunda.css", "live-panel.css", "favicon.svg"]) add(file, read(file));
+  add("graphql.js", await bundle("graphql.js"));
   addSocketClient(add, assets);
   add("generated.js", generated(assets));
   for (const name of MODULES) add(`${name}.js`, linkImports(read(`${name}.js`), assets));
   return assets;
+}
+
+/** @type {(file: string) => Promise<string>} */
+async function bundle(file) {
+  const { output } = await build({
+    input: join(here, file),
+    platform: "browser",
+    write: false,
+    output: { minify: true },
+  });
+  return output[0].code;
 }
 
 /** The browser client of graphql-ws is one module and a shared chunk with a hashed name. Neither imports a package. */

@@ -59,26 +59,23 @@ function storedTabs() {
 /** How long to wait for the editors to load, in animation frames: half a minute. */
 const LOADING_FRAMES = 1_800;
 
-/**
- * Stops the running operation when a new tab opens. GraphiQL does this only when a person selects an existing tab. Otherwise a
- * running subscription would write its events into the new tab and block it.
- */
-export function endLiveOperationWithItsTab() {
-  const onNewTab = (event) => {
-    if (event.target.closest?.('button[aria-label="New tab"]')) {
-      document.querySelector('button[aria-label^="Stop query"]')?.click();
-    }
-  };
-  document.addEventListener("click", onNewTab, { capture: true });
+export function whenMonacoIsLoaded() {
+  return until(() => globalThis.monaco, Infinity);
+}
+
+export function reloadSchema() {
+  const button = () => document.querySelector('button[aria-label^="Re-fetch GraphQL schema"]:enabled');
+  // The button is disabled while the schema is loading.
+  void until(button, LOADING_FRAMES).then(() => button()?.click());
 }
 
 /** Makes the editors wrap long lines. GraphiQL has no option for it. */
 export async function wrapLongLines() {
-  await until(() => globalThis.monaco, LOADING_FRAMES);
+  await whenMonacoIsLoaded();
   const wrap = (editor) => editor.updateOptions({ wordWrap: "on" });
-  globalThis.monaco?.editor.getEditors().forEach(wrap);
+  globalThis.monaco.editor.getEditors().forEach(wrap);
   // Monaco reports an editor before its constructor has finished.
-  globalThis.monaco?.editor.onDidCreateEditor((editor) => queueMicrotask(() => wrap(editor)));
+  globalThis.monaco.editor.onDidCreateEditor((editor) => queueMicrotask(() => wrap(editor)));
 }
 
 /** Returns the texts of the active tab. */
@@ -86,15 +83,10 @@ export function activeTab() {
   return { query: model("operation.graphql")?.getValue() ?? "", variables: model("variables.json")?.getValue() ?? "" };
 }
 
-/** Replaces text in the variables of the active tab. Ctrl-Z undoes it. */
-export function replaceInVariables(from, to) {
-  const variables = model("variables.json");
-  const edits = variables?.findMatches(from, false, false, true, null, false) ?? [];
-  variables?.pushEditOperations(
-    [],
-    edits.map(({ range }) => ({ range, text: to })),
-    () => null,
-  );
+/** @type {(response: object) => void} */
+export function showResponse(response) {
+  const text = JSON.stringify(response, null, 2);
+  if (model("response.json")?.getValue() !== text) model("response.json")?.setValue(text);
 }
 
 function model(name) {

@@ -5,4 +5,5 @@ export function readRoles(examples: readonly { readonly name: string }[]): reado
   readonly about: string;
   readonly code: string;
   readonly tabs: readonly string[];
+  readonly demoTabs?: readonly string[];
 }[];

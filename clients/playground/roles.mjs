@@ -1,6 +1,9 @@
+const CHAIRING = ["TakeUpAgendaItem", "ProposeChairsText", "OpenBallot", "LiveVotes", "CloseBallot", "DeclareDecision"];
+
 /**
  * The roles of the playground and their tabs, in the order of use. The access codes are the public ones of the demo data. The page uses
- * them only if the server has demo data. `person` says who signs in, if the title does not.
+ * them only if the server has demo data. `person` says who signs in, if the title does not. `demoTabs` replace `tabs` on a server with
+ * demo data.
  */
 const ROLES = [
   {
@@ -23,26 +26,26 @@ const ROLES = [
   {
     id: "facilitator",
     title: "Facilitator",
-    about: "Opens the sitting, takes up an item, gives the floor, holds a ballot, watches comments and votes",
-    code: "demo-facilitator-africa",
-    tabs: [
-      "Me",
-      "OpenRoundTable",
-      "Room",
-      "TakeUpAgendaItem",
-      "OpenSpeakersList",
-      "LiveComments",
-      "OpenBallot",
-      "LiveVotes",
-      "CloseBallot",
-    ],
+    about: "Chairs a round table: proposes a text, holds a ballot, watches comments and votes, declares the decision",
+    code: "demo-rehearsal-facilitator-americas",
+    tabs: ["RoundTables", "LiveRoundTable", "OpenRoundTable", ...CHAIRING],
+    // A round table can be opened only once, so stand-ins.js does it for all windows and runs.
+    demoTabs: ["RoundTables", "LiveRoundTable", ...CHAIRING],
   },
   {
     id: "delegate",
     title: "Delegate",
-    about: "Heads a delegation: checks in, asks for the floor, comments, votes",
-    code: "demo-delegate-zm",
-    tabs: ["Me", "Conferences", "CheckIn", "Room", "RequestFloor", "PostComment", "CastVote", "LiveRoundTable"],
+    about: "Heads a delegation: checks in, proposes a text, comments, votes, and sees it all arrive live",
+    code: "demo-rehearsal-ca",
+    tabs: [
+      "RoundTables",
+      "CheckIn",
+      "LiveMyRoundTable",
+      "ProposeRecommendation",
+      "PostComment",
+      "CastVote",
+      "BallotResult",
+    ],
   },
   {
     id: "observer",

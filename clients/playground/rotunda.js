@@ -1,21 +1,32 @@
 import { createBar } from "./bar.js";
-import { activeTab, endLiveOperationWithItsTab, openInNewTab, whenLoaded, wrapLongLines } from "./editors.js";
+import { activeTab, openInNewTab, reloadSchema, whenLoaded, wrapLongLines } from "./editors.js";
+import { element } from "./elements.js";
 import { examples, roles } from "./generated.js";
 import { rememberIds } from "./known-ids.js";
-import { fillPlaceholders } from "./placeholders.js";
-import { storage } from "./storage.js";
+import { livePanel } from "./live-panel.js";
 import { LIVE_ROLE } from "./live-role.js";
-import { askForCode, createRoleSwitch, hasDemoData } from "./role-switch.js";
+import { fillPlaceholders } from "./placeholders.js";
+import { askForCode, createRoleSwitch, hasDemoData, tabsOf } from "./role-switch.js";
+import { createSchemaView } from "./schema-view.js";
 import { createSession } from "./session.js";
+import { createStandIns } from "./stand-ins.js";
+import { storage } from "./storage.js";
+import { createSubscriptions } from "./subscriptions.js";
 import { readLink, token } from "./token.js";
 import { createTransport } from "./transport.js";
 
 /** The tabs of the first visit to a server with demo data. Later visits restore the person's own tabs. */
-const FIRST_TABS = ["SignIn", "Regions", "LiveRoundTable", "Room", "RoomEvents"];
+const FIRST_TABS = ["SignIn", "Regions", "LiveRoundTable", "LiveComments", "LiveVotes"];
 const HOW_TO_GET_A_TOKEN =
   "Not signed in, or the token has expired: enter your access code and press “Sign in”, or run SignIn and the token is filled in.";
 
-const transport = createTransport({ onResult, onSocket: (state, detail) => bar.socket(state, detail) });
+const transport = createTransport({
+  onErrors: (errors) => onResult({ errors }),
+  onSocket: (state, detail) => bar.socket(state, detail),
+});
+const subscriptions = createSubscriptions(transport);
+const standIns = createStandIns(transport);
+const toChosenView = createSchemaView();
 const bar = createBar({
   examples,
   roles,
@@ -26,16 +37,41 @@ const bar = createBar({
   takeRole: (role) => switchRole(role),
   activeTab,
 });
-const { signIn, signedIn, signOut } = createSession({ transport, bar, examples });
-const switchRole = createRoleSwitch({ signIn, signOut, bar, examples });
+const { signIn, signedIn, signOut } = createSession({ transport, subscriptions, bar, examples });
+const switchRole = createRoleSwitch({ signIn, signOut, standIns, bar, examples });
 
-function onResult(result, operationName) {
+/** GraphiQL's fetcher. */
+async function run(params, { documentAST } = {}) {
+  const { operationName } = params;
+  if (!documentAST && operationName === "IntrospectionQuery") return introspect(params);
+  subscriptions.clearActiveTab();
+  const operations = (documentAST?.definitions ?? []).filter(({ kind }) => kind === "OperationDefinition");
+  const operation = operations.find(({ name }) => name?.value === operationName) ?? operations[0];
+  const isSubscription = operation?.operation === "subscription";
+  // A subscription starts at once, while its tab is still the active one.
+  if (!isSubscription) await standIns.before(operationName);
+  const { variables, filled } = fillPlaceholders(params.variables);
+  if (filled.length > 0) bar.notice(`Filled in from an earlier response: ${filled.join(", ")}.`, "good");
+  if (isSubscription) {
+    bar.clearWarning();
+    return subscriptions.start({ ...params, variables }, operation);
+  }
+  const result = await transport.post({ ...params, variables });
+  onResult(result);
+  standIns.after(operationName, result);
+  return result;
+}
+
+async function introspect(params) {
+  const result = await transport.post(params);
+  isSchemaMissing = !result.data;
+  if (needsToken(result)) bar.notice(HOW_TO_GET_A_TOKEN, "warning");
+  return toChosenView(result);
+}
+
+function onResult(result) {
   const isUnauthenticated = needsToken(result);
   if (isUnauthenticated) bar.notice(HOW_TO_GET_A_TOKEN, "warning");
-  if (operationName === "IntrospectionQuery") {
-    isSchemaMissing = !result.data;
-    return;
-  }
   rememberIds(result.data);
   const tokens = result.data?.signIn ?? result.data?.refreshSession;
   if (tokens?.accessToken) signedIn(tokens);
@@ -53,17 +89,10 @@ function needsToken(result) {
   return codes.includes("UNAUTHENTICATED");
 }
 
-/** GraphiQL underlines variables that lack a non-null field, even if it has a default value. So it gets these as nullable. */
-function withOptionalDefaults(introspection) {
-  for (const field of introspection.data?.__schema?.types.flatMap(({ inputFields }) => inputFields ?? []) ?? [])
-    if (field.defaultValue !== null && field.type.kind === "NON_NULL") field.type = field.type.ofType;
-  return introspection;
-}
-
 /** A server may allow introspection only with a token. Then the schema is loaded again after the sign-in. */
 let isSchemaMissing = false;
 token.onChange((value) => {
-  if (value && isSchemaMissing) document.querySelector('button[aria-label^="Re-fetch GraphQL schema"]')?.click();
+  if (value && isSchemaMissing) reloadSchema();
 });
 
 /** Uses the token, the access code and the example in the link. Returns the role in the link, if there is one. */
@@ -100,7 +129,10 @@ function showDemoData(hasDemo) {
 
 const roleOf = (wanted) => [...roles, LIVE_ROLE].find(({ id }) => id === wanted);
 
-endLiveOperationWithItsTab();
+element("close-live").addEventListener("click", () => {
+  subscriptions.stopAll();
+  livePanel.close();
+});
 const role = useLink();
 addEventListener("hashchange", () => {
   const linkedRole = useLink();
@@ -111,18 +143,14 @@ const firstVisit = storage.getItem("graphiql:tabState") === null;
 const isDemo = hasDemoData().then(showDemoData);
 /** Without demo data there may be no conference yet, so the first visit begins by creating one. */
 const firstRole = role ?? (firstVisit && !(await isDemo) ? roleOf("administrator") : undefined);
-const firstTabs = (firstRole?.tabs ?? FIRST_TABS).flatMap((wanted) => examples.filter(({ name }) => name === wanted));
+const firstNames = firstRole ? tabsOf(firstRole, await isDemo) : FIRST_TABS;
+const firstTabs = firstNames.flatMap((wanted) => examples.filter(({ name }) => name === wanted));
 
 globalThis.YogaGraphiQL.renderYogaGraphiQL(document.querySelector("#root"), {
   title: "Rotunda",
   logo: " ",
-  fetcher(params, options) {
-    if (params.operationName === "IntrospectionQuery")
-      return transport.fetcher(params, options).then(withOptionalDefaults);
-    const { variables, filled } = fillPlaceholders(params.variables);
-    if (filled.length > 0) bar.notice(`Filled in from an earlier response: ${filled.join(", ")}.`, "good");
-    return transport.fetcher({ ...params, variables }, options);
-  },
+  fetcher: run,
+  onTabChange: subscriptions.onTabChange,
   defaultTabs: firstTabs,
   // GraphiQL shows the first default tab without its variables. On later visits this option would open another tab.
   ...(firstVisit ? { variables: firstTabs[0]?.variables } : {}),

@@ -8,9 +8,9 @@ const RETRY_MS = 10_000;
 /**
  * Signs in, and renews the token for as long as the page is open. The refresh token is only in memory.
  *
- * @param {{ transport: object, bar: object, examples: object[] }} page
+ * @param {{ transport: object, subscriptions: object, bar: object, examples: object[] }} page
  */
-export function createSession({ transport, bar, examples }) {
+export function createSession({ transport, subscriptions, bar, examples }) {
   let renewal;
 
   /** Sends an example without the token, which may have expired. Without a result, it returns only `{ message }`. */
@@ -25,15 +25,15 @@ export function createSession({ transport, bar, examples }) {
     }
   }
 
-  function keep({ accessToken, refreshToken }, name) {
-    token.set(accessToken);
+  function keep({ accessToken, refreshToken }, name, options) {
+    token.set(accessToken, options);
     bar.person(name);
     clearTimeout(renewal);
     const renew = async () => {
       if (token.get() !== accessToken) return;
       const result = await send("RefreshSession", { refreshToken });
       if (token.get() !== accessToken) return;
-      if (result.accessToken) keep(result, name);
+      if (result.accessToken) keep(result, name, { isRenewal: true });
       else if (!result.__typename) renewal = setTimeout(renew, RETRY_MS); // it has failed, but was not refused
     };
     if (refreshToken) renewal = setTimeout(renew, RENEWAL_MS);
@@ -58,6 +58,7 @@ export function createSession({ transport, bar, examples }) {
     },
     signOut() {
       token.set("");
+      subscriptions.stopAll();
       transport.closeSockets();
     },
   };

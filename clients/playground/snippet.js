@@ -1,9 +1,11 @@
+import { fillIn } from "./known-ids.js";
+
 /**
  * Returns the active tab as code: a curl command for queries and mutations, a graphql-ws program for subscriptions. The code never
  * contains the token. It reads the environment variable ROTUNDA_TOKEN.
  */
 export function asSnippet({ query, variables }) {
-  const payload = { query, variables: parse(variables) };
+  const payload = { query, variables: fillIn(parse(variables)).variables };
   return /^\s*subscription\b/m.test(query) ? asSubscription(payload) : asCurl(payload);
 }
 

@@ -9,8 +9,8 @@ export const token = {
   get() {
     return sessionStorage.getItem(KEY) ?? "";
   },
-  /** Removes a leading "Bearer" and line breaks, because people often copy the token from a header. */
-  set(text) {
+  /** Removes a leading "Bearer" and line breaks, because people often copy the token from a header. `isRenewal`: the person is the same. */
+  set(text, { isRenewal = false } = {}) {
     const value = text
       .trim()
       .replace(/^bearer\s+/i, "")
@@ -18,7 +18,7 @@ export const token = {
     if (value === token.get()) return;
     if (value) sessionStorage.setItem(KEY, value);
     else sessionStorage.removeItem(KEY);
-    for (const listener of listeners) listener(value);
+    for (const listener of listeners) listener(value, { isRenewal });
   },
   onChange(listener) {
     listeners.add(listener);

@@ -59,6 +59,7 @@ export const VARIABLES = {
   NegotiatingText: { locale: "EN" },
   ObjectById: { id: "<recommendationId>" },
   ObjectsByIds: { ids: ["<conferenceId>", "<roundTableId>"] },
+  OpenBallot: { input: { recommendationId: "<recommendationId>", mode: "RECORDED", tallyVisibility: "LIVE" } },
   OpenRollCall: { input: { recommendationId: "<recommendationId>", mode: "ROLL_CALL" } },
   OpenSecretBallot: { input: { recommendationId: "<recommendationId>", mode: "SECRET" } },
   OwnJoinRequest: { secret: "<joinSecret>" },

@@ -5,6 +5,10 @@ import { useServer } from "graphql-ws/use/ws";
 import { WebSocketServer } from "ws";
 import { loadPlayground } from "../../src/platform/http/playground.js";
 
+const CORE = `
+  type Viewer { displayName: String! }
+  type Query { viewer: Viewer }
+`;
 const schema = buildSchema(`
   interface DomainError { code: String! message: String! }
   type Viewer { id: ID! displayName: String! }
@@ -57,6 +61,8 @@ export interface PlaygroundServer {
   readonly inits: unknown[];
   /** Whether the server reports that it has demo data; true by default. */
   hasDemo: () => Promise<boolean>;
+  /** Whether introspection needs a token; false by default. */
+  guardsSchema: boolean;
   /** Closes the WebSockets like a server that restarts. */
   closeSockets(): void;
   close(): Promise<void>;
@@ -73,8 +79,11 @@ export async function startPlaygroundServer(directory: string): Promise<Playgrou
     // an empty page of this origin, on which a test clears its storage
     if (req.url === "/empty")
       return void res.setHeader("content-type", "text/html").end('<link rel="icon" href="data:,">');
+    if (req.url === "/core.graphql") return void res.end(CORE);
     if (req.method !== "POST") return void res.writeHead(404).end();
-    void respond(req, headers).then((result) => res.writeHead(200, { "content-type": "application/json" }).end(result));
+    void respond(req, playgroundServer).then((result) =>
+      res.writeHead(200, { "content-type": "application/json" }).end(result),
+    );
   });
   const sockets = new WebSocketServer({ server, path: "/graphql" });
   const live = useServer(
@@ -88,18 +97,21 @@ export async function startPlaygroundServer(directory: string): Promise<Playgrou
     headers,
     inits,
     hasDemo: async () => true,
+    guardsSchema: false,
     closeSockets: () => sockets.clients.forEach((socket) => socket.close(1012)),
     close: () => stop(server, live),
   };
   return playgroundServer;
 }
 
-async function respond(req: IncomingMessage, headers: PlaygroundServer["headers"]): Promise<string> {
+async function respond(req: IncomingMessage, { headers, guardsSchema }: PlaygroundServer): Promise<string> {
   let body = "";
   for await (const chunk of req) body += String(chunk);
   const { query, variables, operationName } = JSON.parse(body);
   const { authorization } = req.headers;
   headers.push({ operationName, authorization });
+  if (guardsSchema && !authorization && operationName === "IntrospectionQuery")
+    return JSON.stringify({ errors: [{ message: "Sign in first.", extensions: { code: "UNAUTHENTICATED" } }] });
   const contextValue: Context = { authorization };
   const result = await graphql({
     schema,

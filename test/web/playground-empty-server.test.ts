@@ -25,14 +25,10 @@ describeInBrowser("the playground of an empty server", () => {
 
   /** Runs a tab as it is, and returns its response. */
   async function run(tab: string): Promise<string> {
-    await page.getByRole("tab", { name: new RegExp(`^${tab}\\b`) }).click();
-    await page.waitForTimeout(400); // GraphiQL reads the operation of a tab a moment after it is shown
-    await ide.run();
-    await eventually(async () => /"(data|errors)"/.test(await ide.answer()));
+    const answer = await ide.succeed(tab);
     const shown = (await ide.textOf("operation.graphql")) + (await ide.textOf("variables.json"));
     expect(shown).not.toMatch(/demo/i);
-    expect([tab, await ide.answer()]).toEqual([tab, expect.not.stringMatching(/"(errors|message)"/)]);
-    return ide.answer();
+    return answer;
   }
 
   it("leads from the code of `admin create-admin` to a live comment and a live vote", async () => {

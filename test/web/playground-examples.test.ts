@@ -257,7 +257,6 @@ describe("the examples of the playground, run in order", () => {
   }, 60_000);
 });
 
-/** The access codes of the roles belong to the 15th conference. Enough delegations check in for a quorum. */
 describe("the examples of the structure, run in order", () => {
   it("build a conference from nothing, and change it", async () => {
     forgetIds();
@@ -284,15 +283,15 @@ describe("the examples of the structure, run in order", () => {
   });
 });
 
-describe("the tabs of each role, run from left to right", () => {
-  /** Runs the tabs of a role from `from` up to `to`. Returns the result type of each mutation. */
-  const runTabs = async (id: string, { from = "", to = "" } = {}): Promise<Record<string, string>> => {
+/** playground-main-job.test.ts runs the tabs of the facilitator and the delegate. */
+describe("the tabs of the roles at the 15th conference, run from left to right", () => {
+  /** Returns the result type of each mutation. */
+  const runTabs = async (id: string): Promise<Record<string, string>> => {
     const role = readRoles(exampleOperations).find((one) => one.id === id)!;
     const client = await server.signIn(role.code);
-    if (!from) forgetIds();
+    forgetIds();
     const results: Record<string, string> = {};
-    const until = to ? role.tabs.indexOf(to) + 1 : undefined;
-    for (const name of role.tabs.slice(Math.max(0, role.tabs.indexOf(from)), until)) {
+    for (const name of role.tabs) {
       const { text, definition } = exampleOperations.find((one) => one.name === name)!;
       const { variables, missing } = fillIn(exampleVariables[name]);
       if (missing.length > 0) results[name] = `${missing.join()} unknown`;
@@ -306,39 +305,9 @@ describe("the tabs of each role, run from left to right", () => {
     return results;
   };
 
-  it("work without editing", async () => {
-    await step("facilitator and delegate: open a sitting, take part, vote and close the ballot", async () => {
-      expect(await runTabs("facilitator", { to: "OpenBallot" })).toEqual({
-        OpenRoundTable: "OpenRoundTableSuccess",
-        TakeUpAgendaItem: "TakeUpAgendaItemSuccess",
-        OpenSpeakersList: "OpenSpeakersListSuccess",
-        OpenBallot: "QuorumNotMet",
-      });
-      const { variables } = fillIn(exampleVariables["OpenRoundTable"]);
-      const africans = "ke ng gh tz ug rw sn ci ml ne tg bj bf cm ga cg cd ao na bw zw mz mg mu".split(" ");
-      for (const code of africans) {
-        const head = await server.signIn(`demo-delegate-${code}`);
-        expect((await head.execute("CheckIn", variables["input"] as object)).__typename).toBe("CheckInSuccess");
-      }
-      expect(await runTabs("delegate", { to: "PostComment" })).toEqual({
-        CheckIn: "CheckInSuccess",
-        RequestFloor: "RequestFloorSuccess",
-        PostComment: "PostCommentSuccess",
-      });
-      expect(await runTabs("facilitator", { from: "OpenBallot", to: "OpenBallot" })).toEqual({
-        OpenBallot: "OpenBallotSuccess",
-      });
-      expect(await runTabs("delegate")).toMatchObject({ CastVote: "CastVoteSuccess" });
-      expect(await runTabs("facilitator", { from: "CloseBallot" })).toEqual({ CloseBallot: "CloseBallotSuccess" });
-    });
-
-    await step(
-      "observer, secretariat and credentials officer: all ids are known, except a ballot that is not open yet",
-      async () => {
-        expect(await runTabs("observer")).toEqual({ BallotTally: "ballotId unknown" });
-        expect(await runTabs("secretariat")).toEqual({});
-        expect(await runTabs("credentials-officer")).toEqual({ DecideCredentials: "DecideCredentialsSuccess" });
-      },
-    );
+  it("know all ids, except that of a ballot that is not open yet", async () => {
+    expect(await runTabs("observer")).toEqual({ BallotTally: "ballotId unknown" });
+    expect(await runTabs("secretariat")).toEqual({});
+    expect(await runTabs("credentials-officer")).toEqual({ DecideCredentials: "DecideCredentialsSuccess" });
   }, 60_000);
 });

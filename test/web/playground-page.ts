@@ -1,3 +1,4 @@
+import { expect } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 
 /**
@@ -33,8 +34,8 @@ export class PlaygroundPage {
   /** Continues with the page of the previous test. Loading the 5 MB editor takes seconds on a busy machine. */
   async stay(token?: string): Promise<void> {
     if (!this.page.url().startsWith(`${this.origin}/graphql`)) await this.visit();
+    await this.page.getByRole("button", { name: "Sign out" }).click(); // also stops the subscriptions
     if (token) await this.token().fill(token);
-    else await this.page.getByRole("button", { name: "Sign out" }).click();
   }
 
   token(): Locator {
@@ -70,8 +71,50 @@ export class PlaygroundPage {
     return this.page.getByRole("button", { name: /^Execute query/ }).click();
   }
 
-  stop(): Promise<void> {
-    return this.page.getByRole("button", { name: /^Stop query/ }).click();
+  /** Shows a tab. */
+  async show(tab: string): Promise<void> {
+    const name = new RegExp(`^${tab}\\b`);
+    await this.page.getByRole("tab", { name }).click();
+    await this.page.getByRole("tab", { name, selected: true }).waitFor();
+    // GraphiQL reads the operation of a tab a moment after it is shown
+    await this.page.waitForTimeout(400);
+  }
+
+  /** Runs a tab as it is, and returns its first result. Fails for an error or a refusal. */
+  async succeed(tab: string): Promise<string> {
+    await this.show(tab);
+    await this.run();
+    await eventually(async () => /"(data|errors|ended)"/.test(await this.answer()));
+    const answer = await this.answer();
+    expect([tab, answer]).toEqual([tab, expect.not.stringMatching(/"(errors|message|ended)"/)]);
+    return answer;
+  }
+
+  stop(subscription: string): Promise<void> {
+    return this.page.getByRole("button", { name: `Stop ${subscription}`, exact: true }).click();
+  }
+
+  /** Returns the names of the running subscriptions. */
+  running(): Promise<string[]> {
+    return this.page.locator("#running b").allInnerTexts();
+  }
+
+  /** Returns the lines of the panel "Live" with this text, newest first. */
+  change(text: string | RegExp): Locator {
+    return this.page.getByRole("log").getByText(text);
+  }
+
+  /** Returns the first completions at the end of the operation, in the order in which the editor lists them. */
+  async completions(beginning: string): Promise<string[]> {
+    await this.setText("operation.graphql", beginning);
+    await this.page.locator(".graphiql-query-editor .view-lines").first().click();
+    await this.page.keyboard.press("ControlOrMeta+End");
+    await this.page.keyboard.press("Control+Space");
+    const rows = this.page.locator(".suggest-widget.visible .monaco-list-row .label-name");
+    await rows.first().waitFor();
+    const names = await rows.allInnerTexts();
+    await this.page.keyboard.press("Escape");
+    return names;
   }
 
   tabs(): Promise<string[]> {

@@ -57,42 +57,27 @@ describeInBrowser("the built playground with the real server", () => {
     expect(errors).toEqual([]);
   });
 
-  it("signs in to a role from a link with a demo code, and fills in the ids of its tabs, and shows live comments and votes", async () => {
+  it("explains an empty event tab and a missing ballot, and shows the words of a comment as text", async () => {
+    const ide = new PlaygroundPage(page, new URL(server.url).origin);
     await page.goto(new URL("/reference/", server.url).href); // another page, so that GraphiQL stores nothing again
     await page.evaluate("localStorage.clear()");
-    await page.goto(`${server.url}#role=facilitator`);
-    await page.getByText(/^You are Facilitator, Africa\. 9 tabs are ready/).waitFor();
-    const ide = new PlaygroundPage(page, new URL(server.url).origin);
-    const run = async (tab: string, part: string): Promise<void> => {
-      await page
-        .getByRole("tab", { name: new RegExp(`^${tab}\\b`) })
-        .last()
-        .click();
-      // GraphiQL reads the operation of a tab a moment after it is shown
-      await page.waitForTimeout(400);
-      await ide.run();
-      await ide.answered(part);
-    };
-    await run("Me", '"facilitatedRoundTables"');
-    await run("Room", '"liveCursor"');
-    expect(await ide.textOf("variables.json")).toMatch(/"roundTableId": "[0-9a-f-]{36}"/);
-    const { id: roundTableId } = JSON.parse(await ide.answer()).data.roundTable;
-    const countries = "zm ke ng gh tz ug rw sn ci ml ne tg bj bf cm ga cg cd ao na bw zw mz mg mu".split(" ");
-    const heads = await Promise.all(countries.map((code) => server.signIn(`demo-delegate-${code}`)));
-    for (const head of heads) await head.execute("CheckIn", { roundTableId });
-    await run("TakeUpAgendaItem", '"TakeUpAgendaItemSuccess"');
-    await run("OpenBallot", '"OpenBallotSuccess"');
-    const ballotId = JSON.parse(await ide.answer()).data.openBallot.ballot.id;
-    const { recommendationId } = JSON.parse(await ide.textOf("variables.json")).input;
-
-    // The tab also shows what happened before it was run.
-    await heads[0]!.execute("PostComment", { recommendationId, body: "Who keeps the data?" });
-    await run("LiveComments", "Who keeps the data?");
-    await heads[0]!.execute("CastVote", { ballotId, choice: "FOR" });
-    await run("LiveVotes", '"voted": 1');
-    await heads[1]!.execute("CastVote", { ballotId, choice: "AGAINST" });
-    await ide.answered('"voted": 2');
-    expect(await ide.answer()).toMatch(/"voted": 2.*"voted": 1/s);
+    await page.goto(`${server.url}#role=delegate`);
+    await page.getByText(/^You are Head of delegation, Canada \(rehearsal\)\. 7 tabs are ready/).waitFor();
+    await ide.show("CastVote");
+    await ide.run();
+    await ide.answered("No ballot is open");
+    await ide.succeed("RoundTables");
+    const { recommendation } = JSON.parse(await ide.succeed("ProposeRecommendation")).data.proposeRecommendation;
+    await page.evaluate("location.hash = 'example=LiveComments'");
+    await ide.show("LiveComments");
+    await ide.run();
+    await ide.answered('"waiting": "Nothing has arrived yet.');
+    const body = '<img src="x" alt="picture"> <b>مرحبا</b> &amp;';
+    const mexico = await server.signIn("demo-rehearsal-mx");
+    await mexico.execute("PostComment", { recommendationId: recommendation.id, body });
+    await ide.change(body).waitFor();
+    expect(await page.locator("#changes p *").count()).toBe(0);
+    expect(await ide.answer()).not.toContain("waiting");
     expect(errors).toEqual([]);
   });
 });

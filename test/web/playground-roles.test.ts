@@ -10,7 +10,10 @@ import { describeInBrowser, launchBrowser } from "./environment.js";
 
 const PATIENCE = 60_000;
 const ROLES = readRoles(exampleOperations);
-const tabsOf = (wanted: string): readonly string[] => ROLES.find(({ id }) => id === wanted)!.tabs;
+const tabsOf = (wanted: string, isDemo = true): readonly string[] => {
+  const { tabs, demoTabs } = ROLES.find(({ id }) => id === wanted)!;
+  return isDemo ? (demoTabs ?? tabs) : tabs;
+};
 
 it("every role has four to nine different tabs, the administrator 23, and the build fails without their examples", () => {
   expect(ROLES.length).toBe(7);
@@ -64,11 +67,11 @@ describeInBrowser("choosing a role in a browser", () => {
       }
       await page.keyboard.press("Enter");
       await hasTabs(tabsOf("delegate"));
-      await eventually(async () => (await notice()).startsWith("You are Ms Example. 8 tabs are ready"));
-      expect(await ide.token().inputValue()).toBe("token-of-demo-delegate-zm");
+      await eventually(async () => (await notice()).startsWith("You are Ms Example. 7 tabs are ready"));
+      expect(await ide.token().inputValue()).toBe("token-of-demo-rehearsal-ca");
       expect(await page.locator("#roles summary").innerText()).toBe("Role: Delegate");
-      expect(await page.getByRole("tab", { selected: true }).innerText()).toBe("Me");
-      expect(await focused()).toBe("Me");
+      expect(await page.getByRole("tab", { selected: true }).innerText()).toBe("RoundTables");
+      expect(await focused()).toBe("RoundTables");
       await page.getByRole("tab", { name: "CastVote" }).click();
       expect(JSON.parse(await ide.textOf("variables.json"))).toEqual({
         input: { ballotId: "<ballotId>", choice: "FOR" },
@@ -127,7 +130,7 @@ describeInBrowser("choosing a role in a browser", () => {
       await ide.visit("#token=of-somebody-else");
       await page.getByText("Tabs: Administrator").click();
       await page.getByRole("button", { name: /^Facilitator/ }).click();
-      await hasTabs(tabsOf("facilitator"));
+      await hasTabs(tabsOf("facilitator", false));
       await eventually(async () => (await notice()).startsWith("Enter the access code of a facilitator"));
       expect(await focused()).toBe("code");
       expect(await page.locator("#roles summary").innerText()).toBe("Tabs: Facilitator");
@@ -158,7 +161,7 @@ describeInBrowser("choosing a role in a browser", () => {
     async () => {
       await ide.visit("#role=king");
       expect(await notice()).toBe("There is no role “king”: choose one from the menu.");
-      expect(await ide.tabs()).toEqual(["SignIn", "Regions", "LiveRoundTable", "Room", "RoomEvents"]);
+      expect(await ide.tabs()).toEqual(["SignIn", "Regions", "LiveRoundTable", "LiveComments", "LiveVotes"]);
     },
     PATIENCE,
   );

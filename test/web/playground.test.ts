@@ -39,6 +39,7 @@ describeInBrowser("the playground in a browser", () => {
   afterAll(() => browser?.close());
 
   beforeEach(() => {
+    server.guardsSchema = false;
     errors.length = server.headers.length = server.inits.length = 0;
   });
   afterEach(() => expect(errors).toEqual([]));
@@ -47,7 +48,7 @@ describeInBrowser("the playground in a browser", () => {
 
   it("starts with useful operations and their variables in tabs, and offers all operations of the contract", async () => {
     await ide.visit();
-    expect(await ide.tabs()).toEqual(["SignIn", "Regions", "LiveRoundTable", "Room", "RoomEvents"]);
+    expect(await ide.tabs()).toEqual(["SignIn", "Regions", "LiveRoundTable", "LiveComments", "LiveVotes"]);
     expect(await ide.textOf("variables.json")).toContain("demo-facilitator-africa");
     await page.getByText("Examples").click();
     const contract = parse(readFileSync("schema/operations/contract.graphql", "utf8"));
@@ -73,13 +74,78 @@ describeInBrowser("the playground in a browser", () => {
     expect(await ide.textOf("operation.graphql")).toBe("query Mine { hello }");
   });
 
+  it("searches the examples with the keyboard, and says so if none matches", async () => {
+    await ide.visit();
+    const offered = () => page.locator("#example-list button").allInnerTexts();
+    await page.locator("#examples summary").focus();
+    await page.keyboard.press("Enter");
+    await page.keyboard.type("<b>king");
+    await page.getByText("No example matches “<b>king”.").waitFor();
+    await page.keyboard.press("Enter");
+    expect(await offered()).toEqual([]);
+    await page.getByRole("searchbox").fill("room split");
+    expect(await offered()).toContain("LiveMyRoundTable");
+    await page.getByRole("searchbox").fill("vote CAST");
+    expect((await offered()).slice(0, 2)).toEqual(["CastVote", "CastSecretVote"]);
+    for (const key of ["ArrowDown", "ArrowDown", "Enter"]) await page.keyboard.press(key);
+    await page.getByRole("tab", { name: "CastSecretVote" }).waitFor();
+    await page.locator("#examples summary").click();
+    await page.keyboard.type("room");
+    await page.keyboard.press("Enter");
+    await page.getByRole("tab", { name: /^Room\b/ }).waitFor();
+  });
+
+  it("keeps a subscription running behind another tab, until its tab is closed", async () => {
+    await ide.visit("#token=one");
+    await ide.write("subscription Ticks { ticks { seq } }");
+    await ide.run();
+    await ide.write("query Greeting { hello }");
+    await ide.run();
+    await page.getByText("25 received").waitFor();
+    await ide.answered("good day");
+    await ide.show("Ticks");
+    await ide.answered('"received": 25');
+    await page.getByRole("tab", { name: "Ticks" }).getByLabel("Close Tab").click();
+    await page.locator("#socket[data-state=idle]").waitFor();
+    expect(await ide.running()).toEqual([]);
+    await page.getByRole("button", { name: "Stop all and close" }).click();
+    expect(await page.locator("#live").isVisible()).toBe(false);
+  });
+
+  it("runs a subscription in the tab that a reload has restored", async () => {
+    await ide.visit("#token=one");
+    await ide.write("subscription Ticks { ticks { seq } }");
+    await eventually(() => page.evaluate("localStorage['graphiql:tabState'].includes('Ticks')"));
+    await page.reload();
+    await page.locator(".graphiql-query-editor .view-line", { hasText: "Ticks" }).waitFor();
+    await ide.run();
+    await ide.answered('"seq"');
+    await ide.show("Regions");
+    await ide.show("Ticks");
+    await ide.answered('"received": 25');
+    expect(await ide.running()).toEqual(["Ticks"]);
+  });
+
+  it("asks for the core only after the sign-in if introspection needs a token", async () => {
+    server.guardsSchema = true;
+    const requested: string[] = [];
+    page.on("request", (request) => requested.push(new URL(request.url()).pathname));
+    await ide.visit();
+    await page.getByText("Not signed in, or the token has expired").waitFor();
+    expect(requested).not.toContain("/core.graphql");
+    await ide.token().fill("one");
+    await page.getByRole("radio", { name: "Core" }).waitFor();
+    await ide.write("{ hello goodbye }");
+    await eventually(async () => (await ide.underlined()).join() === 'Cannot query field "goodbye" on type "Query".');
+  });
+
   it("keeps the user's own tabs after a reload and does not change the URL", async () => {
     await ide.visit();
     await ide.write("query Mine { hello }");
     await page.waitForTimeout(900);
     await page.reload();
     await page.getByRole("tab", { name: "Mine" }).waitFor();
-    expect(await ide.tabs()).toEqual(["SignIn", "Regions", "LiveRoundTable", "Room", "RoomEvents", "Mine"]);
+    expect(await ide.tabs()).toEqual(["SignIn", "Regions", "LiveRoundTable", "LiveComments", "LiveVotes", "Mine"]);
     expect(page.url()).toBe(`${server.origin}/graphql`);
   });
 
@@ -116,8 +182,10 @@ describeInBrowser("the playground in a browser", () => {
     await eventually(async () => JSON.parse(await ide.answer()).received > 20);
     const { received, newestFirst } = JSON.parse(await ide.answer());
     expect(newestFirst).toEqual(Array.from({ length: 20 }, (_, age) => ({ data: { ticks: { seq: received - age } } })));
-    expect(await page.locator("#socket").innerText()).toMatch(/^Socket: live \(\d+ received\)$/);
-    await ide.stop();
+    expect(await page.locator("#socket").innerText()).toBe("Socket: live");
+    expect(await page.locator("#running small").innerText()).toMatch(/^2\d received$/);
+    await ide.stop("Live");
+    await ide.answered('"ended": "Stopped."');
     await page.locator("#socket[data-state=idle]").waitFor();
   });
 
@@ -129,7 +197,7 @@ describeInBrowser("the playground in a browser", () => {
     server.closeSockets();
     await ide.answered('"ended": "The server closed the socket: 1012');
     expect(await ide.answer()).toContain('"seq"');
-    await page.getByRole("button", { name: /^Execute query/ }).waitFor();
+    expect(await ide.running()).toEqual([]);
   });
 
   it("uses a changed token for the next request and the next socket without a reload", async () => {
@@ -138,11 +206,10 @@ describeInBrowser("the playground in a browser", () => {
     await ide.run();
     await ide.answered('"seq"');
     await ide.token().fill("Bearer two");
-    await ide.stop();
     await ide.run();
     await eventually(async () => server.inits.length === 2);
     await ide.answered('"seq"');
-    // opening a new tab stops the live operation, which would otherwise block the next one
+    expect(await ide.running()).toEqual(["Live"]);
     await ide.write("query Who { viewer { displayName } }");
     await ide.run();
     await ide.answered("Bearer two");
@@ -202,7 +269,10 @@ describeInBrowser("the playground in a browser", () => {
     await ide.write(room[0]!, room[1]);
     await ide.run();
     await ide.answered("state of table-2");
-    expect(await ide.textOf("variables.json")).toBe('{"roundTableId":"table-2"}');
+    await page.getByText("Filled in from an earlier response: roundTableId table-2.").waitFor();
+    await page.getByRole("button", { name: "Copy as code" }).click();
+    await eventually(async () => (await ide.clipboard()).includes('{"roundTableId":"table-2"}'));
+    expect(await ide.textOf("variables.json")).toBe(room[1]);
   });
 
   it("does not store a real access code in the browser", async () => {
