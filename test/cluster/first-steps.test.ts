@@ -13,6 +13,8 @@ import { useServer } from "../support/server.js";
 const PAGE = readFileSync(join(packageRoot(), "docs/api/first-steps.md"), "utf8");
 const [TUTORIAL, WITHOUT_DEMO] = PAGE.split("## Without demo data") as [string, string];
 
+const OWN_VOTE = '"myVotes":[{"choice":"FOR"}]';
+
 /** Returns the blocks of one language, for the server at `url`. */
 const codeOf = (text: string, language: string, url: string): string =>
   [...text.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)]
@@ -32,7 +34,11 @@ describe("docs/api/first-steps.md, run in order on a new server with demo data",
     try {
       for (const stream of [watcher.stdout, watcher.stderr]) stream.on("data", (chunk) => (results += String(chunk)));
       await eventually(() => results.includes("SCHEDULED"));
-      const { stdout, stderr } = await promisify(execFile)("bash", ["-ec", code("sh")], { cwd });
+      // A reader sees the own vote before closing the ballot. Without this pause, both could arrive as one result.
+      const script = code("sh").replace("mutate closeBallot", "read -r\n$&");
+      const shell = promisify(execFile)("bash", ["-ec", script], { cwd });
+      const pause = eventually(() => results.includes(OWN_VOTE), 90_000).finally(() => shell.child.stdin!.end("\n"));
+      const [{ stdout, stderr }] = await Promise.all([shell, pause]);
       expect(stderr).toBe("");
       responses = stdout.trim().split("\n");
       await eventually(() => /ADOPTED.*DECLARED/.test(results));
@@ -47,9 +53,10 @@ describe("docs/api/first-steps.md, run in order on a new server with demo data",
     expect(responses.join("\n")).not.toMatch(/"errors"|"code"/);
   });
 
-  it("prints the live round table from its beginning to the adopted text", () => {
-    expect(results).toMatch(/^\{"state":"SCHEDULED","presentCount":0/);
-    expect(results).toMatch(/"presentCount":2.*"Joint training","state":"ADOPTED".*Zambia can host/);
+  it("follows the delegate from the plenary to Africa, the own vote and the adopted text", () => {
+    expect(results).toMatch(/^\{"roundTable":\{"title":"Rehearsal: plenary","state":"SCHEDULED","presentCount":0/);
+    expect(results).toContain(OWN_VOTE);
+    expect(results).toMatch(/Africa.*"presentCount":2.*"Joint training","state":"ADOPTED".*Zambia can host/);
   });
 
   it("records each vote once although it is sent twice", () => {
