@@ -1,11 +1,11 @@
 # .ci/image runs these steps without Docker. It knows only the instructions and options that are used here.
 
-FROM node:24-trixie-slim AS build
+FROM node:26-trixie-slim AS build
 WORKDIR /source
 COPY . .
 RUN deploy/build.sh /opt/rotunda
 
-FROM node:24-trixie-slim
+FROM node:26-trixie-slim
 # `rotunda backup` and `rotunda restore` need pg_dump and pg_restore, in the version of the server in compose.yaml.
 # PDF files need the fonts for names in scripts such as Chinese, Korean, Thai and Amharic.
 RUN apt-get update \

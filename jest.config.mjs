@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 
 const swc = (jsc) => [
   "@swc/jest",
-  { swcrc: false, jsc: { target: "es2023", ...jsc }, module: { type: "es6" }, sourceMaps: "inline" },
+  { swcrc: false, jsc: { target: "es2024", ...jsc }, module: { type: "es6" }, sourceMaps: "inline" },
 ];
 
 /** Tests run as ES modules through swc, against a PostgreSQL and servers that the global setup starts. */

@@ -9,6 +9,7 @@
  *
  * It also runs before npm makes a package: as `prepack` for `npm pack`, and as `prepare` for an installation from a git URL.
  */
+import "./require-node.mjs";
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { accessSync, constants, existsSync, linkSync, mkdirSync, mkdtempSync, readdirSync } from "node:fs";

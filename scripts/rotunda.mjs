@@ -3,6 +3,7 @@
  * Starts the program `rotunda`, whose commands are in src/cli/. Outside of production it first installs and builds what is
  * missing, so it uses only Node's built-in modules.
  */
+import "./require-node.mjs";
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import tls, { type ConnectionOptions } from "node:tls";
+import { type ConnectionOptions, getCACertificates } from "node:tls";
 import pg from "pg";
 
 /** Parameters of a URL that libpq 15 and newer understand as they are. It rejects unknown ones, which `pg` ignores. */
@@ -51,14 +51,7 @@ function tlsParameters(ssl: boolean | ConnectionOptions, given: URLSearchParams,
   const { rejectUnauthorized, checkServerIdentity, ca }: ConnectionOptions = typeof ssl === "object" ? ssl : {};
   // libpq checks the certificate whenever its file of authorities exists. This one does not.
   if (rejectUnauthorized === false) return { sslmode: "require", sslrootcert: file };
-  writeFileSync(file, typeof ca === "string" ? ca : authoritiesOfNode().join("\n"));
+  // libpq has no authorities of its own, so it gets those of Node.
+  writeFileSync(file, typeof ca === "string" ? ca : getCACertificates().join("\n"));
   return { sslmode: checkServerIdentity ? "verify-ca" : "verify-full", sslrootcert: file };
-}
-
-/** libpq has no authorities of its own. Node 20 cannot list those that it uses, so they are put together there. */
-function authoritiesOfNode(): readonly string[] {
-  const { getCACertificates } = tls as { getCACertificates?: () => string[] };
-  if (getCACertificates) return getCACertificates();
-  const extra = process.env["NODE_EXTRA_CA_CERTS"];
-  return [...tls.rootCertificates, ...(extra && existsSync(extra) ? [readFileSync(extra, "utf8")] : [])];
 }

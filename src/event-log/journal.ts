@@ -2,7 +2,6 @@ import { randomInt } from "node:crypto";
 import type { EntityManager } from "typeorm";
 import type { Database } from "../platform/database/database.js";
 import { anyOf, queryPrepared } from "../platform/database/prepared-statements.js";
-import { groupBy } from "../platform/kernel/group-by.js";
 import type { Json } from "../platform/kernel/json.js";
 import type { AuditRows } from "./audit-rows.js";
 import { checkIdentity, IdentityReader, raiseEpochs } from "./database-identity.js";
@@ -103,7 +102,7 @@ export async function appendEvents(
  * of a child topic receive only its newest state.
  */
 async function eventsForChildTopics(tx: EntityManager, events: readonly NewEvent[]): Promise<NewEvent[]> {
-  const byParent = groupBy(events.filter(changesAccess), ({ topicId }) => topicId);
+  const byParent = Map.groupBy(events.filter(changesAccess), ({ topicId }) => topicId);
   if (byParent.size === 0) return [];
   const parents: { id: string; childIds: string[] }[] = await tx.query(
     'SELECT parent_id AS id, array_agg(topic_id) AS "childIds" FROM live_topic WHERE parent_id = ANY($1) GROUP BY 1',
@@ -263,7 +262,7 @@ const SHARED = ["kind", "payload", "by", "revokes", "rechecks", "ends"] as const
 
 /** Combines the new events with their stored columns. Both lists have the events of each topic in the same order. */
 function toLiveEvents(events: readonly NewEvent[], stored: readonly StoredEvent[]): LiveEvent[] {
-  const byTopic = groupBy(events, ({ topicId }) => topicId);
+  const byTopic = Map.groupBy(events, ({ topicId }) => topicId);
   const used = new Map<string, number>();
   return stored.map((row) => {
     const index = used.get(row.topic_id) ?? 0;

@@ -289,9 +289,10 @@ export class RedisStreamTransport implements Transport {
 }
 
 /** While Redis is unreachable, commands fail immediately and are not sent again. */
-function connection(options: Required<RedisStreamOptions>, role: string): RedisOptions {
+function connection(options: Required<RedisStreamOptions>, role: string): Omit<RedisOptions, "replyMapping"> {
   return {
     ...tlsOptionsFor(options.url),
+    protocol: 2, // a proxy in front of Redis may not speak RESP3
     connectionName: `${options.prefix}:${role}`,
     disableClientInfo: true,
     enableOfflineQueue: false,

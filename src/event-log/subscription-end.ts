@@ -7,29 +7,24 @@ type Done = IteratorResult<never, undefined>;
  * ends when the subscription completes and throws when the subscription fails.
  */
 export class SubscriptionEnd implements AsyncIterableIterator<never>, SubscriptionControl {
-  private resolve!: (done: Done) => void;
-  private reject!: (error: Error) => void;
-  private readonly end = new Promise<Done>((resolve, reject) => {
-    this.resolve = resolve;
-    this.reject = reject;
-  });
+  private readonly end = Promise.withResolvers<Done>();
   /** Called when the client or graphql-ws ends the subscription. */
   leave: () => unknown = () => undefined;
 
   constructor() {
-    this.end.catch(() => undefined); // prevents an unhandled rejection if it fails before it is iterated
+    this.end.promise.catch(() => undefined); // prevents an unhandled rejection if it fails before it is iterated
   }
 
   complete(): void {
-    this.resolve({ done: true, value: undefined });
+    this.end.resolve({ done: true, value: undefined });
   }
 
   fail(error: Error): void {
-    this.reject(error);
+    this.end.reject(error);
   }
 
   next(): Promise<Done> {
-    return this.end;
+    return this.end.promise;
   }
 
   async return(): Promise<Done> {

@@ -18,7 +18,6 @@ const folder = mkdtempSync(join(tmpdir(), "rotunda-ci-"));
 beforeAll(() => {
   cpSync(join(packageRoot(), ".ci"), join(folder, ".ci"), { recursive: true });
   writeFileSync(join(folder, ".ci/install-tools"), "");
-  writeFileSync(join(folder, ".ci/with-node"), 'exec "${@:2}"');
   writeFileSync(join(folder, "npm"), NPM, { mode: 0o755 });
 });
 afterAll(() => rmSync(folder, { recursive: true }));

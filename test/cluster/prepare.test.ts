@@ -44,7 +44,13 @@ function newProject(): string {
   write("package-lock.json", JSON.stringify({ packages: { "": {} } }));
   write("node_modules/.package-lock.json", JSON.stringify({ packages: {} }));
   symlinkSync(join(packageRoot(), "node_modules/@swc"), join(project, "node_modules/@swc"));
-  for (const path of [".swcrc", "scripts/prepare.mjs", "scripts/prepare-errors.mjs", "scripts/postgresql"])
+  for (const path of [
+    ".swcrc",
+    "scripts/prepare.mjs",
+    "scripts/prepare-errors.mjs",
+    "scripts/require-node.mjs",
+    "scripts/postgresql",
+  ])
     cpSync(join(packageRoot(), path), join(project, path), { recursive: true });
   write("ormconfig.ts", "export {};\n");
   write(SOURCE, "export const greeting: string = 'bonjour';\n");

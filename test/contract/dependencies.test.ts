@@ -9,8 +9,8 @@ const IMPORT = /\b(?:from |import |import\()"((?:@[\w.-]+\/)?\w[\w.-]*)[/":]/g;
 const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
 const manifest = JSON.parse(read("package.json"));
 
-it("CONTRIBUTING.md gives a reason for each override, and for no other", () => {
-  expect(explainedUnder("override")).toEqual(Object.keys(manifest.overrides).sort());
+it("no override holds a package back, because npm ignores overrides where it installs Rotunda", () => {
+  expect(manifest.overrides).toBeUndefined();
 });
 
 it("CONTRIBUTING.md gives a reason for each package that no file imports, and for no other", () => {

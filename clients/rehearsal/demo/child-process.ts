@@ -51,7 +51,7 @@ async function play(start: Start): Promise<void> {
   api.close();
   // The server logs these lines.
   for (const message of Object.keys(statistics.summary().errors)) console.error(message);
-  if (process.connected) process.disconnect();
+  if (process.connected) process.disconnect!();
 }
 
 function report(message: object): void {

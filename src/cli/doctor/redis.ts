@@ -16,6 +16,7 @@ export async function* checkRedis({ redisUrl, transport }: Config): AsyncFinding
   const redis = new Redis(redisUrl, {
     ...timeouts,
     ...tlsOptionsFor(redisUrl),
+    protocol: 2, // as the transport
     lazyConnect: true,
     retryStrategy: () => null,
   });

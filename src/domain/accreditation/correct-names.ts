@@ -1,7 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { insertInBatches } from "../../platform/database/batch-insert.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Participation } from "../conference/participation.entity.js";
 import { PERSONAL_DATA_ROWS } from "../conference/personal-data.audit.js";
@@ -42,7 +41,7 @@ export async function correctNames(
 
 /** Tells the round tables that can show these people. Call it before they lose a role in the conference. */
 export async function publishNewNames(tx: Transaction, participationIds: readonly string[]): Promise<void> {
-  const showing = groupBy(await roundTablesShowing(tx, participationIds), (row) => row.participationId);
+  const showing = Map.groupBy(await roundTablesShowing(tx, participationIds), (row) => row.participationId);
   for (const participationId of participationIds) {
     const topicIds = (showing.get(participationId) ?? []).map(({ id }) => id);
     tx.publish(PersonRenamedEvent, topicIds, { participationId });

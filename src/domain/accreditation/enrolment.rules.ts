@@ -1,4 +1,3 @@
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { normalizeText } from "../../platform/kernel/text.js";
 import { planContacts, type StoredContact } from "./enrolment-contacts.rules.js";
 import { type Line, lineOf, problemOf, type RowProblem } from "./enrolment-problems.rules.js";
@@ -26,7 +25,7 @@ export function planEnrolment(
   holders: readonly Holder[] = [],
 ): PlannedRow[] {
   const find = delegationFinder(rosters);
-  const listed = groupBy(rows, ({ country }) => find(country).isClear && find(country).found[0]);
+  const listed = Map.groupBy(rows, ({ country }) => find(country).isClear && find(country).found[0]);
   const namesFor = (roster: DelegationRoster): string[] =>
     (listed.get(roster) ?? []).map(({ name }) => normalizeText(name));
   const people = new Map(rosters.map((roster) => [roster, new KnownPeople(roster, namesFor(roster))]));
@@ -55,7 +54,7 @@ const countProblems = (rows: readonly PlannedRow[]): number => rows.filter(({ pr
 /** Checks the lines without problems against the rules that concern a whole delegation. */
 function checkDelegations(rows: readonly PlannedRow[]): PlannedRow[] {
   const heads = new Map<string, Heads>();
-  for (const [roster, own] of groupBy(rows, (row) => row.delegation))
+  for (const [roster, own] of Map.groupBy(rows, (row) => row.delegation))
     if (roster) heads.set(roster.id, headsIn(own, roster));
   const added = new Map<string, number>();
   return rows.map((row) => {

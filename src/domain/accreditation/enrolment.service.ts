@@ -2,7 +2,6 @@ import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { DataRejected } from "../../platform/database/batch-insert.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { holdStructure, lockConference } from "../conference/lock-conference.js";
@@ -87,7 +86,7 @@ export class EnrolmentService {
       row.contact ? { participationId: (row.member ?? added.get(row)!).participationId, ...row.contact.after } : [],
     );
     await storeContacts(tx, this.codes, id, contactChanges);
-    for (const [roster, own] of groupBy(valid, (row) => row.delegation!))
+    for (const [roster, own] of Map.groupBy(valid, (row) => row.delegation!))
       publishEnrolment(tx, [id, ...(roundTables.get(roster.id) ?? [])], roster, own, added);
     await correctListedNames(tx, viewer, valid);
     // After a dry run, the added delegates do not exist.

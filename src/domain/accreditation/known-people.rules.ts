@@ -1,4 +1,3 @@
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { type Line, lineOf, problemOf, type RowProblem } from "./enrolment-problems.rules.js";
 import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolment-rows.rules.js";
 import type { Holder, ListedId } from "./external-ids.rules.js";
@@ -33,7 +32,7 @@ export class KnownPeople {
   ) {
     const { members, formerMembers } = roster;
     this.members = members.map(withSpelling);
-    this.formerMembers = groupBy(formerMembers.map(withSpelling), ({ folded }) => folded);
+    this.formerMembers = Map.groupBy(formerMembers.map(withSpelling), ({ folded }) => folded);
     this.listedNames = new Set(names.filter((name) => !nameProblem(name)).map(exactName));
   }
 

@@ -2,7 +2,6 @@ import { In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -175,7 +174,7 @@ export async function withdrawOpenPriorities(
      SELECT * FROM deleted ORDER BY 1, 2`,
       [roundTableId, delegationIds, onlyRankingId],
     );
-  for (const [rankingId, answers] of groupBy(deleted, (answer) => answer.rankingId))
+  for (const [rankingId, answers] of Map.groupBy(deleted, (answer) => answer.rankingId))
     await replaceEntries(
       tx,
       rankingId,

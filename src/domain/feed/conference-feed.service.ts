@@ -3,7 +3,6 @@ import { type EventFilter, LiveSource, type SubscriptionGrant } from "../../even
 import type { Database } from "../../platform/database/database.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { rejectArgument } from "../../platform/graphql/input.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { type FeedService, nothingToSubscribeTo } from "./feed.service.js";
@@ -101,7 +100,7 @@ export class ConferenceFeedService {
 
   /** The first event of a new round table names everybody whom it admits. */
   private async watchNewRoundTables(): Promise<void> {
-    const byConference = groupBy([...this.followers], ({ conferenceId }) => conferenceId);
+    const byConference = Map.groupBy([...this.followers], ({ conferenceId }) => conferenceId);
     if (byConference.size === 0) return;
     const roundTables: { id: string; conferenceId: string }[] = await this.database.read((tx) =>
       tx.query(ROUND_TABLES, [[...byConference.keys()]]),

@@ -2,7 +2,6 @@ import { type EntityManager, In } from "typeorm";
 import type { Reader } from "../../platform/database/database.js";
 import { groupByKey, orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { alpha3, countryNames, type NamesByTag } from "../conference/country-names.rules.js";
 import { Country } from "../conference/country.types.js";
 import { Delegation, TAKING_PART } from "../conference/delegations/delegation.entity.js";
@@ -52,7 +51,7 @@ export async function delegationsByIdentity(
   conferenceIds: readonly string[],
 ): Promise<Map<string, Delegation>[]> {
   const rows = await reader.read((tx) => tx.findBy(Delegation, { conferenceId: In(conferenceIds), ...TAKING_PART }));
-  const byConference = groupBy(rows, ({ conferenceId }) => conferenceId);
+  const byConference = Map.groupBy(rows, ({ conferenceId }) => conferenceId);
   return conferenceIds.map((id) => new Map(byConference.get(id)?.map((row) => [identityOf(row), row])));
 }
 

@@ -2,7 +2,6 @@ import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
 import { StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId } from "../../platform/graphql/input.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput } from "../refusals.js";
@@ -154,7 +153,7 @@ async function correctTranslations(
     const [translated, originals] = [
       findReferences(text, locale),
       referencesIn(own[0]!.paragraph, original.locale),
-    ].map((references) => groupBy(references, keyOf));
+    ].map((references) => Map.groupBy(references, keyOf));
     const pairs = own.flatMap(({ reference, ordinals }) => {
       const [theirs, ours] = [translated!.get(keyOf(reference)) ?? [], originals!.get(keyOf(reference))!];
       return theirs.length === ours.length ? [[theirs[ours.indexOf(reference)]!, ordinals] as const] : [];

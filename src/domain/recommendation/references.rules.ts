@@ -1,5 +1,4 @@
 import type { Locale } from "../../platform/graphql/locale.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { findReferences, type Reference } from "./find-references.rules.js";
 import { countParagraphs } from "./numbering.rules.js";
 import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
@@ -74,7 +73,7 @@ export function carryReferences(
     const old = before.get(paragraph.id);
     // Somebody who renumbers "2 and 3" to "1 and 2" does not mean the former 2.
     const isAligned = old?.length === references.length;
-    if (old) unmatched = groupBy(isAligned ? [] : old.toReversed(), (one) => keyOf(one.reference));
+    if (old) unmatched = Map.groupBy(isAligned ? [] : old.toReversed(), (one) => keyOf(one.reference));
     return references.flatMap((reference, index) => {
       const key = keyOf(reference);
       const kept = isAligned ? [old[index]!].find((one) => keyOf(one.reference) === key) : unmatched.get(key)?.pop();

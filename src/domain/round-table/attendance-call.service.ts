@@ -2,7 +2,6 @@ import { type EntityManager, In } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
@@ -100,7 +99,10 @@ async function entriesOf(
   requests: readonly EntryRequest[],
 ): Promise<CallEntry[]> {
   const roster = await requireRoster(tx, roundTableId, requests);
-  const changed = groupBy(presenceChanges(requests, roster) as SeatedDelegate[], ({ delegationId }) => delegationId);
+  const changed = Map.groupBy(
+    presenceChanges(requests, roster) as SeatedDelegate[],
+    ({ delegationId }) => delegationId,
+  );
   const mistakenIds = requests.flatMap(({ delegationId, correctsAttendance }) =>
     correctsAttendance ? delegationId : [],
   );

@@ -1,6 +1,5 @@
 import type { EntityManager } from "typeorm";
 import { eventsOf } from "../../audit-trail/events-of.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { dayOf } from "../conference/clock-times.rules.js";
 import type { CheckIn } from "./check-ins.rules.js";
 
@@ -25,7 +24,7 @@ export async function readCheckIns(tx: EntityManager, roundTableId: string): Pro
   );
   const today = rows[0] && dayOf(rows[0].now, rows[0].timeZone);
   const checkIns = rows.map((row) => ({ ...row, isOfEarlierDay: dayOf(row.at, row.timeZone) < today! }));
-  return groupBy(checkIns, ({ delegationId }) => delegationId);
+  return Map.groupBy(checkIns, ({ delegationId }) => delegationId);
 }
 
 /** Returns when each delegation last acted itself, or was eligible in a ballot, at a round table. */

@@ -1,6 +1,5 @@
 import { type EntityManager, In } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
 import { quorumStatusesOf, withDelegation } from "./quorum-status.js";
 import { insertPresenceRecords, type NewPresenceRecord, publishPresence } from "./record-presence.js";
@@ -16,7 +15,7 @@ export async function withdrawDelegates(tx: Transaction, delegateIds: readonly s
   const delegates = await markWithdrawn(tx, delegateIds);
   const where = { delegationId: In(delegates.map(({ delegationId }) => delegationId)) };
   const seats = await tx.find(Seat, { where, order: { roundTableId: "ASC" } });
-  const seatsOf = groupBy(seats, ({ delegationId }) => delegationId);
+  const seatsOf = Map.groupBy(seats, ({ delegationId }) => delegationId);
   const checkIns = await checkInsAt(tx, seats);
   const statuses = await quorumStatusesOf(tx, [...new Set(seats.map(({ roundTableId }) => roundTableId))]);
   const records: NewPresenceRecord[] = [];

@@ -1,7 +1,6 @@
 import { type EntityManager, type FindOptionsWhere, In, IsNull, Not } from "typeorm";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction } from "../../event-log/transactions.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { FloorTaken } from "../round-table/round-table.errors.js";
 import { Intervention } from "./intervention.entity.js";
@@ -97,7 +96,7 @@ async function clearFloor(
     return change ? { ...change, id: intervention.id } : [];
   });
   const changed = new Map<string, Intervention>();
-  for (const [state, group] of groupBy(changes, ({ to }) => to)) {
+  for (const [state, group] of Map.groupBy(changes, ({ to }) => to)) {
     const ids = group.map(({ id }) => id);
     for (const intervention of await setInterventionStates(tx, ids, state)) changed.set(intervention.id, intervention);
   }

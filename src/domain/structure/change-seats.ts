@@ -1,6 +1,5 @@
 import { In } from "typeorm";
 import { joinKey } from "../../platform/graphql/context.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { requireRoom } from "../refusals.js";
@@ -91,7 +90,7 @@ async function planSeats({ tx, groups }: StructureChange, begin: readonly SeatRe
  */
 async function endDelegateChairs(change: StructureChange, ending: readonly SeatRequest[]): Promise<void> {
   const { tx, viewer, groups, codes, consequences } = change;
-  for (const [roundTableId, own] of groupBy(ending, (request) => request.roundTableId)) {
+  for (const [roundTableId, own] of Map.groupBy(ending, (request) => request.roundTableId)) {
     const parentId = groups.find(({ id }) => id === roundTableId)?.parentId ?? null;
     const rows: { id: string }[] = await tx.query(
       `SELECT a.id FROM appointment a JOIN delegate d USING (participation_id)
@@ -113,7 +112,7 @@ async function endDelegateChairs(change: StructureChange, ending: readonly SeatR
 
 async function beginSeats({ tx, roundTables }: StructureChange, requests: readonly SeatRequest[]): Promise<void> {
   const byId = new Map(roundTables.map((roundTable) => [roundTable.id, roundTable]));
-  for (const [roundTableId, own] of groupBy(requests, (request) => request.roundTableId)) {
+  for (const [roundTableId, own] of Map.groupBy(requests, (request) => request.roundTableId)) {
     const count = await tx.count(Seat, { where: { roundTableId }, withDeleted: true });
     const message = "A round table can have {quota} seats, with those that have ended.";
     requireRoom("QUOTA_REACHED", count + own.length - 1, QUOTAS.seatsOfRoundTable, message);

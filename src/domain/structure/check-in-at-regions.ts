@@ -1,5 +1,4 @@
 import type { Transaction } from "../../event-log/transactions.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { checkInDelegates } from "../round-table/set-presence.js";
 
@@ -17,7 +16,7 @@ export async function checkInAtRegions(
      WHERE p.id = ANY($1) AND d.region_id IS NOT NULL ORDER BY d.position, p.id`,
     [delegateIds],
   );
-  const byRegion = groupBy(rows, (row): string | null => row.region_id);
+  const byRegion = Map.groupBy(rows, (row): string | null => row.region_id);
   for (const { id, regionId } of roundTables) {
     const ownIds = (byRegion.get(regionId) ?? []).map((row) => row.id);
     await checkInDelegates(tx, id, ownIds);

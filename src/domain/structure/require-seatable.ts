@@ -1,4 +1,3 @@
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { type Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import type { Region } from "../conference/region.entity.js";
 import { isFromOtherRegion } from "../conference/structure.rules.js";
@@ -15,7 +14,7 @@ export async function requireSeatable(
   requests: readonly SeatRequest[],
 ): Promise<void> {
   const { tx, roundTables, groups } = change;
-  for (const [id, own] of groupBy(requests, ({ roundTableId }) => roundTableId)) {
+  for (const [id, own] of Map.groupBy(requests, ({ roundTableId }) => roundTableId)) {
     const roundTable =
       roundTables.find((one) => one.id === id) ??
       refuseInput("VALUE_UNKNOWN", field, "This is not a round table of the conference.");

@@ -1,5 +1,4 @@
 import type { Transaction } from "../../event-log/transactions.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { type Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { isAccredited } from "../conference/delegations/delegation.policy.js";
 import { type Attendance, countQuorum, type QuorumCount } from "../conference/quorum.rules.js";
@@ -30,7 +29,7 @@ export function publishSeatSteps(
   after: Admitted,
 ): void {
   const people = new Map([...before, ...after]);
-  const accountsOf = groupBy([...people.keys()], (accountId) => people.get(accountId));
+  const accountsOf = Map.groupBy([...people.keys()], (accountId) => people.get(accountId));
   for (const { seatedIds, unseatedIds, quorumBefore, quorum } of steps) {
     const concerned = [...seatedIds, ...unseatedIds].flatMap((id) => accountsOf.get(id) ?? []);
     const revokes = concerned.filter((accountId) => !after.has(accountId));
@@ -50,7 +49,7 @@ export async function stepsOfLeaving(
   const { rules } = await tx.findOneByOrFail(RuleSet, { id: conference.ruleSetId });
   const present = await presentDelegationsOf(tx, [...before.keys()]);
   const stepsAt = new Map<string, SeatStep[]>();
-  for (const [id, own] of groupBy(seats, ({ roundTableId }) => roundTableId)) {
+  for (const [id, own] of Map.groupBy(seats, ({ roundTableId }) => roundTableId)) {
     let { attendance, quorum } = before.get(id)!;
     const steps: SeatStep[] = [];
     for (const { delegation } of own) {

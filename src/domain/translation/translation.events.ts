@@ -3,7 +3,6 @@ import type { NoPayload } from "../../event-log/declared-event.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import { actorForNobody } from "../round-table/actor.policy.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
@@ -53,7 +52,7 @@ type Located = Pick<Passage, "subjectId" | "roundTableId" | "agendaItemId" | "re
 /** Tells readers of new translations, in as few events as filters allow. */
 export function publishTranslations(tx: Transaction, passages: readonly Located[]): void {
   const keyOf = (one: Located): string => `${one.recommendationId ?? one.agendaItemId} ${one.audience === "BODY"}`;
-  for (const group of groupBy(passages, keyOf).values()) {
+  for (const group of Map.groupBy(passages, keyOf).values()) {
     const { roundTableId, agendaItemId, recommendationId, audience } = group[0]!;
     const parent = recommendationId === null ? { agendaItemId } : { recommendationId };
     const ids = [...new Set(group.map(({ subjectId }) => subjectId))];

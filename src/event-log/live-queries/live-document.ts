@@ -3,7 +3,6 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Database, SnapshotReader } from "../../platform/database/database.js";
 import { isTemporary } from "../../platform/database/errors.js";
 import type { Loaders } from "../../platform/graphql/context.js";
-import { groupBy } from "../../platform/kernel/group-by.js";
 import type { Hub } from "../hub.js";
 import { changesAccess, type LiveEvent, type TopicHead } from "../live-event.js";
 import { admissionEnded } from "../subscriber.js";
@@ -139,7 +138,7 @@ export class LiveDocument {
       const read: Read = { snapshot, loaders: new Map(), head, events };
       await this.checkAdmissions(followers, read);
       await this.updateOwnData(followers, read);
-      const cohorts = groupBy(
+      const cohorts = Map.groupBy(
         followers.filter(({ hasLeft }) => !hasLeft),
         ({ options, attributes }) => options.query.key + JSON.stringify(attributes),
       );

@@ -45,7 +45,7 @@ export function runLimited<Result>(module: URL, task: object, limits: ProcessLim
 /** In the process that `runLimited()` has started: does its task, and ends. */
 export function answerTask<Task>(work: (task: Task) => Promise<object>): void {
   process.once("message", (task: Task) => {
-    void work(task).then((result) => process.send!(result, () => process.disconnect()));
+    void work(task).then((result) => process.send!(result, () => process.disconnect!()));
   });
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import type { Nameable } from "../find-delegations.rules.js";
 import { cellsWith, columnProblem, columnsOf, type ListColumn } from "./columns.rules.js";
 import { countryLineIn, DelegationSearch } from "./country-lines.rules.js";
@@ -70,7 +69,7 @@ function columnsOfTables(
 ): Map<SheetTable, ListColumn[]> {
   const columnsByTable = new Map<SheetTable, ListColumn[]>();
   let firstNumber = 1;
-  for (const alike of groupBy(tables, ({ headings, sheet }) => JSON.stringify(headings ?? sheet)).values()) {
+  for (const alike of Map.groupBy(tables, ({ headings, sheet }) => JSON.stringify(headings ?? sheet)).values()) {
     const table = { headings: alike[0]!.headings, rows: alike.flatMap(({ rows }) => rows) };
     const columns = columnsOf(table, firstNumber, answers.columns, search.isDelegation);
     for (const one of alike) columnsByTable.set(one, columns);

@@ -19,7 +19,7 @@ export interface JsonScanResult {
 }
 
 /**
- * Finds the position of a syntax error, which Node 20 often does not report, and duplicate keys, of which JSON.parse
+ * Finds the position of a syntax error, which JSON.parse often does not report, and duplicate keys, of which JSON.parse
  * silently keeps the last.
  */
 export function scanJson(text: string): JsonScanResult {

@@ -1,6 +1,5 @@
 import { type EntityManager, In, Not, IsNull } from "typeorm";
 import { languageTag } from "../../../platform/graphql/locale.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { prose } from "../../conference/checks/plain-text.rules.js";
 import { dayOf } from "../../conference/clock-times.rules.js";
 import { Conference } from "../../conference/conference.entity.js";
@@ -106,7 +105,7 @@ async function readAgendas(
   const items = await tx.find(AgendaItem, { where: { ...where, plenaryItemId: IsNull() }, order: { position: "ASC" } });
   const presentations = new Map((await tx.findBy(Presentation, where)).map((one) => [one.agendaItemId, one]));
   const presentationId = In([...presentations.values()].map(({ id }) => id));
-  const speakers = groupBy(
+  const speakers = Map.groupBy(
     await tx.find(PresentationSpeaker, { where: { presentationId }, order: { position: "ASC" } }),
     (speaker) => speaker.presentationId,
   );
@@ -127,7 +126,7 @@ async function readAgendas(
       }),
     };
   };
-  return new Map([...groupBy(items, (item) => item.roundTableId)].map(([id, own]) => [id, own.map(entryOf)]));
+  return new Map([...Map.groupBy(items, (item) => item.roundTableId)].map(([id, own]) => [id, own.map(entryOf)]));
 }
 
 /** The language of the original is not stored. It takes the place of the main language, unless that has a translation. */

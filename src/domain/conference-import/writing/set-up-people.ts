@@ -1,5 +1,4 @@
 import { type EntityManager, In, IsNull } from "typeorm";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import type { DelegateFunction } from "../../conference/delegations/delegate.entity.js";
 import { LENGTHS, MOST } from "../../conference/structure.rules.js";
 import { Appointment } from "../../round-table/appointment.entity.js";
@@ -43,7 +42,7 @@ export async function readPeople(tx: EntityManager, structure: Structure): Promi
     where: { roundTableId: where.roundTableId },
     order: { roundTableId: "ASC" },
   });
-  const appointments = groupBy(
+  const appointments = Map.groupBy(
     [
       ...(await tx.find(Appointment, { where, order: { id: "ASC" } })),
       ...translators.map((one) => ({ ...one, role: "TRANSLATOR" })),

@@ -1,6 +1,5 @@
 import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { type AttendanceCounts, attendanceSentence } from "../attendance/attendance-sentence.js";
 import { type Block, type Document, optionalBlock } from "../document.js";
 import { Wording } from "../wording.js";
@@ -73,7 +72,7 @@ const COLUMNS = [
 
 /** Returns one seat for each delegation that is counted or has attended. */
 export function listedSeats(seats: readonly Seat[]): Seat[] {
-  return [...groupBy(seats, (seat) => seat.delegation.id).values()].flatMap(
+  return [...Map.groupBy(seats, (seat) => seat.delegation.id).values()].flatMap(
     (own) => own.find(({ isCounted }) => isCounted) ?? own.find(({ firstCheckedInAt }) => firstCheckedInAt) ?? [],
   );
 }

@@ -1,5 +1,4 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
 import { Wording } from "../wording.js";
 import {
@@ -62,7 +61,7 @@ export function bySupport<Idea extends Pick<IdeaData, "supportCount" | "body" | 
 }
 
 function groupsOf({ topics, ranking, ideas }: BreakoutData, wording: Wording): Group[] {
-  const byTopic = groupBy(bySupport(ideas, wording), ({ topic }) => topic?.id ?? null);
+  const byTopic = Map.groupBy(bySupport(ideas, wording), ({ topic }) => topic?.id ?? null);
   const all = new Map([...topics, ...ideas.flatMap(({ topic }) => topic ?? [])].map((topic) => [topic.id, topic]));
   const ranked = ranking?.result?.flatMap(({ topic }) => all.get(topic.id) ?? []) ?? [];
   return [...new Set([...ranked, ...all.values()]), ...(byTopic.has(null) ? [null] : [])].map((topic) => ({

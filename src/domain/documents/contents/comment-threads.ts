@@ -1,6 +1,5 @@
 import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import type { CommentAudience } from "../../comments/comment.entity.js";
 import type { CommentAnchorState } from "../../comments/comment.types.js";
 import type { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraph.enums.js";
@@ -66,7 +65,7 @@ function threadsOf(comments: readonly CommentData[]): Thread[] {
   const firstOf = new Map<string | null, CommentData>();
   for (const comment of comments) firstOf.set(comment.id, firstOf.get(comment.parentId) ?? comment);
   const shown = comments.filter(({ body }) => body !== null);
-  const replies = groupBy(shown, ({ id }) => firstOf.get(id)!);
+  const replies = Map.groupBy(shown, ({ id }) => firstOf.get(id)!);
   return comments.flatMap((first): Thread[] => {
     const own = replies.get(first);
     return own ? [[first, ...own.filter((one) => one !== first)]] : [];

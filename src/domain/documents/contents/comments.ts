@@ -1,5 +1,4 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { CommentAudience } from "../../comments/comment.entity.js";
 import { CommentAnchorState } from "../../comments/comment.types.js";
 import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
@@ -60,7 +59,9 @@ const COLUMNS = `record thread place paragraph paragraph_id quote is_quote_gone 
 
 function sectionsOf(threads: readonly Thread[], paragraphs: readonly ParagraphData[]): Section[] {
   const present = new Set(paragraphs.map(({ paragraphId }) => paragraphId));
-  const byPlace = groupBy(threads, ([{ paragraphId: id }]) => (id === null ? "TEXT" : present.has(id) ? id : "GONE"));
+  const byPlace = Map.groupBy(threads, ([{ paragraphId: id }]) =>
+    id === null ? "TEXT" : present.has(id) ? id : "GONE",
+  );
   const sections: Section[] = [
     { place: "TEXT", threads: byPlace.get("TEXT") ?? [] },
     ...paragraphs.map((paragraph): Section => ({

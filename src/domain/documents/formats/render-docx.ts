@@ -138,7 +138,10 @@ class Tracker {
     return runOptions(text, rightToLeft).map((run) => {
       if (!deleted) return inserted ? new InsertedTextRun({ ...run, ...this.change(inserted) }) : new TextRun(run);
       const deletion = new DeletedTextRun({ ...run, ...this.change(deleted) });
-      return inserted ? new InsertedTextRun(this.change(inserted)).addChildElement(deletion) : deletion;
+      if (!inserted) return deletion;
+      const insertion = new InsertedTextRun(this.change(inserted));
+      insertion.addChildElement(deletion);
+      return insertion;
     });
   }
 

@@ -1,5 +1,4 @@
 import type { Context } from "../../../platform/graphql/context.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { participationById } from "../../conference/conference.loaders.js";
 import { CHAIR_POSITION } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
@@ -58,7 +57,7 @@ class AmendmentWriter {
   ) {
     const adopted = amendments.filter(({ state }) => isInText(state));
     this.byId = new Map(amendments.map((one) => [one.id, one]));
-    this.merged = groupBy(adopted, ({ parentId }) => parentId);
+    this.merged = Map.groupBy(adopted, ({ parentId }) => parentId);
     this.withdrawals = new Map(withdrawals.map((one) => [one.amendmentId, one]));
     this.versions = new Map(versions.map((one) => [one.number, one]));
   }

@@ -1,5 +1,4 @@
 import type { Context } from "../../../platform/graphql/context.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { sittingsOf } from "../../programme/programme.loaders.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import type { Wording } from "../wording.js";
@@ -26,7 +25,7 @@ export async function meetingSentences(
   );
   if (changes.length === 0) return scheduled;
   const body = await bodyName(context, wording, roundTable);
-  const days = [...groupBy(changes, ({ at }) => wording.day(at)).values()];
+  const days = [...Map.groupBy(changes, ({ at }) => wording.day(at)).values()];
   return [...scheduled, { source: roundTable, text: days.map((day) => daySentence(wording, body, day)).join(" ") }];
 }
 

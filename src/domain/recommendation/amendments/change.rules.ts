@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { derivedUuid } from "../../../platform/kernel/ids.js";
 import { type ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { joinText, splitText } from "../paragraphs.rules.js";
@@ -123,5 +122,5 @@ export function paragraphsWrittenBy(
 
 /** Groups changes by the number of their amendment. */
 export function byAmendment(changes: readonly AmendmentChange[]): Map<number, AmendmentChange[]> {
-  return groupBy(changes, ({ number }) => number);
+  return Map.groupBy(changes, ({ number }) => number);
 }

@@ -1,7 +1,6 @@
 import type { ParagraphKind } from "../paragraph.enums.js";
 import type { Paragraph } from "../paragraphs.rules.js";
 import { comparePlaces, type Place } from "../place.rules.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { parentIndexes } from "../structure.rules.js";
 
 /** Looks up paragraphs without a pass through the text. One adoption does this for up to a thousand pending changes. */
@@ -12,7 +11,7 @@ class ParagraphIndex {
 
   constructor(paragraphs: readonly Paragraph[]) {
     this.byId = new Map(paragraphs.map((one) => [one.id, one]));
-    this.byKind = groupBy(paragraphs, ({ kind }) => kind);
+    this.byKind = Map.groupBy(paragraphs, ({ kind }) => kind);
     this.parents = new Map(parentIndexes(paragraphs).map((at, index) => [paragraphs[index]!, paragraphs[at ?? -1]]));
   }
 

@@ -2,7 +2,6 @@ import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
 import type { Written } from "../../../platform/database/written.js";
 import { languageTag, type Locale } from "../../../platform/graphql/locale.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { outdateTitles } from "../outdated-titles.rules.js";
 import { auditVersion, TEXT_CONTENT } from "../recommendation.audit.js";
 import { Recommendation } from "../recommendation.entity.js";
@@ -46,7 +45,7 @@ export async function replaceWords(
   const { originalLocale: locale, meantTargets: meant } = before.version;
   const originals = textsById(words.filter((one) => one.locale === locale));
   const translated = words.filter((one) => one.locale !== locale);
-  const languages = groupBy(translated, (one) => one.locale);
+  const languages = Map.groupBy(translated, (one) => one.locale);
   for (const [language, own] of languages)
     await adaptAmendmentsToTranslation(tx, recommendation, { locale: language, texts: textsById(own) });
 

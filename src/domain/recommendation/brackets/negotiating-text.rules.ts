@@ -1,5 +1,4 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { type AmendmentChange, byAmendment } from "../amendments/change.rules.js";
 import { indexOf } from "../amendments/paragraph-index.rules.js";
 import { withoutTitle } from "../amendments/title.rules.js";
@@ -42,7 +41,7 @@ export function negotiatingText(
   );
   const deletions = numbersById(placed.map(({ number, deletedIds }) => [number, deletedIds]));
   const moves = numbersById(proposals.map(({ number, rows }) => [number, rows.map(({ paragraph }) => paragraph.id)]));
-  const byGap = groupBy(proposals, ({ afterId }) => afterId);
+  const byGap = Map.groupBy(proposals, ({ afterId }) => afterId);
   const firstId = paragraphs[0]!.id;
   const proposedAfter = (id: string | null): Row[] => proposedRows(byGap.get(id) ?? [], id ?? firstId);
   const present = (paragraph: Paragraph): Row => ({
@@ -87,7 +86,7 @@ function numbersById(amendments: readonly (readonly [number, readonly string[]])
 
 /** Returns what is proposed between two paragraphs. Amendments that propose the same there share their rows. */
 function proposedRows(proposals: readonly Proposal[], anchorId: string): Row[] {
-  const groups = [...groupBy(proposals, contentOf).values()];
+  const groups = [...Map.groupBy(proposals, contentOf).values()];
   return groups
     .sort((one, other) => inReadingOrder(one[0]!.rows[0]!, other[0]!.rows[0]!))
     .flatMap((same) =>

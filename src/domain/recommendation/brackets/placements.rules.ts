@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { AmendmentKind } from "../amendments/amendment.enums.js";
 import { applyChanges } from "../amendments/apply-amendment.rules.js";
 import { type AmendmentChange, paragraphsWrittenBy } from "../amendments/change.rules.js";
@@ -42,7 +41,7 @@ export function placementsOf(paragraphs: readonly Paragraph[], changes: readonly
     return added || (before && before.place !== paragraph.place) ? { paragraph, added } : [];
   });
   const remaining = new Set(after.map(({ id }) => id));
-  const runs = groupBy(rows, ({ paragraph }) => idBefore(paragraphs, paragraph));
+  const runs = Map.groupBy(rows, ({ paragraph }) => idBefore(paragraphs, paragraph));
   return {
     deletedIds: paragraphs.filter(({ id }) => !remaining.has(id)).map(({ id }) => id),
     runs: [...runs].map(([afterId, own]) => ({ afterId, rows: own })),

@@ -1,5 +1,4 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { AmendmentKind } from "../amendments/amendment.enums.js";
 import { type AmendmentChange, paragraphsWrittenBy } from "../amendments/change.rules.js";
 import { consequences } from "../amendments/consequences.rules.js";
@@ -42,8 +41,8 @@ export class Wordings {
     private readonly translation: Translation | null,
   ) {
     const replacements = original.changes.filter(({ kind }) => kind === AmendmentKind.REPLACE);
-    this.replacements = groupBy(replacements, ({ paragraphId }) => paragraphId);
-    this.subChanges = groupBy(replacements, ({ parentId }) => parentId);
+    this.replacements = Map.groupBy(replacements, ({ paragraphId }) => paragraphId);
+    this.subChanges = Map.groupBy(replacements, ({ parentId }) => parentId);
     this.translated = new Map(translation?.changes.map((change) => [change.id, change]));
   }
 

@@ -1,5 +1,4 @@
 import type { Transactions } from "../../../event-log/transactions.js";
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { concernsWholeEngine, EngineFailure, type EngineResult } from "../engine/engine-failure.rules.js";
 import type { EngineSettings } from "../engine/engine-settings.rules.js";
 import { translate } from "../engine/translate.js";
@@ -55,7 +54,7 @@ export class MachineTranslator {
 
   /** If that fails, the jobs are due again when their lease ends. */
   private async storeOutcomes(): Promise<void> {
-    const byRoundTable = groupBy(this.outcomes, ({ job }) => job.roundTableId);
+    const byRoundTable = Map.groupBy(this.outcomes, ({ job }) => job.roundTableId);
     this.outcomes = [];
     for (const [id, outcomes] of byRoundTable)
       await this.transactions

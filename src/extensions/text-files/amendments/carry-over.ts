@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { visibleText } from "../../../platform/kernel/text.js";
 import { AmendmentKind } from "../../../domain/recommendation/amendments/amendment.enums.js";
 import { indexOf } from "../../../domain/recommendation/amendments/paragraph-index.rules.js";
@@ -33,7 +32,7 @@ export class CarryOver {
     );
     this.successors = successorsOf(downloaded, current);
     this.texts = current.map(({ text }) => text);
-    this.added = groupBy(
+    this.added = Map.groupBy(
       current.filter(({ id }) => !indexes.has(id)),
       ({ text }) => visibleText(text),
     );

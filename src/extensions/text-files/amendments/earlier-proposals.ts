@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { AmendmentKind } from "../../../domain/recommendation/amendments/amendment.enums.js";
 import { paragraphBefore } from "../../../domain/recommendation/amendments/apply-amendment.rules.js";
 import type { AmendmentChange } from "../../../domain/recommendation/amendments/change.rules.js";
@@ -25,7 +24,7 @@ export class EarlierProposals {
     proposed: readonly AmendmentChange[],
     presentIds: (id: string) => string[],
   ) {
-    this.rewordings = groupBy(
+    this.rewordings = Map.groupBy(
       proposed.flatMap((change) =>
         change.edits && change.paragraphId && !change.parentId
           ? presentIds(change.paragraphId).map((id) => ({ id, change }))

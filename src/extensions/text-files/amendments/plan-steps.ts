@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { AmendmentKind } from "../../../domain/recommendation/amendments/amendment.enums.js";
 import { indexOf } from "../../../domain/recommendation/amendments/paragraph-index.rules.js";
 import { keepTypography } from "../../../domain/recommendation/amendments/word-edits.rules.js";
@@ -112,7 +111,7 @@ function placingSteps(
   indexes: ReadonlyMap<string, number>,
 ): PlannedStep[] {
   const parents = parentIndexes(rows);
-  const children = groupBy([...rows.keys()], (index) => rows[parents[index] ?? -1]?.id ?? rows[index]!.kind);
+  const children = Map.groupBy([...rows.keys()], (index) => rows[parents[index] ?? -1]?.id ?? rows[index]!.kind);
   const [places, staying] = [new Map<string, Row[]>(), new Set(rows.map(({ id }) => id))];
   // New sub-paragraphs must stand before those that are deleted, and what follows their paragraph behind them.
   const behindDeleted = (after: string, { kind, level }: Row): string => {

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { uuidv4 } from "../../../platform/kernel/ids.js";
 import { Refusal } from "../../../platform/kernel/refusal.js";
 import { AMENDMENT_QUOTAS } from "../../../domain/quotas.rules.js";
@@ -63,5 +62,5 @@ export function connected<Item>(items: readonly Item[], keysOf: (item: Item) => 
       parents[rootOf(index)] = rootOf(owners.get(key) ?? index);
       owners.set(key, index);
     }
-  return [...groupBy([...items.keys()], rootOf).values()].map((group) => group.map((index) => items[index]!));
+  return [...Map.groupBy([...items.keys()], rootOf).values()].map((group) => group.map((index) => items[index]!));
 }

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import { inRaisedType, RAISED } from "../visible-text.rules.js";
 import type { Footnote } from "./footnotes.rules.js";
 import { isPowerOfLetter, MARK, mayBeNumber, shownText, withRaisedFigures } from "./marks.rules.js";
@@ -29,7 +28,7 @@ export function withoutMarks(
   body: readonly Line[],
   footnotes: readonly Footnote[],
 ): { texts: Map<Line, string>; doubtful: string[] } {
-  const byMark = groupBy(body.flatMap(candidatesIn), ({ mark }) => mark);
+  const byMark = Map.groupBy(body.flatMap(candidatesIn), ({ mark }) => mark);
   const taken = new Set<Candidate>();
   for (const footnote of footnotes) {
     const isDrawn = footnote.lines[0]!.text.slice(0, 2).includes("\ufff9");
@@ -42,7 +41,7 @@ export function withoutMarks(
     const isFound = all.some((candidate) => taken.has(candidate));
     return all.filter((candidate) => !taken.has(candidate) && (!isFound || isClear(candidate)));
   });
-  const byLine = groupBy([...taken], ({ line }) => line);
+  const byLine = Map.groupBy([...taken], ({ line }) => line);
   return {
     texts: new Map(body.map((line) => [line, textWithout(line, byLine.get(line) ?? [])])),
     doubtful: doubtful.map(wordOf),

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import {
   announcesReference,
   endingOf,
@@ -58,7 +57,7 @@ export function pageHeadsOf(pages: readonly Page[], size: number): Set<Line> {
 function countRepeats(outer: readonly Line[], inner: readonly Line[]): Map<Line, number> {
   const innerShapes = new Set(inner.filter(({ text }) => /\p{Nd}/u.test(text)).map(shapeOf));
   const counts = new Map<Line, number>();
-  for (const [shape, lines] of groupBy(outer, shapeOf)) {
+  for (const [shape, lines] of Map.groupBy(outer, shapeOf)) {
     const mayCountPages = !innerShapes.has(shape) && !(/^# \S+$/.test(shape) && announcesReference(shape));
     const alike = lines.map((line) => ({ line, numbers: numbersIn(line) }));
     for (const { line, numbers } of alike) {

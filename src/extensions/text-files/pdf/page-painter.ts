@@ -1,5 +1,5 @@
 import type { Drawing } from "./drawing.js";
-import { OPS } from "./pdf-library.js";
+import { OPS } from "unpdf/pdfjs";
 
 export type Matrix = readonly [a: number, b: number, c: number, d: number, x: number, y: number];
 

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import {
   announcesDecisions,
   announcesReasons,
@@ -66,7 +65,7 @@ export function layoutOf(pages: readonly (readonly Line[])[]): Layout {
     0;
   // Left and right pages can have other margins.
   const edges = new Map(pages.flatMap((lines) => (lines[0] ? [[lines[0].page, edge]] : [])));
-  for (const [page, own] of groupBy(wrapped, ({ line }) => line.page))
+  for (const [page, own] of Map.groupBy(wrapped, ({ line }) => line.page))
     if (own.length >= 8)
       edges.set(
         page,

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/kernel/group-by.js";
 import type { Glyph } from "./drawing.js";
 
 const MARK = /^[(,]?(?:\p{Nd}{1,3}(?:,\p{Nd}{1,3}){0,3}|[*†‡]{1,3}|[a-z])\)?$/u;
@@ -14,7 +13,7 @@ const MAX_SIZE = 24;
  * would be a line of their own. Unlike the figures of a table, they touch a word.
  */
 export function withUsualMarks(glyphs: readonly Glyph[]): Glyph[] {
-  const baselines = groupBy(
+  const baselines = Map.groupBy(
     glyphs.filter(({ text }) => text.trim() !== "").sort((one, other) => one.left - other.left),
     ({ y }) => Math.round(y),
   );

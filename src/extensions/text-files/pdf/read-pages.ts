@@ -2,7 +2,8 @@ import { MAX_FILE_CHARACTERS, MAX_PAGES } from "../file-limits.js";
 import { FileRefused } from "../file-refused.js";
 import type { Drawing } from "./drawing.js";
 import { type Font, type Matrix, PagePainter } from "./page-painter.js";
-import { AnnotationMode, getDocument, OPS } from "./pdf-library.js";
+// PDF.js changes global objects, so only the process that reads a file may import this.
+import { AnnotationMode, getDocument, OPS } from "unpdf/pdfjs";
 
 type PdfPage = Awaited<ReturnType<Awaited<ReturnType<typeof getDocument>["promise"]>["getPage"]>>;
 

@@ -34,7 +34,7 @@ export async function readFile(bytes: Buffer): Promise<FileContent> {
 /** The first bytes decide, because the name and the media type of a file are often wrong. */
 function formatOf(bytes: Buffer): FileContent["format"] {
   const start = bytes.toString("latin1", 0, 1_024);
-  // In Node 20, `includes(text, 0, "utf16le")` can run forever if the bytes begin at an odd address.
+  // A stream's name may begin at an odd address, so this searches for bytes and not for UTF-16 text.
   const has = (stream: string): boolean => bytes.includes(Buffer.from(stream, "utf16le"));
   if (start === "") throw new FileRefused("TEXT_FILE_EMPTY");
   if (start.startsWith("PK\x03\x04")) return "DOCX";

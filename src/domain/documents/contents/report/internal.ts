@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../platform/kernel/group-by.js";
 import { type Block, optionalBlock } from "../../document.js";
 import type { Wording } from "../../wording.js";
 import { bySupport } from "../breakout-report.js";
@@ -40,7 +39,7 @@ export function internalBlocks(work: Work | RegionWork, meeting: Meeting, wordin
 
 /** A table for each topic, and one for the ideas that stand alone. Headers name the region, because later pages repeat them. */
 function ideaTables(ideas: readonly Idea[], regionName: string | null, wording: Wording): Block[] {
-  const byTopic = groupBy(bySupport(ideas, wording), ({ topic }) => topic?.id);
+  const byTopic = Map.groupBy(bySupport(ideas, wording), ({ topic }) => topic?.id);
   const isTopic = (group: readonly Idea[]): boolean =>
     group[0]!.topic !== null && (group.length > 1 || group[0]!.topic.ideaId === null);
   const topics = [...byTopic.values()].filter(isTopic);

@@ -1,5 +1,4 @@
 import { createHash } from "node:crypto";
-import { groupBy } from "../../../../platform/kernel/group-by.js";
 import { canonicalJson } from "../../../../platform/kernel/json.js";
 import type { Amendment } from "../amendment.entity.js";
 import { isInText } from "../amendment.rules.js";
@@ -18,11 +17,11 @@ export interface Wording {
  * that make the same change. Otherwise an opposed change could be proposed again, and be agreed under the new number.
  */
 export function sharedWordings(all: readonly Amendment[]): Map<string, readonly Wording[]> {
-  const adoptedSubs = groupBy(
+  const adoptedSubs = Map.groupBy(
     all.filter(({ state }) => isInText(state)),
     ({ parentId }) => parentId,
   );
-  const groups = groupBy(all, (one) => (one.settledAt === null ? effectOf(one) : one.id));
+  const groups = Map.groupBy(all, (one) => (one.settledAt === null ? effectOf(one) : one.id));
   return new Map(
     [...groups.values()].flatMap((group) => {
       const wordings = group.map((one) => ({
@@ -45,7 +44,7 @@ export function hashIn(wordings: readonly Wording[], id: string): string {
 export function positionsOn(wordings: readonly Wording[], rows: readonly AmendmentPosition[]): AmendmentPosition[] {
   const hashes = new Map(wordings.map(({ amendmentId, wordingHash }) => [amendmentId, wordingHash]));
   const current = rows.filter(({ amendmentId, wordingHash }) => hashes.get(amendmentId) === wordingHash);
-  return [...groupBy(current, ({ delegationId }) => delegationId).values()]
+  return [...Map.groupBy(current, ({ delegationId }) => delegationId).values()]
     .map((own) => own.find(({ stance }) => stance === Stance.OPPOSE) ?? own[0]!)
     .sort(byTime);
 }
