@@ -42,17 +42,26 @@ async function takeAsChair(camera, page, caption, ready, name) {
   await camera.save(page, name);
 }
 
-/** @type {(camera: Camera, castVotes: () => Promise<void>) => Promise<void>} */
-export async function takePlayground(camera, castVotes) {
-  const page = await camera.open("/graphql#role=facilitator", [1280, 800]);
+/** @type {(camera: Camera) => Promise<void>} The delegate's tabs, after the vote. */
+export async function takePlayground(camera) {
+  const page = await camera.open("/graphql#role=delegate", [1440, 810]);
   await page.getByText("tabs are ready").waitFor();
-  for (const [tab, response] of Object.entries({ Me: "viewer", Room: "liveCursor", LiveVotes: "VoteCastEvent" })) {
+  const responses = {
+    RoundTables: "liveCursor",
+    CheckIn: "Success",
+    LiveMyRoundTable: "myVotes",
+    ProposeRecommendation: "Success",
+    PostComment: "Success",
+    CastVote: "Success",
+  };
+  for (const [tab, response] of Object.entries(responses)) {
     await page.getByRole("tab", { name: new RegExp(`^${tab}\\b`) }).click();
     await page.waitForTimeout(1_000); // GraphiQL reads the operation of a tab a moment after it is shown
     await page.getByRole("button", { name: /^Execute query/ }).click();
-    if (tab === "LiveVotes") await castVotes();
     await page.locator(".result-window", { hasText: response }).waitFor();
   }
+  await page.getByText("+ myVotes: FOR").waitFor();
+  await page.mouse.move(0, 0);
   await camera.save(page, "playground");
   await page.close();
 }

@@ -32,7 +32,8 @@ export async function takeScreens(camera, url) {
   await takePriorities(camera, sitting, url);
   await takeBreak(camera, sitting);
   await takeEnding(camera, sitting);
-  if (!camera.selection) camera.writePaintTimes();
+  if (camera.selection) await takePlayground(camera);
+  else camera.writePaintTimes();
 }
 
 /** The round table, with its chair and delegates as API clients. */
@@ -153,8 +154,7 @@ async function takeVote(
   await camera.take("chair-3-vote", facilitator);
   await camera.take("lobby-in-session", { code: "demo-delegate-zm" });
   await camera.take("secretariat-in-session", { path: `/conference/${conferenceId}`, code: "demo-secretariat" });
-  const castLastVotes = () => vote(ballot.id, 27, 34);
-  await (camera.selection ? takePlayground(camera, castLastVotes) : castLastVotes());
+  await vote(ballot.id, 27, 34);
   await asChair("closeBallot", { ballotId: ballot.id });
   await camera.take("chair-result", facilitator);
   await asChair("declareDecision", { ballotId: ballot.id });
