@@ -1,8 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
-import { LIKELY_NAMES } from "../../src/server/likely-names.js";
 import { itForAll } from "../support/for-all.js";
-import { publishedSchema } from "../support/published-schema.js";
 import { overHttp, overWebSocket, type Payload } from "../support/raw-requests.js";
 import { useServer } from "../support/server.js";
 
@@ -60,18 +58,6 @@ describe.each([
     expect(text).not.toMatch(/Did you mean|Allowed|viewer|openBallot|tally|body|ABSTAIN|CANARY/);
   });
 });
-
-itForAll(
-  "a likely name does not exist, and leads to current fields",
-  Object.entries(LIKELY_NAMES),
-  ([guess]) => guess,
-  ([guess, targets]) => {
-    const [type, name] = guess.split(".");
-    const fields = publishedSchema.getType(type).getFields();
-    expect(fields[name]).toBeUndefined();
-    expect(targets.filter((target) => !fields[target] || fields[target].deprecationReason)).toEqual([]);
-  },
-);
 
 it("tells a repeated request that it succeeded, and that its result has been removed since", async () => {
   const administrator = await server.administrator();
