@@ -3,6 +3,8 @@ import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals
 import { LiveCounters } from "../../src/event-log/counters.js";
 import { Follower } from "../../src/event-log/live-queries/follower.js";
 import { LiveDocument } from "../../src/event-log/live-queries/live-document.js";
+import { MovingFollower } from "../../src/event-log/live-queries/moving-follower.js";
+import { Outlet } from "../../src/event-log/live-queries/outlet.js";
 import { type Payer, ReadQueue } from "../../src/event-log/live-queries/read-queue.js";
 
 beforeEach(() => void jest.useFakeTimers());
@@ -74,11 +76,29 @@ it.each([
   const result: any = { revision: 1, bytes: kibibytes * 1024 };
   const sent: number[] = [];
   const sink = { isReady: () => true, write: () => sent.push(result.revision) > 0 };
-  const follower = new Follower({ sink, accepts: {}, isPaced: true, counters: new LiveCounters() } as any);
+  const outlet = new Outlet(sink as any, new LiveCounters(), true);
+  const follower = new Follower({ outlet, receives: { patches: false, gzip: false } } as any);
   const send = () => follower.send(result, send);
   for (result.revision of [1, 2, 3]) send();
   jest.advanceTimersByTime(pause - 10);
   expect(sent).toEqual([1]);
   jest.advanceTimersByTime(20);
   expect(sent).toEqual([1, 3]);
+});
+
+it("a person's results are paced, but the first one after a move does not wait", async () => {
+  const stays: Follower[] = [];
+  const moving = new MovingFollower({
+    terms: { termsAt: async (objectId: string) => ({ objectId }) },
+    sink: { isReady: () => true, write: () => true },
+    counters: new LiveCounters(),
+    queryAt: () => ({}),
+    attach: (follower: Follower) => stays.push(follower),
+  } as any);
+  const sendsAtOnce = (digest: string) =>
+    stays.at(-1)!.send({ revision: 1, bytes: 64 * 1024, digest, within: () => [] } as any, () => undefined);
+  await moving.moveTo("plenary");
+  expect([sendsAtOnce("open"), sendsAtOnce("suspended")]).toEqual([true, false]);
+  await moving.moveTo("africa");
+  expect(sendsAtOnce("africa")).toBe(true);
 });
