@@ -22,11 +22,11 @@ const resultOf = (depth: number): fc.Arbitrary<Json> => {
 };
 
 describe("patches", () => {
-  it("turn any result into any other, and leave the first unchanged", () => {
+  it("turn any result into any other, and leave the first unchanged", async () => {
     const pairs = fc
       .array(resultOf(3), { minLength: 1, maxLength: 10 })
       .chain((items) => fc.tuple(fc.shuffledSubarray(items), fc.shuffledSubarray(items)));
-    fc.assert(
+    await fc.assert(
       fc.property(pairs, ([from, to]) => {
         const [before, after] = [JSON.stringify(from), JSON.stringify(to)];
         const patch = diff(from, JSON.parse(after));

@@ -72,7 +72,7 @@ describe("the conclusions as files", () => {
   });
 
   it(`lose no visible character of a pasted text, and keep it on the page (seed ${SEED})`, async () => {
-    for (const paragraphs of fc.sample(pastedText(), { seed: SEED, numRuns: 5 })) {
+    for (const paragraphs of await fc.sample(pastedText(), { seed: SEED, numRuns: 5 })) {
       const text = paragraphs.join("\n\n");
       await conclude({ text });
       const wanted = text.replaceAll("\uf0b7", "•");

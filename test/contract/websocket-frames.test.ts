@@ -25,7 +25,7 @@ describe("our WebSocket frames", () => {
     expect(manifest.dependencies.ws).toMatch(/^\d+\.\d+\.\d+$/);
   });
 
-  it("have the same bytes as those of ws for any ids and payloads", () => {
+  it("have the same bytes as those of ws for any ids and payloads", async () => {
     // The header changes at some of these lengths, and larger payloads are not copied.
     const length = fc.oneof(
       fc.integer({ min: 0, max: 300 }),
@@ -36,7 +36,7 @@ describe("our WebSocket frames", () => {
       length.map((size) => Buffer.alloc(size, "é")),
       { minLength: 1, maxLength: 5 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ maxLength: 80 }), payloads, (id, some) => {
         const own = Buffer.concat(frames(prefixOf(id), some));
         expect(own.equals(byWs(id, some))).toBe(true);

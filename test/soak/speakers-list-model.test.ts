@@ -170,7 +170,7 @@ it(
   async () => {
     const model = new Model();
     const happened = new Set<string>();
-    for (const [number, step] of fc.sample(randomStep, { seed: SEED, numRuns: STEPS }).entries()) {
+    for (const [number, step] of (await fc.sample(randomStep, { seed: SEED, numRuns: STEPS })).entries()) {
       const [actual, expected] = await runStep(step, model);
       expect([number, step, actual]).toEqual([number, step, expected]);
       happened.add(`${step.action} ${expected}`);

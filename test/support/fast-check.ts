@@ -1,7 +1,8 @@
 /** fast-check with the seed of the tests. Without one, it would try other values in each run. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readSeed } from "./seed.js";
 
 fc.configureGlobal({ seed: readSeed() });
 
-export { default, type GeneratorValue } from "fast-check";
+export default fc;
+export type { GeneratorValue } from "fast-check";

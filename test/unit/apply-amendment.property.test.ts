@@ -119,8 +119,8 @@ describe("adopting amendments to random texts", () => {
       keys,
     );
 
-  it("gives the same text in any order", () => {
-    fc.assert(
+  it("gives the same text in any order", async () => {
+    await fc.assert(
       fc.property(scene, (given) => {
         const start = prepare(given);
         const one = adoptAll(start, orderOf(start, given.one));
@@ -132,8 +132,8 @@ describe("adopting amendments to random texts", () => {
     );
   });
 
-  it("gives the same paragraphs at the same places as applying all changes in the order of their numbers", () => {
-    fc.assert(
+  it("gives the same paragraphs at the same places as applying all changes in the order of their numbers", async () => {
+    await fc.assert(
       fc.property(scene, (given) => {
         const start = prepare(given);
         const { end, adopted } = adoptAll(start, orderOf(start, given.one));
@@ -151,8 +151,8 @@ describe("adopting amendments to random texts", () => {
     );
   });
 
-  it("ends an amendment only if its paragraph is deleted, or if the same was adopted", () => {
-    fc.assert(
+  it("ends an amendment only if its paragraph is deleted, or if the same was adopted", async () => {
+    await fc.assert(
       fc.property(scene, (given) => {
         const { paragraphs, pending } = prepare(given);
         const tops = pending.filter((change) => change.parentId === null);
@@ -166,8 +166,8 @@ describe("adopting amendments to random texts", () => {
     );
   });
 
-  it("leaves no pending amendment without an effect", () => {
-    fc.assert(
+  it("leaves no pending amendment without an effect", async () => {
+    await fc.assert(
       fc.property(scene, (given) => {
         const start = prepare(given);
         const order = orderOf(start, given.one);
@@ -181,8 +181,8 @@ describe("adopting amendments to random texts", () => {
     );
   });
 
-  it("always leaves at least one paragraph, and each place has one paragraph", () => {
-    fc.assert(
+  it("always leaves at least one paragraph, and each place has one paragraph", async () => {
+    await fc.assert(
       fc.property(scene, (given) => {
         const start = prepare(given);
         const { paragraphs } = adoptAll(start, orderOf(start, given.one)).end;
@@ -198,8 +198,8 @@ describe("adopting amendments to random texts", () => {
     );
   });
 
-  it("follows a voting order with each amendment once, deletions first, and sub-amendments before their amendments", () => {
-    fc.assert(
+  it("follows a voting order with each amendment once, deletions first, and sub-amendments before their amendments", async () => {
+    await fc.assert(
       fc.property(scene, (given) => {
         const { paragraphs, pending } = prepare(given);
         const order = votingOrder(paragraphs, pending).map(({ number, rank }) => {
@@ -221,8 +221,8 @@ describe("adopting amendments to random texts", () => {
 });
 
 describe("moving amendments to a revised text", () => {
-  it("keeps amendments whose paragraph still exists, if they still have an effect", () => {
-    fc.assert(
+  it("keeps amendments whose paragraph still exists, if they still have an effect", async () => {
+    await fc.assert(
       fc.property(
         base,
         fc.array(proposal, { maxLength: 6 }),
@@ -247,8 +247,8 @@ describe("moving amendments to a revised text", () => {
     );
   });
 
-  it("has no effect if the text did not change", () => {
-    fc.assert(
+  it("has no effect if the text did not change", async () => {
+    await fc.assert(
       fc.property(base, fc.array(proposal, { maxLength: 6 }), (before, proposals) => {
         const { pending } = propose({ paragraphs: before, pending: [] }, proposals, 1);
         const effects = consequencesOfRevision(before, before, pending);
@@ -262,9 +262,9 @@ describe("moving amendments to a revised text", () => {
 });
 
 describe("places and word comparisons", () => {
-  it("creates a place between two others, different for each number", () => {
+  it("creates a place between two others, different for each number", async () => {
     const path = fc.array(fc.integer({ min: -3, max: 3 }), { minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.option(path),
         fc.option(path),
@@ -285,9 +285,9 @@ describe("places and word comparisons", () => {
     );
   });
 
-  it("compares texts without losing a character", () => {
+  it("compares texts without losing a character", async () => {
     const letters = fc.string({ unit: "grapheme", maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(text, letters), fc.oneof(text, letters), (before, after) => {
         const without = (op: string): string =>
           diffWords(before, after)

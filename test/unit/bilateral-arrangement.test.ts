@@ -73,8 +73,8 @@ function choiceOf({ meetings }: Arrangement, { requests, slots }: ArrangementPro
 }
 
 describe("solveArrangement", () => {
-  it("arranges as many meetings as the best of all possible arrangements, and proves it", () => {
-    fc.assert(
+  it("arranges as many meetings as the best of all possible arrangements, and proves it", async () => {
+    await fc.assert(
       fc.property(problems, (problem) => {
         const arrangement = solveArrangement(problem, 30);
         const choice = choiceOf(arrangement, problem);

@@ -116,7 +116,7 @@ const paragraphsIn = (texts) => texts.flatMap((text) => text.trim().split(/\s*\n
 
 it.each(["the original", "a translation"])(
   "choosing an amendment's options in %s gives the text of its adoption",
-  (language) => {
+  async (language) => {
     const seen = new Set();
     const inLanguage = language === "the original" ? (text) => text : translate;
     const property = fc.property(scenario, (drawn) => {
@@ -137,7 +137,7 @@ it.each(["the original", "a translation"])(
         seen.add(parent ? `to ${parent.kind}` : edits?.some(({ contested }) => contested) ? "contradicted" : kind);
       }
     });
-    fc.assert(property, { numRuns: 150 });
+    await fc.assert(property, { numRuns: 150 });
     expect([...seen].sort()).toEqual(["ADD", "DELETE", "MOVE", "REPLACE", "contradicted", "to ADD", "to REPLACE"]);
   },
 );

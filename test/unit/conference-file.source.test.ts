@@ -42,7 +42,7 @@ describe("the source of a conference file", () => {
     expect(problemsOf(" ".repeat(16_000_001))).toHaveLength(1);
   });
 
-  it("is accepted exactly if JSON.parse accepts it", () => {
+  it("is accepted exactly if JSON.parse accepts it", async () => {
     const accepted = (text: string) => {
       try {
         JSON.parse(text);
@@ -65,7 +65,7 @@ describe("the source of a conference file", () => {
       fc.array(piece).map((pieces) => pieces.join("")),
       fc.json(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text, (one) => (scanJson(one).syntaxError === null) === accepted(one)),
       { numRuns: 600 },
     );
@@ -73,7 +73,7 @@ describe("the source of a conference file", () => {
 });
 
 describe("reading a conference file", () => {
-  it("never throws for random changes to a valid file", () => {
+  it("never throws for random changes to a valid file", async () => {
     const pointers = placesIn(JSON.parse(EXAMPLE));
     const value = fc.oneof(
       fc.constant(undefined),
@@ -83,7 +83,7 @@ describe("reading a conference file", () => {
       fc.jsonValue({ maxDepth: 2 }),
     );
     const change = fc.tuple(fc.constantFrom(...pointers.map(([pointer]) => pointer)), value);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), (changes) => {
         let text = EXAMPLE;
         try {
@@ -98,9 +98,9 @@ describe("reading a conference file", () => {
     );
   });
 
-  it("never throws for a truncated or spliced file", () => {
+  it("never throws for a truncated or spliced file", async () => {
     const at = fc.nat(EXAMPLE.length);
-    fc.assert(
+    await fc.assert(
       fc.property(at, at, fc.string(), (from, to, middle) => {
         const reading = readConferenceFile(EXAMPLE.slice(0, from) + middle + EXAMPLE.slice(to));
         return reading.ok || reading.problems.length > 0;

@@ -55,8 +55,8 @@ describe("majorities", () => {
       return { tally: { for: y, against: n, abstain: a }, present, members: present + absent };
     });
 
-  it("never adopt without a vote for, with a tie, or with more votes against", () => {
-    fc.assert(
+  it("never adopt without a vote for, with a tie, or with more votes against", async () => {
+    await fc.assert(
       fc.property(ballots, anyMajority, (counts, majority) => {
         fc.pre(counts.tally.for <= counts.tally.against);
         expect(isAdopted(majority, counts)).toBe(false);
@@ -64,8 +64,8 @@ describe("majorities", () => {
     );
   });
 
-  it("never change to the opposite result if a delegation that was silent votes for or against", () => {
-    fc.assert(
+  it("never change to the opposite result if a delegation that was silent votes for or against", async () => {
+    await fc.assert(
       fc.property(ballots, anyMajority, (counts, majority) => {
         const { tally } = counts;
         fc.pre(tally.for + tally.against + tally.abstain < counts.present);
@@ -77,8 +77,8 @@ describe("majorities", () => {
     );
   });
 
-  it("give the same results as lists of single votes that are counted one by one", () => {
-    fc.assert(
+  it("give the same results as lists of single votes that are counted one by one", async () => {
+    await fc.assert(
       fc.property(ballots, anyMajority, (counts, majority) => {
         const { tally, members, present } = counts;
         const votes = [
@@ -119,13 +119,13 @@ describe("quorum", () => {
     expect(hasQuorum(quorum, members, needed - 1)).toBe(false);
   });
 
-  it("is the smallest number that reaches the fraction", () => {
+  it("is the smallest number that reaches the fraction", async () => {
     const fractions = fc.record({
       numerator: fc.integer({ min: 1, max: 20 }),
       denominator: fc.integer({ min: 1, max: 20 }),
       strict: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fractions, fc.nat(400), (quorum, members) => {
         const reaches = (present: number) =>
           quorum.strict
@@ -226,9 +226,9 @@ describe("the decision", () => {
     expect(decide({ ...accredited, presentAtClose: 4 }).outcome).toBe(Outcome.NO_QUORUM);
   });
 
-  it("has an explanation that matches the outcome", () => {
+  it("has an explanation that matches the outcome", async () => {
     const any = fc.record({ y: fc.nat(60), n: fc.nat(60), a: fc.nat(60), silent: fc.nat(60), away: fc.nat(60) });
-    fc.assert(
+    await fc.assert(
       fc.property(any, anyMajority, ({ y, n, a, silent, away }, majority) => {
         const eligible = y + n + a + silent;
         const tally = { for: y, against: n, abstain: a };

@@ -78,8 +78,8 @@ describe("publishing the tally of a secret ballot", () => {
     }
   });
 
-  it("depends only on the counts, not on which choice has them", () => {
-    fc.assert(
+  it("depends only on the counts, not on which choice has them", async () => {
+    await fc.assert(
       fc.property(fc.nat(60), fc.nat(60), fc.nat(60), fc.array(fc.nat(10), { maxLength: 3 }), (a, b, c, differing) => {
         const results = [tally(a, b, c), tally(b, c, a), tally(c, a, b)].map((one) =>
           mayDisclose(RULE, one, differing),
@@ -89,9 +89,9 @@ describe("publishing the tally of a secret ballot", () => {
     );
   });
 
-  it("is allowed for a second ballot only if enough voters are different", () => {
+  it("is allowed for a second ballot only if enough voters are different", async () => {
     const people = fc.uniqueArray(fc.integer({ min: 0, max: 30 }).map(String));
-    fc.assert(
+    await fc.assert(
       fc.property(people, people, (some, others) => {
         const differing = countDifferingVoters(new Set(some), new Set(others));
         expect(differing).toBe(
@@ -110,8 +110,8 @@ describe("publishing the tally of a secret ballot", () => {
     expect(connectedWith(africa, [europe, asia, bridge])).toEqual([bridge, europe]);
   });
 
-  it("has a description with all numbers of the rule", () => {
-    fc.assert(
+  it("has a description with all numbers of the rule", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 99 }),
         fc.integer({ min: 1, max: 9 }),
@@ -132,8 +132,8 @@ const QUORUM = { numerator: 1, denominator: 2, strict: true, number: null, measu
 describe("a decision whose counts are withheld", () => {
   const counts = fc.record({ for: fc.nat(50), against: fc.nat(50), abstain: fc.nat(50) });
 
-  it("is the same for every tally with the same outcome and number of papers", () => {
-    fc.assert(
+  it("is the same for every tally with the same outcome and number of papers", async () => {
+    await fc.assert(
       fc.property(anyMajority, counts, counts, fc.boolean(), fc.constantFrom(...QUORUM_MEASURES), (...given) => {
         const [rule, one, other, present, measure] = given;
         const papers = one.for + one.against + one.abstain;
@@ -182,8 +182,8 @@ describe("a decision whose counts are withheld", () => {
 });
 
 describe("the turnout of an open secret ballot", () => {
-  it("increases in steps, and is exact when all have voted", () => {
-    fc.assert(
+  it("increases in steps, and is exact when all have voted", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 200 }), (eligible) => {
         const shown = Array.from({ length: eligible + 1 }, (_, voted) => coarseTurnout(voted, eligible));
         expect(shown.at(-1)).toBe(eligible);

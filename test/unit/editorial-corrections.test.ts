@@ -39,7 +39,7 @@ describe("an open amendment after a correction", () => {
     expect(followCorrection(changeOf(BEFORE, proposed), BEFORE, AFTER).text).toBe(followed);
   });
 
-  it("has the words of its delegation, in edits that fit the corrected text", () => {
+  it("has the words of its delegation, in edits that fit the corrected text", async () => {
     const step = fc.constantFrom("keep", "keep", "keep", "replace", "insert", "delete");
     const steps = fc.array(step, { minLength: 8, maxLength: 8 });
     const written = (how: readonly string[], by: string) =>
@@ -47,7 +47,7 @@ describe("an open amendment after a correction", () => {
         .flatMap((one, at) => ({ keep: [`w${at}`], replace: [by + at], insert: [by + at, `w${at}`], delete: [] })[one]!)
         .join(" ");
     const before = `Urges ${written(Array(8).fill("keep"), "")} now.`;
-    fc.assert(
+    await fc.assert(
       fc.property(steps, steps, (ofChair, ofDelegation) => {
         const [after, proposed] = [`Urges ${written(ofChair, "c")} now.`, `Urges ${written(ofDelegation, "d")} now.`];
         const { text, edits } = followCorrection(changeOf(before, proposed), before, after);

@@ -168,7 +168,7 @@ describe("a list of delegates", () => {
     expect(found.at(-1)).toMatch(/^country: A delegation has 50 delegates at most/);
   });
 
-  it("has the same effect without its lines with problems, so that the others can be enrolled alone", () => {
+  it("has the same effect without its lines with problems, so that the others can be enrolled alone", async () => {
     const full = Array.from({ length: MOST_DELEGATES - 3 }, (_, place) => member(`Person ${place}`, "DELEGATE"));
     const rosters = [zambia, { ...kenya, members: [member("Eve", "HEAD"), member("Ben", "ADVISER"), ...full] }];
     const row = fc.record({
@@ -176,7 +176,7 @@ describe("a list of delegates", () => {
       name: fc.constantFrom("Ada Banda", "José Phiri", "Twin", "Ruth Gone", "Eve", "Ben", "New", "Newer", "Newest", ""),
       function: fc.constantFrom("HEAD", "HEAD", "ALTERNATE", "ADVISER"),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(row, { maxLength: 8 }), (rows) => {
         const lines = rows.map((one, index) => ({ ...one, line: index + 1 }));
         const accepted = planEnrolment(lines, rosters).filter(({ problem }) => !problem);

@@ -24,9 +24,9 @@ const changes = fc.array(fc.array(change, { minLength: 1, maxLength: 2 }), { min
 const keys = fc.array(fc.nat(), { minLength: 4, maxLength: 4 });
 
 describe("any amendments to one paragraph", () => {
-  it("give the proposed text, to the letter, if one is adopted alone", () => {
+  it("give the proposed text, to the letter, if one is adopted alone", async () => {
     const letters = fc.string({ unit: "grapheme", maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(sentence, letters), fc.oneof(sentence, letters), (before, after) => {
         expect(applyEdits(before, editsBetween(before, after, 1))).toBe(after);
       }),
@@ -34,9 +34,9 @@ describe("any amendments to one paragraph", () => {
     );
   });
 
-  it("keep the typography of the text, but not its words", () => {
+  it("keep the typography of the text, but not its words", async () => {
     const bare = (text: string): string => text.replace(/\s+/gu, "").replace(/’/gu, "'");
-    fc.assert(
+    await fc.assert(
       fc.property(sentence, sentence, (before, after) => {
         expect(bare(keepTypography(before, after))).toBe(bare(after));
         expect(keepTypography(before, before.replace(/\s/gu, " "))).toBe(before);
@@ -45,8 +45,8 @@ describe("any amendments to one paragraph", () => {
     );
   });
 
-  it("give the same text in any order if they are compatible, and stay compatible until the last", () => {
-    fc.assert(
+  it("give the same text in any order if they are compatible, and stay compatible until the last", async () => {
+    await fc.assert(
       fc.property(sentence, changes, keys, (text, all, order) => {
         const start = amendedText(
           text,
@@ -65,10 +65,10 @@ describe("any amendments to one paragraph", () => {
     );
   });
 
-  it("change no word that no adopted one changes: a naive way to merge gives the same words", () => {
+  it("change no word that no adopted one changes: a naive way to merge gives the same words", async () => {
     const words = Array.from({ length: 12 }, (_, index) => `w${index}`);
     const text = words.join(" ");
-    fc.assert(
+    await fc.assert(
       fc.property(changes, (all) => {
         const start = amendedText(
           text,
@@ -83,8 +83,8 @@ describe("any amendments to one paragraph", () => {
     );
   });
 
-  it("end if the same words are adopted", () => {
-    fc.assert(
+  it("end if the same words are adopted", async () => {
+    await fc.assert(
       fc.property(sentence, fc.array(change, { minLength: 1, maxLength: 3 }), (text, some) => {
         const wanted = changed(text, some);
         const start = amendedText(text, [wanted, wanted]);
@@ -98,14 +98,14 @@ describe("any amendments to one paragraph", () => {
     );
   });
 
-  it("give the same text whenever an amendment to one of them is adopted", () => {
+  it("give the same text whenever an amendment to one of them is adopted", async () => {
     // Each amendment has a word of its own: equal words at one place count once, whichever amendment adds them.
     const withWord = (own: string): fc.Arbitrary<Change[]> =>
       fc.array(
         change.map((one) => ({ ...one, words: one.words.map(() => own) })),
         { minLength: 1, maxLength: 2 },
       );
-    fc.assert(
+    await fc.assert(
       fc.property(withWord("one"), withWord("other"), withWord("sub"), (one, other, sub) => {
         const text = "Invites all States to reply in writing, and the Bureau to publish each answer.";
         const start = amendedText(text, [changed(text, one), changed(text, other)]);
@@ -123,8 +123,8 @@ describe("any amendments to one paragraph", () => {
     );
   });
 
-  it("always consist of edits that give their text", () => {
-    fc.assert(
+  it("always consist of edits that give their text", async () => {
+    await fc.assert(
       fc.property(sentence, changes, keys, (text, all, order) => {
         let now = amendedText(
           text,

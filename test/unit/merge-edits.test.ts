@@ -75,9 +75,9 @@ describe("merging two edits", () => {
     expect(later[1]).toMatchObject({ text: "- now", level: "PARAGRAPH" });
   });
 
-  it("loses no new wording, and returns an edit as it is if the other changed nothing or the same", () => {
+  it("loses no new wording, and returns an edit as it is if the other changed nothing or the same", async () => {
     const edit = (own: readonly string[]) => fc.shuffledSubarray([A, B, C, ...own]).map((texts) => wording(texts));
-    fc.assert(
+    await fc.assert(
       fc.property(edit([A1, X]), edit([A2, B1, Y]), (saved, sent) => {
         const merged = mergeEdits(BASE, saved, sent);
         const shown = [...textsOf(merged), ...merged.conflicts.map((one) => one.saved)];

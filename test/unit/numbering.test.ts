@@ -36,7 +36,7 @@ describe("numbering", () => {
     expect(paragraphLabels(outline(`|p${"a".repeat(28)}`), "EN").slice(-3)).toEqual(["(z)", "(aa)", "(bb)"]);
   });
 
-  it("never repeats a number, nor a label among the parts of one paragraph", () => {
+  it("never repeats a number, nor a label among the parts of one paragraph", async () => {
     const letters = fc.array(fc.constantFrom(..."paaaaaiiiuHX"), { maxLength: 120, size: "max" });
     const property = fc.property(letters, fc.constantFrom("EN", "FR", "ES", "AR"), (list, locale) => {
       const text = outline(`|${list.join("")}`);
@@ -48,7 +48,7 @@ describe("numbering", () => {
       );
       expect(new Set(labels).size).toBe(labels.length);
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 
   it("names paragraphs in messages", () => {

@@ -69,8 +69,8 @@ class Votes {
 }
 
 describe("the outlook of an open ballot", () => {
-  it("never changes after it was DECIDED or IMPOSSIBLE, and matches the result", () => {
-    fc.assert(
+  it("never changes after it was DECIDED or IMPOSSIBLE, and matches the result", async () => {
+    await fc.assert(
       fc.property(ballotRules, steps, fc.boolean(), (rules, moves, isSeen) => {
         const votes = new Votes(rules);
         let shown: Outlook = OPEN;
@@ -88,8 +88,8 @@ describe("the outlook of an open ballot", () => {
     );
   });
 
-  it("is OPEN only if both results are still possible", () => {
-    fc.assert(
+  it("is OPEN only if both results are still possible", async () => {
+    await fc.assert(
       fc.property(ballotRules, steps, (rules, moves) => {
         const votes = new Votes(rules);
         for (const move of moves) votes.apply(move);
@@ -107,8 +107,8 @@ describe("the outlook of an open ballot", () => {
     );
   });
 
-  it("does not depend on the votes if the viewer may not see them", () => {
-    fc.assert(
+  it("does not depend on the votes if the viewer may not see them", async () => {
+    await fc.assert(
       fc.property(ballotRules, steps, steps, (rules, some, others) => {
         const admissions = (moves: readonly Step[]) => moves.filter((move) => "admit" in move).length;
         fc.pre(!rules.lateAdmission || admissions(some) === admissions(others));

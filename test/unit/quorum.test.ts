@@ -42,8 +42,8 @@ describe("the message about a quorum", () => {
     });
   });
 
-  it("names exactly the number of delegations that must leave or check in to change whether the quorum is met", () => {
-    fc.assert(
+  it("names exactly the number of delegations that must leave or check in to change whether the quorum is met", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 0, max: 9 }), (members, away) => {
         const present = Math.max(0, members - away);
         const facts = countQuorum(HALF, attendance(members, present));

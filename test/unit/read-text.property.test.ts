@@ -67,7 +67,7 @@ const resolution = fc
     locale: fc.constantFrom("EN", "FR", "ES", "AR"),
     reasons: fc.nat(3),
     sections: fc.array(section, { minLength: 1, maxLength: 3 }),
-    choices: fc.infiniteStream(fc.noBias(fc.nat(999))),
+    choices: fc.iterator(fc.noBias(fc.nat(999)), { minLength: Infinity }),
   })
   .map(({ locale, reasons, sections, choices }) => {
     const { reason, verb, title, words, signs } = WORDS[locale];
@@ -100,13 +100,13 @@ const resolution = fc
 const contentsOf = (paragraphs: readonly ParagraphContent[]) =>
   paragraphs.map(({ kind, level, text }) => ({ kind, level, text }));
 
-it("reads a printed text with the structure that it was printed from", () => {
+it("reads a printed text with the structure that it was printed from", async () => {
   const layout = fc.record({
     gap: fc.constantFrom(" ", "\t"),
     end: fc.constantFrom("\n", "\r\n", "\n\n"),
     width: fc.option(fc.integer({ min: 50, max: 100 }), { freq: 2 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(resolution, layout, ({ locale, rows }, { gap, end, width }) => {
       const labels = paragraphLabels(rows, locale);
       const printed = rows.map(({ text }, index) => (labels[index] ? labels[index] + gap + text : text));
@@ -133,8 +133,8 @@ const anyText = fc
   .filter((text) => visibleText(text) !== "");
 const characters = (text: string): string => [...visibleText(text).replace(/\s/gu, "")].sort().join("");
 
-it("loses no visible character but typed numbers and the hyphens that it names", () => {
-  fc.assert(
+it("loses no visible character but typed numbers and the hyphens that it names", async () => {
+  await fc.assert(
     fc.property(anyText, (text) => {
       // Where the server prints no number, the typed one stays.
       const corrections = readText(text, { locale: "EN" }).paragraphs.map(({ line }) => ({ line, level: UNNUMBERED }));
@@ -152,8 +152,8 @@ it("loses no visible character but typed numbers and the hyphens that it names",
   );
 });
 
-it("gives paragraphs that can be stored, and that a revision without changes leaves as they are", () => {
-  fc.assert(
+it("gives paragraphs that can be stored, and that a revision without changes leaves as they are", async () => {
+  await fc.assert(
     fc.property(anyText, (text) => {
       const { paragraphs } = readText(text, { locale: "EN" });
       expect([structureProblem(paragraphs), isPreambleFirst(paragraphs)]).toEqual([null, true]);

@@ -36,8 +36,8 @@ describe("the formulas of the recount", () => {
       expect(named(name)).toEqual({ name, numerator, denominator, base, strict });
   });
 
-  it("agree with the ballot module on every majority that a rule set can define", () => {
-    fc.assert(
+  it("agree with the ballot module on every majority that a rule set can define", async () => {
+    await fc.assert(
       fc.property(anyMajority, small, small, small, small, small, (majority, yes, no, abstain, silent, absent) => {
         const present = yes + no + abstain + silent;
         const members = present + absent;
@@ -50,8 +50,8 @@ describe("the formulas of the recount", () => {
     );
   });
 
-  it("agree with the ballot module on quorums for any fraction and number", () => {
-    fc.assert(
+  it("agree with the ballot module on quorums for any fraction and number", async () => {
+    await fc.assert(
       fc.property(small, fc.integer({ min: 1, max: 12 }), fc.integer({ min: 0, max: 12 }), fc.boolean(), (...given) => {
         const [base, denominator, part, strict] = given;
         const quorum = { numerator: Math.min(part, denominator), denominator, strict };
@@ -74,8 +74,8 @@ describe("the canonical JSON of the recount", () => {
     expect(digest({})).toBe("44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a");
   });
 
-  it("equals the canonical JSON of the server", () => {
-    fc.assert(
+  it("equals the canonical JSON of the server", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ noUnicodeString: false }), (value) => {
         const given = JSON.parse(JSON.stringify(value).normalize("NFC")) as never;
         expect(canonical(given)).toBe(canonicalJson(given));

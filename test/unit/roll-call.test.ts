@@ -11,8 +11,8 @@ describe("a roll-call vote", () => {
     expect(callingOrder([], null)).toEqual([]);
   });
 
-  it("calls all delegations once, and those that did not vote a second time", () => {
-    fc.assert(
+  it("calls all delegations once, and those that did not vote a second time", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(2), { maxLength: 12 }), (votingCalls) => {
         // Each value is the call at which a delegation votes: 0, 1, or 2 for never.
         const roll = votingCalls.map((at, id) => ({ id, at, calls: 0, hasAnswered: false, isPresent: true }));
@@ -28,9 +28,9 @@ describe("a roll-call vote", () => {
     );
   });
 
-  it("passes over absent delegations once, calls those that return after the first round, and ends with the others", () => {
+  it("passes over absent delegations once, calls those that return after the first round, and ends with the others", async () => {
     // Each value is the number of calls after which a delegation checks in: 0 for present from the beginning.
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(12), { maxLength: 12 }), (arrivals) => {
         const roll = arrivals.map((after, id) => ({ id, after, calls: 0, hasAnswered: false, isPresent: after === 0 }));
         const [passedOver, called]: [number[], number[]] = [[], []];

@@ -20,7 +20,7 @@ describe("the seed of the tests", () => {
     expect(() => readSeed()).toThrow(`TEST_SEED must be a whole number from 0 to 2147483647, but is "${value}".`);
   });
 
-  it("is used by property tests", () => {
-    expect(fc.check(fc.property(fc.nat(), () => true)).seed).toBe(readSeed());
+  it("is used by property tests", async () => {
+    await expect(fc.assert(fc.property(fc.nat(), () => false))).rejects.toThrow(`seed: ${readSeed()},`);
   });
 });

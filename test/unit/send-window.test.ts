@@ -21,8 +21,8 @@ const steps = fc.array(
 );
 
 describe("SendWindow", () => {
-  it("never allows more unread bytes than its size and one frame, whatever the client sends", () => {
-    fc.assert(
+  it("never allows more unread bytes than its size and one frame, whatever the client sends", async () => {
+    await fc.assert(
       fc.property(steps, (all) => {
         const { window, pings } = createWindow();
         let largest = 0;

@@ -74,7 +74,7 @@ const amendmentsOf = (one) => fc.array(fc.array(one, { minLength: 1, maxLength: 
 const numbersOf = (pending) => [...new Set(pending.map(({ number }) => number))];
 const OPTIONS = { numRuns: 200 };
 
-it("words, splits and titles that do not contradict each other give the same text in any order, with all new words", () => {
+it("words, splits and titles that do not contradict each other give the same text in any order, with all new words", async () => {
   let compared = 0;
   const wording = action.filter(({ type }) => ["word", "split", "title"].includes(type));
   const property = fc.property(amendmentsOf(wording.map((one) => ({ ...one, at: one.at % 3 }))), (amendments) => {
@@ -88,7 +88,7 @@ it("words, splits and titles that do not contradict each other give the same tex
     expect(first).toEqual(second);
     for (const mark of pending.flatMap(({ text }) => text.match(/new\w+/g) ?? [])) expect(first.join()).toContain(mark);
   });
-  fc.assert(property, OPTIONS);
+  await fc.assert(property, OPTIONS);
   expect(compared).toBeGreaterThan(60);
 });
 
@@ -121,7 +121,7 @@ it("a paragraph that is split and moved keeps the order of its parts, whatever e
   expect(compared).toBeGreaterThan(150);
 });
 
-it("any adoptions leave a text with valid levels, distinct ids and rising places", () => {
+it("any adoptions leave a text with valid levels, distinct ids and rising places", async () => {
   const property = fc.property(amendmentsOf(action), fc.boolean(), (amendments, isReversed) => {
     const pending = propose(amendments);
     const { paragraphs } = adoptAll(pending, isReversed ? numbersOf(pending).reverse() : numbersOf(pending));
@@ -130,10 +130,10 @@ it("any adoptions leave a text with valid levels, distinct ids and rising places
     expect(new Set(paragraphs.map(({ id }) => id)).size).toBe(paragraphs.length);
     expect(paragraphs.slice(1).filter(({ place }, at) => comparePlaces(paragraphs[at].place, place) >= 0)).toEqual([]);
   });
-  fc.assert(property, OPTIONS);
+  await fc.assert(property, OPTIONS);
 });
 
-it("additions and deletions never give a sub-paragraph to another paragraph", () => {
+it("additions and deletions never give a sub-paragraph to another paragraph", async () => {
   const parentsIn = (text) => new Map(parentIndexes(text).map((at, index) => [text[index].id, text[at]?.id]));
   const blocks = action.filter(({ type }) => ["add", "addSub", "delete"].includes(type));
   const property = fc.property(amendmentsOf(blocks), fc.boolean(), (amendments, isReversed) => {
@@ -144,15 +144,15 @@ it("additions and deletions never give a sub-paragraph to another paragraph", ()
     const meant = new Map([...alone, ...parentsIn(TEXT)]);
     expect([...together].filter(([id, parent]) => meant.has(id) && meant.get(id) !== parent)).toEqual([]);
   });
-  fc.assert(property, OPTIONS);
+  await fc.assert(property, OPTIONS);
 });
 
-it("undoing the last adoption gives the text before it", () => {
+it("undoing the last adoption gives the text before it", async () => {
   const property = fc.property(amendmentsOf(action), (amendments) => {
     const pending = propose(amendments);
     const numbers = numbersOf(pending);
     const [before, after] = [numbers.slice(0, -1), numbers].map((order) => adoptAll(pending, order).paragraphs);
     expect(undoAdoption({ before, after, now: after })).toMatchObject({ paragraphs: before, obstacle: null });
   });
-  fc.assert(property, OPTIONS);
+  await fc.assert(property, OPTIONS);
 });

@@ -79,8 +79,8 @@ describe("the similarity of paragraphs", () => {
     expect(compare(left, right)).toBeLessThanOrEqual(most);
   });
 
-  it("is symmetric, from 0 to 100, and 100 for equal texts", () => {
-    fc.assert(
+  it("is symmetric, from 0 to 100, and 100 for equal texts", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), fc.string({ unit: "grapheme" }), (left, right) => {
         expect(compare(left, right)).toBe(compare(right, left));
         expect(compare(left, right)).toBeGreaterThanOrEqual(0);

@@ -113,21 +113,27 @@ const anyList = fc
 const anySpoken = fc.dictionary(fc.constantFrom("a", "b", "c", "d", "e", "f"), fc.nat({ max: 4 }));
 
 describe("the order of any speakers' list", () => {
-  it("contains each request once, and does not depend on the order of the rows", () => {
-    fc.assert(
-      fc.property(anyList, anySpoken, anyRules, fc.infiniteStream(fc.nat()), (list, spoken, rules, dice) => {
-        const places = queueOf(list, new Map(Object.entries(spoken)), rules);
-        expect(places.map((one) => one.id).sort()).toEqual(list.map((one) => one.id).sort());
-        expect(places.map((one) => one.position)).toEqual(list.map((_, index) => index + 1));
-        const shuffled = [...list].map((one) => [dice.next().value as number, one] as const);
-        const other = shuffled.sort(([one], [two]) => one - two).map(([, one]) => one);
-        expect(queueOf(other, new Map(Object.entries(spoken)), rules)).toEqual(places);
-      }),
+  it("contains each request once, and does not depend on the order of the rows", async () => {
+    await fc.assert(
+      fc.property(
+        anyList,
+        anySpoken,
+        anyRules,
+        fc.iterator(fc.nat(), { minLength: Infinity }),
+        (list, spoken, rules, dice) => {
+          const places = queueOf(list, new Map(Object.entries(spoken)), rules);
+          expect(places.map((one) => one.id).sort()).toEqual(list.map((one) => one.id).sort());
+          expect(places.map((one) => one.position)).toEqual(list.map((_, index) => index + 1));
+          const shuffled = [...list].map((one) => [dice.next().value as number, one] as const);
+          const other = shuffled.sort(([one], [two]) => one - two).map(([, one]) => one);
+          expect(queueOf(other, new Map(Object.entries(spoken)), rules)).toEqual(places);
+        },
+      ),
     );
   });
 
-  it("puts members that have spoken less often first under FEWEST_FIRST", () => {
-    fc.assert(
+  it("puts members that have spoken less often first under FEWEST_FIRST", async () => {
+    await fc.assert(
       fc.property(anyList, anySpoken, fc.boolean(), (list, spoken, observersLast) => {
         const rules = { policy: SpeakingPolicy.FEWEST_FIRST, observersLast };
         const members = list.filter((one) => one.kind === STATEMENT && !one.isObserver);
@@ -139,8 +145,8 @@ describe("the order of any speakers' list", () => {
     );
   });
 
-  it("limits the waiting time of each delegation, even if all request the floor again at once", () => {
-    fc.assert(
+  it("limits the waiting time of each delegation, even if all request the floor again at once", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(FIRST, FEWEST),
         fc.integer({ min: 2, max: 6 }),

@@ -4,10 +4,10 @@ import { orderBySimilarity } from "../../clients/web/src/parts/similarity.js";
 import { mostSupported } from "../../src/domain/breakout/most-supported.rules.js";
 import fc from "../support/fast-check.js";
 
-it("foresees which ideas the server makes topics of", () => {
+it("foresees which ideas the server makes topics of", async () => {
   const idea = fc.record({ author: fc.nat(14), supportCount: fc.nat(2), isGrouped: fc.boolean() });
   const room = fc.array(idea, { maxLength: 60, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(room, fc.boolean(), fc.nat(50), (drawn, hidesNames, topicCount) => {
       const ideas = drawn.map(({ author, supportCount, isGrouped }, index) => ({
         id: `${100 + index}`,

@@ -90,13 +90,13 @@ describe("votes that arrive very fast", () => {
     expect(delivered).toHaveLength(3);
   });
 
-  it("lead to the same result as without throttling, for any order and timing", () => {
+  it("lead to the same result as without throttling, for any order and timing", async () => {
     const step = fc.record({
       wait: fc.integer({ min: 0, max: 400 }),
       kind: fc.constantFrom("vote", "vote", "vote", "silent", "other"),
       ballot: fc.constantFrom("b1", "b2"),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const { delivered, add } = throttled();
         const events = steps.map(({ kind, ballot }, seq) =>

@@ -57,13 +57,13 @@ describe("struck words on the clipboard", () => {
     expect(textOf("<ol><li>A<li>B</ol>", "A\nB\n", { before: "Noting,", after: "C" })).toBe("\n\n1. A\n\n2. B\n\n");
   });
 
-  it("puts every word either into the text or into the note, however the tags are nested", () => {
+  it("puts every word either into the text or into the note, however the tags are nested", async () => {
     const tags = ["p", "s", "del", "b", "ol", "ul", "li", "table", "tr", "td", "br", "i hidden"].flatMap((one) => [
       `<${one}>`,
       `</${one}>`,
     ]);
     const wordsIn = (text: string): string[] => text.match(/w\d+/g) ?? [];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...tags), { maxLength: 40, size: "max" }), (some) => {
         const html = `<s>w99</s>${some.map((tag, index) => `${tag} w${index} `).join("")}`;
         const { leftOut, textWith } = paste(html)!;

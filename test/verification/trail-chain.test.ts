@@ -123,8 +123,8 @@ describe("a chain with correct hashes", () => {
 });
 
 describe("canonical JSON", () => {
-  it("is the same in the server and in the verifier, and parses to the same value", () => {
-    fc.assert(
+  it("is the same in the server and in the verifier, and parses to the same value", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ noUnicodeString: false }), (value) => {
         const text = canonical(value as Value);
         expect(canonicalJson(value as Json)).toBe(text);
