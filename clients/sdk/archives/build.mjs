@@ -3,9 +3,10 @@
  * bytes, so the checksum in a client's lock file survives a new build.
  */
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 
 const output = join(import.meta.dirname, "../../../dist/clients/sdk/archives");
 const work = mkdtempSync(join(tmpdir(), "rotunda-sdk-"));
@@ -17,7 +18,17 @@ rmSync(output, { recursive: true, force: true });
 mkdirSync(output, { recursive: true });
 pack("with-schema.tgz");
 for (const file of ["schema.graphql", "core.graphql", "schema.d.ts"]) rmSync(join(folder, file));
+await removeNamesOfFields(join(folder, "schema-types.js"));
 pack("without-schema.tgz");
+
+/** The cache then works as well, but Apollo Client warns during development when a list shrinks. */
+async function removeNamesOfFields(file) {
+  const { typePolicies, ...others } = await import(pathToFileURL(file).href);
+  const embedded = Object.entries(typePolicies).filter(([, { keyFields }]) => keyFields === false);
+  const kept = Object.fromEntries(embedded.map(([name, { keyFields, merge }]) => [name, { keyFields, merge }]));
+  const values = Object.entries({ ...others, typePolicies: kept });
+  writeFileSync(file, values.map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`).join(""));
+}
 
 function pack(name) {
   const [npm, ...start] = process.env.npm_execpath?.endsWith(".js")
