@@ -4,6 +4,7 @@ import type { Client } from "graphql-ws";
 import { withConnection } from "./live-client.js";
 import type { GraphQLErrorLike, Subscribe } from "./live.js";
 import { isObject } from "./error-handling.js";
+import { RESUMABLE } from "./resumable-start.js";
 
 /**
  * Subscribes through Apollo Client. Its links run, and its cache contains the data of an event before `onEvent` is called. To
@@ -17,7 +18,14 @@ export function overApollo(
   return withConnection(sockets, ({ query, variables }, sink) => {
     // With deduplication, Apollo Client could attach this subscription to an equal one that has already received events.
     const context = { queryDeduplication: false };
-    const results = apollo.subscribe({ query, variables, ...options, errorPolicy: "all", context });
+    const results = apollo.subscribe({
+      query,
+      variables,
+      ...options,
+      errorPolicy: "all",
+      context,
+      extensions: RESUMABLE,
+    });
     const subscription = results.subscribe({
       next: ({ data, error, extensions }) => {
         if (error && !extensions?.["live"]) sink.error(error);

@@ -16,7 +16,7 @@ export function keepSubscribed(client: Client, backoff: Backoff = { from: 500, t
   const plain = { ...client };
   const waiting = new Set<KeptSubscription>();
   client.subscribe = (payload, sink) => {
-    if (isStartingResumable()) return plain.subscribe(payload, sink);
+    if (isStartingResumable(payload)) return plain.subscribe(payload, sink);
     const subscription = new KeptSubscription(plain, payload, sink as ResultSink, backoff, waiting);
     return () => subscription.stop();
   };

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { SetContextLink } from "@apollo/client/link/context";
 import { afterEach, beforeAll, describe, expect, it, jest } from "@jest/globals";
 import { Client as UrqlClient, subscriptionExchange } from "@urql/core";
 import { parse } from "graphql";
@@ -156,7 +157,10 @@ it.each(["websocket", "sse"] as const)(
   async (transport) => {
     await connect({ transport });
     const { sockets, subscribe } = session;
-    const transports = [subscribe, overApollo(createApolloClient(session), sockets), overUrql(urqlClient(), sockets)];
+    const behindLink = createApolloClient(session);
+    behindLink.setLink(new SetContextLink(async () => ({})).concat(behindLink.link));
+    const overApollos = [createApolloClient(session), behindLink].map((client) => overApollo(client, sockets));
+    const transports = [subscribe, ...overApollos, overUrql(urqlClient(), sockets)];
     const problems = transports.map((): unknown[] => []);
     const received = new Set<number>();
     for (const [index, subscribe] of transports.entries())
