@@ -14,7 +14,7 @@ function readExampleFields(): string {
   let fields = "";
   visit(document, {
     Field({ name, selectionSet }) {
-      if (!/^(liveR|r)oundTable$/.test(name.value)) return undefined;
+      if (name.value !== "roundTable") return undefined;
       fields = selectionSet!.selections.map(print).join("\n");
       return BREAK;
     },

@@ -25,21 +25,25 @@ async function connect(url, accessCode) {
       method: "POST",
       headers,
       body: JSON.stringify({ query, variables: { input } }),
+      signal: AbortSignal.timeout(10_000),
     });
     return (await response.json()).data.result;
   }
   tokens = await post(SIGN_IN, { accessCode });
   if (tokens.message) throw new Error(tokens.message);
+  const pause = () => new Promise((resolve) => setTimeout(resolve, 1_000 + Math.random() * 4_000));
+  const renew = () => post(REFRESH, { refreshToken: tokens.refreshToken }).catch(() => pause().then(renew));
   return createClient({
-    url: url.replace("http", "ws"),
-    // Each connection gets a new token. If the session has ended, the old one stays, and the server closes with 4401.
-    connectionParams: async () => {
-      tokens = { ...tokens, ...(await post(REFRESH, { refreshToken: tokens.refreshToken })) };
-      return authorization();
+    // Each connection waits for a new token here, because an error in `connectionParams` can end the client.
+    // If the session has ended, the old token stays, and the server closes with 4401.
+    url: async () => {
+      tokens = { ...tokens, ...(await renew()) };
+      return url.replace("http", "ws");
     },
+    connectionParams: authorization,
     retryAttempts: Infinity,
     shouldRetry: () => true,
-    retryWait: () => new Promise((resolve) => setTimeout(resolve, 1_000 + Math.random() * 4_000)),
+    retryWait: pause,
   });
 }
 

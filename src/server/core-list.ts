@@ -30,6 +30,7 @@ export const CORE_OPERATIONS: Readonly<Record<string, Readonly<Record<string, st
   },
   "Hold a sitting": {
     "Mutation.checkIn": "Marks a delegation as present.",
+    "Mutation.checkOut": "Leaves a round table.",
     "Mutation.openRoundTable": "Opens the sitting.",
     "Mutation.takeUpAgendaItem": "Begins the discussion of an item.",
     "Mutation.splitByRegion": "Sends the plenary into its regions.",

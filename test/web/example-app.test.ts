@@ -143,6 +143,11 @@ describeInBrowser("the example app, on another origin and with the built package
       await button(page.locator("header"), "Check in").click();
       await expectText(page.locator("header"), /Africa.*You are .+ \(Zambia\).*is checked in/s);
       expect(await button(page.locator("header"), "Check in").count()).toBe(0);
+      await button(page.locator("header"), "Check out").click();
+      await expectText(page.locator("h1"), "Plenary");
+      await page.getByRole("combobox").selectOption(roundTable.id);
+      await button(page.locator("header"), "Check in").click();
+      await expectText(page.locator("h1"), "Africa");
       const recommendationId = await propose(name);
       const comment = (body: string) => roundTable.chair.mutate("postComment", { recommendationId, body });
       const text = page.locator("article", { hasText: name });

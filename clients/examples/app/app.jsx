@@ -4,6 +4,7 @@ import { mutate, useSubmit } from "./actions.js";
 import { Agenda, State } from "./agenda.jsx";
 import { Ballots } from "./ballots.jsx";
 import checkIn from "./check-in.graphql?raw";
+import checkOut from "./check-out.graphql?raw";
 import { enter } from "./data.js";
 
 const url = import.meta.env.VITE_ROTUNDA_URL ?? "http://127.0.0.1:4000/graphql";
@@ -74,11 +75,14 @@ function CheckIn({ session, delegation, table, roundTables }) {
   const choices = table ? [table, ...others] : others;
   const [roundTableId, setRoundTableId] = useState(choices[0]?.id);
   const isHere = others.length === 0 || roundTableId === table?.id;
-  const { onSubmit, isBusy, message } = useSubmit(async () => {
-    await mutate(session, checkIn, { roundTableId: isHere ? table.id : roundTableId });
-    return isHere ? "" : "You are checked in. This screen follows your latest check-in at an open round table.";
-  });
   const seat = table?.seats.find((seat) => seat.delegation.id === delegation.id);
+  const isPresent = isHere && seat?.isPresent;
+  const { onSubmit, isBusy, message } = useSubmit(async () => {
+    await mutate(session, isPresent ? checkOut : checkIn, { roundTableId: isHere ? table.id : roundTableId });
+    return isHere
+      ? ""
+      : "You are checked in. This screen follows your latest check-in at an open round table, until you check out there.";
+  });
   return (
     <form onSubmit={onSubmit}>
       {others.length > 0 && (
@@ -90,9 +94,8 @@ function CheckIn({ session, delegation, table, roundTables }) {
           ))}
         </select>
       )}
-      {isHere && seat?.isPresent
-        ? "Your delegation is checked in."
-        : (seat || !isHere) && <button disabled={isBusy}>Check in</button>}{" "}
+      {isPresent && "Your delegation is checked in. "}
+      {(seat || !isHere) && <button disabled={isBusy}>{isPresent ? "Check out" : "Check in"}</button>}{" "}
       <output>{message}</output>
     </form>
   );
