@@ -1,6 +1,6 @@
 import { create, element } from "./elements.js";
 
-/** @typedef {{ name: string, group: string, about: string, field: string }} Example */
+/** @typedef {{ name: string, group: string, about: string, kind: string, field: string }} Example */
 
 /**
  * Fills the menu of examples and connects its search. Enter opens the first match, and the arrow keys move through the matches.
@@ -52,7 +52,7 @@ function findExamples(examples, text) {
   const isExact = ({ name }) => name.toLowerCase() === words.join("");
   const byName = examples.filter(({ name }) => matches(name)).sort((a, b) => isExact(b) - isExact(a));
   const others = examples.filter(
-    ({ name, field, about, group }) => !matches(name) && matches(name, field, about, group),
+    ({ name, kind, field, about, group }) => !matches(name) && matches(name, kind, field, about, group),
   );
   return [
     ...byName.map((example) => ({ ...example, group: "By name" })),

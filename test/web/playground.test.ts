@@ -83,7 +83,7 @@ describeInBrowser("the playground in a browser", () => {
     await page.getByText("No example matches “<b>king”.").waitFor();
     await page.keyboard.press("Enter");
     expect(await offered()).toEqual([]);
-    await page.getByRole("searchbox").fill("room split");
+    await page.getByRole("searchbox").fill("subscription room split");
     expect(await offered()).toContain("LiveMyRoundTable");
     await page.getByRole("searchbox").fill("vote CAST");
     expect((await offered()).slice(0, 2)).toEqual(["CastVote", "CastSecretVote"]);
