@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import { itForAll } from "../support/for-all.js";
+import { publishedSchema } from "../support/published-schema.js";
 import { overHttp, overWebSocket, type Payload } from "../support/raw-requests.js";
 import { useServer } from "../support/server.js";
 
@@ -18,6 +19,10 @@ const MISTAKES: [Payload, string][] = [
   [{ query: "{ me { id } }" }, 'Cannot query field "me" on type "Query". Did you mean "viewer"?'],
   [{ query: "mutation { openVote { __typename } }" }, 'on type "Mutation". Did you mean "openBallot"?'],
   [{ query: '{ ballot(id: "x") { result } }' }, 'on type "Ballot". Did you mean "tally" or "decision"?'],
+  [
+    { query: 'subscription { roundTableEvents(roundTableId: "x", filterBy: { kinds: [CANARY] }) { seq } }' },
+    `/reference/ lists its ${publishedSchema.getType("RoundTableEventKind").getValues().length} values.`,
+  ],
   [{ query: "{ viewr { id } }" }, 'on type "Query". Did you mean "viewer"?'],
   [
     { query: 'mutation { postComment(input: { recommendationId: "x", body: "", text: "CANARY" }) { __typename } }' },

@@ -7,6 +7,8 @@ export interface HintSources {
   readonly likelyNames: Readonly<Record<string, readonly string[]>>;
 }
 
+/** A longer list would be cut off with its message. */
+const MAX_LIST_LENGTH = 300;
 const UNKNOWN_FIELD =
   /((?:Cannot query field|Field) "(\w+)" (?:on|is not defined by) type "(\w+)"\.)(?: Did you mean [^?]*\?)?$/;
 const WRONG_ENUM_VALUE = /(?:does not exist in "(\w+)" enum|Enum "(\w+)" cannot represent this value)\.$/;
@@ -17,7 +19,9 @@ export function withHint(message: string, { schema, likelyNames }: HintSources):
   const type = schema.getType(missing ?? unrepresented ?? "");
   if (isEnumType(type)) {
     const values = type.getValues().filter(({ deprecationReason }) => !deprecationReason);
-    return `${message} Allowed values: ${values.map(({ name }) => name).join(", ")}.`;
+    const names = values.map(({ name }) => name).join(", ");
+    if (names.length > MAX_LIST_LENGTH) return `${message} /reference/ lists its ${values.length} values.`;
+    return `${message} Allowed values: ${names}.`;
   }
   return message.replace(UNKNOWN_FIELD, (whole, sentence: string, field: string, parent: string) => {
     const names = likelyNames[`${parent}.${field}`];
