@@ -218,18 +218,25 @@ describe("the limits of one operation, both over HTTP and over a WebSocket", () 
   });
 
   describe("fragment bombs", () => {
-    // Each has 2^38 paths. A server that follows them never responds, so other tests must not share it.
+    // With 38 levels they have 2^38 paths. A server that follows them never responds, so other tests must not share it.
     const separate = useServer({});
-    const flat = `query { ...F0 } ${repeat(38, (index) => `fragment F${index} on Query { ...F${index + 1} ...F${index + 1} }`)} fragment F38 on Query { __typename }`;
+    const flat = (levels: number): string =>
+      `query { ...F0 } ${repeat(levels, (index) => `fragment F${index} on Query { ...F${index + 1} ...F${index + 1} }`)} fragment F${levels} on Query { __typename }`;
     const nested = `query { roundTable(id: "x") { ...F0 } } ${repeat(38, (index) => `fragment F${index} on RoundTable { conference { roundTables { ...F${index + 1} id } } conference { roundTables { ...F${index + 1} code } } }`)} fragment F38 on RoundTable { id }`;
 
-    it("are not expanded, and are rejected if they are nested too deeply", async () => {
+    it("are not expanded, and are rejected if they have too many paths or are nested too deeply", async () => {
       const { token } = await separate.administrator();
       for (const execute of [overHttp(separate, token), overWebSocket(separate, token)]) {
-        expect((await execute({ query: flat })).data).toEqual({ __typename: "Query" });
-        const reply = await execute({ query: nested });
-        expect(errorCodes(reply)).toEqual(["LIMIT_EXCEEDED"]);
-        expect(reply.errors![0]!.message).toContain("nested too deeply");
+        expect((await execute({ query: flat(12) })).data).toEqual({ __typename: "Query" });
+        expect((await execute({ query: flat(38) })).errors).toMatchObject([
+          { message: "Maximum fragment reuse exceeded" },
+        ]);
+        expect((await execute({ query: nested })).errors).toContainEqual(
+          expect.objectContaining({
+            message: expect.stringContaining("nested too deeply"),
+            extensions: expect.objectContaining({ code: "LIMIT_EXCEEDED" }),
+          }),
+        );
       }
     });
   });

@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "@jest/globals";
+import Ajv from "ajv";
+import addFormats from "ajv-formats";
 import type { Client } from "../support/client.js";
 import { runCommand } from "../support/command.js";
 import { buildConference, importConference, seriesCode } from "../support/conference.js";
@@ -15,8 +16,7 @@ const server = useServer();
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const SCHEMA = read("schema/conference-file.schema.json");
-const Ajv = createRequire(import.meta.url)("ajv") as new (options: object) => any;
-const validate = new Ajv({ logger: false }).compile(JSON.parse(SCHEMA));
+const validate = addFormats(new Ajv({ logger: false })).compile(JSON.parse(SCHEMA));
 const problemsOf = (file: unknown): unknown => (validate(file) ? [] : validate.errors);
 
 async function setUpOf(client: Client, id: string): Promise<any> {
