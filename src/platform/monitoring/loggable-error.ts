@@ -17,7 +17,7 @@ const FIELDS = [
   ...["severity", "schema", "table", "column", "constraint", "routine", "query"], // of PostgreSQL and TypeORM
 ];
 
-/** Messages that quote values, by the type or the code of their error, and the part with the values. */
+/** Messages that quote values, by the type, the name or the code of their error, and the part with the values. */
 const QUOTED_VALUES: readonly (readonly [kind: RegExp, values: RegExp])[] = [
   [/^22...$/, /["«»].*["«»]/s], // the data exceptions of PostgreSQL, in any language
   [/^ReplyError$/, /(?<=with args beginning with: ).*/s], // Redis
@@ -38,7 +38,8 @@ export function loggableError(thrown: unknown, depth = 0): LoggableError {
   const { stack, errors, command } = error;
   const type = (thrown.constructor as { name: string } | undefined)?.name ?? "Object";
   const original = typeof error["message"] === "string" ? error["message"] : "";
-  const message = QUOTED_VALUES.filter(([kind]) => kind.test(type) || kind.test(String(error["code"]))).reduce(
+  const kinds = [type, String(error["name"]), String(error["code"])];
+  const message = QUOTED_VALUES.filter(([kind]) => kinds.some((name) => kind.test(name))).reduce(
     (text, [, values]) => text.replace(values, "…"),
     original,
   );
