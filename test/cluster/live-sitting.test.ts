@@ -1,11 +1,13 @@
 // Covers: schema/schema.graphql event-log/ domain/feed/ domain/split/read-places.ts
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { openBreakout, postIdea } from "../support/breakout.js";
 import { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
 import { PersonScreen } from "../support/live-round-table/person-screen.js";
 import { countsArePublished, LiveScreen, WITHOUT_REFRESH } from "../support/live-round-table/screen.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { openPoll, openPresentation } from "../support/presentation.js";
 import { volume } from "../support/quick.mjs";
 import { rulesWith } from "../support/rules.js";
 import { optionsOf } from "../support/secret-ballots.js";
@@ -16,7 +18,8 @@ import { type ChairsPage, nextSteps, otherSteps, readChairsPage } from "../suppo
 import { answerTo, readAsked } from "../support/sitting-walk/delegation.js";
 import { happen } from "../support/sitting-walk/room.js";
 import { attempt, type Move, type Walk } from "../support/sitting-walk/walk.js";
-import { read } from "../support/structure.js";
+import { rank, type RegionalItem } from "../support/split.js";
+import { change, read } from "../support/structure.js";
 
 const STEPS = volume({ full: 400, quick: 120 });
 /** The sitting goes on until each of these has changed on a screen. */
@@ -24,7 +27,15 @@ const EXPECTED = `AgendaItem.state Seat.isPresent SpeakersList.interventions Bre
   Poll.answerCount StrawPoll.counts Recommendation.amendments CommentConnection.totalCount Recommendation.motions
   Turnout.voted Tally.for Ballot.decision RoundTable.splitItem`.split(/\s+/);
 /** And until a person's screen has shown each of these. */
-const EXPECTED_OF_PEOPLE = ["REGIONAL in a split", "REGIONAL", "PLENARY", "nowhere", "an own vote", "a secret ballot"];
+const EXPECTED_OF_PEOPLE = [
+  "REGIONAL in a split",
+  "REGIONAL",
+  "PLENARY",
+  "nowhere",
+  "an own vote",
+  "a secret ballot",
+  "a return",
+];
 
 const server = useServer({}, WITHOUT_REFRESH);
 let other: OpenServer;
@@ -60,6 +71,7 @@ it("after each step of a random sitting with splits on two nodes, the live resul
     for (const field of (await Promise.all(comparisons)).flat()) missing.delete(field);
     const results = [...people].map(([ref, screen]) => screen.expectCurrent(`${steps}: ${name}, following ${ref}`));
     for (const shown of (await Promise.all(results)).flatMap(whatIsShown)) missing.delete(shown);
+    if (name === "returnToPlenary") missing.delete("a return");
     steps += 1;
   };
   const actors = await Promise.all(["secretariat", "facilitator-africa", ...conference.africanHeads].map(signIn));
@@ -73,6 +85,7 @@ it("after each step of a random sitting with splits on two nodes, the live resul
     log: [],
   };
   await compare("the start");
+  await takeRareSteps(walk, table);
   for (let turn = 0; turn < 2_000 && steps < (missing.size > 0 ? 500 : STEPS); turn += 1) {
     const page = await readChairsPage(walk, null);
     await walk.random.pick([preside, preside, answer, answer, happen, discuss])(walk, page);
@@ -90,6 +103,24 @@ function afterEachSuccess(client: Client, check: (name: string) => Promise<void>
     return result;
   };
   return client;
+}
+
+/** A random sitting can go on for hundreds of steps without a vote that is shown, or an answer to a ranking or a poll. */
+async function takeRareSteps(
+  { chair, heads: [head] }: Walk,
+  { agendaItemId, recommendationId }: OpenRoundTable,
+): Promise<void> {
+  for (const terms of [{ mode: "SECRET" }, { mode: "RECORDED", tallyVisibility: "LIVE" }]) {
+    const ballotId = (await change(chair, "openBallot", { recommendationId, ...terms }, "ballot { id }")).ballot.id;
+    if (terms.mode === "RECORDED") await change(head!, "castVote", { ballotId, choice: "FOR" });
+    await change(chair, "cancelBallot", { ballotId, reason: "A trial." });
+  }
+  const pollId = await openPoll(chair, await openPresentation(chair, agendaItemId));
+  await change(head!, "answerPoll", { pollId, choices: [1] });
+  await change(chair, "closePoll", { pollId });
+  const breakoutId = await openBreakout(chair, agendaItemId);
+  await postIdea(head!, breakoutId, "Few boats.");
+  await rank(chair, head!, { breakoutId } as RegionalItem, ["Boats", "Ports"]);
 }
 
 function whatIsShown({ roundTable, myVotes }: any): string[] {
