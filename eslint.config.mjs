@@ -54,7 +54,6 @@ const node = {
   clearInterval: "readonly",
   setImmediate: "readonly",
   fetch: "readonly",
-  AbortSignal: "readonly",
   performance: "readonly",
   TextDecoder: "readonly",
   TextEncoder: "readonly",
