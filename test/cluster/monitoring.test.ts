@@ -36,10 +36,12 @@ describe("traces", () => {
     await database.drop();
   });
 
-  /** Starts a server that sends traces to this port, if there is one, and reports the CommonJS modules that it loads. */
+  /** Starts a server that sends traces to this port, if there is one, and reports whether it has loaded the SDK. */
   async function start(port: number | null = (collector.address() as AddressInfo).port): Promise<void> {
-    const report = `import Module from "node:module";
-      process.on("exit", () => console.log("SDK loaded:", Object.keys(Module._cache).some((file) => file.includes("sdk-trace"))))`;
+    const report = `import { registerHooks } from "node:module";
+      let isLoaded = false;
+      registerHooks({ load: (url, context, next) => ((isLoaded ||= url.includes("/sdk-trace/")), next(url, context)) });
+      process.on("exit", () => console.log("SDK loaded:", isLoaded))`;
     server = await startServer({
       DATABASE_URL: database.url,
       DATA_DIR: directory,
