@@ -1,9 +1,8 @@
 // Covers: platform/auth/
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
-import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import pg from "pg";
 import { DataSource } from "typeorm";
 import { MIGRATIONS } from "../../migrations/index.js";
@@ -62,16 +61,16 @@ describe("a copy of the embedded database", () => {
   });
 
   it("works if the whole data directory was copied", async () => {
-    copyFolder(original, copy);
+    cpSync(original, copy, { recursive: true });
     expect(await signIn(await start({ DATA_DIR: copy }))).toBeTruthy();
   });
 
   it("is rejected if its keys were not copied", async () => {
     const withoutKeys = join(directory, "without-keys");
-    copyFolder(join(original, "postgres"), join(withoutKeys, "postgres"));
+    cpSync(join(original, "postgres"), join(withoutKeys, "postgres"), { recursive: true });
     const output = await refusedStart({ DATA_DIR: withoutKeys });
     expect(output).toContain(`The keys in ${join(withoutKeys, "keys")} do not belong to this database.`);
-    copyFolder(join(original, "keys"), join(withoutKeys, "keys"));
+    cpSync(join(original, "keys"), join(withoutKeys, "keys"), { recursive: true });
     expect(await signIn(await start({ DATA_DIR: withoutKeys }))).toBeTruthy();
   });
 });
@@ -236,10 +235,4 @@ async function query(url: string, sql: string): Promise<void> {
   await client.connect();
   await client.query(sql);
   await client.end();
-}
-
-/** In Node 22, `cpSync` loses the modes of folders, and PostgreSQL then refuses its data. */
-function copyFolder(from: string, to: string): void {
-  mkdirSync(dirname(to), { recursive: true });
-  execFileSync("cp", ["-Rp", `${from}/.`, to]);
 }
