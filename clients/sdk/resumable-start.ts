@@ -3,8 +3,8 @@ import type { SubscribePayload } from "graphql-ws";
 let isStarting = false;
 
 /**
- * Starts a subscription of `resume` or a relative. It recovers by itself and must see each failure to report its state, so
- * `keepSubscribed` leaves it alone. A program's own transport may lie between the two, and passes on no argument that could say so.
+ * Starts a subscription that recovers by itself, such as that of `resume`. It must see each failure to report its state, so
+ * `keepSubscribed` leaves it alone. This is a flag and not an argument, because a program's own transport would not pass one on.
  */
 export function startResumable(subscribe: () => () => void): () => void {
   const before = isStarting;
@@ -16,7 +16,7 @@ export function startResumable(subscribe: () => () => void): () => void {
   }
 }
 
-/** The `extensions` that say the same behind a link that subscribes later, such as Apollo's `SetContextLink`. */
+/** Marks such a subscription in its `extensions`. The flag is gone when a link such as Apollo's `SetContextLink` subscribes later. */
 export const RESUMABLE = { resumable: true } as const;
 
 export function isStartingResumable({ extensions }: SubscribePayload): boolean {

@@ -21,7 +21,7 @@ for (const file of ["schema.graphql", "core.graphql", "schema.d.ts"]) rmSync(joi
 await removeNamesOfFields(join(folder, "schema-types.js"));
 pack("without-schema.tgz");
 
-/** The cache then works as well, but Apollo Client warns during development when a list shrinks. */
+/** Without these names the cache still works, but Apollo Client warns during development when a list shrinks. */
 async function removeNamesOfFields(file) {
   const { typePolicies, ...others } = await import(pathToFileURL(file).href);
   const embedded = Object.entries(typePolicies).filter(([, { keyFields }]) => keyFields === false);
