@@ -32,6 +32,11 @@ export function buildCommit(revision: string): Build {
   return { name: commit.slice(0, 8), root };
 }
 
+/** Builds the web app, which only a browser needs. */
+export function buildPages({ root }: Build): void {
+  execFileSync(process.execPath, ["scripts/prepare.mjs"], { cwd: root, stdio: "inherit" });
+}
+
 /** Its programs are run, so it must not be a folder that another user has prepared. */
 function cacheFolder(): string {
   const { uid } = userInfo();

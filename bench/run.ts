@@ -71,9 +71,10 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   --parts A,B       conference: only these of ${PART_NAMES.join(", ")}
   --delays A,B      conference, split: milliseconds each way to PostgreSQL, such as 0,2
   --nodes A,B       conference, split: numbers of nodes, such as 1,2
+  --conferences A,B conference: how many conferences the part capacity plays at once (default 1,6,10)
   --profile FOLDER  conference, split: writes a CPU profile of each part and node, except those of --against
   --no-write        changes neither bench/results nor the documentation.
-                    --servers, --parts, --delays, --nodes and --profile imply it
+                    --servers, --parts, --delays, --nodes, --conferences and --profile imply it
   --help            prints this text
 
 Set BENCH_POSTGRES_URL to a PostgreSQL server on which the benchmarks may create and drop databases. The default is
@@ -88,6 +89,7 @@ const options = {
   parts: { type: "string" },
   delays: { type: "string" },
   nodes: { type: "string" },
+  conferences: { type: "string" },
   profile: { type: "string" },
   "no-write": { type: "boolean", default: false },
   help: { type: "boolean", default: false },
@@ -125,6 +127,7 @@ async function main(): Promise<number> {
     parts: values.parts?.split(",") ?? null,
     delays: values.delays?.split(",").map((value) => readNumber("delays", value, 0)!) ?? null,
     nodes: values.nodes?.split(",").map((value) => readNumber("nodes", value)!) ?? null,
+    conferences: values.conferences?.split(",").map((value) => readNumber("conferences", value)!) ?? null,
     profile: values.profile ?? null,
     against: values.against === undefined ? null : buildCommit(values.against),
   };
@@ -134,6 +137,7 @@ async function main(): Promise<number> {
     values.parts ||
     values.delays ||
     values.nodes ||
+    values.conferences ||
     values.profile
   );
   checkOpenFiles();

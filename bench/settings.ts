@@ -10,10 +10,11 @@ export interface Settings {
   readonly megabytes: number | null;
   /** Another commit, which is measured in the same run. */
   readonly against: Build | null;
-  /** These three choose what `conference` measures. Null: its own choice. */
+  /** These four choose what `conference` measures. Null: its own choice. */
   readonly parts: readonly string[] | null;
   readonly delays: readonly number[] | null;
   readonly nodes: readonly number[] | null;
+  readonly conferences: readonly number[] | null;
   /** The folder for CPU profiles. */
   readonly profile: string | null;
 }
@@ -40,4 +41,9 @@ export function childOptions<O>(): O {
 /** Returns the servers that the option `--servers` selects; all by default. */
 export function selectServers<T extends { readonly key: string }>(settings: Settings, all: readonly T[]): T[] {
   return all.filter(({ key }) => settings.servers === null || settings.servers.includes(key));
+}
+
+export function chromiumPath(): string {
+  // eslint-disable-next-line no-restricted-properties -- as in the tests of the web app
+  return process.env["CHROMIUM"] || "/usr/bin/chromium";
 }

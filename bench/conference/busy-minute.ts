@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Device } from "../device.js";
-import { percentile, sum } from "../statistics.js";
+import { median, percentile, sum } from "../statistics.js";
 import type { Cost } from "./cluster.js";
 import type { Plan } from "./plan.js";
 import type { Room } from "./room.js";
-import { type TapKind, Taps } from "./taps.js";
+import { type Delay, type TapKind, Taps } from "./taps.js";
 import type { Venue } from "./venue.js";
 
 /** These are shares of the minute: 15 seconds to vote, 2 until a read mark, and 10 between the polls of "Agenda". */
@@ -13,26 +13,40 @@ const VOTING = 1 / 4;
 const READING = 1 / 30;
 const POLLING = 1 / 6;
 
-/** Measures taps in the largest room while the others do nothing. The busy minute reports them. */
+const KINDS: readonly TapKind[] = ["vote", "support", "idea", "comment"];
+
+/** Measures lone taps in the largest room while the others do nothing. */
 export async function measureQuietRoom(venue: Venue): Promise<void> {
   const taps = new Taps(venue, (await venue.regions())[0]!);
   await playQuietly(venue, taps);
   await taps.finish();
-  venue.quietTaps = taps.delays;
+  const comment = median(timesOf(taps.delays, "comment"));
+  for (const tap of KINDS) {
+    const figures = figuresOf(timesOf(taps.delays, tap));
+    const values = { ...figures, toComment: figures.p50 / comment };
+    venue.measurements.push({ table: "Lone taps: until the chair's socket, in ms", labels: { tap }, values });
+  }
 }
 
 export async function measureBusyMinute(venue: Venue): Promise<void> {
-  const { cost, delays: busy } = await playBusyMinute(venue, await venue.regions(), "busy");
+  const { cost, delays } = await playBusyMinute(venue, await venue.regions(), "busy");
   venue.measurements.push({
-    table: "A busy minute: times in s",
-    values: { ...cost, mainThreadPercent: (100 * cost.mainThread) / cost.seconds, failed: venue.failedRequests.length },
+    table: "A busy minute: times in s, and taps until the chair's socket in ms",
+    values: busyFigures(cost, delays, venue.failedRequests.length),
   });
-  for (const taps of ["all", "votes"]) {
-    const timesOf = (delays: Venue["quietTaps"]): number[] =>
-      delays.filter(({ kind }) => taps === "all" || kind === "vote").map(({ milliseconds }) => milliseconds);
-    const values = compare(timesOf(venue.quietTaps), timesOf(busy));
-    venue.measurements.push({ table: "Taps: until the chair's socket, in ms", labels: { taps }, values });
-  }
+}
+
+export function busyFigures(cost: Cost, delays: readonly Delay[], failed: number): Record<string, number> {
+  const votes = figuresOf(timesOf(delays, "vote"));
+  return {
+    ...figuresOf(delays.map(({ milliseconds }) => milliseconds)),
+    votes: votes.count,
+    voteP50: votes.p50,
+    voteP99: votes.p99,
+    ...cost,
+    mainThreadPercent: (100 * cost.mainThread) / cost.seconds,
+    failed,
+  };
 }
 
 /** `first` runs before the minute and `beside` during it. Both count towards its cost. */
@@ -41,7 +55,7 @@ export async function playBusyMinute(
   rooms: readonly Room[],
   name: string,
   { first, beside }: Partial<Record<"first" | "beside", () => Promise<unknown>>> = {},
-): Promise<{ cost: Cost; delays: Venue["quietTaps"] }> {
+): Promise<{ cost: Cost; delays: Delay[] }> {
   const busy = rooms.map((room) => new Taps(venue, room));
   const textIds = await Promise.all(rooms.map((room) => room.proposeText()));
   const cost = await venue.cluster.costOf(name, async () => {
@@ -53,16 +67,12 @@ export async function playBusyMinute(
   return { cost, delays: busy.flatMap(({ delays }) => delays) };
 }
 
-function compare(quiet: readonly number[], busy: readonly number[]): Record<string, number> {
-  return {
-    quietTaps: quiet.length,
-    quietP50: percentile(quiet, 50),
-    quietP99: percentile(quiet, 99),
-    busyTaps: busy.length,
-    busyP50: percentile(busy, 50),
-    busyP99: percentile(busy, 99),
-    busyToQuiet: percentile(busy, 99) / percentile(quiet, 99),
-  };
+function timesOf(delays: readonly Delay[], kind: TapKind): number[] {
+  return delays.filter((delay) => delay.kind === kind).map(({ milliseconds }) => milliseconds);
+}
+
+export function figuresOf(times: readonly number[]): Record<"count" | "p50" | "p99", number> {
+  return { count: times.length, p50: median(times), p99: percentile(times, 99) };
 }
 
 /** The same taps as in the busy minute, but each waits until the one before has reached the chair. */

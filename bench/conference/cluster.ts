@@ -20,12 +20,20 @@ export interface ClusterOptions {
   /** Milliseconds each way to PostgreSQL. */
   readonly delay: number;
   readonly nodes: number;
+  /** Settings of the nodes. */
+  readonly variables: Readonly<Record<string, string>>;
   /** The folder for CPU profiles. */
   readonly profile: string | null;
 }
 
-/** Times are in seconds. `mainThread` and `rssMiB` are those of the node that has most. */
-export type Cost = Record<"seconds" | "cpu" | "server" | "postgres" | "mainThread" | "rssMiB" | "roundTrips", number>;
+/**
+ * Times are in seconds. `mainThread` and `rssMiB` are those of the node that has most. `clients` is the CPU time of the
+ * devices and the proxy, which `cpu` does not include.
+ */
+export type Cost = Record<
+  "seconds" | "cpu" | "server" | "postgres" | "clients" | "mainThread" | "rssMiB" | "roundTrips",
+  number
+>;
 
 /** The nodes of one build, with a new database behind the proxy. */
 export class Cluster {
@@ -35,19 +43,21 @@ export class Cluster {
     readonly options: ClusterOptions,
     private readonly nodes: readonly Child[],
     private readonly proxy: Child,
-    private readonly databaseUrl: string,
+    /** The database without the proxy. */
+    readonly location: { readonly databaseUrl: string; readonly dataDir: string },
   ) {}
 
   static run(options: ClusterOptions, work: (cluster: Cluster) => Promise<void>): Promise<void> {
-    const { build, plan, delay } = options;
+    const { build, plan, delay, variables } = options;
     return withDatabaseOf(build, conferenceFilesOf(seatingsOf(plan)), async ({ databaseUrl, dataDir }) => {
       const { host, port, user, password, database } = new pg.Client({ connectionString: databaseUrl! });
       const target = host.startsWith("/") ? { path: `${host}/.s.PGSQL.${port}` } : { host, port };
       const proxy = await Child.start("conference/database-proxy.js", { target, delay } satisfies ProxyOptions);
       const login = [user, password].map((part) => encodeURIComponent(part ?? "")).join(":");
-      const server = { databaseUrl: `postgres://${login}@127.0.0.1:${proxy.port}/${database}`, dataDir, metrics: true };
+      const proxiedUrl = `postgres://${login}@127.0.0.1:${proxy.port}/${database}`;
+      const server = { databaseUrl: proxiedUrl, dataDir, metrics: true, variables };
       const nodes: Child[] = [];
-      const cluster = new Cluster(options, nodes, proxy, databaseUrl!);
+      const cluster = new Cluster(options, nodes, proxy, { databaseUrl: databaseUrl!, dataDir });
       try {
         while (nodes.length < options.nodes)
           nodes.push(await Child.start("servers/requests/rotunda.js", server, build.root));
@@ -85,9 +95,10 @@ export class Cluster {
   /** All figures but `seconds` include the background work that follows. */
   async costOf(name: string, work: () => Promise<unknown>): Promise<Cost> {
     await this.settle();
-    const reader = await PostgresCpu.connect(this.databaseUrl);
+    const reader = await PostgresCpu.connect(this.location.databaseUrl);
     return this.profiled(name, async () => {
       const before = await this.usage();
+      const clientsBefore = this.cpuOfClients();
       await this.takeRoundTrips();
       let seconds = 0;
       const microseconds = await reader.during("rotunda", async () => {
@@ -101,6 +112,7 @@ export class Cluster {
         cpu: server + microseconds / 1e6,
         server,
         postgres: microseconds / 1e6,
+        clients: this.cpuOfClients() - clientsBefore,
         mainThread: Math.max(...after.map(({ mainThread }, node) => mainThread - before[node]!.mainThread)),
         rssMiB: Math.max(...after.map(({ rss }) => rss)) / 2 ** 20,
         roundTrips: (await this.takeRoundTrips()).all,
@@ -126,27 +138,39 @@ export class Cluster {
 
   /** Throws unless the vote of each confirmed idempotency key is recorded, and none twice. */
   async checkVotes(ballotId: string, confirmedKeys: readonly string[]): Promise<void> {
-    const client = new pg.Client({ connectionString: this.databaseUrl });
-    await client.connect();
-    const { rows } = await client
-      .query<{ key: string }>("SELECT client_mutation_id AS key FROM vote_record WHERE ballot_id = $1", [ballotId])
-      .finally(() => client.end());
+    const { rows } = await this.withConnection((client) =>
+      client.query<{ key: string }>("SELECT client_mutation_id AS key FROM vote_record WHERE ballot_id = $1", [
+        ballotId,
+      ]),
+    );
     const recorded = new Set(rows.map(({ key }) => key));
     const lost = confirmedKeys.filter((key) => !recorded.has(key)).length;
     const doubled = rows.length - recorded.size;
     if (lost + doubled > 0) throw new Error(`${lost} votes are lost, and ${doubled} are recorded twice.`);
   }
 
+  async withConnection<T>(work: (client: pg.Client) => Promise<T>): Promise<T> {
+    const client = new pg.Client({ connectionString: this.location.databaseUrl });
+    await client.connect();
+    return work(client).finally(() => client.end());
+  }
+
+  private cpuOfClients(): number {
+    const { user, system } = process.cpuUsage();
+    return (user + system) / 1e6 + mainThreadOf(this.proxy);
+  }
+
   private usage(): Promise<Record<"cpu" | "mainThread" | "rss", number>[]> {
     return Promise.all(
       this.nodes.map(async (node) => {
         const { user, system, rss } = await node.send<Usage>({ do: "usage", gc: false });
-        const mainThread = process.platform === "linux" ? nanoseconds(node.pid) / 1e9 : Number.NaN;
-        return { cpu: (user + system) / 1e6, mainThread, rss };
+        return { cpu: (user + system) / 1e6, mainThread: mainThreadOf(node), rss };
       }),
     );
   }
 }
+
+const mainThreadOf = ({ pid }: Child): number => (process.platform === "linux" ? nanoseconds(pid) / 1e9 : Number.NaN);
 
 export async function secondsOf(work: () => Promise<unknown>): Promise<number> {
   const start = performance.now();

@@ -1,13 +1,16 @@
-import { type Build, CURRENT } from "../builds.js";
+import { type Build, buildPages, CURRENT } from "../builds.js";
 import { Failures } from "../failures.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
 import { alternateOrder, medianRows, ratio, type Row } from "../statistics.js";
+import { measureBrowser } from "./browser.js";
 import { measureBursts, measureJoinRequests } from "./bursts.js";
 import { measureBusyMinute, measureQuietRoom } from "./busy-minute.js";
+import { measureCapacity } from "./capacity.js";
 import { Cluster, secondsOf } from "./cluster.js";
 import { measureAdmissions, measureLatecomers } from "./joining.js";
-import { FULL, SHORT } from "./plan.js";
+import { measureLargeDatabase } from "./large-database.js";
+import { FULL, type Plan, SHORT } from "./plan.js";
 import { measureSignIns } from "./sign-ins.js";
 import { measureSplit } from "./split.js";
 import { type Measurement, Venue } from "./venue.js";
@@ -15,7 +18,8 @@ import { type Measurement, Venue } from "./venue.js";
 export const conference: Scenario = {
   name: "conference",
   group: "conference",
-  description: "315 phones at five round tables, with a near and a distant database, on one node and two",
+  description:
+    "315 phones at five round tables, with a near and a distant database, on one node and two, and up to ten such conferences",
   run: (settings) => run(setupsOf(settings), settings),
 };
 
@@ -34,12 +38,15 @@ export const split: Scenario = {
 const PARTS: Readonly<Record<string, (venue: Venue) => Promise<unknown>>> = {
   arrival: (venue) => venue.regions(),
   quiet: measureQuietRoom,
+  browser: measureBrowser,
   busy: measureBusyMinute,
   "sign-ins": measureSignIns,
   bursts: measureBursts,
   joining: measureJoinRequests,
   admissions: measureAdmissions,
   latecomers: measureLatecomers,
+  capacity: measureCapacity,
+  large: measureLargeDatabase,
   split: measureSplit,
 };
 
@@ -54,12 +61,26 @@ interface Setup {
   readonly compared: readonly string[];
 }
 
-/** Waiting shows best with a distant database, so only that setup has all parts. Round trips are the same in all. */
+/** Waiting shows best with a distant database, and timers with a near one. `capacity` needs a node of its own. */
 const SETUPS: readonly Setup[] = [
-  { delay: 0, nodes: 1, parts: ["arrival", "busy", "admissions"], compared: ["admissions"] },
-  { delay: 2, nodes: 1, parts: PART_NAMES, compared: ["arrival", "sign-ins", "bursts", "latecomers"] },
-  { delay: 2, nodes: 2, parts: ["arrival", "busy", "bursts"], compared: [] },
+  {
+    delay: 0,
+    nodes: 1,
+    parts: ["arrival", "quiet", "browser", "busy", "large"],
+    compared: ["arrival", "quiet", "browser", "busy", "large"],
+  },
+  {
+    delay: 2,
+    nodes: 1,
+    parts: ["arrival", "busy", "sign-ins", "bursts", "joining", "admissions", "latecomers"],
+    compared: ["arrival", "busy", "bursts"],
+  },
+  { delay: 2, nodes: 2, parts: ["arrival", "busy"], compared: [] },
+  { delay: 2, nodes: 1, parts: ["capacity"], compared: ["capacity"] },
 ];
+
+/** What docs/operating/scaling.md advises for several conferences. */
+const CAPACITY_VARIABLES = { MAX_SOCKETS: "7000", DATABASE_POOL: "40" };
 
 interface Sample extends Measurement {
   readonly version: string;
@@ -83,7 +104,12 @@ async function run(setups: readonly Setup[], settings: Settings): Promise<Outcom
       ({ values }) => values,
     );
   const tables = Object.fromEntries(samples.map(({ table }) => [table, rowsOf(table)]));
-  return { plan: settings.short ? SHORT : FULL, tables, failures: failures.errors };
+  return { plan: planOf(settings), tables, failures: failures.errors };
+}
+
+function planOf({ short, conferences }: Settings): Plan {
+  const plan = short ? SHORT : FULL;
+  return { ...plan, conferences: conferences?.toSorted((a, b) => a - b) ?? plan.conferences };
 }
 
 /** With any of the three options, all their combinations run. */
@@ -122,13 +148,16 @@ async function measure(build: Build, setup: Setup, settings: Settings, failures:
     for (const { table, labels, values } of venue.measurements)
       samples.push({ table, labels: { delay, nodes, ...labels }, values, version: build.name });
   };
+  const isCrowded = parts.includes("capacity");
   const options = {
     build,
-    plan: settings.short ? SHORT : FULL,
+    plan: isCrowded ? planOf(settings) : { ...planOf(settings), conferences: [] },
+    variables: isCrowded ? CAPACITY_VARIABLES : {},
     delay,
     nodes,
     profile: isCurrent ? settings.profile : null,
   };
+  if (parts.includes("browser")) buildPages(build);
   await failures.run(title, () => Cluster.run(options, play));
   return samples;
 }

@@ -10,9 +10,11 @@ export interface Seating {
   readonly people: readonly { readonly ref: string; readonly country: string }[];
 }
 
-/** The round tables of five conferences. */
+/** The round tables of all conferences. */
 export interface Seatings {
   readonly regions: readonly Seating[];
+  /** Conferences like that of `regions`, which play at the same time. */
+  readonly crowd: readonly (readonly Seating[])[];
   /** A room that is larger than any region. */
   readonly plenary: Seating;
   /** A room that new countries can join. */
@@ -23,7 +25,7 @@ export interface Seatings {
   readonly split: { readonly plenary: Seating; readonly regions: readonly Seating[] };
 }
 
-export function seatingsOf({ countries, phones, bursts, joining }: Plan): Seatings {
+export function seatingsOf({ countries, phones, conferences, bursts, joining }: Plan): Seatings {
   const countriesBefore = (room: number): number => sum(countries.slice(0, room));
   const phonesBefore = (room: number): number => Math.round((countriesBefore(room) * phones) / sum(countries));
   const seatRegions = (prefix: string): Seating[] =>
@@ -42,6 +44,7 @@ export function seatingsOf({ countries, phones, bursts, joining }: Plan): Seatin
   };
   return {
     regions: seatRegions("region"),
+    crowd: Array.from({ length: Math.max(0, ...conferences) }, (_, index) => seatRegions(`c${index + 1}r`)),
     split: { plenary: whole, regions: parts },
     plenary: seat("plenary", COUNTRY_CODES.slice(0, bursts.delegations)),
     joinable: seat("joinable", COUNTRY_CODES.slice(-1)),
@@ -53,8 +56,8 @@ export function seatingsOf({ countries, phones, bursts, joining }: Plan): Seatin
   };
 }
 
-export function conferenceFilesOf({ regions, plenary, joinable, awaiting, split }: Seatings): object[] {
-  const files = [regions, [plenary], [joinable], [awaiting]].map(conferenceFile);
+export function conferenceFilesOf({ regions, crowd, plenary, joinable, awaiting, split }: Seatings): object[] {
+  const files = [regions, [plenary], [joinable], [awaiting], ...crowd].map(conferenceFile);
   return [...files, fileToSplit(split, files.length)];
 }
 

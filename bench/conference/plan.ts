@@ -8,6 +8,12 @@ export const FULL = {
   minute: { milliseconds: 60_000, ideas: 60, supports: 240, comments: 30 },
   /** How often the quiet room goes through its share of that minute, and the least time between its taps. */
   quiet: { rounds: 3, milliseconds: 120 },
+  /** How many conferences play the busy minute on one node at the same time, in each step. */
+  conferences: [1, 6, 10],
+  /** The time between the votes that a browser draws, and how often a slow phone opens its link. */
+  browser: { milliseconds: 500, links: 3 },
+  /** How many copies of all rows make the database large, and how often each job runs on it. */
+  large: { copies: 100, rounds: 5 },
   /** `delegations` answer a straw poll and a ranking. */
   bursts: { rounds: 2, ideas: 150, comments: 50, delegations: 190 },
   /** How long votes are measured without anything beside them. */
@@ -31,6 +37,9 @@ export const SHORT: Plan = {
   arrivingAtOnce: 6,
   minute: { milliseconds: 1_500, ideas: 4, supports: 8, comments: 2 },
   quiet: { rounds: 1, milliseconds: 10 },
+  conferences: [1, 2],
+  browser: { milliseconds: 10, links: 1 },
+  large: { copies: 1, rounds: 1 },
   bursts: { rounds: 1, ideas: 6, comments: 4, delegations: 5 },
   quietVoteMilliseconds: 200,
   signIns: { rounds: 1, people: 4 },

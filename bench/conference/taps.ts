@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
+import { EventEmitter, once } from "node:events";
 import type { Device } from "../device.js";
 import type { Room, WithId } from "./room.js";
 import type { Venue } from "./venue.js";
@@ -13,20 +13,29 @@ interface Eligible extends WithId {
   readonly delegation: { readonly country: { readonly code: string } };
 }
 
+/** From the request to the chair's socket. */
+export interface Delay {
+  readonly kind: TapKind;
+  readonly milliseconds: number;
+}
+
 /** What the phones of a room do. Each tap resolves when its event has reached the chair. */
 export class Taps {
-  /** From the request to the chair's socket. */
-  readonly delays: { readonly kind: TapKind; readonly milliseconds: number }[] = [];
+  readonly delays: Delay[] = [];
   /** The confirmed idempotency keys of each ballot. */
   private readonly votes = new Map<string, string[]>();
   private readonly received: { readonly message: string; readonly at: number }[] = [];
+  private readonly arrivals = new EventEmitter().setMaxListeners(0);
   private turn = 0;
 
   constructor(
     private readonly venue: Venue,
     readonly room: Room,
   ) {
-    room.chair.onEvent = (message) => this.received.push({ message, at: performance.now() });
+    room.chair.onEvent = (message) => {
+      this.received.push({ message, at: performance.now() });
+      this.arrivals.emit("event");
+    };
   }
 
   /** Returns the phone that has tapped. */
@@ -80,9 +89,11 @@ export class Taps {
     const earlier = this.received.length;
     const text = await this.venue.attempt(send());
     if (text === null) return;
-    for (const end = performance.now() + LONGEST_WAIT_MS; performance.now() < end; await sleep(10)) {
+    const signal = AbortSignal.timeout(LONGEST_WAIT_MS);
+    while (!signal.aborted) {
       const event = this.received.slice(earlier).find(({ message }) => message.includes(text));
       if (event) return void this.delays.push({ kind, milliseconds: event.at - sentAt });
+      await once(this.arrivals, "event", { signal }).catch(() => undefined);
     }
     throw new Error(`The event of a confirmed ${kind} has not reached the chair.`);
   }

@@ -17,7 +17,6 @@ export class Venue {
   readonly measurements: Measurement[] = [];
   /** The errors of requests that may fail without ending their part. */
   readonly failedRequests: string[] = [];
-  quietTaps: readonly { readonly kind: string; readonly milliseconds: number }[] = [];
   /** What the arrival at the regions has cost. */
   arrival: Cost | undefined;
   readonly seatings: Seatings;
@@ -34,7 +33,7 @@ export class Venue {
     return (this.regionRooms ??= this.arrive());
   }
 
-  async room(name: Exclude<keyof Seatings, "regions" | "split">): Promise<Room> {
+  async room(name: "plenary" | "joinable" | "awaiting"): Promise<Room> {
     if (!this.otherRooms.has(name)) {
       const room = await Room.open(this.cluster, this.seatings[name]);
       await fillRooms([room], this.plan.arrivingAtOnce);

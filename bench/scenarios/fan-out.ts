@@ -12,8 +12,10 @@ interface Plan {
   readonly sizes: readonly number[];
   /** Numbers of events per tick. */
   readonly bursts: readonly number[];
-  /** Deliveries per sample. */
+  /** The least deliveries per sample. */
   readonly deliveries: number;
+  /** The least ticks per sample. In a shorter one, the compiler or the garbage collector can double the CPU time. */
+  readonly ticks: number;
 }
 
 /** The results of one server in one round, for one number of sockets and one number of events per tick (burst). */
@@ -31,13 +33,13 @@ interface Sample {
   readonly sink: number;
 }
 
-const FULL: Plan = { rounds: 5, sizes: [100, 1_000, 5_000], bursts: [1, 4, 16], deliveries: 30_000 };
-const SHORT: Plan = { rounds: 1, sizes: [100], bursts: [1, 16], deliveries: 1_000 };
+const FULL: Plan = { rounds: 3, sizes: [1_000, 5_000], bursts: [1, 16], deliveries: 30_000, ticks: 40 };
+const SHORT: Plan = { rounds: 1, sizes: [100], bursts: [1, 16], deliveries: 1_000, ticks: 2 };
 const WARM_UP_BURST = 8;
 const { raw, corked, stock, mercurius, rotunda } = SERVERS;
 const ALL = [raw, rotunda, corked, stock, mercurius];
-/** With 5,000 sockets, Mercurius is measured only in these rounds, because it takes long. */
-const LARGE_ROUNDS = 2;
+/** These execute each event for each socket, so a sample with more than 1,000 sockets would take them minutes. */
+const SLOW = [stock, mercurius];
 
 async function run(settings: Settings): Promise<Outcome> {
   const plan = settings.short ? SHORT : FULL;
@@ -49,7 +51,7 @@ async function run(settings: Settings): Promise<Outcome> {
     for (let round = 0; round < (settings.rounds ?? plan.rounds); round += 1)
       for (const sockets of plan.sizes)
         for (const definition of alternateOrder(selectServers(settings, ALL), round)) {
-          if (sockets > 1_000 && round >= LARGE_ROUNDS && definition === mercurius) continue;
+          if (sockets > 1_000 && SLOW.some((slow) => slow === definition)) continue;
           await failures.run(definition.name, async () => {
             const server = await MeasuredServer.open(definition, sink, { frameBytes });
             try {
@@ -73,7 +75,7 @@ async function measure(server: MeasuredServer, sockets: number, round: number, p
   // Warms up the compiler.
   for (let tick = ticksFor(plan.deliveries, WARM_UP_BURST); tick > 0; tick -= 1) await server.tick(WARM_UP_BURST);
   for (const burst of plan.bursts) {
-    const ticks = ticksFor(plan.deliveries, burst);
+    const ticks = Math.max(plan.ticks, ticksFor(plan.deliveries, burst));
     for (let tick = ticksFor(plan.deliveries / 4, burst); tick > 0; tick -= 1) await server.tick(burst);
     samples.push(await measureSample(server, { sockets, burst, ticks, round, commandOverhead }));
   }

@@ -1,6 +1,7 @@
 // Covers: migrations/ platform/database/
 import { expect, it } from "@jest/globals";
 import pg from "pg";
+import { multiplyRows } from "../../bench/multiply-rows.js";
 import { buildConference } from "../support/conference.js";
 import { LOG_STATEMENTS } from "../support/log-statements.mjs";
 import { followRoundTable, openBallot, openRoundTable } from "../support/open-round-table.js";
@@ -53,7 +54,7 @@ it("no prepared statement of a sitting reads a whole table when the database has
   try {
     // The server never sees the copies.
     await client.query("BEGIN");
-    const large = await multiplyRows(client);
+    const large = [...(await multiplyRows(client, COPIES))].filter(([, rows]) => rows > LARGE).map(([table]) => table);
     expect(large).toEqual(expect.arrayContaining(["vote", "comment", "live_event", "sign_in_session", "trail_entry"]));
     const problems: string[] = [];
     for (const statement of statements)
@@ -64,31 +65,6 @@ it("no prepared statement of a sitting reads a whole table when the database has
     await client.end();
   }
 });
-
-/** Copies all rows, with other ids and hashes. Returns the tables that are large then. */
-async function multiplyRows(client: pg.Client): Promise<string[]> {
-  await client.query("SET LOCAL session_replication_role = replica");
-  const { rows } = await client.query(
-    `SELECT table_name AS name, string_agg(quote_ident(column_name), ', ') AS columns, string_agg(CASE data_type
-       WHEN 'uuid' THEN format('md5(%I || '' '' || copy)::uuid', column_name)
-       WHEN 'bytea' THEN format('CASE WHEN length(%1$I) = 32 THEN sha256(%1$I || int4send(copy)) ELSE %1$I END', column_name)
-       ELSE quote_ident(column_name) END, ', ') AS copies,
-       EXISTS (SELECT FROM pg_index WHERE indrelid = quote_ident(table_name)::regclass AND NOT indimmediate) AS deferred
-     FROM information_schema.columns JOIN information_schema.tables USING (table_schema, table_name)
-     WHERE table_schema = 'public' AND table_type = 'BASE TABLE' AND is_generated = 'NEVER'
-     GROUP BY table_name HAVING bool_or(data_type = 'uuid')`,
-  );
-  const large: string[] = [];
-  for (const { name, columns, copies, deferred } of rows) {
-    const { rowCount } = await client.query(
-      `INSERT INTO "${name}" (${columns}) SELECT ${copies} FROM generate_series(1, ${COPIES}) copy, "${name}"
-       ${deferred ? "" : "ON CONFLICT DO NOTHING"}`,
-    );
-    if (rowCount! > LARGE) large.push(name);
-  }
-  await client.query("ANALYZE");
-  return large;
-}
 
 /** Returns the plan that a connection keeps. */
 async function genericPlanOf(client: pg.Client, statement: string): Promise<any> {
