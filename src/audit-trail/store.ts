@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import { KEEP_PLANS, queryPrepared } from "../platform/database/prepared-statements.js";
+import { queryPrepared } from "../platform/database/prepared-statements.js";
 import { TIMESTAMP_FORMAT } from "../event-log/audit-rows.js";
 import type { Json } from "../platform/kernel/json.js";
 import type { ChainedEntry, Head } from "./trail-entry.js";
@@ -30,7 +30,7 @@ export async function tryLockTrail(tx: EntityManager, scopeId: string): Promise<
   const [row]: { locked: boolean }[] = await queryPrepared(
     tx,
     "try_lock_trail",
-    `SELECT pg_try_advisory_xact_lock(hashtextextended('trail ' || $1::text, 0)) AS locked, ${KEEP_PLANS}`,
+    "SELECT pg_try_advisory_xact_lock(hashtextextended('trail ' || $1::text, 0)) AS locked",
     [scopeId],
   );
   return row!.locked;

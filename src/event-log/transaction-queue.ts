@@ -1,6 +1,6 @@
 import { LOCKING_BATCHES } from "../platform/database/connection-shares.js";
 import { isTemporary } from "../platform/database/errors.js";
-import { BatchQueue, type Outcome } from "../platform/kernel/batch-queue.js";
+import { type BatchPacing, BatchQueue, type Outcome } from "../platform/kernel/batch-queue.js";
 import type { Transaction, Transactions } from "./transactions.js";
 
 /**
@@ -10,7 +10,7 @@ import type { Transaction, Transactions } from "./transactions.js";
 export function transactionQueue<Request, Result>(
   transactions: Transactions,
   record: (tx: Transaction, subjectId: string, requests: readonly Request[]) => Promise<Outcome<Result>[]>,
-  { kind = "ahead", delayMilliseconds = 0 }: { kind?: "urgent" | "ahead"; delayMilliseconds?: number | undefined } = {},
+  { kind = "ahead", ...pacing }: BatchPacing<Request> & { kind?: "urgent" | "ahead" } = {},
 ): BatchQueue<Request, Result> {
   const recordBatch = async (subjectId: string, requests: readonly Request[]): Promise<Outcome<Result>[]> => {
     try {
@@ -24,5 +24,5 @@ export function transactionQueue<Request, Result>(
     for (const request of requests) outcomes.push(...(await recordBatch(subjectId, [request])));
     return outcomes;
   };
-  return new BatchQueue(recordBatch, { ...LOCKING_BATCHES, delayMilliseconds });
+  return new BatchQueue(recordBatch, { ...LOCKING_BATCHES, ...pacing });
 }

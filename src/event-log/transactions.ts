@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { EntityManager } from "typeorm";
 import type { TransactionKind } from "../platform/database/connection-shares.js";
 import type { Database, Reader } from "../platform/database/database.js";
-import { queryPrepared } from "../platform/database/prepared-statements.js";
+import { inOneRoundTrip, queryPrepared } from "../platform/database/prepared-statements.js";
 import type { Json } from "../platform/kernel/json.js";
 import { type AuditedContent, ContentChanges } from "./audit-content.js";
 import { type AuditedTable, type AuditRow, toAuditRow } from "./audit-rows.js";
@@ -16,10 +16,17 @@ interface Collected {
   /** Rows for the audit trail, by table. */
   readonly auditRows: { [table: string]: readonly AuditRow[] };
   readonly content: ContentChanges;
+  readonly lastSteps: (() => Promise<unknown>)[];
   readonly callbacks: (() => void)[];
 }
 
-const nothingCollected = (): Collected => ({ events: [], auditRows: {}, content: new ContentChanges(), callbacks: [] });
+const nothingCollected = (): Collected => ({
+  events: [],
+  auditRows: {},
+  content: new ContentChanges(),
+  lastSteps: [],
+  callbacks: [],
+});
 
 /** A transaction that `Transactions` runs. It collects events and rows for the audit trail. */
 export class Transaction extends EntityManager {
@@ -106,6 +113,11 @@ export class Transaction extends EntityManager {
     }
   }
 
+  /** Runs a step whose result nobody needs at the end, in the round trip that stores the events. See `inOneRoundTrip`. */
+  beforeEvents(step: () => Promise<unknown>): void {
+    this.collected.lastSteps.push(step);
+  }
+
   /** Calls `callback` after the commit, and never if the transaction is rolled back. */
   afterCommit(callback: () => void): void {
     this.collected.callbacks.push(callback);
@@ -148,11 +160,8 @@ export class Transactions implements Reader {
       const changes = await collected.content.read(tx);
       if (changes.length > 0) collected.auditRows["content"] = changes;
       const events = withAuditRows(collected);
-      if (events.length > 0) {
-        const { stored, isTrailClosed } = await appendEvents(tx, events, tx.actorId);
-        if (isTrailClosed) this.checkAfterTrail?.(events);
-        tx.afterCommit(() => this.transport.publish(stored));
-      }
+      const steps = collected.lastSteps.map((step) => step());
+      await inOneRoundTrip([...steps, this.store(tx, events)]);
       return { value: result, callbacks: collected.callbacks };
     }, kind);
     for (const callback of callbacks) callback();
@@ -174,6 +183,13 @@ export class Transactions implements Reader {
       if (error instanceof RolledBack) return error.value as T;
       throw error;
     }
+  }
+
+  private async store(tx: Transaction, events: readonly NewEvent[]): Promise<void> {
+    if (events.length === 0) return;
+    const { stored, isTrailClosed } = await appendEvents(tx, events, tx.actorId);
+    if (isTrailClosed) this.checkAfterTrail?.(events);
+    tx.afterCommit(() => this.transport.publish(stored));
   }
 }
 

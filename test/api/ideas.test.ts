@@ -193,6 +193,13 @@ describe("hidden names", () => {
       expect(await chair.mutate(name, { ...key, hidesNames: false })).toMatchObject({ reason: "IDEAS_POSTED" });
   });
 
+  it("let even a lone support wait for others, with which it would share an event", async () => {
+    const ideaId = await postIdea(zambia, await newBreakout({ hidesNames: true }), "One");
+    const sentAt = performance.now();
+    await expectSuccess(support(kenya, ideaId));
+    expect(performance.now() - sentAt).toBeGreaterThan(95);
+  });
+
   /** Two authors do the same. Whoever is not staff must receive the same, apart from ids and times. */
   it("make the ideas of two delegations look the same in all fields and events, except to staff", async () => {
     const IDEA = `kind body locale supportCount isEnteredByStaff isOurs answerPart { id } delegation { id } supporters { id }`;

@@ -2,6 +2,7 @@
 import { expect, it } from "@jest/globals";
 import pg from "pg";
 import { multiplyRows } from "../../bench/multiply-rows.js";
+import { KEEP_PLANS } from "../../src/platform/database/plan-keeping-client.js";
 import { buildConference } from "../support/conference.js";
 import { LOG_STATEMENTS } from "../support/log-statements.mjs";
 import { followRoundTable, openBallot, openRoundTable } from "../support/open-round-table.js";
@@ -70,7 +71,8 @@ it("no prepared statement of a sitting reads a whole table when the database has
 async function genericPlanOf(client: pg.Client, statement: string): Promise<any> {
   const parameters = new Set(statement.match(/\$\d+/g)).size;
   const values = parameters > 0 ? `(${Array(parameters).fill("NULL").join()})` : "";
-  await client.query(`DEALLOCATE ALL; SET LOCAL plan_cache_mode = force_generic_plan; PREPARE tested AS ${statement}`);
+  const settings = Object.entries(KEEP_PLANS).map(([name, value]) => `SET LOCAL ${name} = ${value}`);
+  await client.query(`DEALLOCATE ALL; ${settings.join("; ")}; PREPARE tested AS ${statement}`);
   return (await client.query(`EXPLAIN (FORMAT JSON) EXECUTE tested${values}`)).rows[0]["QUERY PLAN"][0].Plan;
 }
 

@@ -2,7 +2,7 @@
 import { beforeAll, expect, it } from "@jest/globals";
 import { DataSource } from "typeorm";
 import { countBallot } from "../../src/domain/ballot/ballot-counts.js";
-import { KEEP_PLANS } from "../../src/platform/database/prepared-statements.js";
+import { poolOptions } from "../../src/platform/database/pool-options.js";
 import { buildConference } from "../support/conference.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
@@ -17,16 +17,16 @@ beforeAll(async () => {
     await server.sql(`ALTER TABLE ${name} SET (autovacuum_enabled = false)`);
 });
 
-it.each([
-  ["for a query", "1"],
-  ["after a vote", KEEP_PLANS],
-])("reads each seat only once to count the turnout %s, also directly after an import", async (_when, settings) => {
+it("reads each seat only once to count the turnout, also directly after an import", async () => {
   const roundTable = await openRoundTable(await buildConference(server, { africanDelegations: DELEGATIONS }));
   const ballotId = await openBallot(roundTable);
-  const source = await new DataSource({ type: "postgres", url: server.databaseUrl }).initialize();
+  const source = await new DataSource({
+    type: "postgres",
+    url: server.databaseUrl,
+    extra: poolOptions(1),
+  }).initialize();
   try {
     await source.transaction(async (tx) => {
-      await tx.query(`SELECT ${settings}`);
       expect((await countBallot(tx, ballotId)).turnout.present).toBe(DELEGATIONS);
       const [{ rows }] = await tx.query(
         "SELECT sum(seq_tup_read + idx_tup_fetch)::int AS rows FROM pg_stat_xact_user_tables",

@@ -1,9 +1,9 @@
 /**
  * Makes a server log the SQL statements that it sends, each as a JSON line with "statement", "connection" and, if it is
- * prepared, "name". For tests that count statements: `useServer({ NODE_OPTIONS: LOG_STATEMENTS })`.
+ * prepared, "name". "isPipelined" says that a prepared one did not wait for the one before it. For tests that count statements: `useServer({ NODE_OPTIONS: LOG_STATEMENTS })`.
  *
  * The query of the job `advancePlans` is logged only once. It runs every 50 ms and names many tables, so it would
- * change the counts by chance.
+ * change the counts by chance. Those with which `PlanKeepingClient` switches its settings are left out.
  */
 import pg from "pg";
 
@@ -17,7 +17,14 @@ if (process.env.NODE_OPTIONS?.includes(LOG_STATEMENTS)) {
     if (isClock && hasLoggedClock) return query.apply(this, args);
     hasLoggedClock ||= isClock;
     const statement = typeof args[0] === "string" ? args[0] : args[0]?.text;
-    process.stderr.write(`${JSON.stringify({ statement, name: args[0]?.name, connection: this.processID })}\n`);
+    if (/^(RESET|SET) plan_cache_mode/.test(statement)) return query.apply(this, args);
+    const line = {
+      statement,
+      name: args[0]?.name,
+      connection: this.processID,
+      isPipelined: Boolean(args[0]?.name) && !this.readyForQuery,
+    };
+    process.stderr.write(`${JSON.stringify(line)}\n`);
     return query.apply(this, args);
   };
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import { BatchQueue, type Outcome } from "../../src/platform/kernel/batch-queue.js";
 
 interface Job {
@@ -63,12 +63,40 @@ describe("BatchQueue", () => {
       sizes.push(items.length);
       return items.map((value) => ({ value }));
     };
-    const batches = new BatchQueue<number, number>(work, { maximumBatchSize: 4, delayMilliseconds: 30 });
+    const batches = new BatchQueue<number, number>(work, { maximumBatchSize: 4, delayOf: () => 30 });
     const results = [batches.run("a", 1), batches.run("a", 2)];
     await settle();
     results.push(...[3, 4, 5].map((item) => batches.run("a", item)));
     expect(await Promise.all(results)).toEqual([1, 2, 3, 4, 5]);
     expect(sizes).toEqual([4, 1]);
+  });
+
+  it("starts the first item after a quiet moment at once, and paces those that follow", async () => {
+    jest.useFakeTimers();
+    try {
+      const start = performance.now();
+      const batches: [number, readonly number[]][] = [];
+      const work = async (_key: string, items: readonly number[]): Promise<Outcome<number>[]> => {
+        batches.push([performance.now() - start, items]);
+        return items.map((value) => ({ value }));
+      };
+      const delayOf = (item: number): number => (item < 1_000 ? 0 : 100);
+      const queue = new BatchQueue(work, { maximumBatchSize: 9, intervalMilliseconds: 100, delayOf });
+      for (const at of [0, 30, 60, 150, 400, 1_000, 1_050]) {
+        await jest.advanceTimersByTimeAsync(start + at - performance.now());
+        void queue.run("a", at);
+      }
+      await jest.runAllTimersAsync();
+      expect(batches).toEqual([
+        [0, [0]],
+        [100, [30, 60]],
+        [200, [150]],
+        [400, [400]],
+        [1_100, [1_000, 1_050]],
+      ]);
+    } finally {
+      jest.useRealTimers();
+    }
   });
 
   it("limits the size of a batch, and runs different keys in parallel", async () => {

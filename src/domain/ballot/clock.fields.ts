@@ -1,5 +1,6 @@
 import { Ctx, Query, Resolver } from "type-graphql";
 import type { Reader } from "../../platform/database/database.js";
+import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 
@@ -17,6 +18,8 @@ export class ClockResolver {
 
 /** Returns the current database time, even within an older snapshot. Not batched, so that each value is fresh. */
 async function databaseTime(reader: Reader): Promise<Date> {
-  const [row]: { now: Date }[] = await reader.read((tx) => tx.query("SELECT clock_timestamp() AS now"));
+  const [row] = await reader.read((tx) =>
+    queryPrepared<{ now: Date }>(tx, "database_time", "SELECT clock_timestamp() AS now", []),
+  );
   return row!.now;
 }

@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import { leaveReserve } from "../../platform/database/connection-shares.js";
-import { columnsOf, KEEP_PLANS, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
+import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import { readRules, type Rules, type StoredRules } from "../conference/rule-set.rules.js";
 import { type Admission, type AdmissionRow, admissionsOf, toAdmission } from "../round-table/admission.policy.js";
 import type { RoundTableState } from "../round-table/round-table.entity.js";
@@ -73,7 +73,7 @@ const SHARED_LOCK = "advisory_xact_lock_shared(hashtextextended(a.round_table_id
 // lock is shared, so revoking an admission waits for running votes and the other way round. The lock of the row makes
 // votes and the close run one after the other. People who are not admitted lock nothing.
 const lockStatement = (columns: string, ifLocked: "skip" | "wait"): string => `
-  SELECT ${columns}, r.rules, ${KEEP_PLANS} FROM ballot b JOIN rule_set r ON r.id = b.rule_set_id
+  SELECT ${columns}, r.rules FROM ballot b JOIN rule_set r ON r.id = b.rule_set_id
   WHERE b.id = $1 AND (
     SELECT ${ifLocked === "skip" ? `count(*) FILTER (WHERE pg_try_${SHARED_LOCK})` : `count(pg_${SHARED_LOCK})`}
     FROM (SELECT round_table_id FROM (${ADMISSIONS_OF_VOTERS}) all_admitted LIMIT 1) a

@@ -20,17 +20,22 @@ export class IdeaAuthors {
   ) {}
 
   /** The other methods take only these delegations. */
-  static async read(tx: EntityManager, breakout: Breakout, delegationIds: readonly string[]): Promise<IdeaAuthors> {
-    const rows = await queryPrepared<Author>(
+  static async read(
+    tx: EntityManager,
+    breakout: Pick<Breakout, "id" | "roundTableId">,
+    delegationIds: readonly string[],
+  ): Promise<IdeaAuthors> {
+    const rows = await queryPrepared<Author & { posted_count: number }>(
       tx,
       "idea_authors",
       `SELECT k.id, (SELECT count(*)::int FROM idea WHERE breakout_id = $1 AND delegation_id = k.id) AS idea_count,
          (SELECT count(*) > 0 FROM seat s JOIN delegation d ON d.id = s.delegation_id
-          WHERE s.round_table_id = $2 AND d.id = k.id AND s.ended_at IS NULL AND d.kind = 'MEMBER') AS is_seated
+          WHERE s.round_table_id = $2 AND d.id = k.id AND s.ended_at IS NULL AND d.kind = 'MEMBER') AS is_seated,
+         (SELECT posted_count FROM breakout WHERE id = $1) AS posted_count
        FROM unnest($3::uuid[]) k(id)`,
       [breakout.id, breakout.roundTableId, [...new Set(delegationIds)]],
     );
-    return new IdeaAuthors(new Map(rows.map((row) => [row.id, row])), breakout.postedCount);
+    return new IdeaAuthors(new Map(rows.map((row) => [row.id, row])), rows[0]?.posted_count ?? 0);
   }
 
   /** Returns the delegation if the viewer may post for it. */

@@ -1,6 +1,6 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import type { Reader } from "../../platform/database/database.js";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import { inOneRoundTrip, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { joinKey } from "../../platform/graphql/context.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
@@ -23,19 +23,28 @@ interface Support {
   readonly ideaId: string;
   readonly isSupported: boolean;
   readonly expectedVersion: number | null;
+  readonly hidesNames: boolean;
 }
 
 type Change = { ideaId: string; delegationId: string; isSupported: boolean };
 
+const INTERVAL_MS = 100;
+
 /**
  * Records the support of ideas, which a whole room sends at once. The requests of a tenth of a second share a transaction
- * and an event, so the number of events does not grow with the room.
+ * and an event, so the number of events does not grow with the room. The first after a quiet moment does not wait, unless
+ * names are hidden: an event of its own could tell those who watch a delegate which idea that was.
  */
 export class IdeaSupportService {
   private readonly queue: RoomQueue<Support, Idea>;
 
   constructor(private readonly transactions: Transactions) {
-    this.queue = new RoomQueue(transactions, { subject: Breakout, delayMilliseconds: 100, prepare: prepareSupport });
+    this.queue = new RoomQueue(transactions, {
+      subject: Breakout,
+      intervalMilliseconds: INTERVAL_MS,
+      delayOf: ({ hidesNames }) => (hidesNames ? INTERVAL_MS : 0),
+      prepare: prepareSupport,
+    });
   }
 
   /** Safe to repeat. */
@@ -44,15 +53,19 @@ export class IdeaSupportService {
     const ideaId = requireId(input.ideaId);
     // People who are not admitted must not make the round table wait.
     const [found] = await this.transactions.read((tx) =>
-      queryPrepared<{ breakoutId: string }>(tx, "idea_if_admitted", FIND, [viewer.accountId, ideaId]),
+      queryPrepared<{ breakoutId: string; hidesNames: boolean }>(tx, "idea_if_admitted", FIND, [
+        viewer.accountId,
+        ideaId,
+      ]),
     );
     if (!found) return refuse(new NotFound());
-    return this.queue.run(viewer, found.breakoutId, { ideaId, isSupported, expectedVersion });
+    const { breakoutId, hidesNames } = found;
+    return this.queue.run(viewer, breakoutId, { ideaId, isSupported, expectedVersion, hidesNames });
   }
 }
 
 const FIND = `
-  SELECT breakout_id AS "breakoutId" FROM idea i
+  SELECT breakout_id AS "breakoutId", (SELECT hides_names FROM breakout WHERE id = i.breakout_id) AS "hidesNames" FROM idea i
   WHERE id = $2 AND EXISTS (${ADMISSIONS} AND t.id = i.round_table_id)`;
 
 // Returns only real changes. The list names each pair once, so the two parts touch different rows.
@@ -75,14 +88,16 @@ async function prepareSupport(
   tx: Transaction,
   { subjectId, roundTable, requests }: RoomBatch<Support>,
 ): Promise<Recorder<Support, Idea>> {
-  const breakout = await lockBreakoutRow(tx, subjectId);
   const reader: Reader = { read: (work) => work(tx) };
   const ideaIds = [...new Set(requests.map(({ item }) => item.ideaId))];
-  const ideas = await shownIdeaById(reader, ideaIds);
-  const wordings = requests.some(({ item }) => item.expectedVersion !== null) ? await wordingOf(reader, ideaIds) : [];
   // Support is limited by the number of ideas, unless it is taken back.
   const takenBack = requests.filter(({ item }) => !item.isSupported);
-  const rates = await lockRates(tx, takenBack, "ideas", RATES.ideas);
+  const [breakout, ideas, wordings, rates] = await inOneRoundTrip([
+    lockBreakoutRow(tx, subjectId),
+    shownIdeaById(reader, ideaIds),
+    wordingOf(reader, requests.some(({ item }) => item.expectedVersion !== null) ? ideaIds : []),
+    lockRates(tx, takenBack, "ideas", RATES.ideas),
+  ]);
   const wanted = new Map<string, Change>();
   return {
     decide({ admission, item: { ideaId, isSupported, expectedVersion } }) {
@@ -96,11 +111,13 @@ async function prepareSupport(
       return idea;
     },
     async write() {
-      await rates.write();
       const columns = (["ideaId", "delegationId", "isSupported"] as const).map((key) =>
         [...wanted.values()].map((change) => change[key]),
       );
-      const changes = await queryPrepared<Change>(tx, "write_idea_support", WRITE, columns);
+      const [, changes] = await inOneRoundTrip([
+        rates.write(),
+        queryPrepared<Change>(tx, "write_idea_support", WRITE, columns),
+      ]);
       if (changes.length > 0) tx.publish(IdeaSupportChangedEvent, roundTable.id, { ...keysOf(breakout), changes });
     },
   };

@@ -1,5 +1,6 @@
 import type { Transaction } from "../../event-log/transactions.js";
 import { AnswerPart, BureauAnswer } from "../../extensions/consultation/bureau-answer.entity.js";
+import { inOneRoundTrip } from "../../platform/database/prepared-statements.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { findAllIn, rowBy } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
@@ -44,13 +45,15 @@ export async function prepareIdeas(
   { subjectId: breakoutId, roundTable, requests }: RoomBatch<SentIdea>,
 ): Promise<Recorder<SentIdea, PostedIdea>> {
   const items = requests.map(({ item }) => item);
-  const breakout = await lockBreakoutRow(tx, breakoutId);
-  const keys = await readKeys(tx, "postIdea", items);
-  const batch = await findAllIn(tx, shownIdeaById, keys.resultIds);
   const authorIds = requests.flatMap(({ item, admission }) => item.forId ?? memberDelegationOf(admission) ?? []);
-  const authors = await IdeaAuthors.read(tx, breakout, authorIds);
+  const [breakout, keys, authors, rates] = await inOneRoundTrip([
+    lockBreakoutRow(tx, breakoutId),
+    readKeys(tx, "postIdea", items),
+    IdeaAuthors.read(tx, { id: breakoutId, roundTableId: roundTable.id }, authorIds),
+    lockRates(tx, requests, "ideas", RATES.ideas),
+  ]);
+  const batch = await findAllIn(tx, shownIdeaById, keys.resultIds);
   const partOwners = await ownersOfAnswerParts(tx, items);
-  const rates = await lockRates(tx, requests, "ideas", RATES.ideas);
   const accepted = new Map<string, Accepted>();
   return {
     decide({ accountId, admission, item }) {
@@ -81,9 +84,12 @@ export async function prepareIdeas(
     },
     async write() {
       if (accepted.size === 0) return;
-      await keys.write();
-      await rates.write();
-      for (const idea of await store(tx, breakout, [...accepted.values()])) batch.set(idea.id, idea);
+      const [, , ideas] = await inOneRoundTrip([
+        keys.write(),
+        rates.write(),
+        store(tx, breakout, [...accepted.values()]),
+      ]);
+      for (const idea of ideas) batch.set(idea.id, idea);
     },
   };
 }
@@ -91,8 +97,10 @@ export async function prepareIdeas(
 /** Each event carries the rows of its own idea, so that the audit trail shows who wrote them. */
 async function store(tx: Transaction, breakout: Breakout, accepted: readonly Accepted[]): Promise<Idea[]> {
   const [ideas, wordings] = [accepted.map(({ idea }) => idea), accepted.map(({ wording }) => wording)];
-  const inserted = await insertIdeas(tx, breakout, ideas);
-  const wordingRows = await insertWordings(tx, wordings);
+  const [inserted, wordingRows] = await inOneRoundTrip([
+    insertIdeas(tx, breakout, ideas),
+    insertWordings(tx, wordings),
+  ]);
   return accepted.map(({ accountId: by, idea: { id: ideaId } }) => {
     const { idea, auditRow } = inserted.get(ideaId)!;
     const record = { idea: [auditRow], idea_wording: [wordingRows.get(ideaId)!] };

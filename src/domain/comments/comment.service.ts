@@ -1,14 +1,14 @@
 import type { EntityManager } from "typeorm";
 import { type AuditRow, auditRowOf, toAuditRow } from "../../event-log/audit-rows.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
+import { columnsOf, inOneRoundTrip, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import type { Written } from "../../platform/database/written.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
+import { claimIdempotencyKey, readKeys } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { NoticeKind } from "../notices/notice.entity.js";
 import { notifyDelegations } from "../notices/notify-about-corrections.js";
@@ -50,37 +50,46 @@ export class CommentService {
     const audience = input.audience ?? CommentAudience.BODY;
     const locale = input.locale ?? null;
     const anchor = readAnchor(input);
+    // Absent values add no key, so that a node of the previous release recognises a retry.
+    const values = { recommendationId, parentId, body, audience, ...anchor, ...(locale && { locale }) };
+    const request = { viewer, key, values };
     return this.transactions.run(viewer, async (tx) => {
       const recommendation = await findIn(tx, shownRecommendationById, recommendationId);
       if (!recommendation) return refuse(new NotFound());
       const { roundTable, admission } = await lockRoundTable(tx, viewer, recommendation.roundTableId);
-      await lockCommentsOf(tx, recommendationId);
+      const [, keys] = await inOneRoundTrip([
+        lockCommentsOf(tx, recommendationId),
+        readKeys(tx, "postComment", [request]),
+      ]);
 
-      const id = uuidv7();
-      // Absent values add no key, so that a node of the previous release recognises a retry.
-      const values = { recommendationId, parentId, body, audience, ...anchor, ...(locale && { locale }) };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "postComment", key, values, id);
+      const earlierId = keys.findResult(request);
       if (earlierId) return tx.findOneByOrFail(Comment, { id: earlierId });
       if (!mayComment(admission)) refuseViewer("OBSERVERS_EXCLUDED", "Observers cannot post comments.");
       requireNotOver(roundTable);
       const parent = parentId ? await tx.findOneBy(Comment, { id: parentId, recommendationId }) : null;
       if (parentId && (!parent || !mayReadComment(viewerRoleOf(admission), parent))) return refuse(new NotFound());
       const quoteLocale = anchor && (await checkAnchor(tx, recommendationId, anchor, locale));
-      await limitRate(tx, admission, "comments", this.rate);
+      const mentions = await readMentions(tx, roundTable.id, body);
 
-      const { comment, auditRow } = await insertComment(tx, {
-        id,
-        roundTableId: roundTable.id,
-        recommendationId,
-        parentId: parent && (parent.parentId ?? parent.id),
-        authorId: admission.participationId,
-        body,
-        audience,
-        locale,
-        ...anchor,
-        quoteLocale,
-        mentions: await readMentions(tx, roundTable.id, body),
-      });
+      const id = uuidv7();
+      keys.claim(request, id);
+      const [, , { comment, auditRow }] = await inOneRoundTrip([
+        keys.write(),
+        limitRate(tx, admission, "comments", this.rate),
+        insertComment(tx, {
+          id,
+          roundTableId: roundTable.id,
+          recommendationId,
+          parentId: parent && (parent.parentId ?? parent.id),
+          authorId: admission.participationId,
+          body,
+          audience,
+          locale,
+          ...anchor,
+          quoteLocale,
+          mentions,
+        }),
+      ]);
       const repliedToIds = comment.parentId ? await authorsInThread(tx, recommendationId, comment.parentId) : [];
       await notify(tx, comment, comment.notifiedDelegationIds, repliedToIds);
       tx.publish(CommentPostedEvent, roundTable.id, aboutComment(comment), { record: { comment: [auditRow] } });

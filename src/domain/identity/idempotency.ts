@@ -70,7 +70,7 @@ interface BatchKeys {
   write(): Promise<void>;
 }
 
-/** Like `claimIdempotencyKey`, for requests that share a transaction. Call it with a lock that their repeats need too. */
+/** Like `claimIdempotencyKey`, for requests that share a transaction or a round trip. Call it with a lock that their repeats need too. */
 export async function readKeys(
   tx: EntityManager,
   mutation: string,

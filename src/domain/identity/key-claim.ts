@@ -1,4 +1,5 @@
 import type { Transaction } from "../../event-log/transactions.js";
+import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { IdempotencyConflict } from "../../platform/graphql/domain-errors.js";
 import type { Outcome } from "../../platform/kernel/batch-queue.js";
 import { Refusal } from "../../platform/kernel/refusal.js";
@@ -40,7 +41,7 @@ export async function runEachOnce<Request extends Claiming, Value>(
 ): Promise<Outcome<Value>[]> {
   const keyHashes = requests.flatMap(({ keyClaim }) => keyClaim?.keyHash ?? []);
   if (keyHashes.length === 0) return work(requests);
-  const inserted: { key_hash: string }[] = await tx.query(CLAIM, [keyHashes]);
+  const inserted = await queryPrepared<{ key_hash: string }>(tx, "claim_keys", CLAIM, [keyHashes]);
   const free = new Set(inserted.map((row) => row.key_hash));
   // Of several requests with the same key, only the first gets it.
   const fresh = requests.filter(({ keyClaim }) => !keyClaim || free.delete(keyClaim.keyHash));
@@ -79,6 +80,7 @@ async function storeResults(
     }
   }
   const keyHashes = Object.keys(done);
-  if (keyHashes.length > 0) await tx.query(STORE, [keyHashes, JSON.stringify(done)]);
+  if (keyHashes.length > 0)
+    tx.beforeEvents(() => queryPrepared(tx, "store_key_results", STORE, [keyHashes, JSON.stringify(done)]));
   if (refused.length > 0) await tx.query("DELETE FROM used_key WHERE key_hash = ANY($1)", [refused]);
 }

@@ -20,7 +20,7 @@ export function audienceAction<Row extends { readonly id: string; readonly round
 ): RoomAction<Item, Row> {
   return {
     subject,
-    delayMilliseconds: DELAY_MS,
+    delayOf: () => DELAY_MS,
     async prepare(tx, { subjectId, roundTable: { id, state } }) {
       const { tableName } = tx.connection.getMetadata(subject);
       const lock = `SELECT ${columnsOf(tx, subject, "r")} FROM ${tableName} r WHERE id = $1 FOR SHARE`;

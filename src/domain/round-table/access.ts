@@ -1,6 +1,6 @@
 import { type EntityManager, type FindOptionsWhere, IsNull } from "typeorm";
 import { joinLine } from "../../platform/database/connection-shares.js";
-import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
+import { columnsOf, inOneRoundTrip, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Ballot } from "../ballot/ballot.entity.js";
@@ -74,18 +74,15 @@ export async function lockRoundTable(
   const values = [viewer.accountId, roundTableId];
   const admitted = `(${ADMISSIONS} AND t.id = $2 OFFSET 0) a`;
   const lock = `SELECT ${LOCK[mode]}(hashtextextended(a.round_table_id::text, 0)) FROM ${admitted}`;
-  if ((await queryPrepared(tx, `lock_if_admitted_${mode}`, lock, values)).length === 0) return refuse(new NotFound());
   // Only a new statement sees what was committed during the wait for the lock.
   const read = `SELECT a.*, ${columnsOf(tx, RoundTable, "r")},
     (SELECT state = 'CLOSED' FROM conference WHERE id = r.conference_id) AS is_conference_closed
     FROM ${admitted} JOIN round_table r ON r.id = $2`;
-  const [row] = await queryPrepared<AdmissionRow & { is_conference_closed: boolean }>(
-    tx,
-    "round_table_with_admission",
-    read,
-    values,
-  );
-  if (!row) return refuse(new NotFound());
+  const [locked, [row]] = await inOneRoundTrip([
+    queryPrepared(tx, `lock_if_admitted_${mode}`, lock, values),
+    queryPrepared<AdmissionRow & { is_conference_closed: boolean }>(tx, "round_table_with_admission", read, values),
+  ]);
+  if (locked.length === 0 || !row) return refuse(new NotFound());
   const roundTable = Object.assign(toEntity(tx, RoundTable, row), { isConferenceClosed: row.is_conference_closed });
   return { roundTable, admission: toAdmission(row) };
 }

@@ -1,9 +1,9 @@
 import type { EntityManager } from "typeorm";
 import { transactionQueue } from "../../event-log/transaction-queue.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { anyOf, KEEP_PLANS, queryPrepared } from "../../platform/database/prepared-statements.js";
+import { anyOf, inOneRoundTrip, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import type { BatchQueue, Outcome } from "../../platform/kernel/batch-queue.js";
+import type { BatchPacing, BatchQueue, Outcome } from "../../platform/kernel/batch-queue.js";
 import { outcomeOf, refuse } from "../../platform/kernel/refusal.js";
 import { type Claiming, runEachOnce } from "../identity/key-claim.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -12,10 +12,8 @@ import { type Admission, type AdmissionRow, admissionsOf, toAdmission } from "./
 import type { RoundTableState } from "./round-table.entity.js";
 
 /** What a whole room does with one subject at the same moment, for example answering a poll. */
-export interface RoomAction<Item, Result> {
+export interface RoomAction<Item, Result> extends BatchPacing<Item> {
   readonly subject: new () => { readonly id: string; readonly roundTableId: string };
-  /** How long requests wait for each other. Without it, a single request does not wait. */
-  readonly delayMilliseconds?: number;
   /** Locks and reads what the requests need. It runs again if the transaction is repeated. */
   readonly prepare: (tx: Transaction, batch: RoomBatch<Item>) => Promise<Recorder<Item, Result>>;
 }
@@ -60,11 +58,10 @@ export class RoomQueue<Item, Result> {
     transactions: Transactions,
     private readonly action: RoomAction<Item, Result>,
   ) {
-    this.queue = transactionQueue(
-      transactions,
-      (tx, subjectId, queued) => runEachOnce(tx, queued, (fresh) => this.record(tx, subjectId, fresh)),
-      { delayMilliseconds: action.delayMilliseconds },
-    );
+    this.queue = transactionQueue(transactions, (tx, subjectId, queued) => this.recordOnce(tx, subjectId, queued), {
+      delayOf: ({ item }) => action.delayOf?.(item) ?? 0,
+      intervalMilliseconds: action.intervalMilliseconds ?? 0,
+    });
   }
 
   /** Returns after the commit. Throws `NotFound` if there is no such subject, or if the viewer is not admitted. */
@@ -72,13 +69,26 @@ export class RoomQueue<Item, Result> {
     return this.queue.run(subjectId, { accountId, keyClaim, item });
   }
 
-  private async record(
+  private async recordOnce(
     tx: Transaction,
     subjectId: string,
     queued: readonly Queued<Item>[],
   ): Promise<Outcome<Result>[]> {
-    const accountIds = queued.map(({ accountId }) => accountId);
-    const rows = await lockForAdmitted(tx, this.action.subject, subjectId, accountIds);
+    const finding = findRoundTableId(tx, this.action.subject, subjectId, accountIdsOf(queued));
+    const [, outcomes] = await inOneRoundTrip([
+      finding,
+      runEachOnce(tx, queued, async (fresh) => this.record(tx, await finding, subjectId, fresh)),
+    ]);
+    return outcomes;
+  }
+
+  private async record(
+    tx: Transaction,
+    roundTableId: string | null,
+    subjectId: string,
+    queued: readonly Queued<Item>[],
+  ): Promise<Outcome<Result>[]> {
+    const rows = roundTableId ? await lockForAdmitted(tx, roundTableId, accountIdsOf(queued)) : [];
     if (!rows[0]) return queued.map(() => outcomeOf(() => refuse(new NotFound())));
     const { round_table_id: id, state, is_conference_closed: isConferenceClosed } = rows[0];
     const admissions = new Map(rows.map((row) => [row.account_id, toAdmission(row)]));
@@ -121,13 +131,15 @@ const ADMITTED = `
   FROM (${admissionsOf("p.account_id = ANY($2::uuid[]) AND t.id = $1")}) a
   JOIN round_table t ON t.id = a.round_table_id`;
 
-/** Locks the round table of the subject, unless none of the accounts is admitted. Returns those that are admitted then. */
-async function lockForAdmitted(
+const accountIdsOf = (queued: readonly Queued<unknown>[]): string[] => queued.map(({ accountId }) => accountId);
+
+/** Returns null if none of the accounts is admitted, so that they lock nothing. */
+async function findRoundTableId(
   tx: EntityManager,
   subject: new () => object,
   subjectId: string,
   accountIds: readonly string[],
-): Promise<AdmittedRow[]> {
+): Promise<string | null> {
   const { tableName } = tx.connection.getMetadata(subject);
   const admitted = admissionsOf(
     `p.account_id = ${anyOf("$2")} AND t.id = (SELECT round_table_id FROM ${tableName} WHERE id = $1)`,
@@ -135,10 +147,21 @@ async function lockForAdmitted(
   const [found] = await queryPrepared<{ id: string }>(
     tx,
     `round_table_of_${tableName}`,
-    `SELECT round_table_id AS id, ${KEEP_PLANS} FROM (${admitted} LIMIT 1) a`,
+    `SELECT round_table_id AS id FROM (${admitted} LIMIT 1) a`,
     [subjectId, accountIds],
   );
-  if (!found) return [];
-  await acquireRoundTableLock(tx, found.id, "share");
-  return queryPrepared<AdmittedRow>(tx, "admitted_accounts", ADMITTED, [found.id, accountIds]);
+  return found?.id ?? null;
+}
+
+/** Returns the accounts that are admitted once the round table is locked. */
+async function lockForAdmitted(
+  tx: EntityManager,
+  roundTableId: string,
+  accountIds: readonly string[],
+): Promise<AdmittedRow[]> {
+  const [, rows] = await inOneRoundTrip([
+    acquireRoundTableLock(tx, roundTableId, "share"),
+    queryPrepared<AdmittedRow>(tx, "admitted_accounts", ADMITTED, [roundTableId, accountIds]),
+  ]);
+  return rows;
 }

@@ -1,5 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import type { Locale } from "../../platform/graphql/locale.js";
@@ -145,7 +146,8 @@ export class DeskService {
   setReadingLanguage(viewer: Viewer, { roundTableId, locale }: SetReadingLanguageInput): Promise<void> {
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, requireId(roundTableId));
-      if (admission.seat) await tx.query(READ_IN, [roundTable.id, admission.participationId, locale]);
+      if (admission.seat)
+        await queryPrepared(tx, "set_reading_language", READ_IN, [roundTable.id, admission.participationId, locale]);
     });
   }
 

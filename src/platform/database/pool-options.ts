@@ -1,5 +1,6 @@
 import type { ClientBase, PoolConfig } from "pg";
 import { StandbyRefused } from "./errors.js";
+import { KEEP_PLANS, PlanKeepingClient } from "./plan-keeping-client.js";
 import { SteadyClient } from "./steady-client.js";
 
 /** After these times, in milliseconds, PostgreSQL cancels statements, waits for locks and idle transactions. */
@@ -15,7 +16,9 @@ export function poolOptions(size: number): PoolConfig {
     // Finds idle connections whose server has vanished, and keeps them known to firewalls.
     keepAlive: true,
     keepAliveInitialDelayMillis: 5_000,
-    ...sessionsWith(TIMEOUTS),
+    // With KEEP_PLANS, a scan without an index looks so costly that PostgreSQL would compile it (JIT).
+    ...sessionsWith({ ...TIMEOUTS, ...KEEP_PLANS, jit: "off" }),
+    Client: PlanKeepingClient,
   };
 }
 
@@ -26,7 +29,7 @@ export function poolOptions(size: number): PoolConfig {
  * The pool refuses a standby. Its data can be behind, so confirmed votes, sessions and entries of the audit trail would seem
  * to be gone. One check is enough, because a primary becomes a standby only through a restart.
  */
-export function sessionsWith(settings: Readonly<Record<string, number>>): PoolConfig {
+export function sessionsWith(settings: Readonly<Record<string, number | string>>): PoolConfig {
   const calls = Object.entries(settings).map(([name, value]) => `set_config('${name}', '${value}', false)`);
   const onConnect = async (client: ClientBase): Promise<void> => {
     const sql = `SELECT pg_is_in_recovery() AS "isStandby", ${calls.join(", ")}`;

@@ -28,17 +28,8 @@ const selectedColumns = (tx: EntityManager, type: new () => object): readonly Co
   tx.connection.getMetadata(type).columns.filter(({ isSelect }) => isSelect);
 
 /**
- * SQL for the SELECT of the first prepared statement of a transaction. By default, PostgreSQL plans a prepared statement again
- * for each of its first five executions on a connection, which takes longer than recording a small batch of votes. The plan must
- * use indexes even if the tables are still empty, because the connection keeps it. A scan that cannot use one then looks so
- * costly that PostgreSQL would compile it (JIT). The settings apply until the end of the transaction.
- */
-export const KEEP_PLANS =
-  "set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
-
-/**
- * Returns SQL for `= ANY(…)` with an array parameter of a prepared statement. PostgreSQL plans a statement again each time
- * that it sees a short array, because it hopes for a better plan. It cannot look into a subquery.
+ * Returns SQL for `= ANY(…)` with an array parameter of a prepared statement. The planner cannot look into a subquery, so the
+ * plan does not depend on the length of the array.
  */
 export function anyOf(parameter: string, type = "uuid"): string {
   return `ANY((SELECT ${parameter}::${type}[])::${type}[])`;
@@ -54,8 +45,8 @@ export function forEachKey(names: readonly string[], query: string): string {
 }
 
 /**
- * Runs a frequent statement as a prepared statement, because planning often takes ten times as long as the execution. After five
- * executions, a connection keeps the plan until the statistics of its tables change. Returns the rows, also those of RETURNING.
+ * Runs a frequent statement as a prepared statement, because planning often takes ten times as long as the execution. A
+ * connection keeps its first plan until the statistics of its tables change (`PlanKeepingClient`). Returns the rows, also those of RETURNING.
  */
 export async function queryPrepared<Row>(
   tx: EntityManager,
@@ -67,12 +58,23 @@ export async function queryPrepared<Row>(
   const source = queryRunner ?? ((connection.driver as PostgresDriver).master as pg.Pool);
   const client = (await source.connect()) as pg.PoolClient;
   try {
-    // A plan from outside must not replace the one that a transaction has made with KEEP_PLANS.
-    return (await client.query({ name: queryRunner ? name : `${name} alone`, text, values })).rows as Row[];
+    return (await client.query({ name, text, values })).rows as Row[];
   } catch (error) {
     // The log shows the statement, as it does for those of TypeORM.
     throw Object.assign(error as Error, { query: text });
   } finally {
     if (!queryRunner) client.release();
   }
+}
+
+/**
+ * Awaits steps of a transaction whose statements travel together, in one round trip. PostgreSQL executes them in order, each
+ * with its own snapshot, so a read sees what was committed during the wait for a lock before it. The order holds for steps
+ * that call `queryPrepared` before their first `await`. All steps run even if one refuses, so the later ones must do no harm then.
+ * Rejects with the first error, and only when all have ended, because a statement after the rollback would be committed.
+ */
+export function inOneRoundTrip<const Steps extends readonly unknown[]>(
+  steps: Steps,
+): Promise<{ -readonly [Index in keyof Steps]: Awaited<Steps[Index]> }> {
+  return Promise.allSettled(steps).then(() => Promise.all(steps));
 }

@@ -12,14 +12,25 @@ export class SteadyClient extends pg.Client {
     // queries of a transaction, the event would be unhandled. It is ignored, and the next query reports the error.
     this.on("error", () => undefined);
     const query = this.query.bind(this) as (...args: unknown[]) => Promise<unknown> | undefined;
-    // With a callback, `query` returns nothing.
-    this.query = ((...args: unknown[]) => query(...args)?.catch((error: Error) => this.fail(error))) as never;
+    this.query = ((...args: unknown[]) => {
+      this.writeTogether();
+      // With a callback, `query` returns nothing.
+      return query(...args)?.catch((error: Error) => this.fail(error));
+    }) as never;
+  }
+
+  /** Statements that are sent without waiting for each other share a packet. */
+  private writeTogether(): void {
+    const { stream } = this.connection;
+    if (stream.writableCorked) return;
+    stream.cork();
+    process.nextTick(() => stream.uncork());
   }
 
   /**
-   * After `query_timeout`, `pg` only stops waiting. The statement may still run, and a ROLLBACK that times out behind it is
-   * never sent. The connection would return to the pool in an open transaction, and the next COMMIT on it would store half of a
-   * mutation. Closing it rolls the transaction back and removes it from the pool.
+   * After `query_timeout`, the statement may still run, and a ROLLBACK that times out behind it is never sent. The connection
+   * must not return to the pool in an open transaction, or the next COMMIT on it would store half of a mutation. Closing it
+   * rolls the transaction back and removes it from the pool.
    */
   private fail(error: Error): never {
     if (error.message === "Query read timeout" || isReadOnly(error)) {

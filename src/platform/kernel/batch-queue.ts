@@ -7,14 +7,20 @@ interface Waiting<Item, Result> {
   readonly timer: NodeJS.Timeout;
 }
 
-export interface BatchQueueOptions {
+/** Without these, a batch starts as soon as possible. */
+export interface BatchPacing<Item> {
+  /** How long a batch that begins with this item waits for further ones. */
+  readonly delayOf?: (item: Item) => number;
+  /** The least time between the starts of two batches of a key. The first item after a quiet moment does not wait. */
+  readonly intervalMilliseconds?: number;
+}
+
+export interface BatchQueueOptions<Item> extends BatchPacing<Item> {
   readonly maximumBatchSize: number;
   /** How many items of one key can wait. Further ones are refused at once. */
   readonly maximumWaiting?: number;
   /** How many batches of different keys run at the same time; 2 by default. With more, each has fewer items. */
   readonly parallelBatches?: number;
-  /** How long a batch waits for further items before it can start. Without it, it starts as soon as possible. */
-  readonly delayMilliseconds?: number;
   /** 30 seconds by default: in a rush, a vote should wait rather than fail. Only a broken connection takes longer. */
   readonly timeoutMilliseconds?: number;
 }
@@ -32,12 +38,14 @@ export class BatchQueue<Item, Result> {
   private readonly queues = new Map<string, Waiting<Item, Result>[]>();
   /** Keys whose next batch can start, in the order in which they take turns. */
   private readonly readyKeys: string[] = [];
+  /** When the interval of a key ends, by `performance.now()`. It is forgotten then. */
+  private readonly intervalEnds = new Map<string, number>();
   private runningBatches = 0;
 
   constructor(
     /** Returns an outcome for each item, in the same order. An exception applies to all items. */
     private readonly work: (key: string, items: readonly Item[]) => Promise<Outcome<Result>[]>,
-    private readonly options: BatchQueueOptions,
+    private readonly options: BatchQueueOptions<Item>,
   ) {}
 
   /** Whether a new item of this key would wait for a batch that is being processed. */
@@ -58,18 +66,19 @@ export class BatchQueue<Item, Result> {
       waiting.push(one);
       if (this.queues.has(key)) return;
       this.queues.set(key, waiting);
-      this.schedule(key);
+      const wait = this.waitOf(key, item);
+      if (wait > 0) setTimeout(() => this.makeReady(key), wait);
+      else setImmediate(() => this.makeReady(key));
     });
   }
 
-  private schedule(key: string): void {
-    const start = (): void => {
-      this.readyKeys.push(key);
-      this.startNext();
-    };
-    const { delayMilliseconds } = this.options;
-    if (delayMilliseconds) setTimeout(start, delayMilliseconds);
-    else setImmediate(start);
+  private waitOf(key: string, first: Item): number {
+    return Math.max(this.options.delayOf?.(first) ?? 0, (this.intervalEnds.get(key) ?? 0) - performance.now());
+  }
+
+  private makeReady(key: string): void {
+    this.readyKeys.push(key);
+    this.startNext();
   }
 
   private startNext(): void {
@@ -83,6 +92,7 @@ export class BatchQueue<Item, Result> {
   private async runBatch(key: string, waiting: Waiting<Item, Result>[]): Promise<void> {
     const batch = waiting.splice(0, this.options.maximumBatchSize);
     for (const { timer } of batch) clearTimeout(timer);
+    this.startInterval(key);
     try {
       const items = batch.map(({ item }) => item);
       const outcomes = items.length > 0 ? await this.work(key, items) : []; // all items may have timed out
@@ -95,9 +105,18 @@ export class BatchQueue<Item, Result> {
       for (const { reject } of batch) reject(error);
     }
     this.runningBatches -= 1;
-    if (waiting.length === 0) this.queues.delete(key);
-    else if (this.options.delayMilliseconds) this.schedule(key);
+    const wait = waiting[0] ? this.waitOf(key, waiting[0].item) : null;
+    if (wait === null) this.queues.delete(key);
+    else if (wait > 0) setTimeout(() => this.makeReady(key), wait);
     else this.readyKeys.push(key);
     this.startNext();
+  }
+
+  private startInterval(key: string): void {
+    const { intervalMilliseconds } = this.options;
+    if (!intervalMilliseconds) return;
+    const end = performance.now() + intervalMilliseconds;
+    this.intervalEnds.set(key, end);
+    setTimeout(() => this.intervalEnds.get(key) === end && this.intervalEnds.delete(key), intervalMilliseconds).unref();
   }
 }
