@@ -257,8 +257,8 @@ export class Subscriber implements SubscriberLike {
   }
 
   private async recheckNow(): Promise<void> {
+    this.needsRecheck = false; // before the read, which may miss a change that is announced meanwhile
     const attributes = await this.host.recheck(this);
-    this.needsRecheck = false;
     if (this.ended) return;
     if (!attributes) return this.revoke();
     if (sameAttributes(attributes, this.attributes)) return;

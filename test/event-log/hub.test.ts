@@ -376,3 +376,20 @@ describe("a log that was restored to an earlier state", () => {
     expect([subscriber.seqs, late.seqs]).toEqual([range(1, 35), range(1, 35)]);
   });
 });
+
+it("checks a subscriber again if its access changes once more during the check", async () => {
+  const [topicId, principalId] = [await log.openTopic(), randomUUID()];
+  const firstCheck = Promise.withResolvers<{ role: string }[]>();
+  const recheck = jest.fn<HubOptions["recheck"]>().mockReturnValueOnce(firstCheck.promise).mockResolvedValue([null]);
+  const hub = openHub(log.transport, { recheck });
+  const subscriber = new TestSubscriber(hub, { topicId, principalId, attributes: { role: "STAFF" } });
+  let seen = 0;
+  hub.observe(await log.head(topicId), () => (seen += 1));
+  await log.append({ topicId, rechecks: [principalId] });
+  await eventually(() => recheck.mock.calls.length === 1);
+  await log.append({ topicId, rechecks: [principalId] });
+  await eventually(() => seen === 2);
+  firstCheck.resolve([{ role: "STAFF" }]);
+  expect(await subscriber.ended).toMatchObject(REVOKED);
+  expect(subscriber.seqs).toEqual([]);
+});
