@@ -25,6 +25,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Half of all mutations, which include votes, take more than a second.
+      - alert: RotundaEventsLate
+        expr: histogram_quantile(0.9, sum by (instance, audience, le) (rate(rotunda_live_delay_seconds_bucket{job="rotunda"}[2m]))) > 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: On {{ $labels.instance }}, a tenth of the events for {{ $labels.audience }} are more than a second late. Add a node.
       - alert: RotundaAuditTrailBehind
         expr: rotunda_trail_lag_seconds{job="rotunda"} > 60
         for: 5m

@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { giveWay } from "../platform/kernel/give-way.js";
 import { TimeSlices } from "../platform/kernel/time-slices.js";
 import { encodeCursor } from "./cursor.js";
 import type { LiveCounters } from "./counters.js";
@@ -17,6 +18,9 @@ const SUBSCRIBERS_PER_TURN = 64;
  */
 const CROWD = { events: 16, subscribersPerTurn: 8, slices: new TimeSlices() };
 
+/** Learns how long the oldest event of each batch was on this node until a cohort had written it. */
+export type DeliveryObserver = (milliseconds: number, hasPriority: boolean) => void;
+
 export interface CohortOptions {
   readonly topic: WatchedTopic;
   readonly key: string;
@@ -25,8 +29,10 @@ export interface CohortOptions {
   readonly filter: EventFilter | undefined;
   /** True: each event replaces the previous one, so only the newest is sent. */
   readonly newestOnly: boolean;
+  readonly hasPriority: boolean;
   readonly renderedEvents: RenderedEventCache;
   readonly counters: LiveCounters;
+  readonly onDelivery: DeliveryObserver | undefined;
 }
 
 /**
@@ -43,6 +49,10 @@ export class Cohort implements CohortLike {
 
   constructor(readonly options: CohortOptions) {
     this.position = options.topic.head;
+  }
+
+  get goesFirst(): boolean {
+    return this.options.hasPriority && this.position < this.options.topic.prioritySeq;
   }
 
   /** Offers new events to the subscribers, unless that is already in progress. */
@@ -119,7 +129,8 @@ export class Cohort implements CohortLike {
 
   private async offer(events: readonly LiveEvent[]): Promise<void> {
     const { seq } = events.at(-1)!;
-    const isCrowd = events.length > CROWD.events;
+    const { topic, hasPriority, onDelivery } = this.options;
+    const isCrowd = events.length > CROWD.events && !this.goesFirst;
     if (isCrowd) await CROWD.slices.waitForTurn();
     let batch: Batch;
     try {
@@ -128,6 +139,7 @@ export class Cohort implements CohortLike {
       // Each subscriber renders the events again on its own. It then ends with the error or gets a cohort of its own.
       return this.skipTo(seq);
     }
+    if (!hasPriority && batch.selected.length > 0) await giveWay();
     this.position = seq;
     let count = 0;
     for (const subscriber of this.subscribers) {
@@ -136,12 +148,14 @@ export class Cohort implements CohortLike {
       if (isCrowd && count % CROWD.subscribersPerTurn === 0) await CROWD.slices.waitForTurn();
       else if (count % SUBSCRIBERS_PER_TURN === 0) await nextTurn();
     }
+    const [oldest] = batch.selected;
+    if (oldest) onDelivery?.(performance.now() - topic.receivedAt(oldest.seq), hasPriority);
   }
 
   private async execute(event: LiveEvent): Promise<RenderedEvent> {
     const { counters } = this.options;
     counters.executions += 1;
-    const json = await this.options.definition.render(event);
+    const json = await this.options.definition.render(event, this.goesFirst);
     counters.encodings += 1;
     // The JSON alone is needed only where subscribers may need different `previous` cursors.
     return {

@@ -8,8 +8,8 @@ import { RenderedEventCache } from "./rendered-events.js";
 import { Subscriber, type SubscriberHost } from "./subscriber.js";
 import { Tail } from "./tail.js";
 import type { Transport } from "./transport.js";
-import { Cohort } from "./cohort.js";
-import { WatchedTopic } from "./watched-topic.js";
+import { Cohort, type DeliveryObserver } from "./cohort.js";
+import { type Pacing, WatchedTopic } from "./watched-topic.js";
 import type { Attributes, CohortSelector, Sink, SubscriptionControl, SubscriptionGrant } from "./subscription.types.js";
 
 /** How often a page is read again after an error, with growing pauses of 100, 200, 300 … ms. */
@@ -24,7 +24,7 @@ export type RecheckRequest = Pick<SubscriptionGrant, "principalId"> & {
   readonly attributes: Attributes;
 };
 
-export interface HubOptions {
+export interface HubOptions extends Pacing {
   /** How often the hub looks for new events without a hint: the longest delay if all hints were lost. */
   readonly pollMilliseconds: number;
   /** How often the permissions of all subscribers are checked, in addition to the checks that events trigger. */
@@ -37,8 +37,9 @@ export interface HubOptions {
   readonly maxCatchUps: number;
   /** Size of the cache for rendered events, in bytes. */
   readonly maxRenderedBytes: number;
-  /** Kinds of events that come in crowds. They wait a moment, so that several share a write. All others never wait. */
-  readonly kindsThatMayWait?: ReadonlySet<string>;
+  /** Whether viewers with these attributes get `priorityKinds` first. They must be few. */
+  readonly hasPriority?: (attributes: Attributes) => boolean;
+  readonly onDelivery?: DeliveryObserver | undefined;
   /** Returns the current attributes for each request, in the same order; null if the account is no longer admitted. */
   readonly recheck: (requests: readonly RecheckRequest[]) => Promise<(Attributes | null)[]>;
   readonly onError: (error: unknown) => void;
@@ -138,8 +139,10 @@ export class Hub implements SubscriberHost {
         attributes,
         filter,
         newestOnly,
+        hasPriority: this.options.hasPriority?.(attributes) ?? false,
         renderedEvents: this.renderedEvents,
         counters: this.counters,
+        onDelivery: this.options.onDelivery,
       });
       topic.cohorts.set(key, cohort);
     }
@@ -201,7 +204,7 @@ export class Hub implements SubscriberHost {
     // The permission check ran before the epoch was raised.
     if (known && head.epoch < known.epoch) throw epochChanged();
     if (known) this.endAfterRestore(known);
-    const topic = new WatchedTopic<Cohort>(head, this.options.ringSize, this.options.kindsThatMayWait);
+    const topic = new WatchedTopic<Cohort>(head, this.options.ringSize, this.options);
     this.topics.set(head.topicId, topic);
     this.counters.topics = this.topics.size;
     this.transport.follow(head);

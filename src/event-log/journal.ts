@@ -163,6 +163,11 @@ export class Journal {
     return this.database.read((tx) => readEventsAfter(tx, after, limit));
   }
 
+  /** The same before other reads, for the one query that brings the events of other nodes to all subscribers. */
+  newEventsAfter(after: ReadonlyMap<string, number>, limit: number): Promise<LiveEvent[]> {
+    return this.database.readUrgently((tx) => readEventsAfter(tx, after, limit));
+  }
+
   /**
    * Returns up to `limit` events of a range that fulfil a condition, in order. Also returns the first and the last event that it
    * has examined: the first shows that nothing was deleted, and the last where to go on.

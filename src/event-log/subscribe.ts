@@ -123,7 +123,7 @@ function cohortSelectorFor(
     contextFor: Parameters<typeof renderEvent>[2]["contextFor"],
   ): CohortDefinition => ({
     key: `${key}\0${variables}\0${members}`,
-    render: (event) => renderEvent(operation, event, { contextFor, maskErrors }),
+    render: (event, isUrgent) => renderEvent(operation, event, { contextFor, maskErrors, isUrgent }),
   });
   return {
     cohortFor: (attributes: Attributes, alone: boolean) =>

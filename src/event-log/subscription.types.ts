@@ -88,9 +88,9 @@ export interface CohortDefinition {
   readonly key: string;
   /**
    * Returns the GraphQL result for an event as JSON. Throws `NotShareable` if the result depends on the viewer, and
-   * `RequestError` if the subscription must end.
+   * `RequestError` if the subscription must end. `isUrgent`: its reads go before others.
    */
-  render(event: LiveEvent): Promise<string>;
+  render(event: LiveEvent, isUrgent: boolean): Promise<string>;
 }
 
 /** Returns the cohort for the attributes of a subscriber. `alone`: a cohort that no other account shares. */

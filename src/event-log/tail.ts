@@ -80,7 +80,7 @@ export class Tail {
     this.options.counters.tails += 1;
     const heads = new Map([...requested].map(([id, topic]) => [id, topic.head]));
     const counts = new Map<WatchedTopic, number>();
-    for (const event of await this.journal.eventsAfter(heads, this.options.pageSize)) {
+    for (const event of await this.journal.newEventsAfter(heads, this.options.pageSize)) {
       const topic = requested.get(event.topicId);
       if (!topic || this.topics.get(event.topicId) !== topic) continue; // no longer watched
       if (event.epoch !== topic.epoch || !topic.push(event)) {

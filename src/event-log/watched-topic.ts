@@ -16,6 +16,14 @@ const SHARED_WRITE_MS = 90;
 /** After a pause of this length, no further event is expected soon, so the first one does not wait. */
 const QUIET_MS = 1_000;
 
+/** When the events of a topic are sent. Without these, all are sent at once. */
+export interface Pacing {
+  /** Kinds of events that come in crowds. They wait a moment, so that several share a write. All others never wait. */
+  readonly kindsThatMayWait?: ReadonlySet<string>;
+  /** Kinds of events that cohorts with priority get at once, and before other work of the node. */
+  readonly priorityKinds?: ReadonlySet<string>;
+}
+
 /** The methods of a subscriber that its topic and its cohort call. */
 export interface SubscriberLike {
   /** Receives every event that revokes or rechecks the access of any account. */
@@ -29,6 +37,8 @@ export interface SubscriberLike {
 /** The members of a cohort that its topic uses. */
 export interface CohortLike {
   readonly subscribers: ReadonlySet<SubscriberLike>;
+  /** Whether it has priority, and an event of `priorityKinds` is still to be sent. */
+  readonly goesFirst: boolean;
   wake(): void;
 }
 
@@ -49,7 +59,11 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
   ended: boolean;
   /** The `seq` of the newest event that must not wait; 0 if this node has received none. */
   urgentSeq = 0;
+  /** The same for the newest event of `priorityKinds`. */
+  prioritySeq = 0;
   private readonly recent: LiveEvent[] = [];
+  /** When each of them was received. */
+  private readonly recentTimes: number[] = [];
   /** The head when the cohorts were last woken. */
   private wokenSeq = 0;
   private wokenAt = -Infinity;
@@ -58,7 +72,7 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
   constructor(
     head: TopicHead,
     private readonly ringSize: number,
-    private readonly kindsThatMayWait?: ReadonlySet<string>,
+    private readonly pacing: Pacing = {},
   ) {
     this.topicId = head.topicId;
     this.epoch = head.epoch;
@@ -78,9 +92,14 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
     this.mark = event.mark;
     this.headReceivedAt = performance.now();
     this.ended ||= event.ends;
-    if (!this.kindsThatMayWait?.has(event.kind)) this.urgentSeq = event.seq;
+    if (!this.pacing.kindsThatMayWait?.has(event.kind)) this.urgentSeq = event.seq;
+    if (this.pacing.priorityKinds?.has(event.kind)) this.prioritySeq = event.seq;
     this.recent.push(event);
-    if (this.recent.length > this.ringSize) this.recent.shift();
+    this.recentTimes.push(this.headReceivedAt);
+    if (this.recent.length > this.ringSize) {
+      this.recent.shift();
+      this.recentTimes.shift();
+    }
     if (changesAccess(event))
       for (const cohort of this.cohorts.values())
         for (const subscriber of cohort.subscribers) subscriber.applyAccessChange(event);
@@ -94,12 +113,19 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
     return start >= 0 ? this.recent.slice(start, start + limit) : null;
   }
 
+  /** Returns when a recent event was received, by `performance.now()`. */
+  receivedAt(seq: number): number {
+    return this.recentTimes.at(seq - this.head - 1) ?? this.recentTimes[0]!;
+  }
+
   newest(): LiveEvent | undefined {
     return this.recent.at(-1);
   }
 
   /** Lets the cohorts send the new events, at once or together with the next ones. */
   wake(): void {
+    if (this.prioritySeq > this.wokenSeq)
+      for (const cohort of this.cohorts.values()) if (cohort.goesFirst) cohort.wake();
     const isUrgent = this.urgentSeq > this.wokenSeq;
     if (isUrgent || (!this.wakeTimer && performance.now() - this.wokenAt > QUIET_MS)) this.wakeCohorts();
     else this.wakeTimer ??= setTimeout(() => this.wakeCohorts(), SHARED_WRITE_MS).unref();

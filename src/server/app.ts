@@ -7,17 +7,17 @@ import { HOOKS } from "./hooks.js";
 import type { Infrastructure } from "./infrastructure.js";
 import { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import { hasDemo } from "../extensions/rehearsal/demo/demo-data.js";
-import { FeedService, VOTE_KINDS } from "../domain/feed/feed.service.js";
 import { trailTerms } from "./trail-terms.js";
 import { READ_BY_WEBHOOKS } from "../extensions/webhooks/queue-deliveries.js";
-import { Hub } from "../event-log/hub.js";
+import type { Hub } from "../event-log/hub.js";
 import { LIVE_QUERY_INTERVALS } from "../event-log/live-queries/limits.js";
 import { pruneEvents } from "../event-log/retention.js";
 import { createHttpServer, type TlsIdentity } from "./http-server.js";
+import { createHub } from "./create-hub.js";
 import { liveTransports } from "./live-transports.js";
 import { startMonitoring } from "./monitoring.js";
 import { packageRoot, packageVersion } from "../platform/package-root.js";
-import { Context, type Principal, type Services } from "../platform/graphql/context.js";
+import { Context, type Principal } from "../platform/graphql/context.js";
 import { maskError } from "../platform/graphql/errors.js";
 import { LIMITS } from "../platform/graphql/limits.js";
 import { startApollo } from "../platform/http/apollo.js";
@@ -92,8 +92,8 @@ export async function createApp(
   const simulation = isDemo ? new RehearsalProcess(() => server) : null;
   const services = createServices(infrastructure, (message, err) => log.error({ err }, message), simulation, intervals);
   await services.prepare();
-  const hub = makeHub(infrastructure, services, log, intervals);
   const monitoring = await startMonitoring(config, infrastructure, services, log);
+  const hub = createHub(infrastructure, services, { intervals, log, onDelivery: monitoring.onDelivery });
   const common = commonOptions(config, infrastructure, services, log, monitoring.observers);
   const sequencer = new Sequencer(database, trailTerms(keys, packageVersion()), common.log);
   const sharedReads = makeSharedReads(infrastructure, common);
@@ -205,21 +205,6 @@ function makeSharedReads({ database, signIns }: Infrastructure, common: CommonOp
     ...common,
     database,
     endedSessions: (sessionIds, snapshot) => signIns.endedSessions(sessionIds, snapshot),
-  });
-}
-
-function makeHub({ journal, transport }: Infrastructure, services: Services, log: Logger, intervals: Intervals): Hub {
-  const feed = services.get(FeedService);
-  return new Hub(journal, transport, {
-    pollMilliseconds: intervals.pollEvents,
-    recheckMilliseconds: intervals.recheckSubscribers,
-    ringSize: 256,
-    pageSize: 200,
-    maxCatchUps: 8,
-    kindsThatMayWait: VOTE_KINDS,
-    maxRenderedBytes: 32 * 1024 * 1024,
-    recheck: (requests) => feed.recheck(requests),
-    onError: (error) => log.error({ err: error }, "reading the event log failed; retrying"),
   });
 }
 

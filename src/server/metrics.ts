@@ -1,5 +1,6 @@
-import { collectDefaultMetrics, Counter, Gauge, type Registry } from "prom-client";
+import { collectDefaultMetrics, Counter, Gauge, Histogram, type Registry } from "prom-client";
 import type { QueueMetrics } from "../extensions/mail/queue-state.js";
+import type { DeliveryObserver } from "../event-log/cohort.js";
 import type { LiveCounters } from "../event-log/counters.js";
 import type { SharedReads } from "../platform/http/shared-reads.js";
 
@@ -90,4 +91,18 @@ export function createMetrics(
   gauge("db_connections_awaited", "Queries that wait for a connection.", () => pool().waiting);
   collectDefaultMetrics({ register: registry, prefix: "rotunda_" });
   return () => registry.metrics();
+}
+
+/** Adds the delay of events to the registry. */
+export function deliveryMetrics(registry: Registry): DeliveryObserver {
+  const delays = new Histogram({
+    name: "rotunda_live_delay_seconds",
+    help: "How long events were on this node until they were written to the subscribers that are up to date.",
+    labelNames: ["audience"],
+    buckets: [0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30],
+    registers: [registry],
+  });
+  for (const audience of ["staff", "others"]) delays.zero({ audience });
+  const [staff, others] = [delays.labels("staff"), delays.labels("others")];
+  return (milliseconds, hasPriority) => (hasPriority ? staff : others).observe(milliseconds / 1_000);
 }

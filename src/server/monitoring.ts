@@ -3,6 +3,7 @@ import type { Pool } from "pg";
 import type { Logger } from "pino";
 import { Registry } from "prom-client";
 import type { Config } from "../config.js";
+import type { DeliveryObserver } from "../event-log/cohort.js";
 import { MailSender } from "../extensions/mail/mail-sender.service.js";
 import type { Services } from "../platform/graphql/context.js";
 import { mayReadMetrics } from "../platform/http/network.js";
@@ -10,11 +11,12 @@ import { requestLog } from "../platform/monitoring/request-log.js";
 import { requestMetrics } from "../platform/monitoring/request-metrics.js";
 import type { RequestObserver } from "../platform/monitoring/request-record.js";
 import type { Infrastructure } from "./infrastructure.js";
-import { createMetrics, type MetricSources } from "./metrics.js";
+import { createMetrics, deliveryMetrics, type MetricSources } from "./metrics.js";
 
 /** The request log, the metrics and the traces, as far as the configuration enables them. */
 export interface Monitoring {
   readonly observers: readonly RequestObserver[];
+  readonly onDelivery: DeliveryObserver | undefined;
   /** Returns the function that serves metrics; see `mayReadMetrics` for who may read them. */
   metricsOf(sources: Omit<MetricSources, "mail" | "pool">): (request: IncomingMessage) => Promise<string | null>;
   /** Call it after the last request. */
@@ -34,6 +36,7 @@ export async function startMonitoring(
   return {
     // The traces come first, because the log shows the id of the trace.
     observers: [traces, requestLog(log), config.metrics ? requestMetrics(registry) : null].filter((one) => !!one),
+    onDelivery: config.metrics ? deliveryMetrics(registry) : undefined,
     metricsOf: (sources) => {
       if (!config.metrics) return async () => null;
       const { master: pool } = database.source.driver as unknown as { master: Pool };

@@ -55,8 +55,9 @@ describe("GET /metrics", () => {
       labels.delete(known);
     // test/api/request-log.test.ts checks the values of these.
     expect([...labels].sort().join(" ")).toBe(
-      "code http_request_method http_response_status_code http_route method outcome",
+      "audience code http_request_method http_response_status_code http_route method outcome",
     );
+    expect(new Set(text.match(/audience="\w*"/g))).toEqual(new Set(['audience="staff"', 'audience="others"']));
     expect(text).not.toContain(roundTable.id);
   });
 });

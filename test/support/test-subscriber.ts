@@ -30,7 +30,7 @@ export interface TestSubscriberOptions {
   readonly attributes?: Attributes;
   readonly filter?: EventFilter;
   /** Called for each execution. Returns the payload as JSON. */
-  readonly render?: (event: LiveEvent, alone: boolean) => Promise<string>;
+  readonly render?: (event: LiveEvent, alone: boolean, isUrgent: boolean) => Promise<string>;
 }
 
 /** A subscriber without a WebSocket. It records what the hub writes, and can stop reading. */
@@ -81,7 +81,7 @@ export class TestSubscriber implements Sink {
       {
         cohortFor: (attributes, alone) => ({
           key: JSON.stringify([attributes, alone && principalId]),
-          render: (event) => render(event, alone),
+          render: (event, isUrgent) => render(event, alone, isUrgent),
         }),
       },
       this,

@@ -1,4 +1,6 @@
+import "reflect-metadata";
 import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
+import { OPEN_VOTE_KINDS, VOTE_KINDS } from "../../src/domain/feed/feed.service.js";
 import type { LiveEvent } from "../../src/event-log/live-event.js";
 import { WatchedTopic } from "../../src/event-log/watched-topic.js";
 
@@ -7,15 +9,21 @@ describe("events that may wait", () => {
   afterEach(() => void jest.useRealTimers());
 
   /** Adds each event at its time, and returns when the cohorts were woken, with the newest event at that time. */
-  function wakesFor(events: [at: number, kind: string][]): [number, number][] {
+  function wakesFor(events: [at: number, kind: string][], hasPriority = false): [number, number][] {
     const start = performance.now();
-    const topic = new WatchedTopic(
-      { topicId: "t", epoch: 1, head: 0, mark: 0, low: 1, ended: false, readAt: 0 },
-      16,
-      new Set(["VOTE"]),
-    );
+    const topic = new WatchedTopic({ topicId: "t", epoch: 1, head: 0, mark: 0, low: 1, ended: false, readAt: 0 }, 16, {
+      kindsThatMayWait: VOTE_KINDS,
+      priorityKinds: OPEN_VOTE_KINDS,
+    });
     const wakes: [number, number][] = [];
-    topic.cohorts.set("", { subscribers: new Set(), wake: () => wakes.push([performance.now() - start, topic.head]) });
+    const position = (): number => wakes.at(-1)?.[1] ?? 0;
+    topic.cohorts.set("", {
+      subscribers: new Set(),
+      get goesFirst() {
+        return hasPriority && position() < topic.prioritySeq;
+      },
+      wake: () => position() < topic.head && wakes.push([performance.now() - start, topic.head]),
+    });
     for (const [at, kind] of events) {
       jest.advanceTimersByTime(start + at - performance.now());
       topic.push({ seq: topic.head + 1, mark: 0, kind, revokes: [], rechecks: [] } as unknown as LiveEvent);
@@ -26,7 +34,7 @@ describe("events that may wait", () => {
   }
 
   it("share a write within 100 ms, except the first after a pause", () => {
-    const votes = [0, 10, 50, 99, 120, 5_000].map((at): [number, string] => [at, "VOTE"]);
+    const votes = [0, 10, 50, 99, 120, 5_000].map((at): [number, string] => [at, "VOTE_CAST"]);
     expect(wakesFor(votes)).toEqual([
       [0, 1],
       [100, 4],
@@ -35,11 +43,27 @@ describe("events that may wait", () => {
     ]);
   });
 
+  it.each(["VOTE_CAST", "VOTE_CHANGED", "MOTION_VOTE_RECORDED"])("reach the staff at once: %s", (kind) => {
+    const wakes = wakesFor(
+      [0, 10, 50].map((at) => [at, kind]),
+      true,
+    );
+    expect(wakes.map(([at]) => at)).toEqual([0, 10, 50]);
+  });
+
+  it.each(["TURNOUT_CHANGED", "MOTION_TURNOUT_CHANGED"])("wait for the staff too in a secret ballot: %s", (kind) => {
+    const wakes = wakesFor(
+      [0, 10, 50].map((at) => [at, kind]),
+      true,
+    );
+    expect(wakes.map(([at]) => at)).toEqual([0, 100]);
+  });
+
   it("never delay another event, which takes them along", () => {
     expect(
       wakesFor([
-        [0, "VOTE"],
-        [10, "VOTE"],
+        [0, "VOTE_CAST"],
+        [10, "VOTE_CAST"],
         [20, "CLOSED"],
         [21, "COMMENT"],
       ]),

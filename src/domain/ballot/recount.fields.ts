@@ -1,5 +1,6 @@
 import { Arg, Ctx, FieldResolver, ID, Query, Resolver, Root } from "type-graphql";
 import type { Reader } from "../../platform/database/database.js";
+import { unmergedBatches } from "../../platform/database/merged-reads.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { isUuid } from "../../platform/kernel/ids.js";
@@ -67,6 +68,7 @@ async function recountOf(reader: Reader, ballotIds: readonly string[]): Promise<
   );
   return ballotIds.map((id) => toBallotRecount(found.get(id)!));
 }
+unmergedBatches.add(recountOf);
 
 function toBallotRecount({ ballotId, agrees, findings, notes }: independent.BallotRecount): BallotRecount {
   return { ballotId, isConsistent: agrees, findings: [...findings], notes: notes.map((note) => note.text) };

@@ -1,4 +1,5 @@
 import type { Reader } from "../../platform/database/database.js";
+import { unmergedBatches } from "../../platform/database/merged-reads.js";
 import { DiffBudget, type DiffPiece, diffWords } from "../recommendation/word-diff.rules.js";
 import { CommentAnchorState } from "./comment.types.js";
 import { followQuote } from "./follow-quote.rules.js";
@@ -57,3 +58,4 @@ export async function currentAnchors(reader: Reader, ids: readonly string[]): Pr
   const anchors = new Map(rows.map((row) => [row.id, anchorOf(row)]));
   return ids.map((id) => anchors.get(id) ?? { state: PARAGRAPH_GONE, quoteStart: null });
 }
+unmergedBatches.add(currentAnchors);

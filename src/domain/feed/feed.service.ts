@@ -20,14 +20,15 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { type AdmissionRow, admissionsOf, cohortAttributes, toAdmission } from "../round-table/admission.policy.js";
 import { MotionTurnoutChangedEvent, MotionVoteRecordedEvent } from "../ballot/motion.events.js";
 
-/** The events of votes. They come in crowds, so they may wait a moment to share a write. */
-export const VOTE_KINDS = new Set([
+/** The events of votes that are not secret. Each tells its own time, so staff can get it at once. */
+export const OPEN_VOTE_KINDS = new Set([
   kindOf(VoteCastEvent),
   kindOf(VoteChangedEvent),
-  kindOf(TurnoutChangedEvent),
   kindOf(MotionVoteRecordedEvent),
-  kindOf(MotionTurnoutChangedEvent),
 ]);
+
+/** With the turnout of secret ballots. They come in crowds, so they may wait a moment to share a write. */
+export const VOTE_KINDS = new Set([...OPEN_VOTE_KINDS, kindOf(TurnoutChangedEvent), kindOf(MotionTurnoutChangedEvent)]);
 
 export function nothingToSubscribeTo(): RequestError {
   return new RequestError(

@@ -1,14 +1,13 @@
 import type { Pool } from "pg";
 import type { DataSource, EntityManager } from "typeorm";
 import type { PostgresDriver } from "typeorm/driver/postgres/PostgresDriver.js";
+import { giveWay } from "../kernel/give-way.js";
 import { Semaphore } from "../kernel/semaphore.js";
 import { ConnectionShares, type TransactionKind, WAITING_LIMITS, withTurn } from "./connection-shares.js";
 import { isDiskFull, isReadOnly, sqlState } from "./errors.js";
+import { type Batch, MergedReads, type Reader } from "./merged-reads.js";
 
-/** Runs read-only queries, either on the connection pool or in a snapshot. Loaders do not need to know which. */
-export interface Reader {
-  read<T>(work: (manager: EntityManager) => Promise<T>): Promise<T>;
-}
+export type { Reader };
 
 /** A Reader with one REPEATABLE READ transaction, which lasts from the first read until `release`. */
 export interface SnapshotReader extends Reader {
@@ -17,6 +16,9 @@ export interface SnapshotReader extends Reader {
 
 const DEADLOCK = "40P01";
 const ATTEMPTS = 3;
+/** The time limit of a statement includes its wait behind those before it, so only few of a snapshot are sent together. */
+const READS_IN_PIPELINE = 6;
+const PIPELINE_TIMEOUT_MS = 60_000;
 
 /**
  * All access to the database: transactions, plain reads and snapshots. Transactions and snapshots share three quarters
@@ -26,6 +28,7 @@ const ATTEMPTS = 3;
 export class Database implements Reader {
   private readonly transactions: ConnectionShares;
   private readonly reads: Semaphore;
+  private readonly mergedReads: MergedReads;
   private readonly snapshots: Semaphore;
   /** When a transaction last failed because a disk was full, in milliseconds of `performance.now()`. */
   diskFullAt = -Infinity;
@@ -39,6 +42,7 @@ export class Database implements Reader {
     const forReads = Math.max(1, Math.floor(poolSize / 4));
     const forTransactions = Math.max(1, poolSize - forReads);
     this.reads = new Semaphore(forReads, WAITING_LIMITS.connectionMilliseconds);
+    this.mergedReads = new MergedReads(this.reads, source.manager);
     this.transactions = new ConnectionShares(forTransactions);
     this.snapshots = new Semaphore(Math.max(1, Math.floor(forTransactions / 2)), WAITING_LIMITS.connectionMilliseconds);
   }
@@ -46,7 +50,7 @@ export class Database implements Reader {
   /**
    * Runs `work` in a READ COMMITTED transaction, which an exception rolls back. Repeats it after a deadlock, at most
    * twice, and after it had to wait in a line, so it must change nothing outside of the transaction. `work` must use only
-   * `tx` and await each query, because a connection cannot run queries in parallel.
+   * `tx`, and await each query or give it to `inOneRoundTrip`.
    * Mutations use `Transactions.run` instead, which also stores and publishes their events.
    */
   async transaction<T>(work: (tx: EntityManager) => Promise<T>, kind: TransactionKind = "ahead"): Promise<T> {
@@ -64,7 +68,12 @@ export class Database implements Reader {
   }
 
   read<T>(work: (manager: EntityManager) => Promise<T>): Promise<T> {
-    return this.reads.run(() => work(this.source.manager));
+    return this.reads.run(() => work(this.source.manager)).finally(giveWay);
+  }
+
+  /** Calls the batch function of a loader, perhaps with the keys of other requests. See `MergedReads`. */
+  readBatch<K, V>(batch: Batch<K, V>, keys: readonly K[], isUrgent: boolean): Promise<V[]> {
+    return this.mergedReads.read(batch, keys, isUrgent);
   }
 
   /** Returns whether the database accepts writes. Like `readUrgently`, it does not wait for other reads. */
@@ -76,15 +85,20 @@ export class Database implements Reader {
     return rows.length > 0;
   }
 
-  /** Like `read`, but before all reads that wait. Only for the short checks of sessions and of readiness. */
+  /** Like `read`, but before all reads that wait. Only for short reads of which one runs at a time, such as the check of sessions. */
   readUrgently<T>(work: (manager: EntityManager) => Promise<T>): Promise<T> {
     return this.reads.run(() => work(this.source.manager), true);
   }
 
-  /** Returns a reader whose reads all see the state of the database at the first read. They run one after the other. */
+  /**
+   * Returns a reader whose reads all see the state of the database at the first read. Those that wait together share a round
+   * trip, and none gives way, so that the connection is soon free again.
+   */
   snapshot(): SnapshotReader {
     const runner = this.source.createQueryRunner();
-    let queue: Promise<unknown> | null = null;
+    const pipeline = new Semaphore(READS_IN_PIPELINE, PIPELINE_TIMEOUT_MS);
+    let begun: Promise<void> | null = null;
+    let allReads: Promise<unknown> = Promise.resolve();
     let isActive = false;
     const acquired: (() => void)[] = [];
     const begin = async (): Promise<void> => {
@@ -95,15 +109,13 @@ export class Database implements Reader {
     };
     return {
       read: (work) => {
-        queue ??= begin();
-        const result = queue.then(() => work(runner.manager));
-        // If the transaction could not start, all reads fail. A failed read does not affect the next one.
-        queue = Promise.all([queue, result.catch(() => undefined)]);
-        queue.catch(() => undefined);
+        // If the transaction could not start, all reads fail.
+        const result = (begun ??= begin()).then(() => pipeline.run(() => work(runner.manager)));
+        allReads = Promise.all([allReads, result.catch(() => undefined)]);
         return result;
       },
       release: async () => {
-        await queue?.catch(() => undefined);
+        await allReads;
         try {
           // If this fails, the connection is lost, which has ended the transaction as well.
           if (isActive) await runner.query("ROLLBACK").catch(() => undefined);

@@ -1,5 +1,6 @@
 import DataLoader from "dataloader";
 import type { Database, Reader, SnapshotReader } from "../database/database.js";
+import type { Batch } from "../database/merged-reads.js";
 import { TimeSlices } from "../kernel/time-slices.js";
 import type { RequestRecord } from "../monitoring/request-record.js";
 import { RowBudget } from "./row-budget.js";
@@ -24,14 +25,17 @@ export interface ServerContext {
   readonly services: Services;
 }
 
-type Batch<K, V> = (reader: Reader, keys: readonly K[]) => Promise<V[]>;
 /** DataLoaders by their batch function. The method `load` of the context restores their types. */
 export type Loaders = Map<unknown, DataLoader<never, unknown>>;
 
 const sharedByResult = new WeakMap<object, { readonly loaders: Loaders; readonly slices: TimeSlices }>();
+/** Loaders for which an urgent context has waited. Others may share them. */
+const urgentLoaders = new WeakSet<object>();
 
 /** The GraphQL context. Each operation and each event of a subscription has its own. */
 export class Context {
+  /** Whether its loads get a connection before other reads. */
+  isUrgent = false;
   private snapshotReader: SnapshotReader | null = null;
   /** Set after `shareLoaders`. */
   private slices: TimeSlices | null = null;
@@ -144,7 +148,9 @@ export class Context {
    * rows, so for data that depends on the viewer, the key must contain the viewer's account (see `joinKey`).
    */
   load<K, V>(batch: Batch<K, V>, key: K): Promise<V> {
-    const value = loadOnce(this.loaderOf(batch), key);
+    const loader = this.loaderOf(batch);
+    if (this.isUrgent) urgentLoaders.add(loader);
+    const value = loadOnce(loader, key);
     return this.slices ? this.inTurn(this.slices, value) : value;
   }
 
@@ -167,7 +173,11 @@ export class Context {
     let loader = this.loaders.get(batch) as DataLoader<K, V> | undefined;
     if (!loader) {
       const { slices } = this;
-      loader = new DataLoader<K, V>((keys) => batch(this.reader, keys), {
+      const readKeys = (keys: readonly K[]): Promise<V[]> =>
+        this.snapshotReader
+          ? batch(this.snapshotReader, keys)
+          : this.server.database.readBatch(batch, keys, urgentLoaders.has(loader!));
+      loader = new DataLoader<K, V>(readKeys, {
         maxBatchSize: 1000,
         // The read comes after the turns of the other responses, which add their keys.
         ...(slices && { batchScheduleFn: (read: () => void) => void slices.waitForTurn().then(read) }),

@@ -25,6 +25,8 @@ export interface RenderOptions {
   /** Creates the context for an event. `rows`: loaders that all its viewers share. */
   readonly contextFor: (rows: Loaders) => Context;
   readonly maskErrors: (errors: readonly GraphQLError[]) => GraphQLFormattedError[];
+  /** See `Context.isUrgent`. */
+  readonly isUrgent?: boolean;
 }
 
 /**
@@ -35,10 +37,12 @@ export interface RenderOptions {
 export async function renderEvent(
   operation: Omit<ExecutionArgs, "contextValue" | "rootValue">,
   event: object,
-  { contextFor, maskErrors }: RenderOptions,
+  { contextFor, maskErrors, isUrgent = false }: RenderOptions,
 ): Promise<string> {
   for (let attempt = 1; attempt <= ATTEMPTS; attempt += 1) {
-    const result = await execute({ ...operation, rootValue: event, contextValue: contextFor(sharedRowsOf(event)) });
+    const contextValue = contextFor(sharedRowsOf(event));
+    contextValue.isUrgent = isUrgent;
+    const result = await execute({ ...operation, rootValue: event, contextValue });
     const errors = result.errors ?? [];
     if (errors.some((error) => error.originalError instanceof NotShareable))
       throw new NotShareable("A field that is marked as shareable depends on the viewer.");

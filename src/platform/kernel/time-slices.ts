@@ -5,6 +5,10 @@ export class TimeSlices {
   private readonly waiting: (() => void)[] = [];
   private isRunning = false;
 
+  get hasWaiting(): boolean {
+    return this.waiting.length > 0;
+  }
+
   waitForTurn(): Promise<void> {
     if (!this.isRunning) void this.run();
     return new Promise((resolve) => this.waiting.push(resolve));
