@@ -63,6 +63,20 @@ describeInBrowser("what pages download", () => {
     expect(rows.filter((row) => row.requests > row.maxRequests || row.kilobytes > row.maxKilobytes)).toEqual([]);
   });
 
+  it("is fetched for a link to a round table during the sign-in, and for a badge behind the home page", async () => {
+    const { path } = await openDelegateRoundTable(environment);
+    const { page } = await environment.visit("", "/programme", PHONE);
+    const delegatePage = page.locator("link[href*='/delegate-']");
+    await page.route("**/graphql", () => undefined);
+    await page.goto(`${environment.origin}/en${path}#code=demo-delegate-zm`);
+    await delegatePage.first().waitFor({ state: "attached" });
+
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+    await page.goto(`${environment.origin}/en/#code=demo-delegate-zm`);
+    await page.locator(".lobby-head").waitFor();
+    await delegatePage.first().waitFor({ state: "attached" });
+  });
+
   it("is there before a phone is admitted, which then has its page after four round trips", async () => {
     const table = await startRoundTable(environment.server);
     const { page } = await environment.visit("", "/programme", PHONE);

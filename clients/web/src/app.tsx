@@ -68,6 +68,9 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
   const [path] = useLocation();
   // Loads the rest of the web app while the user signs in.
   useEffect(() => void loadSignedIn(), []);
+  // Most people with a link to a round table are delegates. Their page would otherwise wait for the admission.
+  const hasLinkToTable = Boolean(code) && /^\/table\/[^/]+(\/text\/|$)/.test(path);
+  useEffect(() => void (hasLinkToTable && import("./pages/delegate/delegate.js")), [hasLinkToTable]);
   const visit = useVisit(session);
   const form = { session, code, typed, onType };
   // A screen has no home of its own, so the logo and the browser's Back button lead its visitor to the start page.

@@ -53,7 +53,8 @@ const EVENTS_THAT_NEED_A_RELOAD = [
   "RoundTableOpeningUndoneEvent",
 ];
 
-const FILTER = { exceptKinds: ["POSITION_TAKEN", "TRANSLATIONS_CHANGED"] };
+/** Frequent events that other stores follow. */
+const FILTER = { exceptKinds: ["POSITION_TAKEN", "TRANSLATIONS_CHANGED", "IDEA_SUPPORT_CHANGED"] };
 
 /**
  * All phones in a hall receive an event at the same moment. These are the times, in milliseconds, over which they

@@ -1,5 +1,5 @@
 import "./lobby.css";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { Link } from "wouter";
 import { LobbyDocument } from "../../api/generated/lobby.js";
 import { locale, t } from "../../messages/messages.js";
@@ -33,6 +33,9 @@ export default function Lobby() {
     setReloadCount((count) => count + 1);
   };
   const participation = data?.viewer.participations[0];
+  // The link on a badge leads here, and the next tap to a round table.
+  const entersSoon = Boolean(participation?.delegation) && participation?.conference.state === "IN_SESSION";
+  useEffect(() => void (entersSoon && import("../delegate/delegate.js")), [entersSoon]);
   const [roundTables, deskIds] = [
     participation?.conference.roundTables ?? [],
     participation?.translatedRoundTableIds ?? [],
