@@ -3,6 +3,7 @@ import type { DataSource, EntityManager } from "typeorm";
 import type { PostgresDriver } from "typeorm/driver/postgres/PostgresDriver.js";
 import { giveWay } from "../kernel/give-way.js";
 import { Semaphore } from "../kernel/semaphore.js";
+import { TimeSlices } from "../kernel/time-slices.js";
 import { ConnectionShares, type TransactionKind, WAITING_LIMITS, withTurn } from "./connection-shares.js";
 import { isDiskFull, isReadOnly, sqlState } from "./errors.js";
 import { type Batch, MergedReads, type Reader } from "./merged-reads.js";
@@ -30,6 +31,7 @@ export class Database implements Reader {
   private readonly reads: Semaphore;
   private readonly mergedReads: MergedReads;
   private readonly snapshots: Semaphore;
+  private readonly snapshotSlices = new TimeSlices();
   /** When a transaction last failed because a disk was full, in milliseconds of `performance.now()`. */
   diskFullAt = -Infinity;
 
@@ -92,7 +94,7 @@ export class Database implements Reader {
 
   /**
    * Returns a reader whose reads all see the state of the database at the first read. Those that wait together share a round
-   * trip, and none gives way, so that the connection is soon free again.
+   * trip, so that the connection is soon free again.
    */
   snapshot(): SnapshotReader {
     const runner = this.source.createQueryRunner();
@@ -112,7 +114,7 @@ export class Database implements Reader {
         // If the transaction could not start, all reads fail.
         const result = (begun ??= begin()).then(() => pipeline.run(() => work(runner.manager)));
         allReads = Promise.all([allReads, result.catch(() => undefined)]);
-        return result;
+        return result.finally(() => giveWay(this.snapshotSlices));
       },
       release: async () => {
         await allReads;
