@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { Agent, type IncomingMessage, request } from "node:http";
 import type { Socket } from "node:net";
-import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { WebSocket } from "ws";
 import { ACCESS_TOKEN_SECONDS } from "../src/platform/auth/tokens.js";
@@ -76,7 +75,12 @@ export class Device {
       IncomingMessage,
     ];
     this.connections.add(response.socket);
-    const bytes = await buffer(response);
+    const chunks: Buffer[] = [];
+    await once(
+      response.on("data", (chunk: Buffer) => chunks.push(chunk)),
+      "end",
+    ); // a stream consumer costs much more
+    const bytes = Buffer.concat(chunks);
     const text = String(response.headers["content-encoding"] ? gunzipSync(bytes) : bytes);
     const { data, errors } = JSON.parse(text) as { data?: Record<string, { __typename: string }>; errors?: unknown };
     const [result] = Object.values(data ?? {});

@@ -53,5 +53,10 @@ function requestOf(
   return { query, operationName: name, variables, token };
 }
 
-/** The variable `filterBy` that the web app sends with `RoundTableEvents`. */
-export const MAIN_FILTER = { exceptKinds: ["POSITION_TAKEN", "TRANSLATIONS_CHANGED"] };
+/** Returns the variable `filterBy` that the web app of a checkout sends with `RoundTableEvents`. */
+export function mainFilterOf(root: string): { readonly exceptKinds: readonly string[] } {
+  const source = readFileSync(join(root, "clients/web/src/live/round-table-feed.ts"), "utf8");
+  return { exceptKinds: JSON.parse(/exceptKinds: (\[.*?\])/.exec(source)?.[1] ?? "[]") as string[] };
+}
+
+export const MAIN_FILTER = mainFilterOf(packageRoot());

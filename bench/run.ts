@@ -1,8 +1,9 @@
 import "reflect-metadata";
 import { parseArgs } from "node:util";
 import { buildCommit } from "./builds.js";
-import { conference, PART_NAMES, split } from "./conference/conference.js";
+import { capacity, conference, PART_NAMES, split } from "./conference/conference.js";
 import { writePages } from "./figures/pages.js";
+import { isPublished } from "./figures/tables.js";
 import { listenForInterrupts } from "./interrupt.js";
 import { checkOpenFiles, loadAverage, machineFacts } from "./machine.js";
 import { installPackages } from "./packages.js";
@@ -30,6 +31,7 @@ import type { Settings } from "./settings.js";
 /** All scenarios, in the order in which they run. */
 const SCENARIOS: readonly Scenario[] = [
   conference,
+  capacity,
   split,
   fanOut,
   latency,
@@ -62,17 +64,18 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   all         all scenarios
   <scenario>  one of: ${SCENARIOS.map(({ name }) => name).join(", ")}
 
+  --only            runs a scenario that has the name of its group without the rest of the group
   --short           checks that the scenarios work: small numbers, two scenarios at a time, writes no files.
                     Without a scenario it runs all of them
   --rounds N        how often each server is measured (the default depends on the scenario)
   --servers A,B     measures only these: raw, corked, stock, mercurius, rotunda, apollo
   --megabytes N     stalled: how much data is sent while one client does not read (default 100)
-  --against COMMIT  conference, plenary-vote, comments: also builds and measures this commit, and gives the ratios
+  --against COMMIT  conference, capacity, plenary-vote, comments: also builds and measures this commit, and gives the ratios
   --parts A,B       conference: only these of ${PART_NAMES.join(", ")}
-  --delays A,B      conference, split: milliseconds each way to PostgreSQL, such as 0,2
-  --nodes A,B       conference, split: numbers of nodes, such as 1,2
-  --conferences A,B conference: how many conferences the part capacity plays at once (default 1,6,10)
-  --profile FOLDER  conference, split: writes a CPU profile of each part and node, except those of --against
+  --delays A,B      conference, capacity, split: milliseconds each way to PostgreSQL, such as 0,2
+  --nodes A,B       conference, capacity, split: numbers of nodes, such as 1,2
+  --conferences A,B capacity: how many conferences play at once (default 1,6,10)
+  --profile FOLDER  conference, capacity, split: writes a CPU profile of each part and node, except those of --against
   --no-write        changes neither bench/results nor the documentation.
                     --servers, --parts, --delays, --nodes, --conferences and --profile imply it
   --help            prints this text
@@ -82,6 +85,7 @@ postgres://postgres@127.0.0.1:5432/postgres. If there is no server, the benchmar
 
 const options = {
   short: { type: "boolean", default: false },
+  only: { type: "boolean", default: false },
   rounds: { type: "string" },
   servers: { type: "string" },
   megabytes: { type: "string" },
@@ -115,7 +119,8 @@ async function main(): Promise<number> {
     console.log(USAGE);
     return 0;
   }
-  const isRequested = ({ name, group }: Scenario, argument: string): boolean => ["all", name, group].includes(argument);
+  const isRequested = ({ name, group }: Scenario, argument: string): boolean =>
+    ["all", name, ...(values.only ? [] : [group])].includes(argument);
   const scenarios = SCENARIOS.filter((scenario) => requested.some((argument) => isRequested(scenario, argument)));
   const unknown = requested.filter((argument) => !SCENARIOS.some((scenario) => isRequested(scenario, argument)));
   if (unknown.length > 0) throw new Error(`Unknown scenario: ${unknown.join(", ")}.\n\n${USAGE}`);
@@ -170,7 +175,7 @@ async function runScenario(scenario: Scenario, settings: Settings, write: boolea
   printResults(outcome, conditions);
   const plan = settings.rounds === null ? outcome.plan : { ...outcome.plan, rounds: settings.rounds };
   for (const failure of outcome.failures) console.error(`FAILED ${scenario.name}: ${failure}`);
-  if (write && outcome.failures.length === 0) {
+  if (write && isPublished(scenario.name) && outcome.failures.length === 0) {
     saveResults(scenario.name, { ...outcome, plan }, conditions);
     writePages();
   }

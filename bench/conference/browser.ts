@@ -3,7 +3,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Browser, chromium } from "playwright-core";
 import { chromiumPath } from "../settings.js";
 import { median } from "../statistics.js";
-import { figuresOf } from "./busy-minute.js";
 import type { Room } from "./room.js";
 import type { Venue } from "./venue.js";
 
@@ -29,12 +28,12 @@ export async function measureBrowser(venue: Venue): Promise<void> {
   const browser = await chromium.launch({ executablePath, args: ["--disable-gpu"] });
   try {
     const loads: number[] = [];
-    for (const { ref } of room.seating.people.slice(0, venue.plan.browser.links))
+    for (const { ref } of room.seating.people.slice(0, venue.plan.links))
       loads.push(await timeOfLink(browser, linkOf(room, ref)));
     const table = "In Chromium, in ms";
-    const votes = figuresOf(await timesOfDrawing(browser, venue, room, ballotId));
+    const votes = await timesOfDrawing(browser, venue, room, ballotId);
     venue.measurements.push(
-      { table, labels: { step: "a lone vote until the chair's page has drawn it" }, values: { p50: votes.p50 } },
+      { table, labels: { step: "a lone vote until the chair's page has drawn it" }, values: { p50: median(votes) } },
       { table, labels: { step: "a link until a slow phone shows the ballot" }, values: { p50: median(loads) } },
     );
   } finally {
@@ -54,9 +53,7 @@ async function timeOfLink(browser: Browser, link: string): Promise<number> {
   await session.send("Network.emulateNetworkConditions", SLOW_NETWORK);
   await session.send("Emulation.setCPUThrottlingRate", SLOW_CPU);
   await page.goto(link, { waitUntil: "commit" });
-  const shown = await page.waitForFunction(
-    `document.querySelector('.delegate button [data-mark="FOR"]') && performance.now()`,
-  );
+  const shown = await page.waitForFunction(`document.querySelector('.slip [data-mark="FOR"]') && performance.now()`);
   const milliseconds = (await shown.jsonValue()) as number;
   await page.close();
   return milliseconds;
@@ -72,7 +69,7 @@ async function timesOfDrawing(browser: Browser, venue: Venue, room: Room, ballot
   for (const phone of room.heads) {
     sentAt.push(Date.now());
     const input = { ballotId, choice: "FOR", expectedMode: "RECORDED" };
-    await Promise.all([phone.mutate("DelegateCastVote", input), sleep(venue.plan.browser.milliseconds)]);
+    await Promise.all([phone.mutate("DelegateCastVote", input), sleep(venue.plan.loneVotes.milliseconds)]);
   }
   await page.waitForFunction(`drawnAt[${sentAt.length}]`);
   const drawnAt = await page.evaluate<Record<string, number>>("drawnAt");

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Device } from "../device.js";
 import { median, percentile, sum } from "../statistics.js";
 import type { Cost } from "./cluster.js";
+import { timesInLiveQuery } from "./live-query.js";
 import type { Plan } from "./plan.js";
 import type { Room } from "./room.js";
 import { type Delay, type TapKind, Taps } from "./taps.js";
@@ -21,8 +22,10 @@ export async function measureQuietRoom(venue: Venue): Promise<void> {
   await playQuietly(venue, taps);
   await taps.finish();
   const comment = median(timesOf(taps.delays, "comment"));
-  for (const tap of KINDS) {
-    const figures = figuresOf(timesOf(taps.delays, tap));
+  const rows = new Map<string, number[]>(KINDS.map((kind) => [kind, timesOf(taps.delays, kind)]));
+  rows.set("vote, in a live query", await timesInLiveQuery(venue, taps.room));
+  for (const [tap, times] of rows) {
+    const figures = figuresOf(times);
     const values = { ...figures, toComment: figures.p50 / comment };
     venue.measurements.push({ table: "Lone taps: until the chair's socket, in ms", labels: { tap }, values });
   }
@@ -71,7 +74,7 @@ function timesOf(delays: readonly Delay[], kind: TapKind): number[] {
   return delays.filter((delay) => delay.kind === kind).map(({ milliseconds }) => milliseconds);
 }
 
-export function figuresOf(times: readonly number[]): Record<"count" | "p50" | "p99", number> {
+function figuresOf(times: readonly number[]): Record<"count" | "p50" | "p99", number> {
   return { count: times.length, p50: median(times), p99: percentile(times, 99) };
 }
 

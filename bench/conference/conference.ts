@@ -18,12 +18,21 @@ import { type Measurement, Venue } from "./venue.js";
 export const conference: Scenario = {
   name: "conference",
   group: "conference",
-  description:
-    "315 phones at five round tables, with a near and a distant database, on one node and two, and up to ten such conferences",
+  description: "315 phones at five round tables, with a near and a distant database, on one node and two",
   run: (settings) => run(setupsOf(settings), settings),
 };
 
-/** It has results of its own, so that it can be measured alone. */
+/** This and the next have results of their own, so that they can be measured alone. */
+export const capacity: Scenario = {
+  name: "capacity",
+  group: "conference",
+  description: "one, six and ten such conferences are busy on one node at the same time",
+  run: (settings) => {
+    const setups = combinations(settings).map((setup) => ({ ...setup, parts: ["capacity"], compared: ["capacity"] }));
+    return run(settings.parts ? [] : setups, settings);
+  },
+};
+
 export const split: Scenario = {
   name: "split",
   group: "conference",
@@ -51,7 +60,7 @@ const PARTS: Readonly<Record<string, (venue: Venue) => Promise<unknown>>> = {
 };
 
 /** The parts of `conference`. */
-export const PART_NAMES = Object.keys(PARTS).filter((part) => part !== "split");
+export const PART_NAMES = Object.keys(PARTS).filter((part) => part !== "capacity" && part !== "split");
 
 interface Setup {
   readonly delay: number;
@@ -61,22 +70,20 @@ interface Setup {
   readonly compared: readonly string[];
 }
 
-/** Waiting shows best with a distant database, and timers with a near one. `capacity` needs a node of its own. */
+/** Waiting shows best with a distant database, and timers with a near one. */
 const SETUPS: readonly Setup[] = [
   {
     delay: 0,
     nodes: 1,
-    parts: ["arrival", "quiet", "browser", "busy", "large"],
-    compared: ["arrival", "quiet", "browser", "busy", "large"],
+    parts: ["arrival", "quiet", "browser", "large"],
+    compared: ["arrival", "quiet", "browser", "large"],
   },
   {
     delay: 2,
     nodes: 1,
-    parts: ["arrival", "busy", "sign-ins", "bursts", "joining", "admissions", "latecomers"],
+    parts: ["arrival", "busy", "bursts", "latecomers"],
     compared: ["arrival", "busy", "bursts"],
   },
-  { delay: 2, nodes: 2, parts: ["arrival", "busy"], compared: [] },
-  { delay: 2, nodes: 1, parts: ["capacity"], compared: ["capacity"] },
 ];
 
 /** What docs/operating/scaling.md advises for several conferences. */
@@ -107,9 +114,11 @@ async function run(setups: readonly Setup[], settings: Settings): Promise<Outcom
   return { plan: planOf(settings), tables, failures: failures.errors };
 }
 
-function planOf({ short, conferences }: Settings): Plan {
+/** By default, the commit of `--against` leaves out the last step of `capacity`, the overload, which may end its run. */
+function planOf({ short, conferences }: Settings, build = CURRENT): Plan {
   const plan = short ? SHORT : FULL;
-  return { ...plan, conferences: conferences?.toSorted((a, b) => a - b) ?? plan.conferences };
+  const usual = build === CURRENT ? plan.conferences : plan.conferences.slice(0, -1);
+  return { ...plan, conferences: conferences?.toSorted((a, b) => a - b) ?? usual };
 }
 
 /** With any of the three options, all their combinations run. */
@@ -151,7 +160,7 @@ async function measure(build: Build, setup: Setup, settings: Settings, failures:
   const isCrowded = parts.includes("capacity");
   const options = {
     build,
-    plan: isCrowded ? planOf(settings) : { ...planOf(settings), conferences: [] },
+    plan: isCrowded ? planOf(settings, build) : { ...planOf(settings), conferences: [] },
     variables: isCrowded ? CAPACITY_VARIABLES : {},
     delay,
     nodes,

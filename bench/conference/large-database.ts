@@ -28,8 +28,7 @@ export async function measureLargeDatabase(venue: Venue): Promise<void> {
   const jobs: Readonly<Record<string, () => Promise<unknown>>> = {
     "search for a frequent word": () => search("databases"),
     "search for a missing word": () => search("harbour"),
-    "report, DOCX": () => download(device, `full-report/${place.roundTableId}/en.docx`),
-    "summary record, CSV": () => download(device, `summary-record/${place.roundTableId}/en.csv`),
+    "summary record, DOCX": () => download(device, `summary-record/${place.roundTableId}/en.docx`),
     "attendance, CSV": () => download(device, `attendance/${place.roundTableId}/en.csv`),
     "breakout, CSV": () => download(device, `breakout-report/${place.breakoutId}/en.csv`),
   };

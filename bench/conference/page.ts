@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Device } from "../device.js";
-import { MAIN_FILTER } from "../operations.js";
+import { mainFilterOf } from "../operations.js";
 
 /** What a page shows: a round table whose current item has a text, and a breakout with ideas in several languages. */
 export interface Place {
@@ -18,6 +18,7 @@ export interface WebApp {
   readonly shortTrip: number;
   readonly repeatsAdmission: boolean;
   readonly showsTextOnBallot: boolean;
+  readonly mainFilter: object;
 }
 
 /** Reads it from a checkout. Versions without `SHORT_TRIP` always ask five times, and ask twice for the admission. */
@@ -28,6 +29,7 @@ export function readWebApp(root: string): WebApp {
     shortTrip: Number(found?.[1] ?? 0),
     repeatsAdmission: found === null,
     showsTextOnBallot: operations.includes("query DelegateVotedText"),
+    mainFilter: mainFilterOf(root),
   };
 }
 
@@ -127,7 +129,11 @@ export class Page {
     const { roundTableId } = this.place;
     const details = { withOutlook: role === "Facilitator", withVoters: role !== "Delegate" };
     stops.push(
-      device.subscribe("RoundTableEvents", { roundTableId, after, ...details, filterBy: MAIN_FILTER }, device.onEvent),
+      device.subscribe(
+        "RoundTableEvents",
+        { roundTableId, after, ...details, filterBy: this.app.mainFilter },
+        device.onEvent,
+      ),
     );
     if (role === "Delegate") stops.push(device.subscribe("DelegateOwnEvents", { roundTableId, after }));
     if (role !== "Hall") stops.push(device.subscribe("OwnNoticeChanges", { locale: device.locale }));

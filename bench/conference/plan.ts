@@ -7,11 +7,13 @@ export const FULL = {
   /** What all rooms together do in a busy minute, beside one ballot each. */
   minute: { milliseconds: 60_000, ideas: 60, supports: 240, comments: 30 },
   /** How often the quiet room goes through its share of that minute, and the least time between its taps. */
-  quiet: { rounds: 3, milliseconds: 120 },
+  quiet: { rounds: 2, milliseconds: 120 },
   /** How many conferences play the busy minute on one node at the same time, in each step. */
   conferences: [1, 6, 10],
-  /** The time between the votes that a browser draws, and how often a slow phone opens its link. */
-  browser: { milliseconds: 500, links: 3 },
+  /** The time between the votes that a browser or a live query shows, and how many the latter gets. */
+  loneVotes: { milliseconds: 500, inLiveQuery: 15 },
+  /** How often a slow phone opens its link. */
+  links: 5,
   /** How many copies of all rows make the database large, and how often each job runs on it. */
   large: { copies: 100, rounds: 5 },
   /** `delegations` answer a straw poll and a ranking. */
@@ -38,7 +40,8 @@ export const SHORT: Plan = {
   minute: { milliseconds: 1_500, ideas: 4, supports: 8, comments: 2 },
   quiet: { rounds: 1, milliseconds: 10 },
   conferences: [1, 2],
-  browser: { milliseconds: 10, links: 1 },
+  loneVotes: { milliseconds: 10, inLiveQuery: 2 },
+  links: 1,
   large: { copies: 1, rounds: 1 },
   bursts: { rounds: 1, ideas: 6, comments: 4, delegations: 5 },
   quietVoteMilliseconds: 200,

@@ -6,7 +6,7 @@ import type { Row } from "../statistics.js";
 import { type Table, TABLES } from "./tables.js";
 
 /** The pages that have figures from bench/results. */
-export const PAGES = ["README.md", "docs/reference/performance.md"];
+export const PAGES = ["README.md", "docs/reference/performance.md", "docs/operating/scaling.md"];
 
 export function writePages(): void {
   for (const path of PAGES.map((page) => join(packageRoot(), page)))
@@ -45,20 +45,20 @@ function headline(): string {
   };
   const setup = { delay: 2, nodes: 1 };
   const { seconds } = find("arrival", setup);
-  const { busyP50, busyP99 } = find("taps", { ...setup, taps: "all" });
-  const { cpu, rssMiB } = find("busy-minute", setup);
+  const { p50, p99, cpu, rssMiB } = find("busy-minute", setup);
   const { medianVote, slowestVote, quietVote } = find("bursts", { ...setup, burst: "150 ideas" });
-  const { cpu: delivery, ratioToRaw } = find("fan-out", { sockets: 1_000, eventsPerTick: 1, server: "Rotunda" });
+  const [six, ten] = [find("capacity", { conferences: 6 }), find("capacity", { conferences: 10 })];
+  const sending = (server: string): string => find("fan-out", { sockets: 1_000, eventsPerTick: 1, server })["cpu"]!;
+  const { node } = readResults("conference").machine;
   return `A conference has 315 phones at five round tables, on one node with 2 ms each way to PostgreSQL. Server, database and all
-clients share ${machineOf("conference")}.
+clients share ${machineOf("conference")}, with Node ${node}.
 
 - If they arrive 60 at a time, the last has signed in, loaded its round table and checked in after **${seconds} s**.
-- With five busy rooms, a tap reaches the chair in **${busyP50} ms** (p99: ${busyP99} ms).
+- With five busy rooms, a tap reaches the chair in **${p50} ms** (p99: ${p99} ms).
 - A busy minute costs **${cpu} s** of CPU with PostgreSQL, and the node has ${rssMiB} MiB of memory.
 - During 150 ideas at once in another room, a vote takes **${medianVote} ms** (slowest: ${slowestVote} ms; on a quiet server: ${quietVote} ms).
-
-Sending an event to one of 1,000 subscribers costs **${delivery} µs** of CPU, ${ratioToRaw} times as much as a plain \`ws.send\`, on
-${machineOf("fan-out")}.`;
+- With six busy conferences on the node, a vote reaches the chair in **${six["voteP50"]} ms** (p99: ${six["voteP99"]} ms). Ten overload it, but every vote arrives (p99: ${ten["voteP99"]} ms).
+- One event to one of 1,000 subscribers costs **${sending("Rotunda")} µs** of CPU; Mercurius needs ${sending("Mercurius")}, plain \`graphql-ws\` ${sending("graphql-ws + PubSub")}, and a bare \`ws.send\` ${sending("raw ws")}.`;
 }
 
 /** Without the rows that `--against` adds: the manual describes the current code. */

@@ -10,7 +10,6 @@ export interface Table {
   readonly where?: (row: Row) => boolean;
 }
 
-const SETUP = { delay: "delay, ms", nodes: "nodes" };
 const CPU = { cpu: "CPU, s", server: "of the server", postgres: "of PostgreSQL" };
 const VOTES = {
   quietVote: "quiet vote, ms",
@@ -19,82 +18,45 @@ const VOTES = {
   refused: "refused votes",
 };
 const SITTING_CPU = { server: "CPU of the server, ms", postgres: "of PostgreSQL, ms" };
-const BESIDE_WS = {
-  round: "round",
-  ...SITTING_CPU,
-  megabytes: "MB",
-  baselineMegabytes: "MB of bare `ws`",
-  ratio: "CPU ÷ bare `ws`",
-  delayP95: "from commit to chair, p95, ms",
-};
+const TAPS = { p50: "tap: p50, ms", p99: "p99, ms", voteP50: "vote: p50, ms", voteP99: "p99, ms" };
+const LOAD = { mainThreadPercent: "main thread in use, %", rssMiB: "memory, MiB", failed: "failed requests" };
 
 /** By the name in their marker. */
 export const TABLES: Readonly<Record<string, Table>> = {
   arrival: {
     scenario: "conference",
     title: "Arrival",
-    columns: { ...SETUP, seconds: "until the last is in, s", ...CPU, roundTrips: "round trips" },
+    columns: { delay: "delay, ms", seconds: "until the last is in, s", ...CPU },
   },
+  "lone-taps": {
+    scenario: "conference",
+    title: "Lone taps",
+    columns: { tap: "tap", p50: "p50, ms", toComment: "÷ a comment" },
+  },
+  browser: { scenario: "conference", title: "In Chromium", columns: { step: "from", p50: "p50, ms" } },
   "busy-minute": {
     scenario: "conference",
     title: "A busy minute",
-    columns: {
-      ...SETUP,
-      ...CPU,
-      mainThreadPercent: "main thread in use, %",
-      rssMiB: "resident memory, MiB",
-      roundTrips: "round trips",
-      failed: "failed requests",
-    },
+    columns: { ...TAPS, ...CPU, ...LOAD },
   },
-  taps: {
+  capacity: {
+    scenario: "capacity",
+    columns: { conferences: "conferences", ...TAPS, ...CPU, clients: "CPU of the clients, s", ...LOAD },
+  },
+  "large-database": {
     scenario: "conference",
-    title: "Taps",
-    columns: {
-      taps: "taps",
-      ...SETUP,
-      quietTaps: "quiet: count",
-      quietP50: "p50, ms",
-      quietP99: "p99, ms",
-      busyTaps: "busy: count",
-      busyP50: "p50, ms",
-      busyP99: "p99, ms",
-      busyToQuiet: "p99, busy ÷ quiet",
-    },
+    title: "A large database",
+    columns: { job: "job", milliseconds: "takes, ms" },
   },
   bursts: {
     scenario: "conference",
     title: "Bursts",
-    columns: {
-      burst: "burst",
-      ...SETUP,
-      seconds: "takes, s",
-      failed: "failed requests",
-      ...VOTES,
-      medianToQuiet: "median ÷ quiet",
-      slowestToQuiet: "slowest ÷ quiet",
-    },
-  },
-  "sign-ins": {
-    scenario: "conference",
-    title: "Sign-ins",
-    columns: { ...SETUP, alone: "alone, s", beside: "beside votes, s", besideToAlone: "beside ÷ alone", ...VOTES },
-  },
-  admissions: {
-    scenario: "conference",
-    title: "Admissions",
-    columns: {
-      step: "step",
-      ...SETUP,
-      seconds: "takes, s",
-      inTransaction: "round trips of its transaction",
-      ofWholeServer: "of the whole server meanwhile",
-    },
+    columns: { burst: "burst", seconds: "takes, s", ...VOTES },
   },
   latecomers: {
     scenario: "conference",
     title: "Latecomers",
-    columns: { step: "step", ...SETUP, seconds: "takes, s", inTransaction: "round trips of its transaction", ...VOTES },
+    columns: { step: "step", seconds: "takes, s", ...VOTES },
   },
   moves: {
     scenario: "split",
@@ -103,42 +65,17 @@ export const TABLES: Readonly<Record<string, Table>> = {
       step: "step",
       seconds: "until the last is in, s",
       ...CPU,
-      toPlenary: "CPU ÷ arrival at the plenary",
-      toRegions: "CPU ÷ arrival at five round tables",
       failed: "failed requests",
     },
   },
-  wall: {
-    scenario: "split",
-    title: "The wall",
-    columns: { wall: "wall", ...CPU, updates: "updates of its cards", toClosed: "CPU ÷ closed" },
-  },
-  "plenary-vote": { scenario: "plenary-vote", columns: BESIDE_WS },
-  comments: { scenario: "comments", columns: BESIDE_WS },
-  drafting: {
-    scenario: "drafting",
+  "plenary-vote": {
+    scenario: "plenary-vote",
     columns: {
+      round: "round",
       ...SITTING_CPU,
-      ratio: "CPU ÷ baseline",
       megabytes: "MB",
-      baselineMegabytes: "MB of the baseline",
-      openingMegabytes: "MB to open the text",
-      baselineOpeningMegabytes: "the same in the baseline",
-    },
-  },
-  languages: {
-    scenario: "languages",
-    columns: { ...SITTING_CPU, ratio: "CPU ÷ English only", engineRequests: "requests to the engine" },
-  },
-  wifi: {
-    scenario: "wifi",
-    columns: {
-      nodes: "nodes",
-      halfCurrent: "until half are current, ms",
-      allCurrent: "until all are, ms",
-      ...SITTING_CPU,
-      refused: "refused",
-      signedOut: "signed out",
+      baselineMegabytes: "MB of bare `ws`",
+      ratio: "CPU ÷ bare `ws`",
     },
   },
   "live-round-table": {
@@ -176,18 +113,6 @@ export const TABLES: Readonly<Record<string, Table>> = {
       subscriberP95: "p95, ms",
     },
   },
-  votes: {
-    scenario: "votes",
-    where: ({ method }) => !String(method).startsWith("pgbench"),
-    columns: {
-      flush: "flush",
-      ballots: "ballots",
-      method: "through",
-      perSecond: "votes per second",
-      ratioToPgbench: "÷ best pgbench",
-      perTransaction: "votes in a transaction",
-    },
-  },
   secret: {
     scenario: "secret",
     columns: {
@@ -197,20 +122,9 @@ export const TABLES: Readonly<Record<string, Table>> = {
       closeMilliseconds: "close, count and decide, ms",
     },
   },
-  trail: {
-    scenario: "trail",
-    columns: {
-      mode: "mode",
-      perSecond: "votes per second",
-      ratioToOff: "÷ off",
-      ratioUntilAudited: "the same until the last is in the trail",
-      entriesPerSecond: "entries added per second afterwards",
-    },
-  },
-  verifier: { scenario: "trail", title: "Verified", columns: { entries: "verified entries", perSecond: "per second" } },
   "fan-out": {
     scenario: "fan-out",
-    where: ({ sockets, server }) => sockets === 1_000 || (sockets === 5_000 && server === "Rotunda"),
+    where: ({ sockets, server }) => sockets === 1_000 || server === "Rotunda",
     columns: {
       sockets: "subscribers",
       eventsPerTick: "events at once",
@@ -219,46 +133,7 @@ export const TABLES: Readonly<Record<string, Table>> = {
       ratioToRaw: "÷ raw ws",
     },
   },
-  latency: {
-    scenario: "latency",
-    columns: { server: "server", firstP50: "the first: p50, ms", lastP50: "the last: p50, ms", lastP99: "p99, ms" },
-  },
   memory: { scenario: "memory", columns: { server: "server", kibibytes: "memory, KiB" } },
-  "stalled-memory": {
-    scenario: "stalled",
-    title: "Most memory",
-    columns: {
-      server: "server",
-      megabytes: "MB to send",
-      stalled: "one is stalled",
-      inUse: "memory in use, MiB",
-      resident: "resident, MiB",
-      residentInCatchUp: "while it catches up, MiB",
-    },
-  },
-  "stalled-delays": {
-    scenario: "stalled",
-    where: ({ server }) => server === "Rotunda",
-    columns: {
-      megabytes: "MB that Rotunda sends",
-      stalled: "one is stalled",
-      p99: "delay of the others: p99, ms",
-      catchUpP99: "while it catches up, ms",
-    },
-  },
-  growth: {
-    scenario: "growth",
-    columns: {
-      growth: "growth",
-      eventsPerTick: "events at once",
-      ratioToBase: "CPU of the server, large ÷ small",
-      postgresRatio: "of PostgreSQL",
-    },
-  },
-  requests: {
-    scenario: "requests",
-    columns: { operation: "operation", server: "server", cpu: "CPU, ms", ratioToRotunda: "÷ Rotunda" },
-  },
   texts: {
     scenario: "texts",
     columns: {
@@ -277,18 +152,9 @@ export const TABLES: Readonly<Record<string, Table>> = {
       ratio: "200 ÷ 20",
     },
   },
-  "refused-files": {
-    scenario: "text-files",
-    title: "Files past",
-    columns: {
-      file: "file",
-      "refusal, ms": "until it is refused, ms",
-      "a vote, ms": "a vote meanwhile, ms",
-      "to usual": "÷ a usual vote",
-    },
-  },
-  hostile: {
-    scenario: "hostile",
-    columns: { step: "step", "usual, ms": "usual, ms", "hostile, ms": "hostile, ms", ratio: "hostile ÷ usual" },
-  },
 };
+
+/** Whether the manual shows figures of a scenario. Only these have a file in bench/results. */
+export function isPublished(scenario: string): boolean {
+  return Object.values(TABLES).some((table) => table.scenario === scenario);
+}

@@ -38,7 +38,7 @@ const SHORT: Plan = { rounds: 1, sizes: [100], bursts: [1, 16], deliveries: 1_00
 const WARM_UP_BURST = 8;
 const { raw, corked, stock, mercurius, rotunda } = SERVERS;
 const ALL = [raw, rotunda, corked, stock, mercurius];
-/** These execute each event for each socket, so a sample with more than 1,000 sockets would take them minutes. */
+/** These execute each event for each socket, so they get only the smallest sample. The others would take them minutes. */
 const SLOW = [stock, mercurius];
 
 async function run(settings: Settings): Promise<Outcome> {
@@ -51,11 +51,13 @@ async function run(settings: Settings): Promise<Outcome> {
     for (let round = 0; round < (settings.rounds ?? plan.rounds); round += 1)
       for (const sockets of plan.sizes)
         for (const definition of alternateOrder(selectServers(settings, ALL), round)) {
-          if (sockets > 1_000 && SLOW.some((slow) => slow === definition)) continue;
+          const isSlow = SLOW.some((slow) => slow === definition);
+          if (isSlow && sockets !== plan.sizes[0]) continue;
+          const bursts = isSlow ? plan.bursts.slice(0, 1) : plan.bursts;
           await failures.run(definition.name, async () => {
             const server = await MeasuredServer.open(definition, sink, { frameBytes });
             try {
-              samples.push(...(await measure(server, sockets, round, plan)));
+              samples.push(...(await measure(server, sockets, round, { ...plan, bursts })));
             } finally {
               await server.close();
             }

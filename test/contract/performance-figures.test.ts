@@ -9,12 +9,12 @@ import { itForAll } from "../support/for-all.js";
 const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
 
 itForAll("an edited figure is replaced", PAGES, String, (path) => {
-  const edited = read(path).replace(/\*\*\d/, "$&0");
+  const edited = read(path).replace(/(<!-- bench: .*?)\d/s, "$&0");
   expect(withFigures(edited)).not.toBe(edited);
 });
 
 it("shows every table, and one for each result", () => {
-  const page = read("docs/reference/performance.md");
+  const page = PAGES.map(read).join();
   expect(Object.keys(TABLES).filter((name) => !page.includes(`<!-- bench: ${name} -->`))).toEqual([]);
   const shown = new Set(Object.values(TABLES).map(({ scenario }) => `${scenario}.json`));
   expect(shown).toEqual(new Set(readdirSync(join(packageRoot(), "bench/results"))));
