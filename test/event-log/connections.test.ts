@@ -40,6 +40,16 @@ it("keeps plans only for prepared statements, also after others have failed", as
   await check(source.manager);
 });
 
+it("has no statement on its way when the caller goes on", async () => {
+  const runner = source.createQueryRunner();
+  const client = await runner.connect();
+  const states = new Set<boolean>();
+  for (let round = 0; round < 200; round += 1)
+    states.add(await client.query("SELECT 1").then(() => client.readyForQuery));
+  await runner.release();
+  expect(states).toEqual(new Set([true]));
+});
+
 it("shows a read what was committed while the lock before it waited in the same round trip", async () => {
   let reading!: Promise<unknown[]>;
   await other.transaction(async (tx) => {

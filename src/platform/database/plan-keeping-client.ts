@@ -23,14 +23,16 @@ export class PlanKeepingClient extends SteadyClient {
     super({ ...config, pipeline: true });
     const query = this.query.bind(this) as (statement: string | pg.QueryConfig, ...rest: unknown[]) => Promise<unknown>;
     // Whatever makes these fail also fails the statement between them, or the next one.
-    const send = (sql: string): void => void query(sql).catch(() => undefined);
+    const send = (sql: string): Promise<unknown> => query(sql).catch(() => undefined);
     this.query = ((statement: string | pg.QueryConfig, ...rest: unknown[]) => {
       const { name, text } = typeof statement === "string" ? { name: undefined, text: statement } : statement;
       if (name || HAS_NO_PLAN.test(text)) return query(statement, ...rest);
-      send(PLAN_AS_USUAL);
-      const result = query(statement, ...rest);
-      send(KEEP_PLANS_AGAIN);
-      return result;
+      void send(PLAN_AS_USUAL);
+      // With a callback, `query` returns nothing.
+      const result = query(statement, ...rest) as Promise<unknown> | undefined;
+      const restored = send(KEEP_PLANS_AGAIN);
+      // If the caller went on earlier and blocked the event loop, the last statement would time out and end the connection.
+      return result?.finally(() => restored);
     }) as never;
   }
 }
