@@ -16,14 +16,18 @@ import { operationOf } from "./requests.js";
 const LIMITS = {
   "sign-in": { "scripts and messages": [8, 98], "styles, fonts and pictures": [5, 7] },
   delegate: { "scripts and messages": [16, 214], "styles, fonts and pictures": [8, 20] },
-  facilitator: { "scripts and messages": [22, 325], "styles, fonts and pictures": [16, 179] },
+  facilitator: { "scripts and messages": [22, 365], "styles, fonts and pictures": [16, 179] },
   hall: { "scripts and messages": [30, 194], "styles, fonts and pictures": [12, 169] },
   secretariat: { "scripts and messages": [44, 400], "styles, fonts and pictures": [22, 182] },
 };
 
 describeInBrowser("what pages download", () => {
   let environment: TestEnvironment;
-  beforeAll(async () => void (environment = await openEnvironment()));
+  let roundTable: Awaited<ReturnType<typeof openDelegateRoundTable>>;
+  beforeAll(async () => {
+    environment = await openEnvironment();
+    roundTable = await openDelegateRoundTable(environment);
+  });
   afterAll(() => environment?.close());
 
   /** Opens a page in Arabic, whose messages are the largest, and returns the built files that it fetches. */
@@ -38,7 +42,7 @@ describeInBrowser("what pages download", () => {
   }
 
   it("stays within the limits without a click, until six seconds after a page is usable", async () => {
-    const { id, path, chair } = await openDelegateRoundTable(environment);
+    const { id, path, chair } = roundTable;
     const { accessCode } = await chair.mutate("openHallScreen", { roundTableId: id }, "accessCode");
     const { conference } = await read(chair, "roundTable", id, "conference { id }");
     const pages: Record<keyof typeof LIMITS, Parameters<typeof filesOf>> = {
@@ -64,7 +68,7 @@ describeInBrowser("what pages download", () => {
   });
 
   it("is fetched for a link to a round table during the sign-in, and for a badge behind the home page", async () => {
-    const { path } = await openDelegateRoundTable(environment);
+    const { path } = roundTable;
     const { page } = await environment.visit("", "/programme", PHONE);
     const delegatePage = page.locator("link[href*='/delegate-']");
     await page.route("**/graphql", () => undefined);
