@@ -32,6 +32,7 @@ export class PlanKeepingClient extends SteadyClient {
       const result = query(statement, ...rest) as Promise<unknown> | undefined;
       const restored = send(KEEP_PLANS_AGAIN);
       // If the caller went on earlier and blocked the event loop, the last statement would time out and end the connection.
+      // eslint-disable-next-line @typescript-eslint/no-misused-promises -- `finally` waits for it, although its type does not say so.
       return result?.finally(() => restored);
     }) as never;
   }
