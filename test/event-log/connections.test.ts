@@ -1,5 +1,7 @@
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { afterAll, afterEach, beforeAll, expect, it, jest } from "@jest/globals";
+import pg from "pg";
 import { DataSource, type EntityManager } from "typeorm";
+import { Database } from "../../src/platform/database/database.js";
 import { poolOptions } from "../../src/platform/database/pool-options.js";
 import { inOneRoundTrip, queryPrepared } from "../../src/platform/database/prepared-statements.js";
 import { createTestDatabase, type TestDatabase } from "../support/database.mjs";
@@ -8,12 +10,19 @@ import { eventually } from "../support/eventually.js";
 let database: TestDatabase;
 /** Each has one connection. */
 let source: DataSource, other: DataSource;
+/** Sees each statement on its way to PostgreSQL, and may replace it. */
+let intercept: ((statement: any) => object) | undefined;
 beforeAll(async () => {
+  const query = pg.Client.prototype.query as (...args: unknown[]) => never;
+  jest.spyOn(pg.Client.prototype, "query").mockImplementation(function (this: pg.Client, statement, ...rest) {
+    return query.call(this, intercept?.(statement) ?? statement, ...rest);
+  });
   database = await createTestDatabase();
   const open = () => new DataSource({ type: "postgres", url: database.url, extra: poolOptions(1) }).initialize();
   [source, other] = [await open(), await open()];
   await source.query("CREATE TABLE note (body text)");
 });
+afterEach(() => (intercept = undefined));
 afterAll(async () => {
   await Promise.all([source.destroy(), other.destroy()]);
   await database.drop();
@@ -38,6 +47,28 @@ it("keeps plans only for prepared statements, also after others have failed", as
     await check(tx);
   });
   await check(source.manager);
+});
+
+it("confirms no write whose transaction has failed while it restored the plans", async () => {
+  const writing = source.transaction((tx) => {
+    intercept = (statement) => (statement.text.startsWith("SET") ? { text: "SELECT 1 / 0" } : statement);
+    return tx.query("INSERT INTO note VALUES ('lost')");
+  });
+  await expect(writing).rejects.toThrow("division by zero");
+});
+
+it("sends the reads of a snapshot together, each with a time limit of its own, and ends it after the last", async () => {
+  const snapshot = new Database(source, 4).snapshot();
+  const count = () => snapshot.read((tx) => prepared(tx, "SELECT count(*)::int FROM note"));
+  await count();
+  await other.query("INSERT INTO note VALUES ('after the first read')");
+  const limits: unknown[] = [];
+  intercept = (statement) => (limits.push(statement.query_timeout ?? statement.text), statement);
+  const counts = Promise.all([count(), count(), count()]);
+  await snapshot.release();
+  expect((await counts).flat()).toEqual(Array(3).fill({ count: 0 }));
+  expect(limits).toEqual(["SELECT count(*)::int FROM note", 10_000, 15_000, "ROLLBACK"]);
+  await other.query("DELETE FROM note");
 });
 
 it("has no statement on its way when the caller goes on", async () => {

@@ -17,9 +17,6 @@ export interface SnapshotReader extends Reader {
 
 const DEADLOCK = "40P01";
 const ATTEMPTS = 3;
-/** The time limit of a statement includes its wait behind those before it, so only few of a snapshot are sent together. */
-const READS_IN_PIPELINE = 6;
-const PIPELINE_TIMEOUT_MS = 60_000;
 
 /**
  * All access to the database: transactions, plain reads and snapshots. Transactions and snapshots share three quarters
@@ -98,7 +95,6 @@ export class Database implements Reader {
    */
   snapshot(): SnapshotReader {
     const runner = this.source.createQueryRunner();
-    const pipeline = new Semaphore(READS_IN_PIPELINE, PIPELINE_TIMEOUT_MS);
     let begun: Promise<void> | null = null;
     let allReads: Promise<unknown> = Promise.resolve();
     let isActive = false;
@@ -112,7 +108,7 @@ export class Database implements Reader {
     return {
       read: (work) => {
         // If the transaction could not start, all reads fail.
-        const result = (begun ??= begin()).then(() => pipeline.run(() => work(runner.manager)));
+        const result = (begun ??= begin()).then(() => work(runner.manager));
         allReads = Promise.all([allReads, result.catch(() => undefined)]);
         return result.finally(() => giveWay(this.snapshotSlices));
       },

@@ -1,4 +1,5 @@
 import type pg from "pg";
+import { inOneRoundTrip } from "./prepared-statements.js";
 import { SteadyClient } from "./steady-client.js";
 
 /**
@@ -13,27 +14,41 @@ const PLAN_AS_USUAL = settings.map(([name]) => `RESET ${name}`).join("; ");
 const KEEP_PLANS_AGAIN = settings.map(([name, value]) => `SET ${name} = ${value}`).join("; ");
 const HAS_NO_PLAN = /^(START|BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET)\b/;
 
+/** With a callback, which only the pool uses for single statements, it returns nothing. */
+type Send = (statement: pg.QueryConfig, ...rest: unknown[]) => Promise<unknown> | undefined;
+
 /**
  * A pipelined connection whose session has `KEEP_PLANS`, but only for prepared statements. Any other needs a plan for its
  * values: with a generic one, a page after a cursor would read all rows before it. So it travels between two statements that
  * switch the settings, in the same round trip. If it fails in a transaction, the rollback restores them.
  */
 export class PlanKeepingClient extends SteadyClient {
-  constructor(config?: pg.ClientConfig) {
+  /** How many statements of callers have no result yet. */
+  private running = 0;
+
+  constructor(config: pg.ClientConfig = {}) {
     super({ ...config, pipeline: true });
-    const query = this.query.bind(this) as (statement: string | pg.QueryConfig, ...rest: unknown[]) => Promise<unknown>;
-    // Whatever makes these fail also fails the statement between them, or the next one.
-    const send = (sql: string): Promise<unknown> => query(sql).catch(() => undefined);
+    const query = this.query.bind(this) as Send;
     this.query = ((statement: string | pg.QueryConfig, ...rest: unknown[]) => {
-      const { name, text } = typeof statement === "string" ? { name: undefined, text: statement } : statement;
-      if (name || HAS_NO_PLAN.test(text)) return query(statement, ...rest);
-      void send(PLAN_AS_USUAL);
-      // With a callback, `query` returns nothing.
-      const result = query(statement, ...rest) as Promise<unknown> | undefined;
-      const restored = send(KEEP_PLANS_AGAIN);
-      // If the caller went on earlier and blocked the event loop, the last statement would time out and end the connection.
-      // eslint-disable-next-line @typescript-eslint/no-misused-promises -- `finally` waits for it, although its type does not say so.
-      return result?.finally(() => restored);
+      const own: pg.QueryConfig = typeof statement === "string" ? { text: statement } : statement;
+      // The time limit of `pg` runs from the sending, so a statement also gets the time of those before it.
+      const limit = this.running > 0 && { query_timeout: (config.query_timeout ?? 0) * (this.running + 1) };
+      const send: Send = (one, ...more) => query(limit ? { ...one, ...limit } : one, ...more);
+      const result = own.name || HAS_NO_PLAN.test(own.text) ? send(own, ...rest) : planAsUsual(send, own, rest);
+      if (!result) return undefined;
+      this.running += 1;
+      return result.finally(() => (this.running -= 1));
     }) as never;
   }
+}
+
+function planAsUsual(send: Send, statement: pg.QueryConfig, rest: readonly unknown[]): Promise<unknown> | undefined {
+  // In a transaction, its failure also fails the statement. Elsewhere it costs only speed.
+  send({ text: PLAN_AS_USUAL })!.catch(() => undefined);
+  const result = send(statement, ...rest);
+  const restored = send({ text: KEEP_PLANS_AGAIN })!;
+  if (!result) return void restored.catch(() => undefined);
+  // The caller must learn if restoring fails, because its COMMIT would then roll back without an error. And if it went on earlier
+  // and blocked the event loop, that statement would time out and end the connection.
+  return inOneRoundTrip([result, restored]).then(([rows]) => rows);
 }
