@@ -18,8 +18,11 @@ const SUBSCRIBERS_PER_TURN = 64;
  */
 const CROWD = { events: 16, subscribersPerTurn: 8, slices: new TimeSlices() };
 
-/** Learns how long the oldest event of each batch was on this node until a cohort had written it. */
-export type DeliveryObserver = (milliseconds: number, hasPriority: boolean) => void;
+/**
+ * Learns how long the oldest event of each batch was on this node until a cohort had written it. `isPrompt`: the cohort has
+ * priority and makes no pauses.
+ */
+export type DeliveryObserver = (milliseconds: number, isPrompt: boolean) => void;
 
 export interface CohortOptions {
   readonly topic: WatchedTopic;
@@ -129,7 +132,7 @@ export class Cohort implements CohortLike {
 
   private async offer(events: readonly LiveEvent[]): Promise<void> {
     const { seq } = events.at(-1)!;
-    const { topic, hasPriority, onDelivery } = this.options;
+    const { topic, filter, hasPriority, onDelivery } = this.options;
     const isCrowd = events.length > CROWD.events && !this.goesFirst;
     if (isCrowd) await CROWD.slices.waitForTurn();
     let batch: Batch;
@@ -149,7 +152,9 @@ export class Cohort implements CohortLike {
       else if (count % SUBSCRIBERS_PER_TURN === 0) await nextTurn();
     }
     const [oldest] = batch.selected;
-    if (oldest) onDelivery?.(performance.now() - topic.receivedAt(oldest.seq), hasPriority);
+    // A cohort that has asked for pauses is late by design.
+    const isPrompt = hasPriority && filter?.intervalMs === undefined;
+    if (oldest) onDelivery?.(performance.now() - topic.receivedAt(oldest.seq), isPrompt);
   }
 
   private async execute(event: LiveEvent): Promise<RenderedEvent> {

@@ -13,7 +13,7 @@ import { NotShareable } from "./sharing.js";
 
 /** How long the viewers of an event share the rows that were loaded for it. */
 const SHARED_FOR_MS = 500;
-const sharedRows = new WeakMap<object, { rows: Loaders; since: number }>();
+const sharedRows = new WeakMap<object, { rows: Loaders; since: number; isUrgent: boolean }>();
 /** Events whose rendering starts together share their loaders. All of them were committed before the first load. */
 let rowsOfBatch: Loaders | null = null;
 
@@ -40,7 +40,7 @@ export async function renderEvent(
   { contextFor, maskErrors, isUrgent = false }: RenderOptions,
 ): Promise<string> {
   for (let attempt = 1; attempt <= ATTEMPTS; attempt += 1) {
-    const contextValue = contextFor(sharedRowsOf(event));
+    const contextValue = contextFor(sharedRowsOf(event, isUrgent));
     contextValue.isUrgent = isUrgent;
     const result = await execute({ ...operation, rootValue: event, contextValue });
     const errors = result.errors ?? [];
@@ -59,13 +59,16 @@ function encode({ data, errors }: ExecutionResult, mask: RenderOptions["maskErro
   return JSON.stringify({ data: data ?? null, ...(errors ? { errors: mask(errors) } : {}) });
 }
 
-/** Returns the shared loaders of an event. Rows that depend on a viewer have the account in their key. */
-function sharedRowsOf(event: object): Loaders {
+/**
+ * Returns the shared loaders of an event. Rows that depend on a viewer have the account in their key. An urgent rendering takes
+ * none of an ordinary one, whose reads may still wait.
+ */
+function sharedRowsOf(event: object, isUrgent: boolean): Loaders {
   const known = sharedRows.get(event);
-  if (known && performance.now() - known.since < SHARED_FOR_MS) return known.rows;
+  if (known && (known.isUrgent || !isUrgent) && performance.now() - known.since < SHARED_FOR_MS) return known.rows;
   if (!rowsOfBatch) queueMicrotask(() => (rowsOfBatch = null));
   const rows: Loaders = (rowsOfBatch ??= new Map());
-  sharedRows.set(event, { rows, since: performance.now() });
+  sharedRows.set(event, { rows, since: performance.now(), isUrgent });
   // The event may stay in memory much longer than its rows should.
   setTimeout(() => {
     if (sharedRows.get(event)?.rows === rows) sharedRows.delete(event);
