@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { agendaItemIds, createTopic, openBreakout, openRanking, postIdea, readNode } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
@@ -195,9 +196,12 @@ describe("hidden names", () => {
 
   it("let even a lone support wait for others, with which it would share an event", async () => {
     const ideaId = await postIdea(zambia, await newBreakout({ hidesNames: true }), "One");
-    const sentAt = performance.now();
-    await expectSuccess(support(kenya, ideaId));
-    expect(performance.now() - sentAt).toBeGreaterThan(95);
+    for (const isSupported of [true, false, true, false]) {
+      await sleep(110); // the pause after a support is over
+      const sentAt = performance.now();
+      await expectSuccess(support(kenya, ideaId, isSupported));
+      expect(performance.now() - sentAt).toBeGreaterThan(95);
+    }
   });
 
   /** Two authors do the same. Whoever is not staff must receive the same, apart from ids and times. */
