@@ -1,7 +1,9 @@
 // Covers: deploy/ platform/http/
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { once } from "node:events";
+import { createServer } from "node:http";
 import { get } from "node:https";
+import type { AddressInfo } from "node:net";
 import { createSecureContext } from "node:tls";
 import { loadKeys } from "../../src/platform/auth/keys.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
@@ -123,6 +125,22 @@ describe.each([
     for (const path of ["/metrics", "/metrics?a"]) expect((await proxy.send(path, { headers })).status).toBe(404);
     const response = await fetch(`http://127.0.0.1:${proxy.httpPort}/table`, { redirect: "manual" });
     expect(response.headers.get("location")).toMatch(/^https:\/\/127\.0\.0\.1(:\d+)?\/table$/);
+  });
+
+  it("keeps its connections to the nodes open", async () => {
+    if (!proxy) return;
+    const node = createServer(({ socket }, response) => response.end(String(socket.remotePort))).listen(0, "127.0.0.1");
+    await once(node, "listening");
+    const { port } = node.address() as AddressInfo;
+    const own = await ReverseProxy.start(name, [port, port]);
+    try {
+      const connections = new Set<string>();
+      for (let request = 0; request < 20; request += 1) connections.add((await own.send("/")).text);
+      expect(connections.size).toBeLessThan(10);
+    } finally {
+      await own.stop();
+      node.close();
+    }
   });
 
   it("logs no secret paths and no addresses of clients, also if no node responds", async () => {
