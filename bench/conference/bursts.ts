@@ -56,7 +56,8 @@ async function measureBurst(
       const results = await Promise.all(burst.send().map((request) => venue.attempt(request)));
       failed = Math.max(failed, results.filter((result) => result === null).length);
     };
-    rounds.push(await ballot.voteDuring(send));
+    // A burst lasts only a few votes. With the same phase in each round, they could all miss its busiest moment.
+    rounds.push(await ballot.voteDuring(send, (rounds.length + 0.5) / count));
     await burst.end?.();
   }
   venue.measurements.push({

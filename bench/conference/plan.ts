@@ -17,7 +17,7 @@ export const FULL = {
   /** How many copies of all rows make the database large, and how often each job runs on it. */
   large: { copies: 100, rounds: 5 },
   /** `delegations` answer a straw poll and a ranking. */
-  bursts: { rounds: 2, ideas: 150, comments: 50, delegations: 190 },
+  bursts: { rounds: 6, ideas: 150, comments: 50, delegations: 190 },
   /** How long votes are measured without anything beside them. */
   quietVoteMilliseconds: 4_000,
   signIns: { rounds: 3, people: 60 },

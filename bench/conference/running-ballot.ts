@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { withChild } from "../processes.js";
-import { median, percentile } from "../statistics.js";
+import { median, percentile, sum } from "../statistics.js";
 import { secondsOf } from "./cluster.js";
 import type { Room } from "./room.js";
 import type { Venue } from "./venue.js";
@@ -13,8 +13,8 @@ export interface VotesBeside {
 }
 
 export interface RunningBallot {
-  /** Sends ten votes a second during `work`. */
-  voteDuring(work: () => Promise<unknown>): Promise<VotesBeside>;
+  /** Sends ten votes a second during `work`. `phase`, from 0 to 1, says how much of an interval passes before the first. */
+  voteDuring(work: () => Promise<unknown>, phase?: number): Promise<VotesBeside>;
   /** Compares votes with those on the quiet server. Times are in milliseconds. */
   figuresOf(rounds: readonly VotesBeside[]): Record<string, number>;
 }
@@ -33,8 +33,8 @@ export async function withRunningBallot(
   const options: VoterOptions = { root: cluster.options.build.root, ballotId, phones };
   const confirmedKeys: string[] = [];
   await withChild("conference/voters.js", options, async (voters) => {
-    const voteDuring: RunningBallot["voteDuring"] = async (work) => {
-      await voters.send({ do: "start" });
+    const voteDuring: RunningBallot["voteDuring"] = async (work, phase = 0.5) => {
+      await voters.send({ do: "start", phase });
       const seconds = await secondsOf(work);
       const votes = await voters.send<SentVote[]>({ do: "stop" });
       for (const { key, error } of votes)
@@ -61,6 +61,8 @@ function figuresOf(rounds: readonly VotesBeside[], quietVote: number): Record<st
     quietVote,
     medianVote,
     slowestVote,
+    // Unlike the median, this does not rise if the same work takes less time and so meets fewer votes.
+    addedWait: sum(times.map((time) => time - quietVote)) / rounds.length,
     medianToQuiet: medianVote / quietVote,
     slowestToQuiet: slowestVote / quietVote,
   };

@@ -54,19 +54,19 @@ let turn = 0;
 let isVoting = false;
 let voting: Promise<SentVote[]>;
 
-async function keepVoting(): Promise<SentVote[]> {
+async function keepVoting(phase: number): Promise<SentVote[]> {
   const votes: Promise<SentVote>[] = [];
-  for (let plannedAt = performance.now() + INTERVAL_MS / 2; isVoting; plannedAt += INTERVAL_MS) {
+  for (let plannedAt = performance.now() + INTERVAL_MS * phase; isVoting; plannedAt += INTERVAL_MS) {
     await sleep(Math.max(0, plannedAt - performance.now()));
     if (isVoting || votes.length === 0) votes.push(voters[turn++ % voters.length]!.vote(plannedAt));
   }
   return Promise.all(votes);
 }
 
-answerCommands(async (command: { do: "start" | "stop" }) => {
+answerCommands(async (command: { do: "start"; phase: number } | { do: "stop" }) => {
   isVoting = command.do === "start";
-  if (!isVoting) return await voting;
-  voting = keepVoting();
+  if (command.do === "stop") return await voting;
+  voting = keepVoting(command.phase);
   return null;
 });
 reportReady();
