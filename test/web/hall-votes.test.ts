@@ -33,6 +33,10 @@ describeInBrowser("the marks on the hall screen", () => {
   const namesWith = (page: Page, mark: string) => page.locator(`.hall-seats > [data-mark=${mark}] > bdi`);
   const placesOf = (page: Page, selector: string): Promise<unknown> =>
     page.evaluate(`[...document.querySelectorAll("${selector}")].map((one) => [one.offsetLeft, one.offsetTop])`);
+  const bottomOf = async (page: Page, selector: string): Promise<number> => {
+    const { y, height } = (await page.locator(selector).boundingBox())!;
+    return y + height;
+  };
 
   it("show who votes how while the tally is live, also after a changed vote and a reload, and move no name", async () => {
     const { page } = hall;
@@ -53,6 +57,14 @@ describeInBrowser("the marks on the hall screen", () => {
     await roundTable.castVote("ng", ballotId, "FOR");
     await expectTexts(namesWith(page, "FOR"), ["Kenya", "Nigeria"]);
     await expectAccessible(page, "live votes");
+    for (const size of [
+      { width: 1024, height: 768 },
+      { width: 1920, height: 1080 },
+    ]) {
+      await page.setViewportSize(size);
+      const [names, stage] = await Promise.all([".hall-seats", ".hall-stage"].map((one) => bottomOf(page, one)));
+      expect(names).toBeLessThanOrEqual(stage! + 1);
+    }
     await roundTable.cancelBallot(ballotId);
   });
 
