@@ -54,10 +54,10 @@ function headline(): string {
 clients share ${machineOf("conference")}, with Node ${node}.
 
 - If they arrive 60 at a time, the last has signed in, loaded its round table and checked in after **${seconds} s**.
-- With five busy rooms, a tap reaches the chair in **${p50} ms** (p99: ${p99} ms).
-- A busy minute costs **${cpu} s** of CPU with PostgreSQL, and the node has ${rssMiB} MiB of memory.
+- While all five rooms are busy, a vote, idea, support or comment reaches the chair in **${p50} ms** (99th percentile, p99: ${p99} ms).
+- A minute of that costs **${cpu} s** of CPU with PostgreSQL, and the node has ${rssMiB} MiB of memory.
 - During 150 ideas at once in another room, a vote takes **${medianVote} ms** (slowest: ${slowestVote} ms; on a quiet server: ${quietVote} ms).
-- With six busy conferences on the node, a vote reaches the chair in **${six["voteP50"]} ms** (p99: ${six["voteP99"]} ms). Ten overload it, but every vote arrives (p99: ${ten["voteP99"]} ms).
+- With six busy conferences on the node, and more sockets and connections allowed, a vote reaches the chair in **${six["voteP50"]} ms** (p99: ${six["voteP99"]} ms). Ten overload it: the p99 of all actions is ${ten["p99"]} ms, but votes go first (${ten["voteP99"]} ms), and none is lost.
 - One event to one of 1,000 subscribers costs **${sending("Rotunda")} µs** of CPU; Mercurius needs ${sending("Mercurius")}, plain \`graphql-ws\` ${sending("graphql-ws + PubSub")}, and a bare \`ws.send\` ${sending("raw ws")}.`;
 }
 

@@ -10,7 +10,7 @@ export interface Table {
   readonly where?: (row: Row) => boolean;
 }
 
-const CPU = { cpu: "CPU, s", server: "of the server", postgres: "of PostgreSQL" };
+const CPU = { cpu: "CPU in all, s", server: "of the server", postgres: "of PostgreSQL" };
 const VOTES = {
   quietVote: "quiet vote, ms",
   medianVote: "median vote, ms",
