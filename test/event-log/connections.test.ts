@@ -22,7 +22,10 @@ beforeAll(async () => {
   [source, other] = [await open(), await open()];
   await source.query("CREATE TABLE note (body text)");
 });
-afterEach(() => (intercept = undefined));
+afterEach(async () => {
+  intercept = undefined;
+  await other.query("DELETE FROM note");
+});
 afterAll(async () => {
   await Promise.all([source.destroy(), other.destroy()]);
   await database.drop();
@@ -57,18 +60,18 @@ it("confirms no write whose transaction has failed while it restored the plans",
   await expect(writing).rejects.toThrow("division by zero");
 });
 
-it("sends the reads of a snapshot together, each with a time limit of its own, and ends it after the last", async () => {
+it("sends the reads of a snapshot together, with growing but bounded time limits, and ends it after the last", async () => {
   const snapshot = new Database(source, 4).snapshot();
   const count = () => snapshot.read((tx) => prepared(tx, "SELECT count(*)::int FROM note"));
   await count();
   await other.query("INSERT INTO note VALUES ('after the first read')");
   const limits: unknown[] = [];
   intercept = (statement) => (limits.push(statement.query_timeout ?? statement.text), statement);
-  const counts = Promise.all([count(), count(), count()]);
+  const counts = Promise.all(Array.from({ length: 7 }, count));
   await snapshot.release();
-  expect((await counts).flat()).toEqual(Array(3).fill({ count: 0 }));
-  expect(limits).toEqual(["SELECT count(*)::int FROM note", 10_000, 15_000, "ROLLBACK"]);
-  await other.query("DELETE FROM note");
+  expect((await counts).flat()).toEqual(Array(7).fill({ count: 0 }));
+  const seconds = [10, 15, 20, 25, 30, 30];
+  expect(limits).toEqual(["SELECT count(*)::int FROM note", ...seconds.map((limit) => limit * 1_000), "ROLLBACK"]);
 });
 
 it("has no statement on its way when the caller goes on", async () => {

@@ -13,6 +13,8 @@ const settings = Object.entries(KEEP_PLANS);
 const PLAN_AS_USUAL = settings.map(([name]) => `RESET ${name}`).join("; ");
 const KEEP_PLANS_AGAIN = settings.map(([name, value]) => `SET ${name} = ${value}`).join("; ");
 const HAS_NO_PLAN = /^(START|BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET)\b/;
+/** Without a bound, a server that freezes in the middle of a long pipeline would hold the connection for minutes. */
+const MAX_TIMEOUT_FACTOR = 6;
 
 /** With a callback, which only the pool uses for single statements, it returns nothing. */
 type Send = (statement: pg.QueryConfig, ...rest: unknown[]) => Promise<unknown> | undefined;
@@ -32,8 +34,9 @@ export class PlanKeepingClient extends SteadyClient {
     this.query = ((statement: string | pg.QueryConfig, ...rest: unknown[]) => {
       const own: pg.QueryConfig = typeof statement === "string" ? { text: statement } : statement;
       // The time limit of `pg` runs from the sending, so a statement also gets the time of those before it.
-      const limit = this.running > 0 && { query_timeout: (config.query_timeout ?? 0) * (this.running + 1) };
-      const send: Send = (one, ...more) => query(limit ? { ...one, ...limit } : one, ...more);
+      const factor = Math.min(this.running + 1, MAX_TIMEOUT_FACTOR);
+      const limit = factor > 1 && { query_timeout: (config.query_timeout ?? 0) * factor };
+      const send: Send = (request, ...more) => query(limit ? { ...request, ...limit } : request, ...more);
       const result = own.name || HAS_NO_PLAN.test(own.text) ? send(own, ...rest) : planAsUsual(send, own, rest);
       if (!result) return undefined;
       this.running += 1;
