@@ -75,11 +75,12 @@ export class Device {
       IncomingMessage,
     ];
     this.connections.add(response.socket);
+    // A stream consumer would cost much more CPU.
     const chunks: Buffer[] = [];
     await once(
       response.on("data", (chunk: Buffer) => chunks.push(chunk)),
       "end",
-    ); // a stream consumer costs much more
+    );
     const bytes = Buffer.concat(chunks);
     const text = String(response.headers["content-encoding"] ? gunzipSync(bytes) : bytes);
     const { data, errors } = JSON.parse(text) as { data?: Record<string, { __typename: string }>; errors?: unknown };

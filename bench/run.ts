@@ -64,7 +64,7 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   all         all scenarios
   <scenario>  one of: ${SCENARIOS.map(({ name }) => name).join(", ")}
 
-  --only            runs a scenario that has the name of its group without the rest of the group
+  --only            takes names such as "conference" as single scenarios, not as groups
   --short           checks that the scenarios work: small numbers, two scenarios at a time, writes no files.
                     Without a scenario it runs all of them
   --rounds N        how often each server is measured (the default depends on the scenario)

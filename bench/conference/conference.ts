@@ -18,11 +18,11 @@ import { type Measurement, Venue } from "./venue.js";
 export const conference: Scenario = {
   name: "conference",
   group: "conference",
-  description: "315 phones at five round tables, with a near and a distant database, on one node and two",
+  description: "315 phones at five round tables, with a near and a distant database",
   run: (settings) => run(setupsOf(settings), settings),
 };
 
-/** This and the next have results of their own, so that they can be measured alone. */
+/** `capacity` and `split` have results of their own, so that they can be measured alone. */
 export const capacity: Scenario = {
   name: "capacity",
   group: "conference",

@@ -19,10 +19,10 @@ const SUBSCRIBERS_PER_TURN = 64;
 const CROWD = { events: 16, subscribersPerTurn: 8, slices: new TimeSlices() };
 
 /**
- * Learns how long the oldest event of each batch was on this node until a cohort had written it. `isPrompt`: the cohort has
- * priority and makes no pauses.
+ * Learns how long the oldest event of each batch was on this node until a cohort had written it. `expectsNoDelay` is true
+ * if the cohort has priority and has asked for no pauses.
  */
-export type DeliveryObserver = (milliseconds: number, isPrompt: boolean) => void;
+export type DeliveryObserver = (milliseconds: number, expectsNoDelay: boolean) => void;
 
 export interface CohortOptions {
   readonly topic: WatchedTopic;
@@ -152,9 +152,8 @@ export class Cohort implements CohortLike {
       else if (count % SUBSCRIBERS_PER_TURN === 0) await nextTurn();
     }
     const [oldest] = batch.selected;
-    // A cohort that has asked for pauses is late by design.
-    const isPrompt = hasPriority && filter?.intervalMs === undefined;
-    if (oldest) onDelivery?.(performance.now() - topic.receivedAt(oldest.seq), isPrompt);
+    const expectsNoDelay = hasPriority && filter?.intervalMs === undefined;
+    if (oldest) onDelivery?.(performance.now() - topic.receivedAt(oldest.seq), expectsNoDelay);
   }
 
   private async execute(event: LiveEvent): Promise<RenderedEvent> {

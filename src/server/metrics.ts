@@ -104,5 +104,5 @@ export function deliveryMetrics(registry: Registry): DeliveryObserver {
   });
   for (const audience of ["staff", "others"]) delays.zero({ audience });
   const [staff, others] = [delays.labels("staff"), delays.labels("others")];
-  return (milliseconds, isPrompt) => (isPrompt ? staff : others).observe(milliseconds / 1_000);
+  return (milliseconds, expectsNoDelay) => (expectsNoDelay ? staff : others).observe(milliseconds / 1_000);
 }

@@ -16,7 +16,7 @@ const HAS_NO_PLAN = /^(START|BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET)\b/;
 /** Without a bound, a server that freezes in the middle of a long pipeline would hold the connection for minutes. */
 const MAX_TIMEOUT_FACTOR = 6;
 
-/** With a callback, which only the pool uses for single statements, it returns nothing. */
+/** Returns nothing if it gets a callback. Only the pool passes one, for a statement that is alone on its connection. */
 type Send = (statement: pg.QueryConfig, ...rest: unknown[]) => Promise<unknown> | undefined;
 
 /**
@@ -46,7 +46,7 @@ export class PlanKeepingClient extends SteadyClient {
 }
 
 function planAsUsual(send: Send, statement: pg.QueryConfig, rest: readonly unknown[]): Promise<unknown> | undefined {
-  // In a transaction, its failure also fails the statement. Elsewhere it costs only speed.
+  // If the reset fails in a transaction, the statement fails too. Elsewhere, the statement only gets a generic plan.
   send({ text: PLAN_AS_USUAL })!.catch(() => undefined);
   const result = send(statement, ...rest);
   const restored = send({ text: KEEP_PLANS_AGAIN })!;

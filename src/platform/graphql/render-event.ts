@@ -60,8 +60,8 @@ function encode({ data, errors }: ExecutionResult, mask: RenderOptions["maskErro
 }
 
 /**
- * Returns the shared loaders of an event. Rows that depend on a viewer have the account in their key. An urgent rendering takes
- * none of an ordinary one, whose reads may still wait.
+ * Returns the shared loaders of an event. Rows that depend on a viewer have the account in their key. An urgent rendering does
+ * not use the loaders of an ordinary one, because their reads may still be waiting for a connection.
  */
 function sharedRowsOf(event: object, isUrgent: boolean): Loaders {
   const known = sharedRows.get(event);
