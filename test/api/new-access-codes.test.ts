@@ -60,6 +60,20 @@ describe("new access codes at the sign-in", () => {
     expect(issuers).toHaveLength(3); // the badge, the other code, and the replaced code, with which somebody had signed in
   });
 
+  it("say which one is on a badge, and which one this sign-in has used", async () => {
+    const participationIds = [await participationOf(await conference.as("head-zm"))];
+    for (const isForBadges of [undefined, true])
+      await secretariat.mutate("issueAccessCodes", { participationIds, isForBadges });
+    const accessCode = await issue("head-zm");
+    const signedIn = await server.client().mutate("signIn", { accessCode }, "newAccessCodes { isForBadge isCurrent }");
+    expect(signedIn.newAccessCodes.map(Object.values)).toEqual([
+      [false, true],
+      [true, false],
+      [false, false],
+      [false, false],
+    ]);
+  });
+
   it("do not include codes that were replaced before anybody used them", async () => {
     const { data } = await secretariat.send(
       "query P($id: ID!) { conference(id: $id) { participants(first: 100) { edges { node { id displayName } } } } }",

@@ -147,9 +147,10 @@ it("tells only the secretariat how many delegates cannot sign in", async () => {
   const { id, as, secretariat, read } = await create();
   const [austria, germany] = await Promise.all([as("at"), as("de")]);
   await secretariat.mutate("revokeAccessCodes", { participationId: await participationOf(germany) });
-  expect(await read("delegateWithoutAccessCount")).toEqual({ delegateWithoutAccessCount: 1 });
-  const { data } = await austria.send(`{ conference(id: "${id}") { delegateWithoutAccessCount } }`);
-  expect(data.conference).toEqual({ delegateWithoutAccessCount: null });
+  const fields = "delegateWithoutAccessCount delegateWithoutCodeCount";
+  expect(await read(fields)).toEqual({ delegateWithoutAccessCount: 1, delegateWithoutCodeCount: 1 });
+  const { data } = await austria.send(`{ conference(id: "${id}") { ${fields} } }`);
+  expect(data.conference).toEqual({ delegateWithoutAccessCount: null, delegateWithoutCodeCount: null });
 });
 
 describe("the title of a series", () => {

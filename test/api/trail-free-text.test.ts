@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it } from "@jest/globals";
+import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { readFileSync } from "node:fs";
 import { buildSchema, getNamedType, type GraphQLInputType, isInputObjectType } from "graphql";
 import type { Client } from "../support/client.js";
@@ -10,6 +10,7 @@ import { openRoundTable, type OpenRoundTable } from "../support/open-round-table
 import { adopt, forward } from "../support/plenary.js";
 import { sendStructureTexts } from "../support/structure-texts.js";
 import { useServer } from "../support/server.js";
+import { TestSmtpServer } from "../support/smtp-server.js";
 import { openMeeting } from "../support/split.js";
 import { idsByCode } from "../support/structure.js";
 import { tasksOf } from "../support/translation-desk.js";
@@ -64,14 +65,18 @@ function stringFields(type: GraphQLInputType, path: string): string[] {
 
 describe("free text and the audit trail", () => {
   // Nobody signs in through the provider, and the event of the webhook does not occur. So neither gets a request.
-  const server = useServer({
+  const environment = {
     OIDC_ISSUER: "http://127.0.0.1:9",
     OIDC_CLIENT_ID: "rotunda",
     OIDC_CLIENT_SECRET: "a secret of the test",
     OIDC_REDIRECT_URI: "http://127.0.0.1:9/",
     WEBHOOKS: "on",
     WEBHOOK_ALLOWED_NETWORKS: "127.0.0.1/32",
-  });
+  };
+  const smtp = new TestSmtpServer();
+  beforeAll(async () => void Object.assign(environment, (await smtp.start()).environment()));
+  const server = useServer(environment);
+  afterAll(() => smtp.stop());
   let conference: TestConference;
   let startedId: string;
   let splitId: string;
@@ -180,6 +185,7 @@ describe("free text and the audit trail", () => {
     await send(secretariat!, "linkIdentities", { links: [{ participationId, subject: TEXT }] });
     const mailbox = mark("setContact.address").replaceAll(" ", "-").replace(";", "@example.org");
     await send(secretariat!, "setContact", { participationId, address: mailbox });
+    await send(secretariat!, "sendInvitations", { conferenceId: conference.id, status: "NOT_INVITED", note: TEXT });
   }
 
   async function present() {

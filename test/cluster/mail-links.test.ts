@@ -31,6 +31,37 @@ async function trailOf({ conference }: MailDesk): Promise<string[]> {
   return rows.map(({ kind }) => kind as string).filter((kind) => /MAIL|INVITATION|REMINDER/.test(kind));
 }
 
+it("names the title in the person's language, the city and the days, and adds the secretariat's words as text", async () => {
+  const desk = await MailDesk.open(server);
+  const [english, french] = await desk.addressHeads("ZM", "KE");
+  await desk.setContact("Head of KE", { language: "FR" });
+  const conferenceId = desk.conference.id;
+  await server.sql(`UPDATE conference SET title_translations = '{"fr": "Les fleuves"}' WHERE id = $1`, [conferenceId]);
+  await server.sql(
+    "UPDATE access_code SET revoked_at = now() WHERE account_id = (SELECT account_id FROM participation WHERE id = $1)",
+    [desk.idOf("Head of ZM")],
+  );
+  const request = { status: "NOT_INVITED", note: "Answer <b>soon</b>.\r\n\r\nBring a coat.", idempotencyKey: "first" };
+  expect((await desk.invite({ ...request, note: "x".repeat(2_001) })).reason).toBe("VALUE_INVALID");
+  await expectSuccess(desk.invite(request));
+  expect((await desk.invite({ ...request, note: "Other words." })).reason).toBe("IDEMPOTENCY_KEY_REUSED");
+  const [first, second] = [await smtp.waitForMail(english!), await smtp.waitForMail(french!)];
+  expect(first.text).toMatch(
+    /\n\nLyon, 9\s?–\s?11 April 2019\n\nAnswer <b>soon<\/b>\.\n\nBring a coat\.\n\nTo sign in/,
+  );
+  expect(first.html).not.toContain("<b>");
+  expect(second.text).toMatch(/Les fleuves[^]*Lyon, 9\s?–\s?11 avril 2019/);
+  // An invitation is no badge.
+  expect(await desk.read("delegateWithoutAccessCount delegateWithoutCodeCount")).toEqual({
+    delegateWithoutAccessCount: 0,
+    delegateWithoutCodeCount: 1,
+  });
+
+  await desk.waitFor(2, "DELIVERED");
+  await expectSuccess(desk.invite({ participationIds: [desk.idOf("Head of ZM")] }));
+  expect((await smtp.waitForMail(english!, 2)).text).not.toContain("coat");
+});
+
 it("invites each person once, in their language, and keeps names as text", async () => {
   const desk = await MailDesk.open(server);
   expect((await desk.invite({ participationIds: [desk.idOf("Head of ZM")] })).reason).toBe("CANNOT_BE_INVITED");

@@ -78,6 +78,7 @@ const ADDED_TO_THE_VALUES = [
   "MergeRecommendationsInput.alternatives",
   "OpenRankingInput.includesIdeas",
   "ReopenRoundTableInput.restoreSittingIds",
+  "SendInvitationsInput.note",
 ];
 
 it("each field that a RetryableInput has gained since 0.5.0 is listed as added to the values of its key", () => {

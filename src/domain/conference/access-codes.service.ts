@@ -6,6 +6,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { AccessCodeService, IssuedCode } from "../identity/access-code.service.js";
 import { lockOwnAccount } from "../identity/open-sessions.js";
+import { markAsBadges } from "../identity/write-access-codes.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseViewer } from "../refusals.js";
 import {
@@ -80,6 +81,8 @@ export class ConferenceAccessCodeService {
         issued[owners.indexOf(participation)] = { participation, ...code };
         tx.publish(kind, conferenceId, { accountId });
       }
+      const codeIds = issued.map(({ id }) => id);
+      if (request.isForBadges) await markAsBadges(tx, codeIds);
       return issued;
     });
   }

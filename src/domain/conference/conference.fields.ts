@@ -8,13 +8,7 @@ import { readTogether } from "../../platform/graphql/read-plan.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { Conference } from "./conference.entity.js";
-import {
-  conferenceById,
-  delegatesWithoutAccess,
-  participationIn,
-  ruleSetById,
-  seriesById,
-} from "./conference.loaders.js";
+import { conferenceById, delegatesWithout, participationIn, ruleSetById, seriesById } from "./conference.loaders.js";
 import { mayManage, mayRead } from "./conference.policy.js";
 import { Participation } from "./participation.entity.js";
 import { RuleSet } from "./rule-set.entity.js";
@@ -106,7 +100,16 @@ export class ConferenceResolver {
       "How many delegates have neither a valid access code, nor an invitation, nor an identity link; null unless the viewer belongs to the secretariat.",
   })
   async delegateWithoutAccessCount(@Root() { id }: Conference, @Ctx() context: Context): Promise<number | null> {
-    return mayManage(await participationIn(context, id)) ? context.load(delegatesWithoutAccess, id) : null;
+    return mayManage(await participationIn(context, id)) ? (await context.load(delegatesWithout, id)).access : null;
+  }
+
+  @FieldResolver(() => Int, {
+    nullable: true,
+    description:
+      "How many delegates have no valid access code, such as that of a badge. Invitations and identity links do not count. Null unless the viewer belongs to the secretariat.",
+  })
+  async delegateWithoutCodeCount(@Root() { id }: Conference, @Ctx() context: Context): Promise<number | null> {
+    return mayManage(await participationIn(context, id)) ? (await context.load(delegatesWithout, id)).code : null;
   }
 
   @FieldResolver(() => Participation, {

@@ -43,6 +43,12 @@ export class IssueAccessCodesInput {
     description: "When the codes expire, at most 366 days from now. Defaults to 14 days from now.",
   })
   expiresAt?: Date | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description: "True if the codes are printed on badges. Their owners then read so in `NewAccessCode.isForBadge`.",
+  })
+  isForBadges?: boolean | null;
 }
 
 @InputType({ description: "Input for replacing all access codes of a person." })

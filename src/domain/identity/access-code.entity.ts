@@ -53,4 +53,8 @@ export class AccessCode {
   /** True for the row behind the links in a person's mails. Its hash is random, too. */
   @Column({ type: "boolean", default: false })
   isForMail!: boolean;
+
+  /** True if its issuer has said that it is printed on a badge. */
+  @Column({ type: "boolean", default: false })
+  isForBadge!: boolean;
 }

@@ -37,6 +37,12 @@ class NewAccessCode {
 
   @Field(() => Boolean, { description: "True for an invitation by e-mail: the links in the person's mails sign in." })
   isForMail!: boolean;
+
+  @Field(() => Boolean, { description: "True if the issuer has said that the code is for the person's badge." })
+  isForBadge!: boolean;
+
+  @Field(() => Boolean, { description: "True if this sign-in has used it. The person needs no notice of that one." })
+  isCurrent!: boolean;
 }
 
 @successType("The sign-in continues with new tokens.")

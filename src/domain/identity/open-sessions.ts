@@ -20,6 +20,9 @@ export interface NewCode {
   /** For an identity link, its email address or else its subject. */
   readonly identity: string | null;
   readonly isForMail: boolean;
+  readonly isForBadge: boolean;
+  /** Whether the person has just signed in with it. */
+  readonly isCurrent: boolean;
 }
 
 /** A session that has not ended, and the time of the database at which this was checked. */
@@ -97,7 +100,7 @@ const PEOPLE_WITH_NEW_CODES = forEachKey(
   SELECT s.id AS session_id, s.account_id, s.access_code_id, a.display_name, a.is_admin, ${CHECKED_AT}, (
     SELECT coalesce(jsonb_agg(n ORDER BY n."issuedAt" DESC), '[]') FROM (
       SELECT c.id, c.created_at AS "issuedAt", i.display_name AS "issuedBy", coalesce(c.email, c.subject) AS identity,
-        c.is_for_mail AS "isForMail"
+        c.is_for_mail AS "isForMail", c.is_for_badge AS "isForBadge"
       FROM access_code c LEFT JOIN account i ON i.id = c.created_by
       WHERE c.account_id = a.id
         AND c.created_at > coalesce((SELECT max(created_at) FROM sign_in_session WHERE access_code_id = s.access_code_id AND id <> ALL($1)), '-infinity')
@@ -113,7 +116,7 @@ interface PersonRow extends AccountRow {
   account_id: string;
   access_code_id: string;
   now: Date;
-  new_codes: { id: string; issuedAt: string; issuedBy: string | null; identity: string | null; isForMail: boolean }[];
+  new_codes: (Omit<NewCode, "issuedAt" | "isCurrent"> & { id: string; issuedAt: string })[];
 }
 
 /**
@@ -163,11 +166,10 @@ export async function isValidCode(tx: EntityManager, codeHash: Buffer): Promise<
 /** Returns no codes if the person has only the one that was used. */
 function newCodesOf({ access_code_id: usedCodeId, new_codes: codes }: PersonRow): NewCode[] {
   if (codes.every(({ id }) => id === usedCodeId)) return [];
-  return codes.map(({ issuedAt, issuedBy, identity, isForMail }) => ({
+  return codes.map(({ id, issuedAt, ...code }) => ({
+    ...code,
     issuedAt: new Date(issuedAt),
-    issuedBy,
-    identity,
-    isForMail,
+    isCurrent: id === usedCodeId,
   }));
 }
 

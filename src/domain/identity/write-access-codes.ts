@@ -18,6 +18,10 @@ export async function insertHashedCodes(tx: EntityManager, codes: readonly Hashe
   );
 }
 
+export async function markAsBadges(tx: EntityManager, accessCodeIds: readonly string[]): Promise<void> {
+  await tx.query("UPDATE access_code SET is_for_badge = true WHERE id = ANY($1)", [accessCodeIds]);
+}
+
 /** Revoked codes stay on record, but give up their secrets, so that new codes can have them. */
 export async function releaseSecrets(tx: EntityManager, codeHashes: readonly Buffer[]): Promise<void> {
   await tx.query(

@@ -85,7 +85,7 @@ export const SECTIONS: readonly Section[] = [
   ]),
   ...sections(PARTICIPATION, [
     ["emailAddress", "contact.participation_id", "address, language"],
-    ["mails", "mail.participation_id", "kind, queued_at, state, last_attempt_at, reply"],
+    ["mails", "mail.participation_id", "kind, note, queued_at, state, last_attempt_at, reply"],
     ["mailLinks", "mail_link.participation_id", "created_at, expires_at, used_at"],
     ["delegations", "delegate.participation_id", `${DELEGATION}, function, withdrawn_at`],
     ["requestsToJoin", "join_request.participation_id", "country_code, organisation, asked_at, is_admitted"],

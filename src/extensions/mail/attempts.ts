@@ -52,9 +52,10 @@ interface DueMail {
   readonly kind: MailKind;
   readonly attemptCount: number;
   readonly hasFailed: boolean;
+  readonly note: string | null;
 }
 
-interface Addressee extends Omit<MailFacts, "kind"> {
+interface Addressee extends Omit<MailFacts, "kind" | "note"> {
   readonly accessCodeId: string;
   readonly conferenceId: string;
   readonly isDemo: boolean;
@@ -82,18 +83,19 @@ export async function startAttempt(tx: EntityManager, keys: Keys, sender: Sender
   // Each probe is another mail, drawn by lot, so that neither a recipient nor those of one domain keep the queue paused.
   const order = queue.isPaused ? "last_attempt_at NULLS FIRST, kind <> 'NEW_LINK', random()" : "next_attempt_at";
   const [mail]: DueMail[] = await tx.query(
-    `SELECT participation_id AS "participationId", kind, attempt_count AS "attemptCount", failure IS NOT NULL AS "hasFailed"
+    `SELECT participation_id AS "participationId", kind, note, attempt_count AS "attemptCount", failure IS NOT NULL AS "hasFailed"
      FROM mail WHERE ${CAN_START} ORDER BY ${order} LIMIT 1 FOR UPDATE SKIP LOCKED`,
     dueParameters(sender, queue),
   );
   if (!mail) return null;
   const { participationId, kind } = mail;
   const [addressee]: Addressee[] = await tx.query(
-    `SELECT k.address, p.display_name AS name,
-       coalesce(k.language, CASE WHEN 'EN' = ANY(f.working_languages) THEN 'EN' ELSE f.working_languages[1] END) AS language,
-       c.id AS "accessCodeId", f.id AS "conferenceId", f.title AS "conferenceTitle", f.is_demo AS "isDemo"
+    `SELECT k.address, p.display_name AS name, l.language, c.id AS "accessCodeId", f.id AS "conferenceId", f.is_demo AS "isDemo",
+       coalesce(f.title_translations ->> lower(l.language), f.title) AS "conferenceTitle", f.city,
+       f.starts_on::text AS "startsOn", f.ends_on::text AS "endsOn"
      FROM contact k JOIN access_code c ON c.id = k.access_code_id JOIN account a ON a.id = c.account_id
-     JOIN participation p ON p.id = k.participation_id JOIN conference f ON f.id = p.conference_id
+     JOIN participation p ON p.id = k.participation_id JOIN conference f ON f.id = p.conference_id,
+     coalesce(k.language, CASE WHEN 'EN' = ANY(f.working_languages) THEN 'EN' ELSE f.working_languages[1] END) AS l(language)
      WHERE k.participation_id = $1 AND ${VALID_CODE}`,
     [participationId],
   );

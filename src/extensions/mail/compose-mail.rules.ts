@@ -1,5 +1,5 @@
 import type { Locale } from "../../platform/graphql/locale.js";
-import type { MailKind } from "./mail.enums.js";
+import { MailKind } from "./mail.enums.js";
 import type { Mailbox } from "./mail-settings.rules.js";
 import { MAIL_TEXTS } from "./mail-texts.rules.js";
 
@@ -10,6 +10,13 @@ export interface MailFacts {
   readonly name: string;
   readonly address: string;
   readonly conferenceTitle: string;
+  /** Empty if the conference has none. */
+  readonly city: string;
+  /** The first and the last day, such as 2019-04-09. */
+  readonly startsOn: string;
+  readonly endsOn: string;
+  /** What the secretariat has added. */
+  readonly note: string | null;
 }
 
 export interface Message {
@@ -29,9 +36,13 @@ export function composeMail(facts: MailFacts, origin: string, token: string): Me
   const link = `${origin}/${tag}#invitation=${token}`;
   const name = oneLine(facts.name);
   const title = oneLine(facts.conferenceTitle);
+  const placeAndDays = [oneLine(facts.city), daysOf(facts)].filter(Boolean);
+  const note = (facts.note ?? "").split("\n").map(oneLine).filter(Boolean);
   const before = (show: (text: string) => string): string[] => [
     texts.greeting(show(name)),
     texts[kind].body(show(title)),
+    ...(kind === MailKind.NEW_LINK ? [] : [placeAndDays.map(show).join(texts.comma)]),
+    ...note.map(show),
     texts.open,
   ];
   const after = [texts.validity, texts.personal];
@@ -49,6 +60,12 @@ export function composeMail(facts: MailFacts, origin: string, token: string): Me
     html: `<!doctype html><html ${attributes}><body><div ${attributes}><p>${paragraphs.join("</p><p>")}</p></div></body></html>`,
     link,
   };
+}
+
+/** Such as 9–11 April 2019. */
+function daysOf({ language, startsOn, endsOn }: MailFacts): string {
+  const format = new Intl.DateTimeFormat(MAIL_TEXTS[language].tag, { dateStyle: "long", timeZone: "UTC" });
+  return format.formatRange(new Date(startsOn), new Date(endsOn));
 }
 
 const oneLine = (text: string): string => text.replaceAll(/[\s\p{Cc}]+/gu, " ").trim();

@@ -7,6 +7,9 @@ type MailTexts = {
     readonly body: (title: string) => string;
   };
 } & {
+  /** The locale in which dates are written. */
+  readonly tag: string;
+  readonly comma: string;
   readonly greeting: (name: string) => string;
   readonly open: string;
   /** Names the value of `LINK_DAYS`. */
@@ -17,6 +20,8 @@ type MailTexts = {
 /** The texts are also used as HTML, so they contain neither `<` nor `&`. */
 export const MAIL_TEXTS: Readonly<Record<Locale, MailTexts>> = {
   AR: {
+    tag: "ar-u-nu-latn",
+    comma: "، ",
     greeting: (name) => `تحية طيبة، ${name}،`,
     INVITATION: {
       subject: (title) => `دعوة: ${title}`,
@@ -36,6 +41,8 @@ export const MAIL_TEXTS: Readonly<Record<Locale, MailTexts>> = {
     personal: "لا تعيدوا توجيه هذه الرسالة، فمن يملك الرابط يستطيع التصرف باسمكم.",
   },
   EN: {
+    tag: "en-GB",
+    comma: ", ",
     greeting: (name) => `Dear ${name},`,
     INVITATION: {
       subject: (title) => `Invitation: ${title}`,
@@ -55,6 +62,8 @@ export const MAIL_TEXTS: Readonly<Record<Locale, MailTexts>> = {
     personal: "Do not forward this e-mail. Whoever has the link can act in your name.",
   },
   FR: {
+    tag: "fr",
+    comma: ", ",
     greeting: (name) => `Bonjour ${name},`,
     INVITATION: {
       subject: (title) => `Invitation\u00a0: ${title}`,
@@ -76,6 +85,8 @@ export const MAIL_TEXTS: Readonly<Record<Locale, MailTexts>> = {
     personal: "Ne transférez pas ce courriel. Quiconque détient le lien peut agir en votre nom.",
   },
   ES: {
+    tag: "es",
+    comma: ", ",
     greeting: (name) => `Hola, ${name}:`,
     INVITATION: {
       subject: (title) => `Invitación: ${title}`,

@@ -3,7 +3,7 @@ import { Participation } from "../../domain/conference/participation.entity.js";
 import { AccessCode } from "../../domain/identity/access-code.entity.js";
 import { type MailFailure, type MailKind, MailState } from "./mail.enums.js";
 
-/** The newest mail of one kind to a person. It has no text and no link: both are made when it is sent. */
+/** The newest mail of one kind to a person. Its text and its link are made when it is sent. */
 @Entity("mail")
 @Index("mail_due", ["nextAttemptAt"], { where: "next_attempt_at IS NOT NULL" })
 @Check("mail_kind", "kind IN ('INVITATION', 'REMINDER', 'NEW_LINK')")
@@ -23,6 +23,10 @@ export class Mail {
 
   @Column({ type: "timestamptz", default: () => "clock_timestamp()" })
   queuedAt!: Date;
+
+  /** What the secretariat has added to an invitation. */
+  @Column({ type: "text", nullable: true })
+  note!: string | null;
 
   @Column({ type: "text", default: MailState.PENDING })
   state!: MailState;

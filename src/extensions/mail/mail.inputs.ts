@@ -4,6 +4,7 @@ import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { RecipientStatus } from "./mail.enums.js";
 
 export const MAXIMUM_NAMED_PEOPLE = 500;
+export const MAXIMUM_NOTE_LENGTH = 2_000;
 
 @InputType({ description: "Input for setting the e-mail address of a participant. What is left out stays as it is." })
 export class SetContactInput {
@@ -34,6 +35,12 @@ export class SendInvitationsInput extends RetryableInput {
     description: "Invites everybody with this status: NOT_INVITED, WAITING, FAILED or ACCESS_ENDED.",
   })
   status?: RecipientStatus | null;
+
+  @Field(() => String, {
+    nullable: true,
+    description: `Words of the secretariat for these invitations, at most ${MAXIMUM_NOTE_LENGTH} characters. Everybody gets them as plain text, untranslated.`,
+  })
+  note?: string | null;
 }
 
 @InputType({ description: "Input for reminding the invited people." })

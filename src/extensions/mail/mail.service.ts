@@ -2,7 +2,13 @@ import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import type { Keys } from "../../platform/auth/keys.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireDistinct, requireId, requireIdempotencyKey, requireOneOf } from "../../platform/graphql/input.js";
+import {
+  requireDistinct,
+  requireId,
+  requireIdempotencyKey,
+  requireOneOf,
+  requireText,
+} from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -21,6 +27,7 @@ import { InvitationQueuedEvent, RemindersQueuedEvent } from "./mail.events.js";
 import { DUE_FOR_REMINDER, recipientById, RECIPIENTS } from "./mail.loaders.js";
 import {
   MAXIMUM_NAMED_PEOPLE,
+  MAXIMUM_NOTE_LENGTH,
   type SendInvitationsInput,
   type SendRemindersInput,
   type SetContactInput,
@@ -80,13 +87,14 @@ export class MailService {
       requireChoice(ids, status);
       this.requireOn();
       const requestId = uuidv7();
-      const keyed = { conferenceId, ids, status };
+      const note = input.note?.trim() ? requireText("note", input.note, MAXIMUM_NOTE_LENGTH) : null;
+      const keyed = { conferenceId, ids, status, ...(note !== null && { note }) };
       const earlier = await claimIdempotencyKey(tx, viewer, "sendInvitations", key, keyed, requestId);
       if (earlier) return countQueued(tx, conferenceId, earlier);
       const invitees = await lockInvitees(tx, conferenceId, ids, status);
       const inviteeIds = invitees.map(({ id }) => id);
       await grantAccess(tx, conferenceId, inviteeIds);
-      await queueMails(tx, MailKind.INVITATION, inviteeIds, requestId);
+      await queueMails(tx, MailKind.INVITATION, inviteeIds, requestId, note);
       for (const { accountId } of invitees) tx.publish(InvitationQueuedEvent, conferenceId, { accountId });
       return invitees.length;
     });

@@ -9,14 +9,15 @@ export async function queueMails(
   kind: MailKind,
   participationIds: readonly string[],
   requestId: string,
+  note: string | null = null,
 ): Promise<void> {
   // Somebody waits for a new link, so it goes before thousands of reminders.
   const dueAt = kind === MailKind.NEW_LINK ? "'epoch'" : "now()";
   await tx.query(
-    `INSERT INTO mail (participation_id, kind, request_id, next_attempt_at) SELECT unnest($1::uuid[]), $2, $3, ${dueAt}
-     ON CONFLICT (participation_id, kind) DO UPDATE SET request_id = $3, queued_at = clock_timestamp(), state = 'PENDING',
+    `INSERT INTO mail (participation_id, kind, request_id, note, next_attempt_at) SELECT unnest($1::uuid[]), $2, $3, $4, ${dueAt}
+     ON CONFLICT (participation_id, kind) DO UPDATE SET request_id = $3, note = $4, queued_at = clock_timestamp(), state = 'PENDING',
        attempt_count = 0, next_attempt_at = ${dueAt}, last_attempt_at = NULL, failure = NULL, reply = NULL`,
-    [participationIds, kind, requestId],
+    [participationIds, kind, requestId, note],
   );
 }
 
