@@ -57,17 +57,16 @@ describe("the tasks of the secretariat", () => {
     expect(kindsOf(sittings, { conference: "CLOSED", pendingIds: ["pl"] })).toEqual([]);
   });
 
-  it("begin with the delegates before the conference, and later only if there are none at all", () => {
+  it("include the delegates only if there are none at all", () => {
     const some = { members: { count: 12, lackingCount: 1 } };
-    expect(kindsOf([], { ...some, conference: "PLANNED" })).toEqual(["ENROL_DELEGATES", "OPEN_CONFERENCE"]);
-    expect(kindsOf([], some)).toEqual([]);
-    expect(kindsOf([], { members: { count: 12, lackingCount: 12 } })).toEqual(["ENROL_DELEGATES"]);
+    expect(kindsOf([], { ...some, conference: "PLANNED" })).toEqual(["OPEN_CONFERENCE"]);
+    const none = { members: { count: 12, lackingCount: 12 } };
+    expect(kindsOf([], { ...none, conference: "PLANNED" })).toEqual(["ENROL_DELEGATES", "OPEN_CONFERENCE"]);
   });
 
-  it("include access for the delegates before the conference, and later only if nobody has it", () => {
+  it("include access for the delegates only if nobody has it", () => {
     const some = { delegates: { count: 30, lackingCount: 2 } };
-    expect(kindsOf([], { ...some, conference: "PLANNED" })).toEqual(["GIVE_ACCESS", "OPEN_CONFERENCE"]);
-    expect(kindsOf([], some)).toEqual([]);
+    expect(kindsOf([], { ...some, conference: "PLANNED" })).toEqual(["OPEN_CONFERENCE"]);
     expect(kindsOf([], { delegates: { count: 30, lackingCount: 30 } })).toEqual(["GIVE_ACCESS"]);
   });
 

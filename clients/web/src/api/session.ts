@@ -10,6 +10,7 @@ export type SignInResult = "SIGNED_IN" | { readonly code: string; readonly retry
 
 /** An access code that was issued to the user. */
 export interface NewCode {
+  readonly isForBadge: boolean;
   readonly issuedAt: string;
   /** Null if a command on the server issued it. */
   readonly issuedBy: string | null;
@@ -42,7 +43,7 @@ export class Session {
   readonly token: SessionTokens["token"];
   /** Like `fetch`, with the access token. It repeats no failed request, because a vote must not arrive long after its click. */
   readonly fetch: SessionTokens["fetch"];
-  /** Access codes that were issued to the user since the last sign-in. Empty once the user has seen them. */
+  /** Other access codes that were issued to the user since the last sign-in. Empty once the user has seen them. */
   newCodes: readonly NewCode[];
   /** How often this tab has become somebody else without signing out. Nothing that was loaded before may stay. */
   switchCount = 0;
@@ -154,7 +155,7 @@ export class Session {
     this.drafts.open(signIn.viewer.id);
     this.tokens.store(signIn);
     this.firstToken = signIn.refreshToken;
-    this.showNewCodes(signIn.newAccessCodes);
+    this.showNewCodes(signIn.newAccessCodes.filter(({ isCurrent }) => !isCurrent));
     return "SIGNED_IN";
   }
 

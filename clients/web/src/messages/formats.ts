@@ -97,9 +97,17 @@ export function day(date: string): string {
   );
 }
 
-/** Formats the days of a conference. A single day is named once. */
+/** Formats the days of a conference, such as 9–11 April 2019. A single day is named once. */
 export function days(first: string, last: string): string {
-  return first === last ? day(first) : `${day(first)} – ${day(last)}`;
+  const format = cached("days", () => new Intl.DateTimeFormat(tag(), { dateStyle: "long", timeZone: "UTC" }));
+  return format.formatRange(new Date(first), new Date(last));
+}
+
+/** Formats a date such as 15 March, with its year unless that is the one of `today`. */
+export function dayAndMonth(date: string, today: string): string {
+  if (date.slice(0, 4) !== today.slice(0, 4)) return days(date, date);
+  const options = { day: "numeric", month: "long", timeZone: "UTC" } as const;
+  return cached("dayAndMonth", () => new Intl.DateTimeFormat(tag(), options)).format(new Date(date));
 }
 
 /** Formats a date with its weekday, such as Tuesday 9 April. */

@@ -20,6 +20,9 @@ const PATHS = {
   page: "M6 3h8l4 4v14H6zM9.5 12h5M9.5 16h5",
   ballot: "M7 14V4h10v10M3.5 14h17v6h-17zM9.8 9l1.6 1.6 2.8-3.2",
   bell: "M6 16.5V11a6 6 0 0 1 12 0v5.5l1.5 2h-15zM10 21.5h4",
+  download: "M12 4v11M7 10.5l5 5 5-5M5 20h14",
+  calendar: "M4 6h16v14H4zM4 10.5h16M8.5 3.5v4M15.5 3.5v4",
+  comment: "M4 5h16v11H10l-4 4v-4H4z",
   pause: "M9 6v12M15 6v12",
   screen: "M3.5 5h17v11h-17zM9 20h6M12 16v4",
 } as const;

@@ -4,6 +4,7 @@ export interface PlannedSitting {
   readonly endsAt: string | null;
   readonly isCancelled: boolean;
   readonly isMine: boolean;
+  readonly roundTable?: { readonly id: string; readonly state?: string } | null;
 }
 
 /** How long a sitting without a planned end is shown as the present one, in milliseconds. */
@@ -24,6 +25,10 @@ export function findNextSitting<Sitting extends PlannedSitting>(
   sittings: readonly Sitting[],
   now: number,
 ): Sitting | undefined {
-  const own = sittings.filter((one) => one.isMine && !one.isCancelled && one.startsAt !== null);
-  return own.findLast((one) => phaseOf(one, now) === "now") ?? own.find((one) => phaseOf(one, now) === "later");
+  const own = sittings.filter(
+    ({ isMine, isCancelled, startsAt, roundTable }) =>
+      isMine && !isCancelled && startsAt !== null && roundTable?.state !== "CLOSED",
+  );
+  const isIn = (phase: string) => (sitting: Sitting) => phaseOf(sitting, now) === phase;
+  return own.findLast(isIn("now")) ?? own.find(isIn("later"));
 }

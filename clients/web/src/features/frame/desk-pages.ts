@@ -38,7 +38,7 @@ export function findDeskPage(address: string): DeskPage {
   return starts.toSorted((a, b) => b.start.length - a.start.length)[0]?.page ?? OVERVIEW;
 }
 
-const OVERVIEW: DeskPage = { path: "overview", label: "lobby.title" };
+const OVERVIEW: DeskPage = { path: "overview", label: "desk.overview" };
 
 /** Each group has a page without `needs`, so that none is ever empty. */
 const GROUPS: readonly DeskGroup[] = [

@@ -1,10 +1,8 @@
 import { PublicOriginDocument } from "../../api/generated/joining.js";
 import { useQuery } from "../../parts/use-query.js";
-import { isLoopback } from "./address.js";
 
-/** Returns the origin for a link that another device opens. The laptop that serves a meeting has another one itself. */
+/** Returns the origin for a link that another device opens. This page may have one that others cannot reach. */
 export function usePublicOrigin(): string {
-  const pause = !isLoopback(location.hostname);
-  const [{ data }] = useQuery({ query: PublicOriginDocument, pause });
+  const [{ data }] = useQuery({ query: PublicOriginDocument });
   return data?.viewer.participations[0]?.conference.joining.origin ?? location.origin;
 }

@@ -1,4 +1,5 @@
 import "./conclusions.css";
+import { useEffect } from "react";
 import { Link } from "wouter";
 import { ConclusionsSheetDocument } from "../../api/generated/conclusions.js";
 import type { ConclusionsSheetQuery } from "../../api/generated/types.js";
@@ -60,6 +61,8 @@ interface SheetProps {
 function Sheet({ conference, document, reload }: SheetProps) {
   const times = useTimes();
   const { id, title } = conference;
+  // The home page links to each text.
+  useEffect(() => globalThis.document.getElementById(location.hash.slice(1))?.scrollIntoView(), []);
   return (
     <main className="page conclusions">
       <div className="no-print conclusions-bar">
@@ -139,7 +142,7 @@ function Item({ item, conferenceId, reload }: ItemProps) {
   const symbol = [item.symbol, ...corrigenda.map(markOf)].join(" + ");
   const isTranslated = paragraphs.every(({ text }) => text !== null);
   return (
-    <section>
+    <section id={`text-${number}`}>
       <h2 className="numbered">
         <span className="number">{number}.</span> <span dir="auto">{title}</span>
       </h2>

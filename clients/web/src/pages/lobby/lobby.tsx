@@ -1,26 +1,24 @@
 import "./lobby.css";
 import { useEffect, useState } from "react";
-import { Link } from "wouter";
+import { Link, Redirect } from "wouter";
 import { LobbyDocument } from "../../api/generated/lobby.js";
+import { ConferenceTimes } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
-import { useApp } from "../../parts/app-context.js";
+import { TimesProvider, useApp } from "../../parts/app-context.js";
+import { phaseOfConference } from "../../parts/conference-phase.js";
 import { Empty } from "../../parts/empty.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { LoadingContent } from "../../parts/loading.js";
-import { nameOf } from "../../parts/names.js";
-import { PlaceAndDays } from "../../parts/place-and-days.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { mayStartAnother, useStartedMeetings } from "../../parts/started-meetings.js";
+import { useNow } from "../../parts/use-now.js";
 import { useQuery } from "../../parts/use-query.js";
-import { NextSitting } from "./next-sitting.js";
-import { RoundTables } from "./round-tables.js";
-import type { Conference, Participation } from "./types.js";
-import { LaterLinks } from "./later-links.js";
-import { Desks } from "./desks.js";
+import type { Participation } from "./types.js";
 import { LobbyChanges } from "./lobby-changes.js";
 import { Conferences } from "./conferences.js";
+import { Home } from "./home.js";
 
-/** The home page: what is happening now, the round tables that the user may enter, and the other pages of the conference. */
+/** The home page: that of the user's conference, or for an administrator the conferences of the server. */
 export default function Lobby() {
   const [{ data, error, fetching, stale }, refetch] = useQuery({
     query: LobbyDocument,
@@ -32,33 +30,28 @@ export default function Lobby() {
     refetch({ requestPolicy: "network-only" });
     setReloadCount((count) => count + 1);
   };
-  const participation = data?.viewer.participations[0];
+  const now = useNow();
+  const meetings = useStartedMeetings(useApp().session);
+  const { participations, isAdmin = false, id: viewerId } = data?.viewer ?? {};
+  const participation = participations?.[0];
+  const conference = participation?.conference;
+  const phase = conference && phaseOfConference(conference, new ConferenceTimes(conference).date(now));
   // The link on a badge leads here, and the next tap to a round table.
-  const entersSoon = Boolean(participation?.delegation) && participation?.conference.state === "IN_SESSION";
+  const entersSoon = Boolean(participation?.delegation) && conference?.state === "IN_SESSION" && phase === "during";
   useEffect(() => void (entersSoon && import("../delegate/delegate.js")), [entersSoon]);
-  const [roundTables, deskIds] = [
-    participation?.conference.roundTables ?? [],
-    participation?.translatedRoundTableIds ?? [],
-  ];
+  const isStarter = mayStartAnother(meetings, viewerId);
+  const hasChecklist = conference?.state === "PLANNED" || phase === "after";
+  if (participation && onlyOrganises(participation) && hasChecklist && !stale && meetings && !isStarter)
+    return <Redirect to={`/conference/${participation.conference.id}`} replace />;
   return (
     <div>
       <PageStrip />
-      <main className="page lobby">
+      <main className="page lobby" data-phase={phase}>
         {!data && <LoadingContent error={fetching ? undefined : error} retry={reload} />}
-        {data && !participation && <NoConference isAdmin={data.viewer.isAdmin} />}
-        {participation && (
-          <>
-            <Headline participation={participation} />
-            <NextSitting conference={participation.conference} />
-            {deskIds.length > 0 && (
-              <ErrorBoundary>
-                <Desks ids={deskIds} />
-              </ErrorBoundary>
-            )}
-            {(roundTables.length > 0 || deskIds.length === 0) && (
-              <RoundTables roundTables={roundTables} reloadCount={reloadCount} />
-            )}
-            <OtherPages conference={participation.conference} />
+        {data && !participation && <NoConference isAdmin={isAdmin} />}
+        {participation && phase && (
+          <TimesProvider conference={participation.conference}>
+            <Home participation={participation} phase={phase} reloadCount={reloadCount} />
             <ErrorBoundary>
               <LobbyChanges
                 conference={participation.conference}
@@ -67,10 +60,10 @@ export default function Lobby() {
                 isLoading={fetching || (stale && !error)}
               />
             </ErrorBoundary>
-          </>
+          </TimesProvider>
         )}
-        {data && <NewMeeting viewerId={data.viewer.id} isAdmin={data.viewer.isAdmin} />}
-        {data?.viewer.isAdmin && (
+        {(isAdmin || isStarter) && <NewMeeting isAdmin={isAdmin} />}
+        {isAdmin && (
           <ErrorBoundary>
             <Conferences />
           </ErrorBoundary>
@@ -80,9 +73,9 @@ export default function Lobby() {
   );
 }
 
-function NewMeeting({ viewerId, isAdmin }: { readonly viewerId: string; readonly isAdmin: boolean }) {
-  const meetings = useStartedMeetings(useApp().session);
-  if (!isAdmin && !mayStartAnother(meetings, viewerId)) return null;
+const onlyOrganises = ({ isSecretariat, delegation }: Participation): boolean => isSecretariat && !delegation;
+
+function NewMeeting({ isAdmin }: { readonly isAdmin: boolean }) {
   return (
     <p className="row-of-buttons">
       {isAdmin && (
@@ -105,62 +98,5 @@ function NoConference({ isAdmin }: { readonly isAdmin: boolean }) {
         {t(isAdmin ? "lobby.adminWords" : "lobby.nothingWords")}
       </Empty>
     </>
-  );
-}
-
-function Headline({ participation }: { readonly participation: Participation }) {
-  const { conference, delegation, isSecretariat, isCredentialsOfficer } = participation;
-  const count = conference.roundTables.filter(({ state }) => state === "OPEN").length;
-  const onlyTranslates = conference.roundTables.length === 0 && Boolean(participation.translatedRoundTableIds?.length);
-  return (
-    <header className="lobby-head">
-      <div>
-        <h1>
-          {conference.state === "CLOSED"
-            ? t("lobby.ended")
-            : onlyTranslates
-              ? t("lobby.desks")
-              : t("lobby.inSession", { count })}
-        </h1>
-        <p>
-          <bdi>{conference.title}</bdi>
-        </p>
-        <p className="quiet">
-          <PlaceAndDays {...conference} />
-          {delegation && (
-            <>
-              {" · "}
-              <bdi>{nameOf(delegation)}</bdi>
-            </>
-          )}
-        </p>
-      </div>
-      {(isSecretariat || isCredentialsOfficer) && (
-        <Link href={`/conference/${conference.id}`} className="button is-main">
-          {t("lobby.secretariat")}
-        </Link>
-      )}
-    </header>
-  );
-}
-
-function OtherPages({ conference }: { readonly conference: Conference }) {
-  return (
-    <section aria-labelledby="lobby-pages">
-      <h2 id="lobby-pages">{t("lobby.pages")}</h2>
-      <ul className="lobby-links">
-        {conference.conclusionsPublishedAt && (
-          <li>
-            <Link href={`/conference/${conference.id}/conclusions`} className="lobby-link">
-              <strong>{t("lobby.conclusions")}</strong>
-              <span className="quiet">{t("lobby.conclusionsWords")}</span>
-            </Link>
-          </li>
-        )}
-        <ErrorBoundary>
-          <LaterLinks conferenceId={conference.id} />
-        </ErrorBoundary>
-      </ul>
-    </section>
   );
 }

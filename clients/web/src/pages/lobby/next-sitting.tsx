@@ -1,6 +1,6 @@
 import { Link } from "wouter";
-import { ConferenceTimes } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
+import { useTimes } from "../../parts/app-context.js";
 import { Icon } from "../../parts/icon.js";
 import { findNextSitting, phaseOf } from "../../parts/next-sitting.js";
 import { useNow } from "../../parts/use-now.js";
@@ -8,17 +8,17 @@ import type { Conference } from "./types.js";
 
 /** The link to the programme. It says where the user has to be now, or next. */
 export function NextSitting({ conference }: { readonly conference: Conference }) {
-  const now = useNow();
+  const [times, now] = [useTimes(), useNow()];
   if (conference.sittings.length === 0) return null;
   const next = findNextSitting(conference.sittings, now);
   return (
-    <Link href={`/conference/${conference.id}/programme`} className="lobby-link lobby-programme">
+    <Link href={`/conference/${conference.id}/programme`} className="lobby-programme">
       <strong>{t("lobby.programme")}</strong>
       {next ? (
         <>
           <span>{t(phaseOf(next, now) === "now" ? "lobby.now" : "lobby.next", { sitting: next.title })}</span>
           <b>
-            {new ConferenceTimes(conference).start(next.startsAt!, now)}
+            {times.start(next.startsAt!, now)}
             {next.room && (
               <>
                 {" · "}

@@ -4,6 +4,7 @@ import { LobbyRoundTableDocument } from "../../api/generated/lobby.js";
 import type { RoundTableState } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
+import { isBetweenSplits } from "../../parts/conference-phase.js";
 import { Empty } from "../../parts/empty.js";
 import { Icon } from "../../parts/icon.js";
 import { useQuery } from "../../parts/use-query.js";
@@ -34,8 +35,6 @@ export function RoundTables({ roundTables, reloadCount }: RoundTablesProps) {
 }
 
 const ORDER: readonly RoundTableState[] = ["OPEN", "SUSPENDED", "SCHEDULED", "CLOSED", "CANCELLED"];
-const isBetweenSplits = ({ state, meetsOnlyInSplits }: RoundTable): boolean =>
-  meetsOnlyInSplits && state === "SUSPENDED";
 const weight = (roundTable: RoundTable): number =>
   isBetweenSplits(roundTable) ? ORDER.length : ORDER.indexOf(roundTable.state);
 

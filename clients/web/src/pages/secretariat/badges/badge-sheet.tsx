@@ -1,7 +1,8 @@
 import "./badges.css";
+import { useState } from "react";
 import { type Language, t } from "../../../messages/messages.js";
 import { type Translator, useTranslators } from "../../../messages/use-translators.js";
-import { usePublicOrigin } from "../../../features/joining/use-public-origin.js";
+import { isLoopback } from "../../../features/joining/address.js";
 import { signInLink } from "../../../parts/routes.js";
 import { LeaveWarning } from "./leave-warning.js";
 import { Qr } from "../../../parts/qr-code.js";
@@ -19,9 +20,23 @@ export interface Badge {
 export const linesBelow = (name: string, lines: readonly string[]): string[] =>
   [...new Set(lines)].filter((line) => line !== name);
 
+interface WithOrigin {
+  readonly joining: { readonly origin: string | null };
+}
+
+const originOf = ({ joining }: WithOrigin): string => joining.origin ?? location.origin;
+
+/** Says so if the address on the badges would lead each phone to itself. */
+export function LocalAddressWarning({ conference }: { readonly conference: WithOrigin }) {
+  const origin = originOf(conference);
+  if (!isLoopback(new URL(origin).hostname)) return null;
+  return <p className="notice is-warning badges-notice">{t("badge.localAddress", { origin })}</p>;
+}
+
 interface BadgeSheetProps {
   /** With its name in each language. */
-  readonly conference: Readonly<Record<Language, string>> & { readonly workingLanguages: readonly string[] };
+  readonly conference: Readonly<Record<Language, string>> &
+    WithOrigin & { readonly workingLanguages: readonly string[] };
   readonly badges: readonly Badge[];
   readonly onDone: () => void;
 }
@@ -34,6 +49,11 @@ export function BadgeSheet({ conference, badges, onDone }: BadgeSheetProps) {
   const languages = conference.workingLanguages.map((one) => one.toLowerCase() as Language);
   const titles = [...new Set(languages.map((language) => conference[language]))];
   const translators = useTranslators(languages);
+  const [isPrinted, setPrinted] = useState(false);
+  const printBadges = (): void => {
+    print();
+    setPrinted(true);
+  };
   return (
     <>
       <LeaveWarning title={t("badge.leave")}>
@@ -43,19 +63,20 @@ export function BadgeSheet({ conference, badges, onDone }: BadgeSheetProps) {
         <p>{t("badge.once", { count: badges.length })}</p>
         <p>{t("badge.cut")}</p>
         <p className="desk-buttons">
-          <button type="button" className="button is-main" onClick={() => print()}>
+          <button type="button" className={isPrinted ? "button" : "button is-main"} onClick={printBadges}>
             {t("badge.print")}
           </button>
-          <button type="button" className="button" onClick={onDone}>
+          <button type="button" className={isPrinted ? "button is-main" : "button"} onClick={onDone}>
             {t("badge.done")}
           </button>
         </p>
       </div>
+      <LocalAddressWarning conference={conference} />
       <ul className="badges" aria-label={t("desk.badges")}>
         {badges.map((badge) => (
           <li key={badge.id} className="badge">
             <Front badge={badge} titles={titles} translators={translators} />
-            <Slip badge={badge} translators={translators} />
+            <Slip badge={badge} translators={translators} origin={originOf(conference)} />
           </li>
         ))}
       </ul>
@@ -103,8 +124,7 @@ function Front({ badge, titles, translators }: HalfProps & { readonly titles: re
 const LONG_FRONT = 220;
 
 /** The half that its owner cuts off and keeps. */
-function Slip({ badge, translators }: HalfProps) {
-  const origin = usePublicOrigin();
+function Slip({ badge, translators, origin }: HalfProps & { readonly origin: string }) {
   return (
     <div className="badge-slip">
       <p className="badge-owner" dir="auto">

@@ -1,39 +1,22 @@
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
-import {
-  SecretariatIssueAccessCodesDocument,
-  SecretariatBadgeNamesDocument,
-} from "../../../api/generated/secretariat.js";
+import { SecretariatBadgeNamesDocument } from "../../../api/generated/secretariat.js";
 import type { SecretariatBadgeNamesQuery } from "../../../api/generated/types.js";
-import { useAction } from "../../../parts/action.js";
 import { number } from "../../../messages/formats.js";
 import { language, t } from "../../../messages/messages.js";
 import type { Translator } from "../../../messages/use-translators.js";
-import { useApp } from "../../../parts/app-context.js";
 import { LoadingContent } from "../../../parts/loading.js";
 import { searchable } from "../../../parts/names.js";
-import { type Badge, BadgeSheet, linesBelow } from "./badge-sheet.js";
+import { type Badge, BadgeSheet, linesBelow, LocalAddressWarning } from "./badge-sheet.js";
 import { EarlierCodes } from "./earlier-codes.js";
+import { useIssueCodes } from "./use-issue-codes.js";
+import { ToOverview } from "../parts/to-overview.js";
 import type { Conference } from "../parts/types.js";
 import { Problem } from "../../../parts/problem.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { type Participant, useParticipants } from "../parts/use-participants.js";
 
 type Names = NonNullable<SecretariatBadgeNamesQuery["conference"]>;
-
-/** Maximum number of access codes in one request. */
-const MAX_CODES = 200;
-
-const DAY = 86_400_000;
-
-/**
- * Returns when new codes expire. A badge can be made months ahead, so it works until 14 days after the conference, but at most for a
- * year. Codes for progress reports work for a year.
- */
-function expiryOf({ endsOn }: Conference, isForReports: boolean, now: number): string {
-  const afterEnd = Math.max(Date.parse(endsOn) + DAY, now) + 14 * DAY;
-  return new Date(Math.min(isForReports ? Infinity : afterEnd, now + 365 * DAY)).toISOString();
-}
 
 /** Whether a person may report for the country what it does about the conclusions. */
 const mayReport = ({ delegate }: Participant): boolean =>
@@ -46,11 +29,10 @@ const placeOf = ({ person, lines }: { readonly person: Participant; readonly lin
 /** Issues access codes and prints them as badges, for selected people or again for one person. */
 export function Badges({ conference }: { readonly conference: Conference }) {
   const { described, names, error, reload } = useDescribedPeople(conference.id);
-  const { clock } = useApp();
-  const issue = useAction(SecretariatIssueAccessCodesDocument);
+  const issue = useIssueCodes(conference);
   const [search, setSearch] = useState(() => new URLSearchParams(location.search).get("search") ?? "");
-  /** Whether the list shows only people without a valid code. */
-  const [isWithoutCode, setWithoutCode] = useState(false);
+  /** Whether the list shows only people without a valid code. The checklist links to this. */
+  const [isWithoutCode, setWithoutCode] = useState(() => new URLSearchParams(location.search).has("missing"));
   /** Whether the codes are for progress reports after the conference. The page with the conclusions links to this. */
   const [isForReports, setForReports] = useState(() => new URLSearchParams(location.search).has("reports"));
   const [chosen, choose] = useState<ReadonlySet<string>>(new Set());
@@ -64,19 +46,12 @@ export function Badges({ conference }: { readonly conference: Conference }) {
       !(isForReports && !mayReport(person)),
   );
   const print = async (ids: readonly string[]): Promise<void> => {
-    const expiresAt = expiryOf(conference, isForReports, clock.now());
-    const outcome = await issue.run({ input: { participationIds: [...ids], replace, expiresAt } });
-    if (outcome?.kind !== "done") return;
+    const codes = await issue.run(ids, { replace, isForReports });
+    if (codes.size === 0) return;
     reload();
-    const about = new Map(described.map((one) => [one.person.id, one]));
-    setBadges(
-      outcome.success.codes.map(({ accessCode, participation: { id } }) => ({
-        id,
-        name: about.get(id)!.person.displayName,
-        linesIn: (translator) => badgeLines(about.get(id)!.person, names, translator),
-        accessCode,
-      })),
-    );
+    // Those who got no code stay chosen.
+    choose(new Set([...chosen].filter((id) => !codes.has(id))));
+    setBadges(badgesOf(described, codes, names));
   };
   const toggle = (id: string): void => {
     const next = new Set(chosen);
@@ -89,6 +64,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
     return (
       <>
         <h1>{t("desk.badges")}</h1>
+        {issue.problem && <Problem message={`${t("badge.interrupted", { count: chosen.size })} ${issue.problem}`} />}
         <BadgeSheet conference={conference} badges={badges} onDone={() => setBadges(null)} />
       </>
     );
@@ -110,18 +86,30 @@ export function Badges({ conference }: { readonly conference: Conference }) {
       />
       <Checkbox label={t("badge.replace")} checked={replace} onChange={setReplace} />
       {replace && <ReplaceWarnings hasSingleSignOn={names.hasSingleSignOn} />}
+      <LocalAddressWarning conference={conference} />
       <p className="desk-buttons">
-        <button type="button" className="button" onClick={() => choose(new Set(all.slice(0, MAX_CODES)))}>
-          {t("badge.chooseAll", { count: Math.min(MAX_CODES, all.length) })}
-        </button>
-        <button
-          type="button"
-          className="button is-main"
-          disabled={issue.isBusy || chosen.size === 0 || chosen.size > MAX_CODES}
-          onClick={() => void print([...chosen])}
-        >
-          {t("badge.issue", { count: chosen.size })}
-        </button>
+        {chosen.size > 0 && (
+          <button
+            type="button"
+            className="button is-main"
+            disabled={issue.isBusy}
+            onClick={() => void print([...chosen])}
+          >
+            {t("badge.issue", { count: chosen.size })}
+          </button>
+        )}
+        {all.some((id) => !chosen.has(id)) && (
+          <button
+            type="button"
+            className={chosen.size === 0 ? "button is-main" : "button"}
+            onClick={() => choose(new Set(all))}
+          >
+            {t("badge.chooseAll", { count: all.length })}
+          </button>
+        )}
+        {isWithoutCode && described.every(({ person }) => person.hasAccessCode) && (
+          <ToOverview conferenceId={conference.id} />
+        )}
       </p>
       <Problem message={issue.problem} />
       <p className="quiet" role="status">
@@ -136,6 +124,22 @@ export function Badges({ conference }: { readonly conference: Conference }) {
       />
     </>
   );
+}
+
+/** Returns the badges in the order of the list. `codes` has the access codes by participation. */
+function badgesOf(
+  described: readonly { readonly person: Participant }[],
+  codes: ReadonlyMap<string, string>,
+  names: Names,
+): Badge[] {
+  return described
+    .filter(({ person }) => codes.has(person.id))
+    .map(({ person }) => ({
+      id: person.id,
+      name: person.displayName,
+      linesIn: (translator) => badgeLines(person, names, translator),
+      accessCode: codes.get(person.id)!,
+    }));
 }
 
 function Introduction({ conference, onEnded }: { readonly conference: Names; readonly onEnded: () => void }) {

@@ -7,11 +7,13 @@ import { EnrolmentTable, problemIn } from "./enrolment-table.js";
 import { Undo } from "./enrolment-undo.js";
 import { partsOf } from "./list-parts.js";
 import { ListProgress } from "./list-progress.js";
+import { ToOverview } from "../parts/to-overview.js";
 import type { Line } from "../parts/types.js";
 import type { Enrol } from "./use-delegate-list.js";
 import { writeCsv } from "./write-csv.js";
 
 interface CheckedListProps {
+  readonly conferenceId: string;
   /** The lines with what each would change. */
   readonly checked: readonly Line[];
   /** The numbers of the lines without a name. */
@@ -24,7 +26,8 @@ interface CheckedListProps {
 }
 
 /** Shows the effect of each line, and enrols the lines without problems, part by part. After a failure it goes on with the rest. */
-export function CheckedList({ checked: first, withoutName, language, enrol, onBusy }: CheckedListProps) {
+export function CheckedList(props: CheckedListProps) {
+  const { conferenceId, checked: first, withoutName, language, enrol, onBusy } = props;
   const [enrolled, setEnrolled] = useState<ReadonlyMap<Line, Line>>(new Map());
   const [problem, setProblem] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
@@ -71,6 +74,7 @@ export function CheckedList({ checked: first, withoutName, language, enrol, onBu
             {t("list.apply", { count: open.length })}
           </button>
         )}
+        {open.length === 0 && !isBusy && <ToOverview conferenceId={conferenceId} />}
         <Rejected lines={lines} />
         {!isBusy && enrolled.size > 0 && (
           <Undo lines={[...enrolled.values()].filter(isChange)} language={language} enrol={enrol} />

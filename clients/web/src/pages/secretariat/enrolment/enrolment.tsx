@@ -65,6 +65,7 @@ export function Enrolment({ conference }: { readonly conference: Conference }) {
         )}
         {reading?.lines && !isChecking && !problem && (
           <CheckedList
+            conferenceId={conference.id}
             checked={reading.lines}
             withoutName={linesWithoutName(reading.list)}
             language={conference.workingLanguages[0]!}

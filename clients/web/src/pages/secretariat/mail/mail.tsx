@@ -15,6 +15,8 @@ import { LoadingContent } from "../../../parts/loading.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
 import { isDemo } from "../../../parts/demo-visit.js";
 import { type Counts, Recipients, REFRESH_SECONDS } from "./recipients.js";
+import { ToOverview } from "../parts/to-overview.js";
+import { InvitationNote, useInvitationNote } from "./invitation-note.js";
 import { DemoMails } from "./demo-mails.js";
 
 /** Addresses, invitations and reminders, on the secretariat page. */
@@ -75,6 +77,7 @@ interface SendingProps {
 function Sending({ id: conferenceId, counts, dueReminderCount, reload }: SendingProps) {
   const invite = useAction(SecretariatSendInvitationsDocument);
   const remind = useAction(SecretariatSendRemindersDocument);
+  const { text: note } = useInvitationNote(conferenceId);
   const [question, setQuestion] = useState<"remind" | "restore" | "NOT_INVITED" | "FAILED" | null>(null);
   const [news, setNews] = useState("");
   const finish = (message: string | null): void => {
@@ -83,7 +86,8 @@ function Sending({ id: conferenceId, counts, dueReminderCount, reload }: Sending
     reload();
   };
   const inviteAll = async (status: RecipientStatus): Promise<void> => {
-    const outcome = await invite.run({ input: { conferenceId, status, idempotencyKey: `${invite.key()} ${status}` } });
+    const idempotencyKey = `${invite.key()} ${status}`;
+    const outcome = await invite.run({ input: { conferenceId, status, note, idempotencyKey } });
     finish(outcome?.kind === "done" ? t("mail.invited", { count: outcome.success.queuedCount }) : null);
   };
   const remindAll = async (): Promise<void> => {
@@ -98,7 +102,7 @@ function Sending({ id: conferenceId, counts, dueReminderCount, reload }: Sending
     count > 0 && (
       <button
         type="button"
-        className={status === "NOT_INVITED" ? "button is-main" : "button"}
+        className={status === "NOT_INVITED" && !question ? "button is-main" : "button"}
         disabled={invite.isBusy}
         onClick={onClick}
       >
@@ -108,8 +112,10 @@ function Sending({ id: conferenceId, counts, dueReminderCount, reload }: Sending
   const cancel = (): void => setQuestion(null);
   return (
     <div className="mail-sending">
+      <InvitationNote conferenceId={conferenceId} />
       <div className="desk-buttons">
         {button("NOT_INVITED", () => setQuestion("NOT_INVITED"))}
+        {news && counts.NOT_INVITED === 0 && <ToOverview conferenceId={conferenceId} />}
         {button("DELIVERED", () => setQuestion("remind"), dueReminderCount)}
         {button("FAILED", () => setQuestion("FAILED"))}
         {button("ACCESS_ENDED", () => setQuestion("restore"))}
@@ -122,6 +128,7 @@ function Sending({ id: conferenceId, counts, dueReminderCount, reload }: Sending
       {(question === "NOT_INVITED" || question === "FAILED") && (
         <Confirmation
           label={t("mail.inviteNow")}
+          isNextStep
           action={invite}
           onCancel={cancel}
           onConfirm={() => void inviteAll(question)}

@@ -7,6 +7,7 @@ import { useDialogs } from "../../../parts/dialog.js";
 import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { ContactDialog, type Recipient } from "./contact-dialog.js";
+import { useInvitationNote } from "./invitation-note.js";
 
 interface RecipientRowProps {
   readonly conferenceId: string;
@@ -20,8 +21,9 @@ export function RecipientRow({ conferenceId, recipient, hasMail, defaultLanguage
   const { participation, delegation, address, language, status } = recipient;
   const openDialog = useDialogs();
   const invite = useAction(SecretariatSendInvitationsDocument);
+  const { text: note } = useInvitationNote(conferenceId);
   const send = (): void => {
-    const input = { conferenceId, participationIds: [participation.id], idempotencyKey: invite.key() };
+    const input = { conferenceId, participationIds: [participation.id], note, idempotencyKey: invite.key() };
     void invite.run({ input }).then(onChanged);
   };
   const edit = (): void =>

@@ -1,164 +1,47 @@
-import "./overview.css";
-import { useCallback, useMemo, useState } from "react";
-import { Link } from "wouter";
-import {
-  SecretariatAccessDocument,
-  SecretariatDelegationsDocument,
-  SecretariatRoundTablesDocument,
-} from "../../../api/generated/secretariat.js";
-import { queryServer } from "../../../live/repeated-queries.js";
-import { useApp } from "../../../parts/app-context.js";
+import { SecretariatRoundTablesDocument } from "../../../api/generated/secretariat.js";
+import { t } from "../../../messages/messages.js";
+import { useTimes } from "../../../parts/app-context.js";
+import { hasMet, phaseOfConference } from "../../../parts/conference-phase.js";
+import { Folded } from "../../../parts/folded.js";
+import { LoadingContent } from "../../../parts/loading.js";
 import { useNow } from "../../../parts/use-now.js";
 import { useQuery } from "../../../parts/use-query.js";
-import { locale, t } from "../../../messages/messages.js";
-import { LoadingContent } from "../../../parts/loading.js";
-import { Empty } from "../../../parts/empty.js";
-import { RoundTableRow, type WatchedSitting } from "./round-table-row.js";
-import { shareSubscription } from "./share-subscription.js";
-import { TaskGroup, type TaskGroupProps } from "./task-group.js";
-import { findTasks, groupTasks } from "./tasks.js";
-import type { Conference, Delegation } from "../parts/types.js";
-import { leavesChairing } from "../../../parts/demo-visit.js";
-import { useWall } from "../../../features/wall/use-wall.js";
-import { Wall } from "../../../features/wall/wall.js";
-import { ReopenButton } from "../../../features/structure/reopen-button.js";
+import type { Conference } from "../parts/types.js";
+import { Aftermath } from "./aftermath.js";
+import { Preparation, PreparationList } from "./preparation.js";
+import { RoundTables } from "./round-tables.js";
 
-/** The regions that are meeting, all round tables at a glance, and what needs the secretariat now. The tasks come last, so that no row moves when one arises. */
+/** The secretariat's first page: a checklist before and after the conference, and from its opening on the round tables. */
 export function Overview({ conference }: { readonly conference: Conference }) {
-  const variables = { id: conference.id };
-  const [{ data, error }, refetch] = useQuery({ query: SecretariatRoundTablesDocument, variables });
-  const [sittings, setSittings] = useState<ReadonlyMap<string, WatchedSitting>>(new Map());
-  const update = useCallback(
-    (sitting: WatchedSitting) => setSittings((earlier) => new Map(earlier).set(sitting.id, sitting)),
-    [],
-  );
-  const now = useNow();
-  const transport = useTransport(conference.id);
-  const { roundTables, ruleSet } = data?.conference ?? {};
-  const people = usePeople(conference.id);
-  const found = roundTables?.flatMap(({ id }) => sittings.get(id) ?? []) ?? [];
+  const [{ data, error }, refetch] = useQuery({
+    query: SecretariatRoundTablesDocument,
+    variables: { id: conference.id },
+    requestPolicy: "cache-and-network",
+  });
+  const today = useTimes().date(useNow());
+  const roundTables = data?.conference?.roundTables;
+  if (!roundTables) return <LoadingContent error={error} retry={() => refetch()} />;
   const isSecretariat = Boolean(conference.myParticipation?.isSecretariat);
-  const splitPlenary = isSecretariat && found.find(({ isSplit, isOnWall }) => isSplit && !isOnWall);
-  const isComplete = people !== null && found.length === roundTables?.length;
+  const phase = phaseOfConference({ ...conference, roundTables }, today);
+  const isPreparing = phase === "before" && conference.state === "PLANNED";
+  if (isSecretariat && (isPreparing || phase === "after"))
+    return (
+      <>
+        {isPreparing ? <Preparation conference={conference} today={today} /> : <Aftermath conference={conference} />}
+        <Folded key={phase} title={t("lobby.title")}>
+          <RoundTables conference={conference} withTasks={false} />
+        </Folded>
+      </>
+    );
   return (
     <>
       <h1>{t("lobby.title")}</h1>
-      {conference.state === "CLOSED" && isSecretariat && (
-        <p className="notice desk-buttons">
-          {t("lobby.ended")}
-          <ReopenButton kind="conference" id={conference.id} name={conference.title} />
-        </p>
-      )}
-      {!roundTables && <LoadingContent error={error} retry={() => refetch()} />}
-      {roundTables?.length === 0 && <Empty title={t("overview.noTable")}>{t("overview.noTableWords")}</Empty>}
-      {splitPlenary && (
-        <p className="notice desk-buttons">
-          {t("split.meeting")}
-          <Link className="button" href={`/table/${splitPlenary.id}`}>
-            {t("split.toWall")}
-          </Link>
-        </p>
-      )}
-      <Regions regions={found.filter(({ isOnWall }) => isOnWall)} mayLead={isSecretariat && !leavesChairing()} />
-      {roundTables && roundTables.length > 0 && (
-        <div className="sheet">
-          <table className="list glance">
-            <Columns />
-            <tbody>
-              {roundTables.map(({ id, kind }) => (
-                <RoundTableRow
-                  key={id}
-                  id={id}
-                  appointsIn={isSecretariat ? conference.id : null}
-                  mayReopen={isSecretariat && conference.conclusionsPublishedAt === null}
-                  needsTranslations={ruleSet!.bodies.some((one) => one.kind === kind && one.hasLanguageGate)}
-                  now={now}
-                  transport={transport}
-                  onChange={update}
-                />
-              ))}
-            </tbody>
-          </table>
-        </div>
-      )}
-      {isComplete && (
-        <Tasks
-          tasks={findTasks({ ...people, conference: conference.state, sittings: found, now })}
-          conference={conference}
-          delegations={people.pending}
-        />
+      <RoundTables conference={conference} withTasks />
+      {isSecretariat && !roundTables.some(hasMet) && (
+        <Folded title={t("checklist.preparation")} startsOpen={phase === "before" || conference.state === "PLANNED"}>
+          <PreparationList conference={conference} />
+        </Folded>
       )}
     </>
   );
-}
-
-/** Returns what the tasks need to know about delegations and delegates; null while it is loaded. */
-function usePeople(id: string) {
-  const requestPolicy = "cache-and-network";
-  const [{ data }] = useQuery({
-    query: SecretariatDelegationsDocument,
-    variables: { id, locale: locale() },
-    requestPolicy,
-  });
-  const [{ data: access, error }] = useQuery({ query: SecretariatAccessDocument, variables: { id }, requestPolicy });
-  const delegations = data?.conference?.delegations;
-  if (!delegations || !(access || error)) return null;
-  const sizeOf = ({ delegates }: Delegation): number => delegates.filter((one) => one.withdrawnAt === null).length;
-  const members = delegations.filter(({ kind }) => kind === "MEMBER");
-  const pending = members.filter(({ credentials }) => credentials === "PENDING");
-  return {
-    pending,
-    pendingIds: pending.map((one) => one.id),
-    members: { count: members.length, lackingCount: members.filter((one) => sizeOf(one) === 0).length },
-    delegates: {
-      count: delegations.reduce((sum, one) => sum + sizeOf(one), 0),
-      lackingCount: access?.conference?.delegateWithoutAccessCount ?? 0,
-    },
-  };
-}
-
-function Tasks({ tasks, ...props }: Omit<TaskGroupProps, "isFirst">) {
-  // Credentials officers can do nothing about the other tasks.
-  const isSecretariat = props.conference.myParticipation?.isSecretariat;
-  const groups = groupTasks(tasks.filter(({ kind }) => isSecretariat || kind === "EXAMINE_CREDENTIALS"));
-  return (
-    <>
-      <h2>{t("task.title", { count: groups.length })}</h2>
-      {groups.length === 0 && <p className="quiet">{t("task.noneWords")}</p>}
-      <ul className="sheet tasks">
-        {groups.map((equal, index) => (
-          <TaskGroup key={equal[0]!.kind} {...props} tasks={equal} isFirst={index === 0} />
-        ))}
-      </ul>
-    </>
-  );
-}
-
-function Columns() {
-  return (
-    <thead>
-      <tr>
-        <th scope="col">{t("glance.table")}</th>
-        <th scope="col">{t("glance.presence")}</th>
-        <th scope="col">{t("glance.agenda")}</th>
-        <th scope="col">{t("glance.speaker")}</th>
-        <th scope="col">{t("glance.now")}</th>
-        <td />
-      </tr>
-    </thead>
-  );
-}
-
-/** The subscription that the rows share. When a drafting group is formed, it loads the list of round tables into the cache again. */
-function useTransport(id: string) {
-  const { api } = useApp();
-  return useMemo(() => {
-    const reload = (): void => void queryServer(api.urql, SecretariatRoundTablesDocument, { id }, Infinity);
-    return shareSubscription(api, id, reload);
-  }, [api, id]);
-}
-
-/** The wall renders every second, which the table need not do. */
-function Regions({ regions, mayLead }: { readonly regions: readonly WatchedSitting[]; readonly mayLead: boolean }) {
-  return <Wall wall={useWall(regions)} mayLead={mayLead} />;
 }

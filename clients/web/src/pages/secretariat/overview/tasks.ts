@@ -35,7 +35,7 @@ export type SittingTask =
   | { readonly kind: "WRITE_AGENDA" | "FIND_CHAIR" | "REACH_QUORUM"; readonly sitting: Sitting }
   | { readonly kind: "TRANSLATE"; readonly sitting: Sitting; readonly text: Sitting["untranslated"][number] };
 
-interface Share {
+export interface Share {
   readonly count: number;
   readonly lackingCount: number;
 }
@@ -57,9 +57,9 @@ interface Situation {
 export function findTasks({ conference, sittings, pendingIds, members, delegates, now }: Situation): Task[] {
   if (conference === "CLOSED") return [];
   const byTime = sittings.filter(({ state }) => state !== "CLOSED" && state !== "CANCELLED").toSorted(compareStart);
-  // Once the conference is in session, those who lack something have probably not come, unless all do.
+  // From the opening day on, those who lack something have probably not come, unless all do.
   const lacks = (kind: "ENROL_DELEGATES" | "GIVE_ACCESS", { count, lackingCount }: Share): Task[] =>
-    lackingCount > 0 && (conference === "PLANNED" || lackingCount === count) ? [{ kind, count: lackingCount }] : [];
+    lackingCount > 0 && lackingCount === count ? [{ kind, count: lackingCount }] : [];
   return [
     ...lacks("ENROL_DELEGATES", members),
     ...lacks("GIVE_ACCESS", delegates),
