@@ -88,7 +88,8 @@ describe("what files show to whom", () => {
     await expectSuccess(writeAnswer(delegate, consultationId, "Never submitted.", 1));
     await expectSuccess(secretariat.mutate("closeConsultation", { consultationId }));
     expect(await readers()).toEqual(["secretariat", "delegate", "alternate", "adviser"]);
-    expect(await downloadRows(secretariat, "consultation", consultationId, "fr")).toMatchObject([
+    const rows = await downloadRows(secretariat, "consultation", consultationId, "fr");
+    expect(rows.filter(({ record }: any) => record === "ANSWER")).toMatchObject([
       { record: "ANSWER", question: expect.stringContaining("Qu’attendez-vous"), delegation: "Zambie", text: "'=1+1" },
     ]);
     expect(await downloadRows(secretariat, "consultation", roundTable.id)).toBeNull();

@@ -33,6 +33,13 @@ describe("the groups of a theme", () => {
     ]);
     expect(themeGroups([africa, region("B", 30, 3), region("C", 20, 1)])).toEqual([{ regionId: "A", bureauCount: 20 }]);
   });
+
+  it("hide the other regions if their sum and the missing figures give an answer away", () => {
+    // B shows no figure, so it has at most 4. The fifth is then the only bureau of C.
+    expect(themeGroups([region("B", 30, 4), region("C", 1, 1)])).toEqual([]);
+    // Only 10 and 4 make 14, so all of B have mentioned it.
+    expect(themeGroups([region("B", 10, 10), region("C", 30, 4)])).toEqual([]);
+  });
 });
 
 describe("the groups of an option", () => {

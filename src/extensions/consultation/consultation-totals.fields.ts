@@ -4,10 +4,13 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
 import { regionById } from "../../domain/conference/conference.loaders.js";
 import { Region } from "../../domain/conference/region.entity.js";
-import { Consultation, ConsultationQuestionKind } from "./consultation.entity.js";
+import { Consultation } from "./consultation.entity.js";
 import * as load from "./consultation.loaders.js";
-import { visibleGroups } from "./consultation.policy.js";
-import { optionGroups } from "./theme-groups.rules.js";
+import { type FigureAccess, figureAccess } from "./consultation.policy.js";
+import { answerCountsOf } from "./count-answers.js";
+import { type RegionAnswers, totalFigures } from "./tally.rules.js";
+import { MIN_BUREAUS, optionGroups } from "./theme-groups.rules.js";
+import type { ThemeGroup } from "./theme.entity.js";
 
 @ObjectType({
   description: "How many bureaus of a region chose an option of a question. For RANK, how many put it first.",
@@ -43,32 +46,26 @@ export class OptionTotalResolver {
 export class ConsultationTotalsResolver {
   @FieldResolver(() => [OptionTotal], {
     description:
-      "The totals by option and region for the questions of the kinds CHOICE, RANK and SCALE, in their order. Empty before the close. Afterwards they are shown to the same people as the themes. A number is missing if it is less than 5, or if fewer than 5 bureaus of the region would remain.",
+      "The totals by option and region for the questions of the kinds CHOICE, RANK and SCALE, in their order. Empty before the close. Afterwards they are shown to the same people as the themes. A number is missing if it is less than 5, or if fewer than 5 bureaus of the region would remain. If TOTALS were published, others than the secretariat get the exact totals of at least 5, without a region. `results` has all figures.",
   })
   async totals(@Root() consultation: Consultation, @Ctx() context: Context): Promise<OptionTotal[]> {
-    const isVisible = await visibleGroups(context, consultation);
-    const rows = await context.load(load.firstChoicesOf, consultation.id);
+    const access = await figureAccess(context, consultation);
+    if (access === null) return [];
+    const counts = await context.load(answerCountsOf, consultation.id);
     const questions = await context.load(load.questionsOf, consultation.id);
-    return questions.flatMap(({ number: questionNumber, kind, options }) => {
-      const own = rows.filter((row) => row.questionNumber === questionNumber);
-      const count = kind === ConsultationQuestionKind.SCALE ? 5 : options.length;
-      return optionGroups(choicesByRegion(own, count)).flatMap((groups, index) =>
-        groups.filter(isVisible).map((group) => ({ ...group, questionNumber, option: index + 1 })),
-      );
-    });
+    return questions.flatMap((question) =>
+      groupsOf(counts.ofQuestion(question), access, consultation).flatMap((groups, index) =>
+        groups.map((group) => ({ ...group, questionNumber: question.number, option: index + 1 })),
+      ),
+    );
   }
 }
 
-/** Returns how many bureaus each region has, and how many of them chose each of the options. */
-function choicesByRegion(rows: readonly load.FirstChoices[], optionCount: number) {
-  return [...new Set(rows.map(({ regionId }) => regionId))].map((regionId) => {
-    const own = rows.filter((row) => row.regionId === regionId);
-    return {
-      regionId,
-      bureaus: own.reduce((sum, { bureaus }) => sum + bureaus, 0),
-      choices: Array.from({ length: optionCount }, (_, index) => {
-        return own.find(({ option }) => option === index + 1)?.bureaus ?? 0;
-      }),
-    };
-  });
+/** Returns the groups of each option. */
+function groupsOf(regions: readonly RegionAnswers[], access: FigureAccess, consultation: Consultation): ThemeGroup[][] {
+  if (access.kind === "exact") return optionGroups(regions);
+  if (access.kind === "regions") return optionGroups(regions).map((groups) => groups.filter(access.isVisible));
+  return totalFigures(regions, consultation.hasRegionalPreview).options.map(({ count, isExact }) =>
+    isExact && count >= MIN_BUREAUS ? [{ regionId: null, bureauCount: count }] : [],
+  );
 }

@@ -25,6 +25,26 @@ registerEnumType(ConsultationState, {
   },
 });
 
+export enum PublishedFigures {
+  REGIONS = "REGIONS",
+  TOTALS = "TOTALS",
+}
+registerEnumType(PublishedFigures, {
+  name: "PublishedFigures",
+  description:
+    "Which figures of a consultation everybody outside the secretariat gets. Never both, because their difference would reveal small groups.",
+  valuesConfig: {
+    REGIONS: {
+      description:
+        "The figures of regions in which at least 5 delegations gave an answer and at least 5 did not give it. No total, and no number of answers.",
+    },
+    TOTALS: {
+      description:
+        "Exact totals with the number of answers, and no regional figure. A question with fewer than 6 answers has no totals. If at most 2 answers differ from the others, there is only a lower bound. A theme needs 5 delegations. See also `Consultation.hasRegionalPreview`.",
+    },
+  },
+});
+
 export enum ConsultationQuestionKind {
   TEXT = "TEXT",
   CHOICE = "CHOICE",
@@ -79,6 +99,17 @@ export class Consultation {
 
   @Column({ type: "timestamptz", nullable: true })
   publishedAt!: Date | null;
+
+  /** Means nothing before `publishedAt` is set, and never changes afterwards. */
+  @Column({ type: "text", default: PublishedFigures.REGIONS })
+  figures!: PublishedFigures;
+
+  @Field(() => Boolean, {
+    description:
+      "Whether facilitators and vice-chairs see the figures of their region between the close and the publication. If so, TOTALS are only lower bounds where the difference could reveal a region that is small or nearly unanimous.",
+  })
+  @Column({ type: "boolean", default: true })
+  hasRegionalPreview!: boolean;
 
   @Field(() => Int, {
     description:

@@ -13,7 +13,7 @@ import { admissionOf } from "../../domain/round-table/admission.policy.js";
 import { AgendaItem } from "../../domain/round-table/agenda-item.entity.js";
 import { agendaItemById } from "../../domain/round-table/round-table.loaders.js";
 import { BureauAnswer } from "./bureau-answer.entity.js";
-import { Consultation, ConsultationQuestion, ConsultationState } from "./consultation.entity.js";
+import { Consultation, ConsultationQuestion, ConsultationState, PublishedFigures } from "./consultation.entity.js";
 import * as load from "./consultation.loaders.js";
 import { mayReadAnswers, mayReadConsultation, mayReadMentions, visibleThemes } from "./consultation.policy.js";
 import { Theme, ThemeGroup } from "./theme.entity.js";
@@ -58,6 +58,15 @@ export class ConsultationResolver {
     return context.load(load.questionsOf, id);
   }
 
+  @shareable
+  @FieldResolver(() => PublishedFigures, {
+    nullable: true,
+    description: "Which figures everybody outside the secretariat gets; null before the publication.",
+  })
+  publishedFigures(@Root() { publishedAt, figures }: Consultation): PublishedFigures | null {
+    return publishedAt === null ? null : figures;
+  }
+
   @FieldResolver(() => BureauAnswer, {
     nullable: true,
     description: "The answer of the viewer's own delegation; null if nobody has begun to draft it.",
@@ -77,7 +86,7 @@ export class ConsultationResolver {
 
   @FieldResolver(() => [Theme], {
     description:
-      "The themes that the secretariat found in the answers. Before they are published, facilitators and vice-chairs see those of their region, and other participants none.",
+      "The themes that the secretariat found in the answers. Before they are published, facilitators and vice-chairs see those of their region (`hasRegionalPreview`), and other participants none.",
   })
   themes(@Root() consultation: Consultation, @Ctx() context: Context): Promise<Theme[]> {
     return visibleThemes(context, consultation);

@@ -1,7 +1,7 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
-import { ConsultationQuestionKind } from "./consultation.entity.js";
+import { ConsultationQuestionKind, PublishedFigures } from "./consultation.entity.js";
 import { MAX_QUESTIONS } from "../../domain/conference/checks/consultation.rules.js";
 
 const SEEN_VERSION =
@@ -68,6 +68,13 @@ export class OpenConsultationInput {
 
   @Field(() => Int, { description: SEEN_VERSION })
   expectedVersion!: number;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "Sets `Consultation.hasRegionalPreview`, which is true unless a conference file says otherwise. Send false if you may want to publish TOTALS.",
+  })
+  hasRegionalPreview?: boolean | null;
 }
 
 @InputType({ description: "Input for giving the bureaus more time to answer a consultation." })
@@ -95,4 +102,11 @@ export class PublishThemesInput {
 
   @Field(() => Int, { description: SEEN_VERSION })
   expectedVersion!: number;
+
+  @Field(() => PublishedFigures, {
+    nullable: true,
+    description:
+      "Which figures everybody outside the secretariat gets; REGIONS if omitted. It cannot be changed later.",
+  })
+  figures?: PublishedFigures | null;
 }

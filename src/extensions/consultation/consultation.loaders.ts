@@ -1,11 +1,10 @@
 import type { EntityManager } from "typeorm";
 import type { Reader } from "../../platform/database/database.js";
-import { groupByKey, orderByKey } from "../../platform/graphql/context.js";
+import { orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { byDelegation } from "../../domain/conference/delegations/delegation.loaders.js";
 import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
 import { Consultation, ConsultationQuestion, type ConsultationState } from "./consultation.entity.js";
-import { BUREAUS } from "./record-bureaus.js";
 import { AgendaSource, Theme, ThemeMention } from "./theme.entity.js";
 
 export const consultationById = rowBy(Consultation, "id");
@@ -40,33 +39,6 @@ export const submittedAnswersOf = rowsBy(BureauAnswer, "consultationId", {
 });
 export const partById = rowBy(AnswerPart, "id");
 export const partsOf = rowsBy(AnswerPart, "answerId", { orderBy: "question_number" });
-
-/** How many bureaus of a region gave this answer first. Without an answer, `option` is null. */
-export interface FirstChoices {
-  readonly id: string;
-  readonly questionNumber: number;
-  readonly regionId: string | null;
-  readonly option: number | null;
-  readonly bureaus: number;
-}
-
-/**
- * Returns the first choices of all bureaus, by question and region. They never change after the close, because answers are fixed
- * then, and `recordBureaus()` keeps the bureaus and their regions.
- */
-export async function firstChoicesOf(reader: Reader, ids: readonly string[]): Promise<FirstChoices[][]> {
-  const rows: FirstChoices[] = await reader.read((tx) =>
-    tx.query(
-      `SELECT c.id, q.number AS "questionNumber", b.region_id AS "regionId", p.choices[1] AS option, count(*)::int AS bureaus
-       FROM consultation c JOIN consultation_question q ON q.consultation_id = c.id
-       CROSS JOIN ${BUREAUS} b
-       LEFT JOIN answer_part p ON p.answer_id = b.answer_id AND p.question_number = q.number
-       WHERE c.id = ANY($1) AND q.kind <> 'TEXT' GROUP BY 1, 2, 3, 4 ORDER BY 3`,
-      [ids],
-    ),
-  );
-  return groupByKey(ids, rows, ({ id }) => id);
-}
 
 export const themeById = rowBy(Theme, "id");
 export const themesOf = rowsBy(Theme, "consultationId", { orderBy: "position" });

@@ -65,11 +65,8 @@ export class ConsultationMutations {
     OpenConsultation,
     `Opens a consultation, so that all bureaus can answer. This cannot be undone. ${SECRETARIAT}`,
   )
-  async openConsultation(
-    @input(OpenConsultationInput) { consultationId, expectedVersion }: OpenConsultationInput,
-    @currentViewer viewer: Viewer,
-  ) {
-    const consultation = await this.consultations.open(viewer, consultationId, expectedVersion);
+  async openConsultation(@input(OpenConsultationInput) input: OpenConsultationInput, @currentViewer viewer: Viewer) {
+    const consultation = await this.consultations.open(viewer, input);
     return OpenConsultation.success({ consultation });
   }
 
@@ -96,12 +93,12 @@ export class ConsultationMutations {
     return CloseConsultation.success({ consultation: await this.consultations.close(viewer, consultationId) });
   }
 
-  @mutation(PublishThemes, `Shows the themes to all participants. They cannot change afterwards. ${SECRETARIAT}`)
-  async publishThemes(
-    @input(PublishThemesInput) { consultationId, expectedVersion }: PublishThemesInput,
-    @currentViewer viewer: Viewer,
-  ) {
-    const consultation = await this.consultations.publishThemes(viewer, consultationId, expectedVersion);
+  @mutation(
+    PublishThemes,
+    `Shows the themes and figures to all participants. They cannot change afterwards. ${SECRETARIAT}`,
+  )
+  async publishThemes(@input(PublishThemesInput) input: PublishThemesInput, @currentViewer viewer: Viewer) {
+    const consultation = await this.consultations.publishThemes(viewer, input);
     return PublishThemes.success({ consultation });
   }
 }

@@ -6,8 +6,10 @@ import { delegateOf } from "../../domain/conference/delegations/delegation.polic
 import { viewerOf } from "../../domain/identity/viewer.policy.js";
 import { roundTablesChairedBy } from "../../domain/round-table/round-table.loaders.js";
 import type { BureauAnswer } from "./bureau-answer.entity.js";
-import { type Consultation, ConsultationState } from "./consultation.entity.js";
+import { type Consultation, ConsultationState, PublishedFigures } from "./consultation.entity.js";
 import * as load from "./consultation.loaders.js";
+import { answerCountsOf } from "./count-answers.js";
+import { optionGroups } from "./theme-groups.rules.js";
 import type { Theme, ThemeGroup } from "./theme.entity.js";
 
 const { PREPARED, CLOSED, PUBLISHED } = ConsultationState;
@@ -37,33 +39,58 @@ export async function mayReadAnswer(context: Context, answer: BureauAnswer): Pro
   return answer.submittedAt !== null && mayReadAnswers(context, consultation);
 }
 
+/** Which figures a viewer gets. */
+export type FigureAccess =
+  | { readonly kind: "exact" }
+  | { readonly kind: "totals" }
+  | { readonly kind: "regions"; readonly isVisible: (group: ThemeGroup) => boolean };
+
+/**
+ * Returns which figures the viewer gets; null if none. The secretariat has exact ones from the close on, or on request those of
+ * other readers. Everybody else has the published ones, and before that at most those of the regions that they chair.
+ */
+export async function figureAccess(
+  context: Context,
+  consultation: Consultation,
+  publishedAs?: PublishedFigures | null,
+): Promise<FigureAccess | null> {
+  if (await mayReadAnswers(context, consultation)) return publishedAs ? PUBLIC[publishedAs] : { kind: "exact" };
+  // The row decides, and not the state, which is read later: a publication in between would meet the default of `figures`.
+  if (consultation.publishedAt !== null) return PUBLIC[consultation.figures];
+  if (!consultation.hasRegionalPreview) return null;
+  if ((await context.load(load.consultationStates, consultation.id)) !== CLOSED) return null;
+  const chaired = await context.load(roundTablesChairedBy, viewerOf(context).accountId);
+  const regionIds = chaired.flatMap(({ conferenceId, regionId }) =>
+    conferenceId === consultation.conferenceId ? (regionId ?? []) : [],
+  );
+  if (regionIds.length === 0) return null;
+  return { kind: "regions", isVisible: ({ regionId }) => regionId !== null && regionIds.includes(regionId) };
+}
+
+const PUBLIC: Readonly<Record<PublishedFigures, FigureAccess>> = {
+  REGIONS: { kind: "regions", isVisible: () => true },
+  TOTALS: { kind: "totals" },
+};
+
 /**
  * Returns the themes that the viewer may see, with the groups that the viewer may see. Themes without such a group are shown only
  * to the secretariat.
  */
 export async function visibleThemes(context: Context, consultation: Consultation): Promise<Theme[]> {
+  const access = await figureAccess(context, consultation);
+  if (access === null) return [];
   const themes = await context.load(load.themesOf, consultation.id);
-  if (mayManage(await participationIn(context, consultation.conferenceId))) return themes;
-  const isVisible = await visibleGroups(context, consultation);
-  return themes
-    .map((theme) => ({ ...theme, groups: theme.groups.filter(isVisible) }))
-    .filter(({ groups }) => groups.length > 0);
-}
-
-/**
- * Returns which groups of bureaus the viewer may see: none before the close, then those of the own region for facilitators and
- * vice-chairs and all for the secretariat, and all for everybody once the themes are published.
- */
-export async function visibleGroups(
-  context: Context,
-  consultation: Consultation,
-): Promise<(group: ThemeGroup) => boolean> {
-  const state = await context.load(load.consultationStates, consultation.id);
-  if (state === PUBLISHED || (await mayReadAnswers(context, consultation))) return () => true;
-  if (state !== CLOSED) return () => false;
-  const chaired = await context.load(roundTablesChairedBy, viewerOf(context).accountId);
-  const regionIds = chaired.flatMap(({ regionId }) => regionId ?? []);
-  return ({ regionId }) => regionId !== null && regionIds.includes(regionId);
+  if (access.kind !== "exact")
+    return themes
+      .map((theme) => ({
+        ...theme,
+        groups: theme.groups.filter((group) => access.kind === "totals" || access.isVisible(group)),
+      }))
+      .filter(({ groups }) => groups.length > 0);
+  if (consultation.figures === PublishedFigures.REGIONS) return themes;
+  // The totals have replaced the stored groups, and the secretariat keeps its regions.
+  const counts = await context.load(answerCountsOf, consultation.id);
+  return themes.map((theme) => ({ ...theme, groups: optionGroups(counts.ofTheme(theme.id))[0] ?? [] }));
 }
 
 /** Only the secretariat may see which bureaus mentioned a theme. */

@@ -12,7 +12,7 @@ import { ErrorReason } from "../../domain/error-reason.enums.js";
 import { claimIdempotencyKey, loadEarlierResult } from "../../domain/identity/idempotency.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../../domain/refusals.js";
-import { Consultation, ConsultationQuestion, ConsultationState } from "./consultation.entity.js";
+import { Consultation, ConsultationQuestion, ConsultationState, PublishedFigures } from "./consultation.entity.js";
 import {
   ConsultationClosedEvent,
   ConsultationExtendedEvent,
@@ -21,10 +21,16 @@ import {
   ConsultationPreparedEvent,
   ThemesPublishedEvent,
 } from "./consultation.events.js";
-import type { ConsultationQuestionInput, PrepareConsultationInput } from "./consultation.inputs.js";
+import type {
+  ConsultationQuestionInput,
+  OpenConsultationInput,
+  PrepareConsultationInput,
+  PublishThemesInput,
+} from "./consultation.inputs.js";
 import { MAX_CONSULTATIONS, MAX_QUESTIONS, optionsProblem } from "../../domain/conference/checks/consultation.rules.js";
 import { ConsultedBureau } from "./consulted-bureau.entity.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
+import { storeThemeTotals } from "./store-theme-totals.js";
 
 const { PREPARED, OPEN, CLOSED, PUBLISHED } = ConsultationState;
 
@@ -67,22 +73,27 @@ export class ConsultationService {
   }
 
   /** Opens a consultation, which fixes its questions. Repeating it changes nothing. */
-  open(viewer: Viewer, consultationId: string, expectedVersion: number): Promise<Consultation> {
+  open(viewer: Viewer, input: OpenConsultationInput): Promise<Consultation> {
+    const { consultationId, expectedVersion } = input;
     return this.transactions.run(viewer, async (tx) => {
       const access = await lockAsSecretariat(tx, viewer, consultationId, "Opening a consultation");
       const { consultation, state } = access;
-      if (state === OPEN) return consultation;
+      const hasRegionalPreview = input.hasRegionalPreview ?? consultation.hasRegionalPreview;
+      if (state === OPEN && hasRegionalPreview === consultation.hasRegionalPreview) return consultation;
       requireState(access, PREPARED);
       requireVersion(consultation, expectedVersion);
       const [, opened]: [unknown, number] = await tx.query(
-        "UPDATE consultation SET opened_at = clock_timestamp() WHERE id = $1 AND closes_at > clock_timestamp()",
-        [consultation.id],
+        `UPDATE consultation SET opened_at = clock_timestamp(), has_regional_preview = $2
+         WHERE id = $1 AND closes_at > clock_timestamp()`,
+        [consultation.id, hasRegionalPreview],
       );
       if (opened === 0)
         refuseState("CONSULTATION_STATE", state, "The closing time has passed. Choose a later one first.", [
           consultation,
         ]);
-      return publishStep(tx, consultation, ConsultationOpenedEvent);
+      const { id, conferenceId } = consultation;
+      tx.publish(ConsultationOpenedEvent, conferenceId, { consultationId: id, hasRegionalPreview });
+      return tx.findOneByOrFail(Consultation, { id });
     });
   }
 
@@ -115,16 +126,24 @@ export class ConsultationService {
     });
   }
 
-  /** Shows the themes to all participants, for good. */
-  publishThemes(viewer: Viewer, consultationId: string, expectedVersion: number): Promise<Consultation> {
+  /** Shows the themes and figures to all participants, for good. Repeating it with the other figures is refused. */
+  publishThemes(viewer: Viewer, input: PublishThemesInput): Promise<Consultation> {
+    const { consultationId, expectedVersion } = input;
     return this.transactions.run(viewer, async (tx) => {
       const access = await lockAsSecretariat(tx, viewer, consultationId, "Publishing themes");
       const { consultation, state } = access;
-      if (state === PUBLISHED) return consultation;
+      const { id, conferenceId } = consultation;
+      if (state === PUBLISHED && (input.figures ?? consultation.figures) === consultation.figures) return consultation;
       requireState(access, CLOSED);
       requireVersion(consultation, expectedVersion);
-      await tx.query("UPDATE consultation SET published_at = clock_timestamp() WHERE id = $1", [consultation.id]);
-      return publishStep(tx, consultation, ThemesPublishedEvent);
+      const figures = input.figures ?? PublishedFigures.REGIONS;
+      await tx.query("UPDATE consultation SET published_at = clock_timestamp(), figures = $2 WHERE id = $1", [
+        id,
+        figures,
+      ]);
+      if (figures === PublishedFigures.TOTALS) await storeThemeTotals(tx, consultation);
+      tx.publish(ThemesPublishedEvent, conferenceId, { consultationId: id, figures });
+      return tx.findOneByOrFail(Consultation, { id });
     });
   }
 }

@@ -2,7 +2,13 @@ import type { EntityManager } from "typeorm";
 import { insertInBatches } from "../../platform/database/batch-insert.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
-import { Consultation, ConsultationQuestion, ConsultationQuestionKind } from "./consultation.entity.js";
+import {
+  Consultation,
+  ConsultationQuestion,
+  ConsultationQuestionKind,
+  PublishedFigures,
+} from "./consultation.entity.js";
+import { storeThemeTotals } from "./store-theme-totals.js";
 import { countByRegion, themeGroups } from "./theme-groups.rules.js";
 import { Theme, ThemeMention } from "./theme.entity.js";
 import type { ConferenceFile } from "../../domain/conference-import/file/conference-file.rules.js";
@@ -22,14 +28,17 @@ export async function importConsultations(
     path: ["consultations", index],
     id: uuidv7(),
     times: timesOf(consultation),
+    figures: PublishedFigures[consultation.publishedFigures ?? "REGIONS"],
+    // Nobody has had a preview of what is imported as published.
+    hasRegionalPreview: consultation.hasRegionalPreview ?? consultation.state !== "PUBLISHED",
     consultation,
   }));
   await insertInBatches(
     tx,
     Consultation,
-    all.map(({ path, id, times, consultation: { title, titles = {} } }) => ({
+    all.map(({ path, id, times, figures, hasRegionalPreview, consultation: { title, titles = {} } }) => ({
       path,
-      row: { id, conferenceId, title, titleTranslations: titles, ...times },
+      row: { id, conferenceId, title, titleTranslations: titles, figures, hasRegionalPreview, ...times },
     })),
   );
   await insertInBatches(tx, ConsultationQuestion, all.flatMap(questionRows));
@@ -47,6 +56,8 @@ export async function importConsultations(
     ThemeMention,
     themes.flatMap(({ mentions }) => mentions),
   );
+  for (const consultation of all)
+    if (consultation.figures === PublishedFigures.TOTALS) await storeThemeTotals(tx, consultation);
 }
 
 interface ConsultationToImport {

@@ -21,6 +21,7 @@ import { ConsultationService } from "./consultation.service.js";
 import { ConsultedBureau } from "./consulted-bureau.entity.js";
 import { importConsultations } from "./import-consultations.js";
 import { recordBureaus } from "./record-bureaus.js";
+import { ConsultationResultsResolver, RegionTallyResolver } from "./results.fields.js";
 import { AgendaSource, Theme, ThemeMention } from "./theme.entity.js";
 import { ThemeMutations } from "./theme.mutations.js";
 import { ThemeService } from "./theme.service.js";
@@ -28,7 +29,8 @@ import * as consultationEvents from "./consultation.events.js";
 
 /**
  * A submitted answer counts until a newer one is submitted. Only the own delegation and, after the close, the
- * secretariat see it. Nothing shown to others is about fewer than 5 bureaus.
+ * secretariat see it. Others get either totals or regional figures, and can compute from them no answer of a group of fewer
+ * than 5 bureaus.
  */
 export const consultationModule: DomainModule = {
   entities: [
@@ -59,6 +61,8 @@ export const consultationModule: DomainModule = {
       new ConsultationQuestionResolver(),
       new ConsultationTotalsResolver(),
       new OptionTotalResolver(),
+      new ConsultationResultsResolver(),
+      new RegionTallyResolver(),
       new BureauAnswerResolver(),
       new AnswerPartResolver(),
       new ThemeResolver(),

@@ -1,10 +1,11 @@
+import { revealsPart, type Unknown } from "./other-regions.rules.js";
 import type { ThemeGroup } from "./theme.entity.js";
 
 /**
  * A group is shown only if at least this many of its bureaus mentioned the theme, and at least as many did not. Everybody knows
  * which bureaus a region has. So “all of them” or “all but one” would also reveal what single bureaus answered.
  */
-const MIN_BUREAUS = 5;
+export const MIN_BUREAUS = 5;
 
 /** How many bureaus a region has, and how many of them mentioned a theme. */
 export interface RegionCount {
@@ -30,17 +31,7 @@ export function countByRegion(
  * subtract one number from another to learn about a smaller group.
  */
 export function themeGroups(regions: readonly RegionCount[]): ThemeGroup[] {
-  const shown = regions.filter((region) => region.regionId !== null && isLargeEnough(region));
-  const others = regions.filter((region) => !shown.includes(region));
-  const rest = {
-    regionId: null,
-    bureaus: others.reduce((sum, { bureaus }) => sum + bureaus, 0),
-    mentions: others.reduce((sum, { mentions }) => sum + mentions, 0),
-  };
-  return [...shown, ...(isLargeEnough(rest) ? [rest] : [])].map(({ regionId, mentions }) => ({
-    regionId,
-    bureauCount: mentions,
-  }));
+  return optionGroups(regions.map((region) => ({ ...region, choices: [region.mentions] })))[0] ?? [];
 }
 
 function isLargeEnough({ bureaus, mentions }: Omit<RegionCount, "regionId">): boolean {
@@ -68,12 +59,35 @@ export function optionGroups(regions: readonly RegionChoices[]): ThemeGroup[][] 
     bureaus: others.reduce((sum, { bureaus }) => sum + bureaus, 0),
     choices: options.map((option) => others.reduce((sum, { choices }) => sum + choices[option]!, 0)),
   };
-  const groups = [...shown, rest].map((region) => ({ ...region, options: shownOptions(region) }));
+  const sums = [...shownOptions(rest)].map((option) => rest.choices[option]!);
+  const isRestShown = sums.length > 0 && !revealsPart(partsOf(others), sums);
+  const groups = (isRestShown ? [...shown, rest] : shown).map((region) => ({
+    ...region,
+    options: shownOptions(region),
+  }));
   return options.map((option) =>
     groups
       .filter((group) => group.options.has(option))
       .map(({ regionId, choices }) => ({ regionId, bureauCount: choices[option]! })),
   );
+}
+
+/** Returns what readers know of the regions that show no figure. Those that never show one are alike to them, and form one part. */
+function partsOf(hidden: readonly RegionChoices[]): Unknown[] {
+  const upTo = (bureaus: number): number[] => Array.from({ length: bureaus + 1 }, (_, count) => count);
+  const small = hidden.filter((region) => !canBeShown(region)).reduce((sum, { bureaus }) => sum + bureaus, 0);
+  return [
+    ...hidden.filter(canBeShown).map(({ bureaus }) => ({
+      bureaus,
+      possible: upTo(bureaus).filter((mentions) => !isLargeEnough({ bureaus, mentions })),
+    })),
+    ...(small > 0 ? [{ bureaus: small, possible: upTo(small) }] : []),
+  ];
+}
+
+/** Whether some answers would give the region a figure of its own. */
+export function canBeShown({ regionId, bureaus }: RegionChoices): boolean {
+  return regionId !== null && bureaus >= 2 * MIN_BUREAUS;
 }
 
 /** Returns the options whose numbers may be shown for a region: the most frequent ones, as long as enough other bureaus remain. */

@@ -17,6 +17,8 @@ export function checkConsultations(found: Findings, file: LooseFile): void {
     checkQuestions(found, path, consultation, file);
     checkAnswers(found, path, consultation, file);
     checkThemes(found, path, consultation, file);
+    if (consultation.publishedFigures && isIn(consultation, ["PREPARED", "OPEN", "CLOSED"]))
+      found.add([...path, "publishedFigures"], CONSULTATION.figuresEarly, "CONFLICT");
   }
 }
 

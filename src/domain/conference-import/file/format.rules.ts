@@ -195,6 +195,8 @@ const consultation = z.strictObject({
   titles: z.exactOptional(perLanguage(line(LENGTHS.title))),
   state: z.enum(["PREPARED", "OPEN", "CLOSED", "PUBLISHED"]).default("PREPARED"),
   closesAt: moment,
+  hasRegionalPreview: z.exactOptional(z.boolean()),
+  publishedFigures: z.exactOptional(z.enum(["REGIONS", "TOTALS"])),
   questions: list(question, MAX_QUESTIONS, 1),
   answers: list(answer, 400).default([]),
   themes: list(

@@ -6,7 +6,8 @@ import { DELEGATION, delegationCells, type Query, type WithDelegation } from "./
 
 /** Returns the answers, totals and themes that the viewer may see. */
 export async function readConsultation(query: Query): Promise<Document> {
-  const { type, closesAt, questions, answers, myAnswer, totals, themes } = await query<Consultation>(CONSULTATION);
+  const consultation = await query<Consultation>(CONSULTATION);
+  const { type, closesAt, questions, answers, myAnswer, totals, themes } = consultation;
   if (type !== "Consultation") refuse(new NotFound());
   const rows: DataRow[] = [
     ...(answers.length === 0 && myAnswer ? [myAnswer] : answers).flatMap((answer) => rowsOf(answer, questions)),
@@ -18,9 +19,10 @@ export async function readConsultation(query: Query): Promise<Document> {
     ...themes.flatMap(({ title: text, groups }) =>
       (groups.length > 0 ? groups.map(groupCells) : [{}]).map((cells) => ({ record: "THEME", text, ...cells })),
     ),
+    ...countRows(consultation),
   ];
   const columns =
-    "record question_number question country_code delegation option rank text region bureau_count submitted_at";
+    "record question_number question country_code delegation option rank text region bureau_count submitted_at region_name is_exact";
   return { reference: closesAt.slice(0, 10), data: { columns: columns.split(" "), rows } };
 }
 
@@ -38,15 +40,50 @@ function rowsOf(answer: Answer, questions: readonly Question[]): DataRow[] {
   });
 }
 
+/** Returns the figures of the secretariat, or the published totals. Regional figures for others are all in TOTAL and THEME. */
+function countRows({ results, publishedFigures, questions }: Consultation): DataRow[] {
+  if (!results || (results.answerCount === null && publishedFigures !== "TOTALS")) return [];
+  const answerRows = (count: number | null, cells: DataRow = {}): DataRow[] =>
+    count === null ? [] : [{ record: "ANSWER_COUNT", ...cells, bureau_count: count, is_exact: true }];
+  return [
+    ...answerRows(results.answerCount),
+    ...results.questions.flatMap(({ answerCount, options }, index) => [
+      ...answerRows(answerCount, questionCells(questions[index]!)),
+      ...options.flatMap((tally, nth) => tallyRows("OPTION_COUNT", questionCells(questions[index]!, nth + 1), tally)),
+    ]),
+    ...results.themes.flatMap(({ theme, mentions }) => tallyRows("THEME_COUNT", { text: theme.title }, mentions)),
+  ];
+}
+
+/** The parts by region have a record of their own, so that the sum of one record counts nobody twice. */
+function tallyRows(record: string, cells: DataRow, { count, isExact, regions }: Tally): DataRow[] {
+  return [
+    { record, ...cells, bureau_count: count, is_exact: isExact },
+    ...regions.map(({ region, count: bureauCount }) => ({
+      record: `REGION_${record}`,
+      ...cells,
+      ...groupCells({ region, bureauCount }),
+      is_exact: true,
+    })),
+  ];
+}
+
 function questionCells({ number, kind, text, options }: Question, option?: number): DataRow {
   // The options of a scale are only the labels of its two ends.
   const label = option && kind !== "SCALE" ? options[option - 1] : null;
   return { question_number: number, question: text, option, text: label };
 }
 
-const groupCells = ({ region, bureauCount }: Group): DataRow => ({ region: region?.code, bureau_count: bureauCount });
+const groupCells = ({ region, bureauCount }: Group): DataRow => ({
+  region: region?.code,
+  region_name: region?.name,
+  bureau_count: bureauCount,
+});
 
 const ANSWER = `submittedAt ${DELEGATION} parts { questionNumber text choices }`;
+
+const REGION = "region { code name(locale: $locale) }";
+const TALLY = `count isExact regions { count ${REGION} }`;
 
 const CONSULTATION = parse(`query ($id: ID!, $locale: Locale!) {
   node(id: $id) {
@@ -56,8 +93,14 @@ const CONSULTATION = parse(`query ($id: ID!, $locale: Locale!) {
       questions { number kind text(locale: $locale) options(locale: $locale) }
       answers { ${ANSWER} }
       myAnswer { ${ANSWER} }
-      totals { questionNumber option bureauCount region { code } }
-      themes { title(locale: $locale) groups { bureauCount region { code } } }
+      totals { questionNumber option bureauCount ${REGION} }
+      themes { title(locale: $locale) groups { bureauCount ${REGION} } }
+      publishedFigures
+      results {
+        answerCount
+        questions { answerCount options { ${TALLY} } }
+        themes { theme { title(locale: $locale) } mentions { ${TALLY} } }
+      }
     }
   }
 }`);
@@ -70,6 +113,18 @@ interface Consultation {
   myAnswer: Answer | null;
   totals: (Group & { questionNumber: number; option: number })[];
   themes: { title: string; groups: Group[] }[];
+  publishedFigures: string | null;
+  results: {
+    answerCount: number | null;
+    questions: { answerCount: number | null; options: Tally[] }[];
+    themes: { theme: { title: string }; mentions: Tally }[];
+  } | null;
+}
+
+interface Tally {
+  count: number;
+  isExact: boolean;
+  regions: { count: number; region: Group["region"] }[];
 }
 
 interface Question {
@@ -86,5 +141,5 @@ interface Answer extends WithDelegation {
 
 interface Group {
   bureauCount: number;
-  region: { code: string } | null;
+  region: { code: string; name: string } | null;
 }

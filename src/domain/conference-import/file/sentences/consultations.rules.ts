@@ -7,10 +7,16 @@ export const CONSULTATION = {
     ar: "اكتبوا هذا النص بلغة واحدة على الأقل.",
   },
   answeredEarly: {
-    en: "Bureaus cannot answer a consultation that is PREPARED. Set its state.",
-    fr: "Les bureaux ne peuvent pas répondre à une consultation à l’état PREPARED. Indiquez son état.",
-    es: "Las oficinas no pueden responder a una consulta con el estado PREPARED. Indique su estado.",
-    ar: "لا يمكن للمكاتب الإجابة عن استبيان في الحالة PREPARED. حدّدوا حالته.",
+    en: "Delegations cannot answer a consultation that is PREPARED. Set its state.",
+    fr: "Les délégations ne peuvent pas répondre à une consultation à l’état PREPARED. Indiquez son état.",
+    es: "Las delegaciones no pueden responder a una consulta con el estado PREPARED. Indique su estado.",
+    ar: "لا يمكن للوفود الإجابة عن استبيان في الحالة PREPARED. حدّدوا حالته.",
+  },
+  figuresEarly: {
+    en: "Only a consultation that is PUBLISHED has published figures. Set its state, or remove this key.",
+    fr: "Seule une consultation à l’état PUBLISHED a des chiffres publiés. Indiquez son état ou retirez cette clé.",
+    es: "Solo una consulta con el estado PUBLISHED tiene cifras publicadas. Indique su estado o quite esta clave.",
+    ar: "لا توجد أرقام منشورة إلا لاستبيان في الحالة PUBLISHED. حدّدوا حالته أو احذفوا هذا المفتاح.",
   },
   answerRepeated: {
     en: "This delegation already has an answer.",
