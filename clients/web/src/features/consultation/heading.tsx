@@ -12,13 +12,13 @@ interface HeadingProps {
   };
 }
 
-/** The title of a consultation, its state and when it closes. */
+/** The title of a consultation, its state and its deadline. */
 export function Heading({ consultation: { id, title, state, closesAt } }: HeadingProps) {
   const times = useTimes();
   const isOver = state === "CLOSED" || state === "PUBLISHED";
   return (
     <header>
-      <h2 id={id} dir="auto">
+      <h2 id={id} dir="auto" tabIndex={-1}>
         {title}
       </h2>
       <p>

@@ -1,5 +1,6 @@
 import { useId } from "react";
 import { t } from "../../messages/messages.js";
+import { SCALE, scaleHint } from "../../features/consultation/scale.js";
 import type { Question } from "../../features/consultation/types.js";
 
 interface ChoicesProps {
@@ -13,7 +14,7 @@ interface ChoicesProps {
 export function Choices({ question: { kind, text, options }, chosen, onChange }: ChoicesProps) {
   const hint = useId();
   const isScale = kind === "SCALE";
-  const labels = isScale ? ["1", "2", "3", "4", "5"] : options;
+  const labels = isScale ? SCALE.map(String) : options;
   const press = (choice: number): void => {
     if (chosen.includes(choice)) onChange(chosen.filter((one) => one !== choice));
     else onChange(kind === "RANK" ? [...chosen, choice] : [choice]);
@@ -22,9 +23,7 @@ export function Choices({ question: { kind, text, options }, chosen, onChange }:
     <fieldset aria-describedby={hint}>
       <legend className="unseen">{text}</legend>
       <p id={hint} className="small quiet">
-        {isScale
-          ? t("consultation.hint.SCALE", { low: options[0] ?? "", high: options[1] ?? "" })
-          : t(kind === "RANK" ? "consultation.hint.RANK" : "consultation.hint.CHOICE")}
+        {isScale ? scaleHint(options) : t(kind === "RANK" ? "consultation.hint.RANK" : "consultation.hint.CHOICE")}
       </p>
       <div className="consultation-choices" data-kind={kind}>
         {labels.map((label, index) => {

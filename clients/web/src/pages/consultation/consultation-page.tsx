@@ -7,15 +7,16 @@ import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Empty } from "../../parts/empty.js";
-import { BureauAnswer } from "./bureau-answer.js";
 import { Heading } from "../../features/consultation/heading.js";
-import { Themes } from "../../features/consultation/themes.js";
-import { Totals } from "../../features/consultation/totals.js";
+import { PrintButton } from "../../features/consultation/print-button.js";
+import { Results } from "../../features/consultation/results.js";
+import type { Consultation } from "../../features/consultation/types.js";
+import { OwnAnswer, PastAnswer } from "./own-answer.js";
 
 const Secretariat = lazy(() => import("../secretariat/secretariat.js"));
 
 /**
- * How often the page looks for the answers of colleagues, in milliseconds. An event would reveal when a bureau answers, and a
+ * How often the page looks for the answers of colleagues, in milliseconds. An event would reveal when a delegation answers, and a
  * consultation belongs to no round table.
  */
 const INTERVAL = 10_000;
@@ -36,6 +37,12 @@ export function ConsultationPage({ id }: { readonly id: string }) {
   if (!conference) return <MissingPage isLoading={fetching} error={error} reason="refusal.NOT_FOUND" />;
   if (conference.myParticipation?.isSecretariat) return <Secretariat id={id} page="consultation" />;
   const delegate = conference.myParticipation?.delegate;
+  const member = delegate?.delegation.kind === "MEMBER" ? delegate : null;
+  const open = conference.consultations
+    .filter(({ state }) => state === "OPEN")
+    .toSorted((one, other) => one.closesAt.localeCompare(other.closesAt));
+  const past = conference.consultations.filter(({ state }) => state !== "OPEN").toReversed();
+  const next = open.find(({ myAnswer }) => !myAnswer?.submittedAt) ?? open[0];
   return (
     <TimesProvider conference={conference}>
       <div className="consultation-page">
@@ -45,18 +52,37 @@ export function ConsultationPage({ id }: { readonly id: string }) {
           {conference.consultations.length === 0 && (
             <Empty title={t("consultation.none")}>{t("consultation.noneWords")}</Empty>
           )}
-          {conference.consultations.toReversed().map((consultation) => (
+          {[...open, ...past].map((consultation) => (
             <section key={consultation.id} className="panel consultation" aria-labelledby={consultation.id}>
               <Heading consultation={consultation} />
-              <Themes themes={consultation.themes} />
-              <Totals consultation={consultation} />
-              {delegate?.delegation.kind === "MEMBER" && (
-                <BureauAnswer consultation={consultation} ownFunction={delegate.function} reload={reload} />
+              {consultation.state !== "OPEN" ? (
+                <Outcome consultation={consultation} isMember={member !== null} />
+              ) : member ? (
+                <OwnAnswer
+                  consultation={consultation}
+                  delegate={member}
+                  isNext={consultation === next}
+                  reload={reload}
+                />
+              ) : (
+                <p>{t("consultation.membersAnswer")}</p>
               )}
             </section>
           ))}
         </main>
       </div>
     </TimesProvider>
+  );
+}
+
+function Outcome({ consultation, isMember }: { readonly consultation: Consultation; readonly isMember: boolean }) {
+  const { state, questions, results } = consultation;
+  return (
+    <>
+      {state === "CLOSED" && <p>{t(results ? "consultation.preview" : "consultation.awaited")}</p>}
+      {results && <Results questions={questions} figures={results} />}
+      {results && <PrintButton />}
+      {isMember && <PastAnswer consultation={consultation} />}
+    </>
   );
 }

@@ -1,26 +1,21 @@
-import "../../../features/planning/planning.css";
 import "../../../features/consultation/consultation.css";
-import { useState } from "react";
-import {
-  ConsultationDeskDocument,
-  SecretariatCloseConsultationDocument,
-  SecretariatOpenConsultationDocument,
-} from "../../../api/generated/consultation.js";
+import { useEffect, useRef, useState } from "react";
+import { ConsultationDeskDocument } from "../../../api/generated/consultation.js";
+import type { ConsultationState } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { Confirmation } from "../../../parts/confirmation.js";
 import { LoadingContent } from "../../../parts/loading.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { Empty } from "../../../parts/empty.js";
-import { ExtendForm } from "./closing-time.js";
 import { Heading } from "../../../features/consultation/heading.js";
 import { PrepareForm } from "./prepare-form.js";
 import { Review } from "./review.js";
-import { Themes } from "../../../features/consultation/themes.js";
-import { Totals } from "../../../features/consultation/totals.js";
-import type { DeskConference } from "../../../features/consultation/types.js";
+import { Prepared, Running, type Step } from "./steps.js";
 
-/** The consultations on the secretariat page: prepare, open, close, read the answers and file the themes. */
+const BY_STATE = { PREPARED: Prepared, OPEN: Running, CLOSED: Review, PUBLISHED: Review };
+/** The states in which a consultation has a next step, the most pressing first. */
+const PRESSING: readonly ConsultationState[] = ["PREPARED", "CLOSED", "OPEN"];
+
+/** The consultations on the secretariat page: prepare, open, close, read the answers, file the themes and publish. */
 export function ConsultationDesk({ id }: { readonly id: string }) {
   const [{ data, error }, execute] = useQuery({
     query: ConsultationDeskDocument,
@@ -29,45 +24,51 @@ export function ConsultationDesk({ id }: { readonly id: string }) {
     requestPolicy: "network-only",
   });
   const reload = (): void => execute({ requestPolicy: "network-only" });
-  /** The id of the consultation that is being prepared, or "new". */
-  const [edited, setEdited] = useState<string | null>(null);
+  /** `id` is null for a new consultation. */
+  const [current, setCurrent] = useState<{ readonly id: string | null; readonly step: Step } | null>(null);
+  const page = useStepFocus(current);
   const conference = data?.conference;
   if (!conference) return <LoadingContent error={error} retry={reload} />;
-  const form = (consultationId: string | null) => (
-    <PrepareForm
-      conference={conference}
-      consultationId={consultationId}
-      onClose={() => {
-        setEdited(null);
-        reload();
-      }}
-    />
-  );
+  const finish = (): void => {
+    setCurrent(null);
+    reload();
+  };
+  const consultations = conference.consultations.toReversed();
+  const next = PRESSING.flatMap((pressing) => consultations.filter(({ state }) => state === pressing))[0];
+  const isNew = current?.id === null;
   return (
-    <div className="consultation">
-      <h1>{t("consultation.title")}</h1>
-      {conference.consultations.length === 0 && edited === null && (
+    <div ref={page} className="consultation">
+      <h1 tabIndex={-1}>{t("consultation.title")}</h1>
+      {consultations.length === 0 && !isNew && (
         <Empty title={t("consultation.none")}>{t("consultation.firstWords")}</Empty>
       )}
-      {conference.consultations.toReversed().map((consultation) => (
-        <section key={consultation.id} className="panel consultation" aria-labelledby={consultation.id}>
-          <Heading consultation={consultation} />
-          {edited === consultation.id ? (
-            form(consultation.id)
-          ) : (
-            <Steps
+      {isNew && (
+        <section className="panel consultation" aria-label={t("consultation.new")}>
+          <PrepareForm conference={conference} consultationId={null} onClose={finish} />
+        </section>
+      )}
+      {consultations.map((consultation) => {
+        const Content = BY_STATE[consultation.state];
+        return (
+          <section key={consultation.id} className="panel consultation" aria-labelledby={consultation.id}>
+            <Heading consultation={consultation} />
+            <Content
               conference={conference}
               consultation={consultation}
-              onEdit={() => setEdited(consultation.id)}
+              step={current?.id === consultation.id ? current.step : null}
+              isNext={current === null && consultation === next}
+              onStep={(step) => (step ? setCurrent({ id: consultation.id, step }) : finish())}
               reload={reload}
             />
-          )}
-        </section>
-      ))}
-      {edited === "new" ? (
-        <section className="panel consultation">{form(null)}</section>
-      ) : (
-        <button type="button" className="button" onClick={() => setEdited("new")}>
+          </section>
+        );
+      })}
+      {!isNew && (
+        <button
+          type="button"
+          className={consultations.length === 0 ? "button is-main" : "button"}
+          onClick={() => setCurrent({ id: null, step: "edit" })}
+        >
           {t("consultation.new")}
         </button>
       )}
@@ -75,76 +76,14 @@ export function ConsultationDesk({ id }: { readonly id: string }) {
   );
 }
 
-interface StepsProps {
-  readonly conference: DeskConference;
-  readonly consultation: DeskConference["consultations"][number];
-  readonly onEdit: () => void;
-  readonly reload: () => void;
-}
-
-/** What the secretariat does next with a consultation. */
-function Steps({ conference, consultation, onEdit, reload }: StepsProps) {
-  const { id: consultationId, state, version: expectedVersion, questions } = consultation;
-  const open = useAction(SecretariatOpenConsultationDocument);
-  const close = useAction(SecretariatCloseConsultationDocument);
-  const [isAsking, setAsking] = useState(false);
-  const [isExtending, setExtending] = useState(false);
-  const finish = (): void => {
-    setAsking(false);
-    reload();
-  };
-  if (state === "PUBLISHED")
-    return (
-      <>
-        <Themes themes={consultation.themes} />
-        <Totals consultation={consultation} />
-      </>
-    );
-  if (state === "CLOSED")
-    return <Review languages={conference.workingLanguages} consultationId={consultationId} onPublished={reload} />;
-  const isOpen = state === "OPEN";
-  return (
-    <>
-      {isOpen && <p>{t("consultation.noCount")}</p>}
-      <ol>
-        {questions.map(({ number, text }) => (
-          <li key={number} dir="auto">
-            <span className="number">{number}.</span> {text}
-          </li>
-        ))}
-      </ol>
-      {isExtending && isOpen ? (
-        <ExtendForm
-          timeZone={conference.timeZone}
-          consultation={consultation}
-          onClose={() => setExtending(false)}
-          reload={reload}
-        />
-      ) : isAsking ? (
-        <Confirmation
-          label={t(isOpen ? "consultation.close" : "consultation.open")}
-          action={isOpen ? close : open}
-          onCancel={() => setAsking(false)}
-          onConfirm={() =>
-            void (
-              isOpen
-                ? close.run({ input: { consultationId } })
-                : open.run({ input: { consultationId, expectedVersion } })
-            ).then((outcome) => (outcome?.kind === "done" ? finish() : reload()))
-          }
-        >
-          {t(isOpen ? "consultation.closeWords" : "consultation.openWords")}
-        </Confirmation>
-      ) : (
-        <p className="row-of-buttons">
-          <button type="button" className="button" onClick={isOpen ? () => setExtending(true) : onEdit}>
-            {t(isOpen ? "consultation.extend" : "consultation.change")}
-          </button>
-          <button type="button" className="button" onClick={() => setAsking(true)}>
-            {t(isOpen ? "consultation.close" : "consultation.open")} …
-          </button>
-        </p>
-      )}
-    </>
-  );
+/** The button that ends a step disappears with it. The focus then goes to the heading of its consultation. */
+function useStepFocus(current: { readonly id: string | null } | null) {
+  const page = useRef<HTMLDivElement>(null);
+  const last = useRef(current);
+  useEffect(() => {
+    const ended = current === null && last.current;
+    if (ended) (document.getElementById(ended.id ?? "") ?? page.current?.querySelector("h1"))?.focus();
+    last.current = current;
+  }, [current]);
+  return page;
 }

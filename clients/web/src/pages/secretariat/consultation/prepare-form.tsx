@@ -1,30 +1,32 @@
-import { type FormEvent, useState } from "react";
 import {
   ConsultationOptionsDocument,
   ConsultationTextsDocument,
   SecretariatPrepareConsultationDocument,
 } from "../../../api/generated/consultation.js";
-import type { ConsultationQuestionKind, Locale } from "../../../api/generated/types.js";
+import type { Locale } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/action.js";
+import { useApp } from "../../../parts/app-context.js";
 import { Loading } from "../../../parts/loading.js";
 import { Problem } from "../../../parts/problem.js";
 import { useDraft } from "../../../parts/use-draft.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { rebase } from "../../../parts/rebase.js";
-import { TextFields, TitleFields } from "../../../features/planning/title-fields.js";
+import type { DeskConference } from "../../../features/consultation/types.js";
 import { ClosingTimeFields } from "./closing-time.js";
+import { CheckedForm, mainLanguage, OtherLanguages, type Words, WordsField } from "./form-field.js";
 import {
+  LIMITS,
   NEW_QUESTION,
   NEW_VALUES,
   type PreparedValues,
+  problemsOf,
   type QuestionValues,
   readPrepared,
   writePrepared,
 } from "./prepared-values.js";
-import type { DeskConference } from "../../../features/consultation/types.js";
-
-const KINDS: readonly ConsultationQuestionKind[] = ["TEXT", "CHOICE", "RANK", "SCALE"];
+import { QuestionFields } from "./question-fields.js";
+import { useListFocus } from "./use-list-focus.js";
 
 interface PrepareFormProps {
   readonly conference: DeskConference;
@@ -52,7 +54,7 @@ export function PrepareForm(props: PrepareFormProps) {
   // If somebody saves the consultation between the two queries, their versions differ.
   if (one?.__typename !== "Consultation" || other?.__typename !== "Consultation" || one.version !== other.version)
     return <Loading error={texts.error ?? options.error} retry={reload} />;
-  const present = readPrepared(one, other, conference.timeZone);
+  const present = readPrepared(one, other, conference.timeZone, mainLanguage(conference.workingLanguages));
   return <Form {...props} present={present} version={one.version} reload={reload} />;
 }
 
@@ -75,102 +77,74 @@ function Form({ conference, consultationId, onClose, present, version, reload }:
   const change = (next: Partial<PreparedValues>): void =>
     draft.write(JSON.stringify({ seen: present, values: { ...values, ...next } } satisfies Stored));
   const action = useAction(SecretariatPrepareConsultationDocument);
-  const [isIncomplete, setIncomplete] = useState(false);
-  const save = async (event: FormEvent): Promise<void> => {
-    event.preventDefault();
-    const content = writePrepared(values, conference.timeZone);
-    setIncomplete(content === null);
-    if (!content) return;
+  const { clock } = useApp();
+  const { timeZone, city, workingLanguages: languages } = conference;
+  const main = mainLanguage(languages);
+  const save = async (): Promise<void> => {
     const id = { conferenceId: conference.id, consultationId, expectedVersion: version };
+    const content = writePrepared(values, timeZone);
     const outcome = await action.run({ input: { ...id, ...content, idempotencyKey: draft.key || null } });
     if (outcome?.kind !== "done") return reload();
     draft.remove();
     onClose();
   };
-  const { titles, date, time, questions } = values;
+  const title: Words = {
+    name: "title",
+    label: t("consultation.titleField"),
+    texts: values.titles,
+    limit: LIMITS.title,
+    onChange: (titles) => change({ titles }),
+  };
   return (
-    <form className="consultation" onSubmit={(event) => void save(event)}>
-      <TitleFields
-        titles={titles}
-        languages={conference.workingLanguages}
-        onChange={(next) => change({ titles: next })}
-      />
-      <ClosingTimeFields date={date} time={time} onChange={change} />
-      {questions.map((question, index) => (
-        <QuestionFields
-          key={index}
-          number={index + 1}
-          question={question}
-          languages={conference.workingLanguages}
-          onChange={(next) => change({ questions: questions.with(index, next) })}
-          onRemove={() => change({ questions: questions.filter((_, other) => other !== index) })}
-        />
-      ))}
-      <button type="button" className="button" onClick={() => change({ questions: [...questions, NEW_QUESTION] })}>
-        {t("consultation.addQuestion")}
-      </button>
-      <Problem message={isIncomplete ? t("consultation.incomplete") : action.problem} />
+    <CheckedForm problems={problemsOf(values, timeZone, main, clock.now())} onSubmit={() => void save()} takesFocus>
+      <div>
+        <WordsField words={title} language={main} />
+        <OtherLanguages subject={title.label} words={[title]} languages={languages} />
+      </div>
+      <ClosingTimeFields date={values.date} time={values.time} city={city} onChange={change} />
+      <Questions questions={values.questions} languages={languages} onChange={(questions) => change({ questions })} />
+      <Problem message={action.problem} />
       <p className="row-of-buttons">
         <button type="button" className="button" onClick={onClose}>
           {t("page.back")}
         </button>
-        <button type="submit" className="button is-main" disabled={action.isBusy}>
+        <button type="submit" className="button is-main" data-busy={action.isBusy || undefined}>
           {t("consultation.savePrepared")}
         </button>
       </p>
-    </form>
+    </CheckedForm>
   );
 }
 
-interface QuestionFieldsProps {
-  readonly number: number;
-  readonly question: QuestionValues;
+interface QuestionsProps {
+  readonly questions: readonly QuestionValues[];
   readonly languages: readonly Locale[];
-  readonly onChange: (question: QuestionValues) => void;
-  readonly onRemove: () => void;
+  readonly onChange: (questions: readonly QuestionValues[]) => void;
 }
 
-function QuestionFields({ number, question, languages, onChange, onRemove }: QuestionFieldsProps) {
-  const { kind, texts, options } = question;
+function Questions({ questions, languages, onChange }: QuestionsProps) {
+  const [list, moveFocus] = useListFocus(questions.length);
+  const resize = (next: readonly QuestionValues[]): void => {
+    moveFocus();
+    onChange(next);
+  };
   return (
-    <fieldset className="consultation consultation-question">
-      <legend className="unseen">{t("consultation.question", { number })}</legend>
-      <TextFields
-        texts={texts}
-        languages={languages}
-        labelOf={(language) => t("consultation.questionIn", { number, language })}
-        rows={2}
-        onChange={(next) => onChange({ ...question, texts: next })}
-      />
-      <div className="plan-row">
-        <label>
-          <span>{t("consultation.kind")}</span>
-          <select
-            value={kind}
-            onChange={({ target }) => onChange({ ...question, kind: target.value as ConsultationQuestionKind })}
-          >
-            {KINDS.map((one) => (
-              <option key={one} value={one}>
-                {enumLabel("consultationKind", one)}
-              </option>
-            ))}
-          </select>
-        </label>
-      </div>
-      {kind !== "TEXT" && (
-        <TextFields
-          texts={options}
+    <div ref={list} className="consultation">
+      {questions.map((question, index) => (
+        <QuestionFields
+          key={index}
+          index={index}
+          question={question}
           languages={languages}
-          labelOf={(language) => t(kind === "SCALE" ? "consultation.endsIn" : "consultation.optionsIn", { language })}
-          rows={kind === "SCALE" ? 2 : 4}
-          onChange={(next) => onChange({ ...question, options: next })}
+          onChange={(next) => onChange(questions.with(index, next))}
+          onRemove={questions.length > 1 ? () => resize(questions.filter((_, other) => other !== index)) : null}
         />
-      )}
-      {number > 1 && (
-        <button type="button" className="button is-small" onClick={onRemove}>
-          {t("consultation.removeQuestion", { number })}
+      ))}
+      {questions.length < LIMITS.questions && (
+        <button type="button" className="button" onClick={() => resize([...questions, NEW_QUESTION])}>
+          {t("consultation.addQuestion")}
         </button>
       )}
-    </fieldset>
+    </div>
   );
 }

@@ -5,88 +5,152 @@ import type {
   Locale,
   SecretariatPrepareConsultationMutationVariables,
 } from "../../../api/generated/types.js";
-import { localTime, withOffset } from "../../../parts/dates.js";
-import { readTitles, type Titles, writeTitles } from "../../../features/planning/titles.js";
+import { t } from "../../../messages/messages.js";
+import { dateIn, localTime, withOffset } from "../../../parts/dates.js";
+import { detectLanguage } from "../../../parts/detect-language.js";
+import { BARE_ENDS, endsOf } from "../../../features/consultation/scale.js";
+import {
+  originalOf,
+  readTitles,
+  type Titles,
+  type TranslatedTitle,
+  writeTitles,
+} from "../../../features/planning/titles.js";
 
 type Input = SecretariatPrepareConsultationMutationVariables["input"];
+type Option = NonNullable<Input["questions"][number]["options"]>[number];
 type ConsultationOf<Query extends { node: unknown }> = Extract<Query["node"], { __typename: "Consultation" }>;
+
+/** The limits of the API. */
+export const LIMITS = { questions: 20, options: 20, themes: 25, title: 300, question: 1_000, option: 300 } as const;
 
 export interface QuestionValues {
   readonly kind: ConsultationQuestionKind;
   readonly texts: Titles;
   /** In each language, one option per line. */
   readonly options: Titles;
+  /** What 1 and 5 mean on a scale. */
+  readonly low?: Titles;
+  readonly high?: Titles;
 }
 
-/** The values of the form for a consultation. */
-export interface PreparedValues {
-  readonly titles: Titles;
+export interface ClosingTime {
   /** On the clocks of the conference; empty until it is chosen. */
   readonly date: string;
   readonly time: string;
+}
+
+/** The values of the form for a consultation. */
+export interface PreparedValues extends ClosingTime {
+  readonly titles: Titles;
   readonly questions: readonly QuestionValues[];
 }
 
 export const NEW_QUESTION: QuestionValues = { kind: "TEXT", texts: {}, options: {} };
 export const NEW_VALUES: PreparedValues = { titles: {}, date: "", time: "18:00", questions: [NEW_QUESTION] };
 
-/** Returns the values of a prepared consultation. */
+/** Returns the values of a prepared consultation. `main` is the language in which the user writes. */
 export function readPrepared(
   texts: ConsultationOf<ConsultationTextsQuery>,
   options: ConsultationOf<ConsultationOptionsQuery>,
   timeZone: string,
+  main: Locale,
 ): PreparedValues {
-  const lines = (list: readonly string[]): string => list.join("\n");
   return {
-    titles: readTitles({ ...texts, originalTitle: texts.title }),
+    titles: readWords({ ...texts, originalTitle: texts.title }, main),
     ...localTime(texts.closesAt, timeZone),
-    questions: texts.questions.map(({ kind, text, ar, en, fr, es }, index) => {
-      const one = options.questions[index]!;
+    questions: texts.questions.map((question, index) => {
+      const { options: original, ar, en, fr, es } = options.questions[index]!;
+      const read = (pick: (labels: readonly string[]) => string): Titles =>
+        readWords({ originalTitle: pick(original), ar: pick(ar), en: pick(en), fr: pick(fr), es: pick(es) }, main);
+      const common = { kind: question.kind, texts: readWords({ ...question, originalTitle: question.text }, main) };
+      if (question.kind !== "SCALE") return { ...common, options: read((labels) => labels.join("\n")) };
       return {
-        kind,
-        texts: readTitles({ originalTitle: text, ar, en, fr, es }),
-        options: readTitles({
-          originalTitle: lines(one.options),
-          ar: lines(one.ar),
-          en: lines(one.en),
-          fr: lines(one.fr),
-          es: lines(one.es),
-        }),
+        ...common,
+        options: {},
+        low: read((labels) => endsOf(labels)[0]),
+        high: read((labels) => endsOf(labels)[1]),
       };
     }),
   };
 }
 
-/** Returns the values as the API expects them; null if a title, a question, an option or the closing time is missing. */
-export function writePrepared(
-  { titles, date, time, questions }: PreparedValues,
-  timeZone: string,
-): Pick<Input, "title" | "titleTranslations" | "closesAt" | "questions"> | null {
-  const { title, titleTranslations } = writeTitles(titles);
-  const written = questions.map(writeQuestion);
-  if (title === null || date === "" || time === "" || written.some((one) => one === null)) return null;
-  const closesAt = new Date(withOffset(date, time, timeZone)).toISOString();
-  return { title, titleTranslations, closesAt, questions: written.flatMap((one) => one ?? []) };
+/** The API does not say in which language the original words are, so the words decide, and in doubt the user's language. */
+export function readWords(words: TranslatedTitle, main: Locale): Titles {
+  return readTitles({ ...words, titleLocale: detectLanguage(words.originalTitle, main) });
 }
 
-function writeQuestion({ kind, texts, options }: QuestionValues): Input["questions"][number] | null {
-  const { title: text, titleTranslations: textTranslations } = writeTitles(texts);
-  if (text === null) return null;
-  if (kind === "TEXT") return { kind, text, textTranslations };
-  const { title: original, titleTranslations: translations } = writeTitles(options);
-  if (original === null) return null;
-  const translated = translations.map(({ locale, text: list }) => ({ locale, lines: linesOf(list) }));
-  return {
-    kind,
+/** Returns what is missing or wrong, by the name of its field. */
+export function problemsOf(
+  values: PreparedValues,
+  timeZone: string,
+  main: Locale,
+  now: number,
+): Record<string, string> {
+  const problems = closingProblems(values, timeZone, now, t("consultation.mustBeFuture"));
+  if (writeTitles(values.titles).title === null) problems[`title.${main}`] = t("consultation.needsTitle");
+  for (const [index, { kind, texts, options }] of values.questions.entries()) {
+    if (writeTitles(texts).title === null) problems[`${index}.text.${main}`] = t("consultation.needsQuestion");
+    if (kind !== "CHOICE" && kind !== "RANK") continue;
+    const original = writeTitles(options).title === null ? main : originalOf(options);
+    const count = linesOf(options[original] ?? "").length;
+    for (const language of new Set([original, ...(Object.keys(options) as Locale[])])) {
+      const problem = optionsProblem(linesOf(options[language] ?? ""), language === original ? null : count);
+      if (problem) problems[`${index}.options.${language}`] = problem;
+    }
+  }
+  return problems;
+}
+
+/** `originals` is null for the original options. A translation has none or as many, because its lines are matched in order. */
+function optionsProblem(lines: readonly string[], originals: number | null): string | null {
+  if (originals === null && (lines.length < 2 || lines.length > LIMITS.options))
+    return t("consultation.needsOptions", { most: LIMITS.options });
+  if (originals !== null && lines.length > 0 && lines.length !== originals)
+    return t("consultation.optionsDiffer", { count: originals });
+  const number = lines.findIndex((line) => [...line].length > LIMITS.option) + 1;
+  return number > 0 ? t("consultation.optionTooLong", { number, limit: LIMITS.option }) : null;
+}
+
+export function closingProblems(
+  closing: ClosingTime,
+  timeZone: string,
+  after: number,
+  tooEarly: string,
+): Record<string, string> {
+  if (dateIn(closing.date) === "") return { date: t("consultation.needsDate") };
+  if (closing.time === "") return { time: t("consultation.needsTime") };
+  return Date.parse(momentOf(closing, timeZone)) > after ? {} : { date: tooEarly };
+}
+
+export const momentOf = ({ date, time }: ClosingTime, timeZone: string): string =>
+  new Date(withOffset(date, time, timeZone)).toISOString();
+
+/** Returns values without problems as the API expects them. */
+export function writePrepared(
+  values: PreparedValues,
+  timeZone: string,
+): Pick<Input, "title" | "titleTranslations" | "closesAt" | "questions"> {
+  const { title, titleTranslations } = writeTitles(values.titles);
+  const questions = values.questions.map((question) => {
+    const { title: text, titleTranslations: textTranslations } = writeTitles(question.texts);
+    return { kind: question.kind, text: text ?? "", textTranslations, options: writeOptions(question) };
+  });
+  return { title: title ?? "", titleTranslations, closesAt: momentOf(values, timeZone), questions };
+}
+
+function writeOptions({ kind, options, low = {}, high = {} }: QuestionValues): Option[] {
+  if (kind === "TEXT") return [];
+  if (kind === "SCALE")
+    return [low, high].map((end, index) => {
+      const { title, titleTranslations: translations } = writeTitles(end);
+      return { text: title ?? BARE_ENDS[index]!, translations };
+    });
+  const { title, titleTranslations } = writeTitles(options);
+  return linesOf(title ?? "").map((text, index) => ({
     text,
-    textTranslations,
-    options: linesOf(original).map((option, index) => ({
-      text: option,
-      translations: translated.flatMap(({ locale, lines }): { locale: Locale; text: string }[] =>
-        lines[index] ? [{ locale, text: lines[index] }] : [],
-      ),
-    })),
-  };
+    translations: titleTranslations.map(({ locale, text: lines }) => ({ locale, text: linesOf(lines)[index]! })),
+  }));
 }
 
 const linesOf = (text: string): string[] => text.split("\n").flatMap((line) => line.trim() || []);

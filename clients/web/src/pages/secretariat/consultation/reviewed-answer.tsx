@@ -4,24 +4,41 @@ import { titleIn } from "../../../features/planning/titles.js";
 import { AnswerText } from "../../../features/consultation/answer-text.js";
 import type { ReviewedConsultation, ThemeValues } from "../../../features/consultation/types.js";
 
-interface ReviewedAnswerProps {
-  readonly answer: ReviewedConsultation["answers"][number];
-  readonly questions: ReviewedConsultation["questions"];
+interface ReviewedAnswersProps {
+  readonly consultation: ReviewedConsultation;
   readonly themes: readonly ThemeValues[];
-  readonly onChange: (themes: readonly ThemeValues[]) => void;
+  /** Missing once the themes are published. */
+  readonly onChange?: (themes: readonly ThemeValues[]) => void;
 }
 
-/** The answer of a bureau, and a box for each theme that it can mention. */
-export function ReviewedAnswer({ answer, questions, themes, onChange }: ReviewedAnswerProps) {
+/** The submitted answers, each with a box for each theme that it can mention. */
+export function ReviewedAnswers(props: ReviewedAnswersProps) {
+  const { answers } = props.consultation;
+  if (answers.length === 0) return null;
+  return (
+    <div>
+      <h3>{t("consultation.allAnswers")}</h3>
+      {answers.map((answer) => (
+        <ReviewedAnswer key={answer.id} {...props} answer={answer} />
+      ))}
+    </div>
+  );
+}
+
+interface ReviewedAnswerProps extends ReviewedAnswersProps {
+  readonly answer: ReviewedConsultation["answers"][number];
+}
+
+function ReviewedAnswer({ answer, consultation: { questions }, themes, onChange }: ReviewedAnswerProps) {
   const { delegation, parts } = answer;
   const toggle = (index: number): void => {
     const { delegationIds, ...theme } = themes[index]!;
     const others = delegationIds.filter((id) => id !== delegation.id);
     const next = others.length < delegationIds.length ? others : [...delegationIds, delegation.id];
-    onChange(themes.with(index, { ...theme, delegationIds: next }));
+    onChange?.(themes.with(index, { ...theme, delegationIds: next }));
   };
   return (
-    <details className="consultation-question">
+    <details className="consultation-submitted">
       <summary>{nameOf(delegation)}</summary>
       <dl>
         {questions.map((question) => (
@@ -39,7 +56,7 @@ export function ReviewedAnswer({ answer, questions, themes, onChange }: Reviewed
         ))}
       </dl>
       {themes.length > 0 && (
-        <fieldset>
+        <fieldset disabled={!onChange}>
           <legend>{t("consultation.mentions")}</legend>
           {themes.map(({ titles, delegationIds }, index) => (
             <label key={index} className="tick">
