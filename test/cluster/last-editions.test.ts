@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, importConference, seriesCode } from "../support/conference.js";
 import { openConsultation, submitAnswer } from "../support/consultation.js";
+import { importConsultation, KNOWN_ANSWERS } from "../support/consultation-world.js";
 import { delegationsOf } from "../support/delegations.js";
 import { closeWithConclusion, planAction } from "../support/follow-up.js";
 import { openRoundTable } from "../support/open-round-table.js";
@@ -106,6 +107,20 @@ describe("what a new conference starts from", () => {
         presentation: { form: "BRIEFING" },
       },
     ]);
+  });
+
+  it.each([
+    ["REGIONS", "AFR"],
+    ["TOTALS", "PL"],
+  ])("takes a theme of one region that was published with %s to %s", async (publishedFigures, code) => {
+    const { conferenceId, series } = await importConsultation(server, KNOWN_ANSWERS, {
+      state: "PUBLISHED",
+      publishedFigures,
+    });
+    await close(conferenceId);
+    const { roundTables } = await nextOf(series);
+    const withTheme = roundTables.filter(({ agenda }: any) => agenda.some(({ title }: any) => title === "Training"));
+    expect(withTheme.map((roundTable: any) => roundTable.code)).toEqual([code]);
   });
 
   it("takes up the unfinished conclusions and the open themes of the last edition", async () => {

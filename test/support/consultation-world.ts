@@ -26,6 +26,8 @@ export type Answers = Readonly<Record<string, Answer | null>>;
 export interface ImportedConsultation {
   readonly conferenceId: string;
   readonly consultationId: string;
+  /** The code of its series. */
+  readonly series: string;
   readonly codes: ReadonlyMap<string, string>;
   /** Signs in `secretariat`, `officer`, `head-org`, `head-zm` …, or the `facilitator-`, `rapporteur-` or `observer-` of a region. */
   readonly as: (ref: string) => Promise<Client>;
@@ -40,9 +42,16 @@ export async function importConsultation(
   keys: object = {},
 ): Promise<ImportedConsultation> {
   editions += 1;
-  const { id, codes } = await importConference(server, consultationFile(answers, keys, `ASK${editions}`));
+  const prefix = `ASK${editions}`;
+  const { id, codes } = await importConference(server, consultationFile(answers, keys, prefix));
   const [row] = await server.sql<{ id: string }>("SELECT id FROM consultation WHERE conference_id = $1", [id]);
-  return { conferenceId: id, consultationId: row!.id, codes, as: (ref) => server.signIn(codes.get(ref)!) };
+  return {
+    conferenceId: id,
+    consultationId: row!.id,
+    series: seriesCode(prefix),
+    codes,
+    as: (ref) => server.signIn(codes.get(ref)!),
+  };
 }
 
 export function consultationFile(answers: Answers, keys: object, series: string): object {
