@@ -90,6 +90,31 @@ describe("a request for a bilateral meeting", () => {
   });
 });
 
+describe("whether every agreed meeting has a table", () => {
+  const server = useServer();
+
+  it("is told to the secretariat, unless the answer could depend on who meets", async () => {
+    const conference = await buildConference(server, { africanDelegations: 3 });
+    const secretariat = await conference.as("secretariat");
+    const isComplete = async (): Promise<boolean | null> => {
+      const input = { conferenceId: conference.id };
+      const fields = "arrangement { isComplete }";
+      return (await expectSuccess(secretariat.mutate("arrangeBilateralMeetings", input, fields))).arrangement
+        .isComplete;
+    };
+    await saveSittings(secretariat, conference, [slotAt(8, 5)]);
+    expect(await isComplete()).toBe(true);
+    for (const other of ["ke", "ca"]) await agree(conference, "zm", other);
+    expect(await isComplete()).toBe(false);
+    await saveSittings(secretariat, conference, [slotAt(9, 5)]);
+    expect(await isComplete()).toBe(true);
+    const { title: _, bilateralTables: __, ...time } = slotAt(9, 0) as Record<string, unknown>;
+    const roundTableId = conference.roundTableIds.get("americas");
+    await saveSittings(secretariat, conference, [{ ...time, room: null, roundTableId }]);
+    expect(await isComplete()).toBeNull();
+  });
+});
+
 describe("the arrangement of bilateral meetings", () => {
   const server = useServer();
   let conference: TestConference;

@@ -73,13 +73,13 @@ async function fileFor(tx: EntityManager, accountId: string, locale: Locale): Pr
     .createQueryBuilder(Conference, "c")
     .where("id IN (SELECT conference_id FROM participation WHERE account_id = :accountId)", { accountId })
     .getOneOrFail();
-  const rows: (Omit<CalendarEntry, "title"> & TitleRow)[] = await tx.query(OWN_SITTINGS, [accountId, REPRESENTATIVES]);
-  const entries = rows.map((row) => ({ ...row, title: titleOf(row, locale) }));
+  const rows: SittingRow[] = await tx.query(OWN_SITTINGS, [accountId, REPRESENTATIVES]);
+  const entries = rows.flatMap((row) => entriesOf(row, locale));
   return calendarFile(textIn(locale, conference.title, conference.titleTranslations), entries);
 }
 
-interface TitleRow {
-  readonly title: string;
+interface SittingRow extends CalendarEntry {
+  readonly isOnlyForBilaterals: boolean;
   readonly translations: Parameters<typeof textIn>[2];
   /** The table of a bilateral meeting; null for other sittings. */
   readonly table: number | null;
@@ -93,23 +93,29 @@ const BILATERAL_MEETING: Readonly<Record<Locale, string>> = {
   [Locale.ES]: "Reunión bilateral, mesa",
 };
 
-const titleOf = ({ title, translations, table }: TitleRow, locale: Locale): string =>
-  table === null ? textIn(locale, title, translations) : `${BILATERAL_MEETING[locale]} ${table}`;
+/** A bilateral meeting during a break is an entry beside that of the break. */
+function entriesOf(row: SittingRow, locale: Locale): CalendarEntry[] {
+  const { id, title, translations, table, isOnlyForBilaterals } = row;
+  const sitting = isOnlyForBilaterals ? [] : [{ ...row, title: textIn(locale, title, translations) }];
+  if (table === null) return sitting;
+  const meetingId = isOnlyForBilaterals ? id : `${id}-bilateral`;
+  return [...sitting, { ...row, id: meetingId, title: `${BILATERAL_MEETING[locale]} ${table}` }];
+}
 
 /**
- * The sittings where a person is expected: those for everybody, those where the person has a seat or a function, and those with
- * a bilateral meeting of the person's delegation, if the person is its head or an alternate.
+ * The sittings where a person is expected: those without a round table, and those where the person has a seat or a function.
+ * Heads and alternates also get the table of their delegation's bilateral meeting.
  */
 const OWN_SITTINGS = `
   SELECT s.id, s.room, s.starts_at AS "startsAt", s.ends_at AS "endsAt", s.is_cancelled AS "isCancelled", s.changes,
          coalesce(s.title, t.title) AS title,
          CASE WHEN s.title IS NULL THEN t.title_translations ELSE s.title_translations END AS translations,
-         b.table_number AS "table"
+         b.table_number AS "table", s.bilateral_tables > 0 AND s.kind = 'MEETING' AS "isOnlyForBilaterals"
   FROM sitting s JOIN participation p ON p.conference_id = s.conference_id AND p.account_id = $1
   LEFT JOIN round_table t ON t.id = s.round_table_id
   LEFT JOIN delegate d ON d.participation_id = p.id AND d.withdrawn_at IS NULL AND d.function = ANY($2) AND NOT p.is_secretariat
   LEFT JOIN bilateral_attendee b ON b.sitting_id = s.id AND b.delegation_id = d.delegation_id
-  WHERE s.starts_at IS NOT NULL AND (s.bilateral_tables = 0 OR b.request_id IS NOT NULL) AND (t.id IS NULL OR t.id IN (
+  WHERE s.starts_at IS NOT NULL AND (t.id IS NULL OR t.id IN (
     SELECT a.round_table_id FROM (${admissionsOf("p.account_id = $1")}) a
     WHERE a.seat_id IS NOT NULL OR cardinality(a.roles) > 0))
   ORDER BY s.starts_at, s.id`;

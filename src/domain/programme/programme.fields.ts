@@ -11,7 +11,7 @@ import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { admittedRoundTables, roundTableById } from "../round-table/round-table.loaders.js";
 import * as load from "./programme.loaders.js";
-import { Sitting } from "./sitting.entity.js";
+import { Sitting, SittingKind } from "./sitting.entity.js";
 
 @Resolver(() => Conference)
 export class ConferenceProgrammeResolver {
@@ -109,11 +109,12 @@ export class SittingResolver {
 
   @FieldResolver(() => Boolean, {
     description:
-      "Whether the viewer is expected: at sittings for everybody, at round tables where the viewer has a seat or a function, and where the viewer has a bilateral meeting. The secretariat also sees the other sittings.",
+      "Whether the viewer is expected: at sittings for everybody, at round tables where the viewer has a seat or a function, and where the viewer has a bilateral meeting. A MEETING with `bilateralTables` is only for those who meet there; a break, ceremony or reception with such tables is for everybody. The secretariat also sees the other sittings.",
   })
   async isMine(@Root() sitting: Sitting, @Ctx() context: Context): Promise<boolean> {
-    const { roundTableId, bilateralTables } = sitting;
-    if (bilateralTables > 0) return (await this.myBilateralTable(sitting, context)) !== null;
+    const { roundTableId, kind, bilateralTables } = sitting;
+    if (bilateralTables > 0 && kind === SittingKind.MEETING)
+      return (await this.myBilateralTable(sitting, context)) !== null;
     if (roundTableId === null) return true;
     const admission = await admissionOf(context, roundTableId);
     return admission !== null && (admission.seat !== null || admission.roles.length > 0);

@@ -6,6 +6,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { runLimited } from "../../platform/kernel/limited-process.js";
 import { Overloaded, Semaphore } from "../../platform/kernel/semaphore.js";
 import type { Conference } from "../../domain/conference/conference.entity.js";
+import { Delegation, TAKING_PART } from "../../domain/conference/delegations/delegation.entity.js";
 import { lockConference } from "../../domain/conference/lock-conference.js";
 import { ErrorReason } from "../../domain/error-reason.enums.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
@@ -14,7 +15,7 @@ import type { SolverTask } from "./arrangement.process.js";
 import type { ArrangementProblem } from "./arrangement.rules.js";
 import { readProblem } from "./availability.js";
 import { BilateralArrangement } from "./bilateral-arrangement.entity.js";
-import { roundTotals } from "./rounded-totals.rules.js";
+import { areEquallyFree, roundTotals } from "./rounded-totals.rules.js";
 import type { Arrangement } from "./solve-arrangement.js";
 
 /** The time limit of the solver. */
@@ -105,7 +106,7 @@ function changedMeanwhile(): InvalidState {
 async function save(
   tx: EntityManager,
   conferenceId: string,
-  { requests }: ArrangementProblem,
+  { requests, busy }: ArrangementProblem,
   { meetings, isOptimal }: Arrangement,
 ): Promise<BilateralArrangement> {
   await tx.query(
@@ -120,10 +121,15 @@ async function save(
     [meetings.map((one) => one.requestId), meetings.map((one) => one.slotId), meetings.map((one) => one.table)],
   );
   const totals = roundTotals({ arranged: meetings.length, requested: requests.length });
+  const delegations = await tx.findBy(Delegation, { conferenceId, ...TAKING_PART });
+  const mayTell = areEquallyFree(
+    delegations.map(({ id }) => id),
+    busy,
+  );
   await tx.query(
-    `UPDATE bilateral_arrangement SET arranged_at = now(), arranged = $2, requested = $3, is_optimal = $4
+    `UPDATE bilateral_arrangement SET arranged_at = now(), arranged = $2, requested = $3, is_optimal = $4, is_complete = $5
      WHERE conference_id = $1`,
-    [conferenceId, totals.arranged, totals.requested, isOptimal],
+    [conferenceId, totals.arranged, totals.requested, isOptimal, mayTell ? meetings.length === requests.length : null],
   );
   return tx.findOneByOrFail(BilateralArrangement, { conferenceId });
 }

@@ -38,4 +38,12 @@ export class BilateralArrangement {
   })
   @Column({ type: "boolean", default: false })
   isOptimal!: boolean;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "Whether every accepted request got a time and a table. Null if only some delegations were free during a sitting with tables, because the answer could then reveal who meets, and for arrangements before this field existed.",
+  })
+  @Column({ type: "boolean", nullable: true })
+  isComplete!: boolean | null;
 }

@@ -18,6 +18,17 @@ export function roundTotals({ arranged, requested }: RoundedTotals): RoundedTota
   return { arranged: Math.floor(arranged / STEP) * STEP, requested: all };
 }
 
+/**
+ * Returns whether the same slots were open to all delegations. Then it does not depend on who meets whom whether all
+ * meetings fit, only on the pattern of the requests, and the secretariat may know it. `busy` has the slots of each delegation.
+ */
+export function areEquallyFree(
+  delegationIds: readonly string[],
+  busy: Readonly<Record<string, readonly string[]>>,
+): boolean {
+  return new Set(delegationIds.map((id) => (busy[id] ?? []).toSorted().join())).size <= 1;
+}
+
 /** Returns how many tables of a slot the secretariat sees in use: the number of meetings, rounded up. It is never 0. */
 export const roundTablesInUse = (meetings: number, tables: number): number =>
   Math.min(tables, Math.max(STEP, roundUp(meetings)));
