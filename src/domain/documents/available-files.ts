@@ -11,7 +11,9 @@ export const PDF_MISSING =
 export function formatsOf(kind: FileKind): FileFormat[] {
   if (kind === FileKind.FOLLOW_UP || kind === FileKind.CONSULTATION) return [FileFormat.CSV];
   if (kind === FileKind.CLEAN_TEXT) return [FileFormat.DOCX];
-  const hasOnlyPages = [FileKind.NEGOTIATING_TEXT, FileKind.REPORT, FileKind.FULL_REPORT].includes(kind);
+  const hasOnlyPages = [FileKind.NEGOTIATING_TEXT, FileKind.REPORT, FileKind.FULL_REPORT, FileKind.PROGRAMME].includes(
+    kind,
+  );
   const formats = hasOnlyPages ? [FileFormat.PDF, FileFormat.DOCX] : Object.values(FileFormat);
   return formats.filter((format) => format !== FileFormat.PDF || PDF_FONTS);
 }

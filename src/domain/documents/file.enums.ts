@@ -14,6 +14,7 @@ export enum FileKind {
   CLEAN_TEXT = "CLEAN_TEXT",
   REPORT = "REPORT",
   FULL_REPORT = "FULL_REPORT",
+  PROGRAMME = "PROGRAMME",
 }
 registerEnumType(FileKind, {
   name: "FileKind",
@@ -45,6 +46,10 @@ registerEnumType(FileKind, {
     FULL_REPORT: {
       description:
         "The internal record: the report with the attendance list, and the ideas and unadopted texts that the viewer may read. Only `fullReportFiles` has this kind. Not as CSV.",
+    },
+    PROGRAMME: {
+      description:
+        "The sittings of a conference by day, with their rooms, agenda items and speakers. Only `programmeFiles` has this kind. Not as CSV.",
     },
   },
 });

@@ -61,6 +61,14 @@ export class ConferenceFilesResolver {
     const hasConclusions = isArranged || (await provisionalConclusionsFor(context, id));
     return filesOf([...(hasConclusions ? [FileKind.CONCLUSIONS] : []), FileKind.FOLLOW_UP], id, locale);
   }
+
+  @FieldResolver(() => [DocumentFile], {
+    description:
+      "The programme as files, with the round tables to which the viewer is admitted. They say nothing about who has a bilateral meeting.",
+  })
+  programmeFiles(@Root() { id }: Conference, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
+    return filesOf([FileKind.PROGRAMME], id, locale);
+  }
 }
 
 @Resolver(() => RoundTable)

@@ -21,6 +21,7 @@ import { readConsultation } from "./contents/consultation.js";
 import { readFollowUp } from "./contents/follow-up.js";
 import { readNegotiatingText } from "./contents/negotiating-text.js";
 import { readPriorities } from "./contents/priorities.js";
+import { readProgramme } from "./contents/programme.js";
 import type { Query } from "./contents/query.js";
 import { readFullReport, readReport } from "./contents/report/report.js";
 import { readSummaryRecord } from "./contents/summary-record.js";
@@ -43,6 +44,7 @@ const CONTENTS: Record<FileKind, (query: Query, locale: Locale) => Promise<Docum
   CLEAN_TEXT: readCleanText,
   REPORT: readReport,
   FULL_REPORT: readFullReport,
+  PROGRAMME: readProgramme,
 };
 
 const MEDIA_TYPES: Record<FileFormat, string> = {

@@ -1,11 +1,13 @@
 import { arAmendments } from "./amendment-wording.ar.js";
 import { arProceedings } from "./proceedings-wording.ar.js";
+import { arProgramme } from "./programme-wording.ar.js";
 import { arReport } from "./report-wording.ar.js";
 import type { en } from "./wording.en.js";
 
 export const ar: typeof en = {
   ...arAmendments,
   ...arProceedings,
+  ...arProgramme,
   ...arReport,
   "attendance.title": "قائمة الحضور",
   "attendance.none": "لم يُسجَّل حضور الأعضاء.",

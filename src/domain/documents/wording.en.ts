@@ -1,11 +1,13 @@
 import { enAmendments } from "./amendment-wording.en.js";
 import { enProceedings } from "./proceedings-wording.en.js";
+import { enProgramme } from "./programme-wording.en.js";
 import { enReport } from "./report-wording.en.js";
 
 /** The wording of documents in English. The other languages have the same keys and placeholders. */
 export const en = {
   ...enAmendments,
   ...enProceedings,
+  ...enProgramme,
   ...enReport,
   "attendance.title": "Attendance",
   "attendance.none": "No attendance of members was recorded.",

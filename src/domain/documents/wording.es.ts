@@ -1,11 +1,13 @@
 import { esAmendments } from "./amendment-wording.es.js";
 import { esProceedings } from "./proceedings-wording.es.js";
+import { esProgramme } from "./programme-wording.es.js";
 import { esReport } from "./report-wording.es.js";
 import type { en } from "./wording.en.js";
 
 export const es: typeof en = {
   ...esAmendments,
   ...esProceedings,
+  ...esProgramme,
   ...esReport,
   "attendance.title": "Lista de asistencia",
   "attendance.none": "No se registró la asistencia de miembros.",

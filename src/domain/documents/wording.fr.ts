@@ -1,11 +1,13 @@
 import { frAmendments } from "./amendment-wording.fr.js";
 import { frProceedings } from "./proceedings-wording.fr.js";
+import { frProgramme } from "./programme-wording.fr.js";
 import { frReport } from "./report-wording.fr.js";
 import type { en } from "./wording.en.js";
 
 export const fr: typeof en = {
   ...frAmendments,
   ...frProceedings,
+  ...frProgramme,
   ...frReport,
   "attendance.title": "Liste de présence",
   "attendance.none": "Aucune présence de membres n’a été enregistrée.",

@@ -56,10 +56,18 @@ export class Wording {
     return dateFormat(TAGS[this.language], { dateStyle: "long", timeZone: this.timeZone }).format(new Date(at));
   }
 
+  weekday(at: string): string {
+    return dateFormat(TAGS[this.language], { dateStyle: "full", timeZone: this.timeZone }).format(new Date(at));
+  }
+
+  timeOfDay(at: Date | string): string {
+    const options = { hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone: this.timeZone } as const;
+    return dateFormat(TAGS[this.language], options).format(new Date(at));
+  }
+
   /** Returns "on … at …", or only "at …" on the day of a time that the sentence has named `before`. */
   when(at: Date, before?: Date): string {
-    const options = { hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone: this.timeZone } as const;
-    const [day, time] = [this.day(at), dateFormat(TAGS[this.language], options).format(at)];
+    const [day, time] = [this.day(at), this.timeOfDay(at)];
     return this.text(before && this.day(before) === day ? "meeting.atTime" : "meeting.onDay", { day, time });
   }
 
@@ -67,6 +75,10 @@ export class Wording {
   days(first: string, last: string): string {
     const format = dateFormat(TAGS[this.language], { dateStyle: "long", timeZone: "UTC" });
     return format.formatRange(new Date(first), new Date(last));
+  }
+
+  languageName(locale: Locale): string {
+    return new Intl.DisplayNames(this.language, { type: "language" }).of(languageTag(locale))!;
   }
 
   list(names: readonly string[]): string {

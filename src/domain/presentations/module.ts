@@ -22,6 +22,7 @@ import {
   AgendaItemPresentationResolver,
   PresentationResolver,
   PresentationSpeakerResolver,
+  RoundTablePresentationsResolver,
   SlidesResolver,
 } from "./presentation.fields.js";
 import { pollById, presentationById, questionById } from "./presentation.loaders.js";
@@ -67,6 +68,7 @@ export const presentationsModule: DomainModule = {
         new AudienceQuestionMutations(new AudienceQuestionService(transactions, counts)),
         new QuestionListMutations(new QuestionListService(transactions, counts)),
         new PollMutations(new PollService(transactions), new PollAnswerService(transactions, counts)),
+        new RoundTablePresentationsResolver(),
         new AgendaItemPresentationResolver(),
         new PresentationResolver(),
         new PresentationSpeakerResolver(),

@@ -1,4 +1,4 @@
-import { Arg, Ctx, FieldResolver, ID, Query, Resolver, Root } from "type-graphql";
+import { Arg, Ctx, FieldResolver, ID, Int, Query, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { Locale, languageTag, textIn } from "../../platform/graphql/locale.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
@@ -9,10 +9,26 @@ import { participationById } from "../conference/conference.loaders.js";
 import { Participation } from "../conference/participation.entity.js";
 import { attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { RoundTable } from "../round-table/round-table.entity.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
 import { Presentation, PresentationSpeaker, Slides } from "./presentation.entity.js";
 import * as load from "./presentation.loaders.js";
 import { viewerMayRun } from "./presentation.policy.js";
+
+@Resolver(() => RoundTable)
+export class RoundTablePresentationsResolver {
+  @shareable
+  @FieldResolver(() => Int, { description: "How many speakers the presentations on its agenda have together." })
+  async presentationSpeakerCount(@Root() { id }: RoundTable, @Ctx() context: Context): Promise<number> {
+    return (await context.load(load.presentedCounts, id)).speakers;
+  }
+
+  @shareable
+  @FieldResolver(() => Int, { description: "How many files of slides the presentations on its agenda have together." })
+  async slidesCount(@Root() { id }: RoundTable, @Ctx() context: Context): Promise<number> {
+    return (await context.load(load.presentedCounts, id)).slides;
+  }
+}
 
 @Resolver(() => AgendaItem)
 export class AgendaItemPresentationResolver {

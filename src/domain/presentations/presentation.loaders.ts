@@ -10,6 +10,27 @@ export const presentationOfItem = rowBy(Presentation, "agendaItemId");
 export const speakersOf = rowsBy(PresentationSpeaker, "presentationId", { orderBy: "position" });
 export const slidesOf = rowsBy(Slides, "presentationId", { orderBy: "locale" });
 
+interface PresentedCounts {
+  readonly speakers: number;
+  readonly slides: number;
+}
+
+/** How many speakers and files of slides the presentations of each round table have. */
+export async function presentedCounts(reader: Reader, roundTableIds: readonly string[]): Promise<PresentedCounts[]> {
+  const rows: { id: string; speakers: number; slides: number }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT i.round_table_id AS id,
+              sum((SELECT count(*) FROM presentation_speaker WHERE presentation_id = p.id))::int AS speakers,
+              sum((SELECT count(*) FROM slides WHERE presentation_id = p.id))::int AS slides
+       FROM agenda_item i JOIN presentation p ON p.agenda_item_id = i.id
+       WHERE i.round_table_id = ANY($1) GROUP BY i.round_table_id`,
+      [roundTableIds],
+    ),
+  );
+  const counts = new Map(rows.map((row) => [row.id, row]));
+  return roundTableIds.map((id) => counts.get(id) ?? { speakers: 0, slides: 0 });
+}
+
 export const questionById = rowBy(AudienceQuestion, "id");
 /** The question of each presentation that the hall screen shows. */
 export const shownQuestionOf = rowBy(AudienceQuestion, "presentationId", { where: "is_shown" });

@@ -1,3 +1,4 @@
+import { isForListening } from "../../../../../common/programme.js";
 import { type Block, optionalBlock } from "../../document.js";
 import type { Wording } from "../../wording.js";
 import { notesOn, remarkBlocks } from "../corrigenda.js";
@@ -21,6 +22,7 @@ export function decisionBlocks(meeting: Meeting, wording: Wording): Block[] {
     { kind: "heading", text: wording.text("report.decisions") },
     { kind: "paragraph", text: wording.text("report.noneAdopted") },
   ];
+  const withoutAdoption = texts.length === 0 && isForListening(meeting) ? presentedBlocks(meeting, wording) : none;
   const deferred = agendaItems
     .filter(({ state }) => state === "DEFERRED")
     .map(({ position: number, title }): Block => ({
@@ -28,13 +30,24 @@ export function decisionBlocks(meeting: Meeting, wording: Wording): Block[] {
       text: wording.text("report.deferred", { number, title }),
     }));
   return [
-    ...(adopted.length > 0 ? adopted : none),
+    ...(adopted.length > 0 ? adopted : withoutAdoption),
     ...section("heading", wording.text("report.notAdopted"), tableOf(texts.filter(isRejected), meeting, wording)),
     ...section("heading", wording.text("report.undecided"), [
       ...tableOf(texts.filter(isUndecided), meeting, wording),
       ...deferred,
     ]),
   ];
+}
+
+/** Without the speakers, because the report names no person. */
+function presentedBlocks({ agendaItems }: Meeting, wording: Wording): Block[] {
+  const blocks = agendaItems
+    .filter(({ state }) => state !== "DEFERRED")
+    .flatMap(({ title, presentation }) => [
+      ...optionalBlock("subheading", title),
+      ...optionalBlock("paragraph", presentation?.abstract),
+    ]);
+  return section("heading", wording.text("programme.presentations"), blocks);
 }
 
 function adoptedBlocks(text: Text, wording: Wording): Block[] {

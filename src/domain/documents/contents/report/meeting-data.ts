@@ -31,6 +31,7 @@ export interface ItemName {
 interface Item extends ItemName {
   readonly state: string;
   readonly regionsThatMet: readonly Body[];
+  readonly presentation: { readonly abstract: string | null } | null;
   readonly breakout: Pick<BreakoutData, "ranking" | "report"> | null;
 }
 
@@ -155,7 +156,10 @@ export const REGION = "id name(locale: $locale)";
 const MEETING = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
     id kind ${ROUND_TABLE} splitItem { id } attendanceRecord { ${ATTENDANCE_COUNTS} }
-    agendaItems { ${ITEM} state regionsThatMet { ${REGION} } breakout { report { reportedAt isBySupport } ${RANKING} } }
+    agendaItems {
+      ${ITEM} state regionsThatMet { ${REGION} } presentation { abstract(locale: $locale) }
+      breakout { report { reportedAt isBySupport } ${RANKING} }
+    }
     priorityTables {
       agendaItem { ${ITEM} }
       reports { name(locale: $locale) region { ${REGION} } question(locale: $locale) answerCount isBySupport }

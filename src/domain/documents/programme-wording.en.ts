@@ -1,0 +1,10 @@
+/** The wording of the programme. */
+export const enProgramme = {
+  "programme.title": "Programme",
+  "programme.empty": "The programme has no sittings yet.",
+  "programme.noTime": "Time not set yet",
+  "programme.cancelled": "Cancelled: {title}",
+  "programme.interpretation": "Interpretation: {languages}",
+  "programme.speakers": "Speakers:",
+  "programme.presentations": "Presentations",
+};

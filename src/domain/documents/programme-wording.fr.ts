@@ -1,0 +1,11 @@
+import type { enProgramme } from "./programme-wording.en.js";
+
+export const frProgramme: typeof enProgramme = {
+  "programme.title": "Programme",
+  "programme.empty": "Le programme ne comporte pas encore de séances.",
+  "programme.noTime": "Horaire à fixer",
+  "programme.cancelled": "Séance annulée\u00a0: {title}",
+  "programme.interpretation": "Interprétation\u00a0: {languages}",
+  "programme.speakers": "Intervenants\u00a0:",
+  "programme.presentations": "Présentations",
+};
