@@ -6,7 +6,9 @@ import {
   expectAccessible,
   expectCount,
   expectNoSidewaysScroll,
+  expectText,
   expectTexts,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -22,11 +24,19 @@ describeInBrowser("bilateral meetings", () => {
 
   it("are agreed by two heads of delegation and arranged by the secretariat, who does not learn who meets", async () => {
     const { page: secretariat } = await environment.visit("demo-secretariat", programme.path);
-    await secretariat.locator("#arrangement").waitFor();
+    await secretariat.locator("#bilaterals").waitFor();
     const times = { startsAt: programme.at(40), endsAt: programme.at(41) };
-    await programme.change({ title: "Bilateral meetings", room: "Gallery", ...times, bilateralTables: 8 });
+    await programme.change({ kind: "BREAK", title: "Coffee", room: "Gallery", ...times, bilateralTables: 8 });
+    await secretariat.getByText("The meetings are not arranged yet.").waitFor();
+    await expectTexts(secretariat.locator(".bilateral-slots td"), ["8"]);
+    const day = `${programme.path}?day=${new Date(times.startsAt).toLocaleDateString("sv", { timeZone: "Europe/Paris" })}`;
 
-    const { page: zambia } = await environment.visit("demo-delegate-zm", programme.path, { width: 360, height: 640 });
+    const { page: zambia } = await environment.visit("demo-delegate-zm", day, { width: 360, height: 640 });
+    await zambia.goto(`${environment.origin}/en${day}#bilaterals`);
+    await zambia.reload();
+    await expectValue(() => zambia.evaluate("document.activeElement.id"), "bilaterals");
+    const coffee = zambia.locator(".sitting", { hasText: "Coffee" });
+    await coffee.waitFor();
     await zambia.getByLabel("Find a delegation").fill("zambia");
     await zambia.getByText("No other delegation has this name.").waitFor();
     await zambia.getByLabel("Find a delegation").fill("ken");
@@ -41,19 +51,14 @@ describeInBrowser("bilateral meetings", () => {
     await kenya.getByText("تم الاتفاق.", { exact: false }).waitFor();
 
     await secretariat.getByRole("button", { name: "Arrange the meetings" }).click();
-    await secretariat.getByText("There are fewer than 10", { exact: false }).waitFor();
-    await secretariat.getByText("More are not possible.").waitFor();
-    await expectTexts(secretariat.locator(".bilateral-slots td"), ["8", "5"]);
+    await secretariat.getByText("Every agreed meeting has a table.").waitFor();
     expect(await secretariat.locator(".bilaterals").innerText()).not.toMatch(/Kenya|Zambia/);
     await secretariat.setViewportSize({ width: 1280, height: 3000 }); // otherwise a bar covers buttons
     await expectAccessible(secretariat, "the arrangement");
 
     await zambia.reload();
     await zambia.getByText(/· Table \d · Gallery/).waitFor();
-    await zambia
-      .getByRole("heading", { name: /^Bilateral meeting, table \d$/ })
-      .first()
-      .waitFor();
+    await expectText(coffee, /Coffee[^]*Bilateral meeting with Kenya\s+Table \d/);
 
     await zambia.getByRole("button", { name: "Withdraw Kenya" }).click();
     await zambia.getByRole("button", { name: "Cancel" }).click();
@@ -61,6 +66,7 @@ describeInBrowser("bilateral meetings", () => {
     await expectAccessible(zambia, "the question");
     await zambia.getByRole("button", { name: "Give up the meeting" }).click();
     await zambia.getByText(/· Table \d · Gallery/).waitFor({ state: "detached" });
+    await expectCount(coffee.getByText("Kenya"), 0);
     expect(environment.errors).toEqual([]);
   });
 

@@ -15,6 +15,7 @@ import {
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
+import { chooseSlides, SLIDES } from "./programme-page.js";
 import { RequestLog } from "./requests.js";
 
 describeInBrowser("a presentation", () => {
@@ -300,11 +301,10 @@ describeInBrowser("a presentation", () => {
     await dialog.getByLabel("Speaker 2: name").fill("Somebody else");
     await dialog.getByRole("button", { name: "Remove Somebody else" }).click();
     await dialog.getByRole("button", { name: "Save the presentation" }).click();
-    const slides = { name: "slides.pdf", mimeType: "application/pdf", buffer: Buffer.from("%PDF-1.7\n%%EOF\n") };
-    await dialog.getByLabel("French").setInputFiles(slides);
-    await dialog.getByText("French · ✓ uploaded").waitFor();
+    await chooseSlides(page, "French");
+    await dialog.getByText("French ✓ uploaded").waitFor();
     await expectAccessible(page, "the form of a presentation");
-    await dialog.getByLabel("English").setInputFiles({ ...slides, buffer: Buffer.from("no PDF") });
+    await chooseSlides(page, "English", { ...SLIDES, buffer: Buffer.from("no PDF") });
     await dialog.getByText("The file was not accepted.", { exact: false }).waitFor();
     const query = `query($id: ID!) { roundTable(id: $id) { agendaItems { presentation { form speakers { name office } slides { locale } } } } }`;
     const { data } = await plenary.chair.send(query, plenary);

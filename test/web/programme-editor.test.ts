@@ -32,6 +32,7 @@ describeInBrowser("the programme on the secretariat page", () => {
     const discard = page.getByRole("button", { name: "Discard" });
     // The button is disabled while the page waits for the answer to the last test's change, and then disappears.
     await expectCount(page.getByRole("button", { name: "Discard", disabled: true }), 0);
+    await page.getByRole("group", { name: "Days" }).getByRole("button").last().click();
     if (!(await discard.isVisible())) return;
     await discard.click();
     await discard.click(); // the button of the confirmation
@@ -69,6 +70,7 @@ describeInBrowser("the programme on the secretariat page", () => {
     await dialog().getByLabel("What happens").selectOption("RECEPTION");
     await dialog().getByLabel("Title in English").fill("Dinner");
     await dialog().getByLabel("Title in French").fill("Dîner");
+    await dialog().getByLabel("Day").selectOption("2019-04-09");
     await dialog().getByLabel("From").fill("22:00");
     await dialog().getByLabel("Until").fill("01:00");
     await apply();

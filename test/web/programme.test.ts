@@ -5,6 +5,7 @@ import {
   describeInBrowser,
   eventually,
   expectAccessible,
+  expectCount,
   expectNoSidewaysScroll,
   expectText,
   expectTexts,
@@ -33,23 +34,32 @@ describeInBrowser("the programme page", () => {
   });
   afterAll(() => environment?.close());
 
-  it("tells a delegate where to be now and next, starting from the lobby", async () => {
-    const { page, context } = await environment.visit("demo-delegate-zm", "/", PHONE);
-    const link = page.getByRole("link", { name: /^Programme/ });
-    // Shortly after midnight the sitting began yesterday, so its day can precede the time.
-    await expectText(link, /Now: Regional round table: Africa\s+.*\d\d:00 · Room 1/);
-    await link.click();
-    const next = page.locator(".programme-next");
-    await expectText(next, /Now for you\s+Regional round table: Africa\s+.*\d\d:00 · Room 1/);
-    const rows = page.locator(".sitting");
-    const marked = await rows.locator(".state-mark").allInnerTexts();
-    expect(marked).toEqual(["Now", "Cancelled"]);
-    const africa = rows.filter({ hasText: "Regional round table: Africa" });
-    await expectText(africa, "Interpretation: French and Arabic");
-    const titles = await rows.locator("h3").allInnerTexts();
-    expect(titles.slice(-3)).toEqual(["Regional round table: Africa", "Plenary", "Reception"]);
-    await next.getByRole("link", { name: "Go to the round table" }).click();
+  const dayOf = (at: string): string => new Date(at).toLocaleDateString("sv", { timeZone: "Europe/Paris" });
+
+  it("opens the day on which a delegate has to be somewhere, with that sitting unfolded", async () => {
+    const { page, context } = await environment.visit("demo-delegate-zm", programme.path, PHONE);
+    const africa = page.locator(".sitting", { hasText: "Regional round table: Africa" });
+    await expectText(africa, /Now\s+Room 1 · Interpretation: French and Arabic\s+1\./);
+    await expectCount(page.locator(".sitting", { hasText: /Europe|Opening/ }), 0);
+    await africa.locator(".is-main", { hasText: "Go to the round table" }).click();
     await page.locator(".room-now").waitFor();
+    await context.close();
+  });
+
+  it("shows one day at a time, which the address names", async () => {
+    const path = `${programme.path}?day=${dayOf(programme.at(33))}`;
+    const { page, context } = await environment.visit("demo-delegate-zm", path, PHONE);
+    await expectText(page.locator(".sitting").last(), /Reception\s+Cancelled/);
+    await page
+      .getByRole("button", { name: /^Tue,? 9 Apr$/ })
+      .first()
+      .press("Enter");
+    await expectText(page.locator(".sitting").first(), "Opening");
+    expect(page.url()).toMatch(/\?day=2019-04-09$/);
+    for (const day of ["2019-04-99", "tomorrow", "2031-01-01"]) {
+      await page.goto(`${environment.origin}/en${programme.path}?day=${day}`);
+      await expectText(page.locator(".programme-rows"), "Regional round table: Africa");
+    }
     await context.close();
   });
 
@@ -74,28 +84,14 @@ describeInBrowser("the programme page", () => {
     await context.close();
   });
 
-  it("follows changes on the lobby, the programme and its editor, with no timer", async () => {
+  it("follows changes on the programme and its editor, with no timer", async () => {
     const visits = [
-      await environment.visit("demo-delegate-zm", "/", PHONE),
       await environment.visit("demo-delegate-zm", programme.path, PHONE),
       await environment.visit("demo-secretariat", programme.path),
     ];
     for (const { page } of visits) await page.getByText("Room 1").first().waitFor();
     await programme.change(await programme.sittingOf("AFR", { room: "Room 7" }));
     for (const { page } of visits) await page.getByText("Room 7").first().waitFor();
-    const chair = await environment.client("demo-facilitator-africa");
-    const input = { roundTableId: await environment.roundTableId("AFR") };
-    const { data } = await chair.send(
-      "query($roundTableId: ID!) { roundTable(id: $roundTableId) { seats { delegation { id } } } }",
-      input,
-    );
-    const entries = data.roundTable.seats.map(({ delegation }: any) => ({
-      delegationId: delegation.id,
-      isPresent: true,
-    }));
-    await chair.mutate("callAttendance", { ...input, entries });
-    await chair.mutate("openRoundTable", input);
-    await visits[0]!.page.getByRole("link", { name: /In session.*Africa/ }).waitFor();
     for (const { context } of visits) await context.close();
     await programme.change(await programme.sittingOf("AFR", { room: "Room 1" }));
   });
@@ -131,10 +127,13 @@ describeInBrowser("the programme page", () => {
 
   it("shows the secretariat all sittings, or only those where it is expected", async () => {
     const { page, context } = await environment.visit("demo-secretariat", programme.path);
-    await page.getByRole("link", { name: "Regional round table: Europe" }).waitFor();
+    await page.getByRole("button", { name: "Regional round table: Europe", exact: true }).waitFor();
     await page.getByRole("button", { name: "My sittings" }).click();
-    const own = ["Opening", "Lunch", "Reception", "Closing", "Reception"];
-    await expectTexts(page.locator(".sitting h3"), own);
+    await page
+      .getByRole("button", { name: /^Tue,? 9 Apr$/ })
+      .first()
+      .click();
+    await expectTexts(page.locator(".sitting h3"), ["Opening", "Lunch", "Reception"]);
     await context.close();
   });
 
@@ -145,7 +144,7 @@ describeInBrowser("the programme page", () => {
           context: { timezoneId },
         });
         await page.locator(".sitting").first().waitFor();
-        const shown = await page.locator(".programme-day").allInnerTexts();
+        const shown = await page.locator(".programme-day > h2, .sitting-time").allInnerTexts();
         await context.close();
         return shown;
       }),

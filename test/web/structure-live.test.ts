@@ -111,7 +111,7 @@ describeInBrowser("open pages while the structure changes", () => {
     const translated = { workingLanguages: ["EN", "FR"], titleTranslations: [{ locale: "FR", text: "Grands Lacs" }] };
     await send("changeConference", { conferenceId, title: "Great Lakes Council", city: "Kisumu", ...translated });
     await expectText(french.locator(".strip"), "Grands Lacs");
-    await expectText(french.locator(".programme-head"), /Kisumu.*UTC/);
+    await expectText(french.locator(".programme-head"), /Heure locale.*Kisumu/);
     await french.close();
     await expectText(pages.home.locator(".lobby-head"), /Great Lakes Council\s+Kisumu/);
     await expectText(pages.desk.locator(".strip"), "Great Lakes Council");

@@ -116,6 +116,12 @@ export function weekday(date: string): string {
   return cached("weekday", () => new Intl.DateTimeFormat(tag(), options)).format(new Date(`${date}T00:00:00Z`));
 }
 
+/** Formats a date with its weekday in few letters, such as Tue 9 Apr. */
+export function shortWeekday(date: string): string {
+  const options = { weekday: "short", day: "numeric", month: "short", timeZone: "UTC" } as const;
+  return cached("short weekday", () => new Intl.DateTimeFormat(tag(), options)).format(new Date(`${date}T00:00:00Z`));
+}
+
 /** Formats a number of seconds as minutes and seconds, such as 01:24. Negative numbers become 00:00. */
 export function minutes(seconds: number): string {
   const whole = Math.max(0, Math.ceil(seconds));

@@ -13,7 +13,6 @@ const PAGES = new Map([
   ["consultation", ConsultationPage],
   ["files", FilesPage],
   ["follow-up", FollowUpPage],
-  ["programme", ProgrammePage],
 ]);
 
 interface ConferencePageProps {
@@ -26,6 +25,7 @@ interface ConferencePageProps {
 /** Opens a page of a conference. */
 export default function ConferencePage({ id, page = "", path }: ConferencePageProps) {
   if (page === "record" && path) return <RecordPage id={path} key={path} />;
+  if (page === "programme") return <ProgrammePage id={id} path={path} />;
   const Page = PAGES.get(page);
   return Page ? <Page id={id} /> : <Secretariat id={id} page={page || undefined} path={path} />;
 }

@@ -1,8 +1,8 @@
-/** Saves a response as a file, under the name that the server has given it. Throws if it is an error. */
-export async function saveResponse(response: Response): Promise<void> {
+/** Saves a response as a file, by default under the name that the server has given it. Throws if it is an error. */
+export async function saveResponse(response: Response, name?: string): Promise<void> {
   if (!response.ok) throw new Error(String(response.status));
-  const [, name = ""] = /filename="(.+)"/.exec(response.headers.get("content-disposition") ?? "") ?? [];
-  saveFile(await response.blob(), name);
+  const [, given = ""] = /filename="(.+)"/.exec(response.headers.get("content-disposition") ?? "") ?? [];
+  saveFile(await response.blob(), name ?? given);
 }
 
 export function saveFile(content: Blob, name: string): void {

@@ -8,6 +8,7 @@ import {
 import type { BilateralsQuery } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
+import { AnchorHeading } from "../../parts/anchor-heading.js";
 import { useTimes } from "../../parts/app-context.js";
 import { Confirmation } from "../../parts/confirmation.js";
 import { nameOf, sortByName } from "../../parts/names.js";
@@ -26,10 +27,10 @@ const INTERVAL = 30_000;
 
 /** The bilateral meetings of the user's delegation; nothing for people who are neither head nor alternate. */
 export function Bilaterals({ conferenceId: id }: { readonly conferenceId: string }) {
+  // The query of the programme has put the requests into the cache.
   const [{ data }, execute] = useQuery({
     query: BilateralsDocument,
     variables: { id, locale: locale() },
-    requestPolicy: "cache-and-network",
   });
   const requests = data?.conference?.bilateralRequests;
   const isOpen = requests != null;
@@ -44,7 +45,7 @@ export function Bilaterals({ conferenceId: id }: { readonly conferenceId: string
   const sorted = sortByName(requests, ({ delegation }) => delegation);
   return (
     <section className="bilaterals panel" aria-labelledby="bilaterals">
-      <h2 id="bilaterals">{t("bilateral.title")}</h2>
+      <AnchorHeading id="bilaterals">{t("bilateral.title")}</AnchorHeading>
       <p className="quiet">{t("bilateral.words")}</p>
       <ul className="bilateral-list">
         {sorted.map((request) => (

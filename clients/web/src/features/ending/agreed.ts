@@ -1,3 +1,4 @@
+import { isForListening } from "../../../../../common/programme.js";
 import type { EndingQuery } from "../../api/generated/types.js";
 import { t, type Values } from "../../messages/messages.js";
 import type { Key } from "../../parts/action.js";
@@ -9,6 +10,10 @@ export type Translate = (key: Key, values?: Values) => string;
 /** What the screens of a closed round table show. */
 export interface Agreed {
   readonly attendedCount: number;
+  /** False for a panel without any text, where nobody misses one. */
+  readonly isAboutTexts: boolean;
+  /** The agenda items that are shown with their speakers and slides. */
+  readonly presentedIds: readonly string[];
   readonly rankings: readonly Ranking[];
   readonly adopted: readonly Text[];
   readonly notAdopted: readonly Titled[];
@@ -35,7 +40,13 @@ export function agreedAt(roundTable: RoundTable, t: Translate): Agreed {
   const postponed = agendaItems
     .filter(({ state }) => state === "DEFERRED")
     .map(({ id, position, title }) => ({ id: `postponed ${id}`, title: t("ending.postponed", { position, title }) }));
+  const isAboutTexts = recommendations.length > 0 || !isForListening(roundTable);
+  const presented = agendaItems.filter(
+    ({ state, presentation }) => state !== "DEFERRED" && (presentation || !isAboutTexts),
+  );
   return {
+    isAboutTexts,
+    presentedIds: presented.map(({ id }) => id),
     // `attendedCount` of the API leaves out those who joined after the first ballot.
     attendedCount: attendanceRecord.totalAttendedCount,
     rankings: rankingsOf(roundTable, t).filter(({ topics }) => topics.length > 0),

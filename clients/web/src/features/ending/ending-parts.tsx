@@ -63,7 +63,7 @@ export function AdoptedWording({ wording, isUntranslated = wording.locale !== lo
 export function NotAgreed({ agreed, titleOf = plainTitle }: WithTitles & { readonly agreed: Agreed }) {
   return (
     <>
-      {agreed.adopted.length === 0 && <p>{t("ending.noneAdopted")}</p>}
+      {agreed.isAboutTexts && agreed.adopted.length === 0 && <p>{t("ending.noneAdopted")}</p>}
       <Titles heading={t("ending.notAdopted")} entries={agreed.notAdopted} titleOf={titleOf} />
       <Titles heading={t("ending.undecided")} entries={agreed.undecided} titleOf={titleOf} />
     </>

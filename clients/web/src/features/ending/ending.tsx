@@ -7,6 +7,8 @@ import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { changesCorrigenda } from "../corrigenda/text-corrigenda.js";
+import { About } from "../presentation/about.js";
+import { usePresentedItems } from "../presentation/use-presented-items.js";
 import { regionsOf } from "../../parts/text/regions-of.js";
 import { resultOf, type Text } from "./agreed.js";
 import { AdoptedWording, NotAgreed, RankedTopics, Seal } from "./ending-parts.js";
@@ -22,12 +24,13 @@ interface EndingProps {
 export function Ending({ roundTableId, onOpenText }: EndingProps) {
   const { agreed, error, refetch } = useAgreed(roundTableId);
   const count = agreed?.attendedCount ?? 0;
+  const isOnlyPresented = agreed?.isAboutTexts === false && agreed.rankings.length === 0;
   return (
     <div className="ending">
       <div className="ending-banner">
         <Seal />
         <div>
-          <h1 tabIndex={-1}>{t("ending.title")}</h1>
+          <h1 tabIndex={-1}>{t(isOnlyPresented ? "ending.presentedTitle" : "ending.title")}</h1>
           <p>
             {t("ending.ended")} {count > 0 && t("ending.tookPart", { count })}
           </p>
@@ -36,11 +39,13 @@ export function Ending({ roundTableId, onOpenText }: EndingProps) {
       {agreed ? (
         <div className="ending-columns">
           <section className="ending-texts">
-            <h2>{t("ending.adopted")}</h2>
+            {!agreed.isAboutTexts && <Presented ids={agreed.presentedIds} />}
+            {agreed.isAboutTexts && <h2>{t("ending.adopted")}</h2>}
             {agreed.adopted.map((text) => (
               <AdoptedCard key={text.id} text={text} onOpenText={onOpenText} />
             ))}
             <NotAgreed agreed={agreed} />
+            {agreed.isAboutTexts && <Presented ids={agreed.presentedIds} />}
           </section>
           {agreed.rankings.length > 0 && (
             <section className="ending-priorities">
@@ -55,6 +60,25 @@ export function Ending({ roundTableId, onOpenText }: EndingProps) {
         <Loading error={error} retry={refetch} />
       )}
     </div>
+  );
+}
+
+function Presented({ ids }: { readonly ids: readonly string[] }) {
+  const { items, error, refetch } = usePresentedItems(ids.length > 0);
+  if (ids.length === 0) return null;
+  return (
+    <>
+      <h2>{t("ending.presentations")}</h2>
+      {!items && <Loading error={error} retry={refetch} />}
+      {items
+        ?.filter(({ id }) => ids.includes(id))
+        .map(({ id, title, presentation }) => (
+          <article key={id} className="ending-card">
+            <h3 dir="auto">{title}</h3>
+            {presentation && <About presentation={presentation} title={title} />}
+          </article>
+        ))}
+    </>
   );
 }
 

@@ -1,10 +1,8 @@
 import "./files.css";
-import { useState } from "react";
 import type { FileFormat, FileKind } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { useApp } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
-import { saveResponse } from "../../parts/save-response.js";
+import { useDownload } from "../../parts/use-download.js";
 
 interface DownloadsProps {
   readonly kind: FileKind;
@@ -14,22 +12,9 @@ interface DownloadsProps {
   readonly files: readonly { readonly kind: FileKind; readonly format: FileFormat; readonly path: string }[];
 }
 
-/** One button for each format of a document. A link would not send the access token. */
+/** One button for each format of a document. */
 export function Downloads({ kind, title, files }: DownloadsProps) {
-  const { session } = useApp();
-  const [running, setRunning] = useState<readonly string[]>([]);
-  const [hasFailed, setFailed] = useState(false);
-  const download = async (path: string): Promise<void> => {
-    if (running.includes(path)) return;
-    setRunning((paths) => [...paths, path]);
-    setFailed(false);
-    try {
-      await saveResponse(await session.fetch(path, { signal: AbortSignal.timeout(120_000) }));
-    } catch {
-      setFailed(true);
-    }
-    setRunning((paths) => paths.filter((one) => one !== path));
-  };
+  const { run, isBusy, problem } = useDownload();
   const formats = files.filter((file) => file.kind === kind);
   if (formats.length === 0) return null;
   const name = title ?? t(`fileKind.${kind}`);
@@ -38,7 +23,7 @@ export function Downloads({ kind, title, files }: DownloadsProps) {
       <span>
         <bdi>{name}</bdi>{" "}
         <span className="small quiet" role="status">
-          {running.length > 0 && t("page.loading")}
+          {isBusy && t("page.loading")}
         </span>
       </span>
       <span className="row-of-buttons">
@@ -48,13 +33,13 @@ export function Downloads({ kind, title, files }: DownloadsProps) {
             type="button"
             className="button is-small"
             aria-label={t("files.download", { name, format })}
-            onClick={() => void download(path)}
+            onClick={() => run(path)}
           >
             {format}
           </button>
         ))}
       </span>
-      {hasFailed && <Problem message={t("files.failed")} />}
+      <Problem message={problem} />
     </div>
   );
 }

@@ -23,7 +23,7 @@ export function NoticeContent({ notice, conferenceId, onFollow }: NoticeContentP
     ? `/table/${notice.roundTable!.id}/text/${place.id}${comment ? `#comment-${comment.id}` : idea ? `#idea-${idea.id}` : ""}`
     : spokenEntry
       ? `/table/${notice.roundTable!.id}`
-      : `/conference/${conferenceId}/programme`;
+      : `/conference/${conferenceId}/programme${notice.kind === "BILATERAL_REQUEST" ? "#bilaterals" : ""}`;
   return (
     <div className="notice-content">
       <strong>

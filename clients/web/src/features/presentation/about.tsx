@@ -1,60 +1,81 @@
-import { useState } from "react";
-import { enumLabel } from "../../parts/action.js";
-import { useApp } from "../../parts/app-context.js";
+import "./about.css";
+import type { AgendaWithSpeakersQuery } from "../../api/generated/types.js";
 import { SLIDES_TIME_LIMIT } from "../../live/time-limits.js";
-import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
-import type { Presentation } from "./use-presentation.js";
+import { enumLabel } from "../../parts/action.js";
+import { Icon } from "../../parts/icon.js";
+import { Problem } from "../../parts/problem.js";
+import { useDownload } from "../../parts/use-download.js";
 
-/** The form, the speakers, the abstract and the slides of a presentation. */
-export function About({ presentation }: { readonly presentation: Presentation }) {
-  const { form, speakers, abstract, slides } = presentation;
+export type PresentedItem = NonNullable<AgendaWithSpeakersQuery["roundTable"]>["agendaItems"][number];
+type Presented = NonNullable<PresentedItem["presentation"]>;
+type Slides = Presented["slides"][number];
+
+interface AboutProps {
+  readonly presentation: Presented;
+  /** That of the agenda item. */
+  readonly title: string;
+  /** A form that the page has named already. */
+  readonly knownForm?: Presented["form"] | null;
+}
+
+/** The form, the abstract, the speakers and the slides of a presentation. */
+export function About({ presentation: { form, speakers, abstract, slides }, title, knownForm }: AboutProps) {
   return (
-    <>
-      <p className="small quiet">{enumLabel("presentationForm", form)}</p>
-      <ul className="presentation-speakers" aria-label={t("presentation.speakers")}>
-        {speakers.map(({ id, name, office }) => (
-          <li key={id}>
-            <strong dir="auto">{name}</strong> {office && <span dir="auto">{office}</span>}
-          </li>
-        ))}
-      </ul>
-      {abstract && <p dir="auto">{abstract}</p>}
-      {slides.length > 0 && (
-        <div className="row-of-buttons">
-          {slides.map((one) => (
-            <SlidesButton key={one.id} slides={one} />
-          ))}
-        </div>
+    <div className="presented">
+      {form !== knownForm && <p className="small quiet">{enumLabel("presentationForm", form)}</p>}
+      {abstract && (
+        <p className="is-lines" dir="auto">
+          {abstract}
+        </p>
       )}
+      {speakers.length > 0 && (
+        <ul className="presented-speakers" aria-label={t("presentation.speakers")}>
+          {speakers.map(({ id, name, office }) => (
+            <li key={id}>
+              <strong dir="auto">{name}</strong>{" "}
+              {office && (
+                <span className="small quiet" dir="auto">
+                  {office}
+                </span>
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+      <SlidesButtons slides={slides} title={title} />
+    </div>
+  );
+}
+
+/** Downloads the slides of an agenda item in each of their languages. */
+export function SlidesButtons({ slides, title }: { readonly slides: readonly Slides[]; readonly title: string }) {
+  if (slides.length === 0) return null;
+  return (
+    <div className="presented-slides">
+      {slides.map((file) => (
+        <SlidesButton key={file.id} file={file} title={title} />
+      ))}
+    </div>
+  );
+}
+
+function SlidesButton({ file: { path, locale, size }, title }: { readonly file: Slides; readonly title: string }) {
+  const { run, isBusy, problem } = useDownload(SLIDES_TIME_LIMIT);
+  const facts = t("presentation.slidesFacts", { language: enumLabel("language", locale), size: megabytes(size) });
+  // File systems allow 255 bytes, and browsers replace the characters that they do not allow.
+  const name = `${[...title].slice(0, 60).join("").trim()} (${locale.toLowerCase()}).pdf`;
+  return (
+    <>
+      <button type="button" aria-disabled={isBusy} onClick={() => run(path, name)}>
+        <Icon name="download" /> <b>{t("presentation.slidesName")}</b>{" "}
+        <span className="small quiet">{isBusy ? t("page.loading") : facts}</span>
+        <span className="unseen"> {title}</span>
+      </button>
+      <Problem message={problem} />
     </>
   );
 }
 
-/** Downloads slides. A link would not send the access token. */
-function SlidesButton({ slides }: { readonly slides: Presentation["slides"][number] }) {
-  const { session } = useApp();
-  const [state, setState] = useState<"ready" | "loading" | "failed">("ready");
-  const download = async (): Promise<void> => {
-    setState("loading");
-    try {
-      const response = await session.fetch(slides.path, { signal: AbortSignal.timeout(SLIDES_TIME_LIMIT) });
-      if (!response.ok) throw new Error(String(response.status));
-      const address = URL.createObjectURL(await response.blob());
-      Object.assign(document.createElement("a"), { href: address, download: `slides-${slides.locale}.pdf` }).click();
-      setTimeout(() => URL.revokeObjectURL(address), 60_000);
-      setState("ready");
-    } catch {
-      setState("failed");
-    }
-  };
-  const language = enumLabel("language", slides.locale);
-  return (
-    <>
-      <button type="button" className="button is-small" disabled={state === "loading"} onClick={() => void download()}>
-        {t("presentation.slides", { language, size: Math.max(0.1, Math.round(slides.size / 1e5) / 10) })}
-      </button>
-      <Problem message={state === "failed" ? t("refusal.UNANSWERED") : null} />
-    </>
-  );
-}
+/** Rounds to a tenth, and never to 0. */
+export const megabytes = (bytes: number): number => Math.max(0.1, Math.round(bytes / 1e5) / 10);

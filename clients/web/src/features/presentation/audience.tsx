@@ -45,7 +45,7 @@ export function AudiencePresentation({ id, mayFold = false }: AudienceProps) {
         {/* It does not fold under the hands of somebody who writes a question. */}
         <div className="stack" hidden={mayFold && !isUnfolded} onInput={() => unfold(true)}>
           <section className="panel stack" aria-label={t("presentation.about")}>
-            <About presentation={presentation} />
+            <About presentation={presentation} title={presentation.agendaItem.title} />
           </section>
           {cards(presentation.polls.filter((poll) => !isOpen(poll)))}
           {presentation.mayRun && <PollControls presentation={presentation} />}

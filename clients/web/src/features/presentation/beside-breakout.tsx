@@ -23,7 +23,7 @@ export function BesideBreakout({ id, mayPreside }: ChairProps) {
       {isOpen && !presentation && <Loading error={error} retry={refetch} />}
       {isOpen && presentation && (
         <>
-          <About presentation={presentation} />
+          <About presentation={presentation} title={presentation.agendaItem.title} />
           <Controls presentation={presentation} mayPreside={mayPreside} />
         </>
       )}

@@ -39,7 +39,7 @@ export function ChairPresentation({ id, mayPreside }: ChairProps) {
     <div className="presentation stack">
       <section aria-label={t("presentation.about")}>
         <h1 dir="auto">{presentation.agendaItem.title}</h1>
-        <About presentation={presentation} />
+        <About presentation={presentation} title={presentation.agendaItem.title} />
       </section>
       <Controls presentation={presentation} mayPreside={mayPreside} />
     </div>

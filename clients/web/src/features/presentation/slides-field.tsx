@@ -1,61 +1,92 @@
-import { useState } from "react";
+import "./presentation-form.css";
+import { useRef, useState } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { SLIDES_TIME_LIMIT } from "../../live/time-limits.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { useApp } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
+import { megabytes } from "./about.js";
 
 const MAX_BYTES = 50 * 1024 * 1024;
 
 interface SlidesFieldProps {
-  readonly presentation: { readonly id: string; readonly slides: readonly { readonly locale: Locale }[] };
+  readonly presentation: {
+    readonly id: string;
+    readonly slides: readonly { readonly locale: Locale; readonly size: number }[];
+  };
   readonly languages: readonly Locale[];
-  readonly onUploaded: () => void;
+  readonly onStart?: () => void;
+  /** Called when an upload has ended, also without success: the response can get lost. */
+  readonly onEnd: () => void;
 }
 
 /** One PDF file for each language. A file is uploaded as soon as it is chosen, and replaces the earlier one. */
-export function SlidesField({ presentation: { id, slides }, languages, onUploaded }: SlidesFieldProps) {
+export function SlidesField(props: SlidesFieldProps) {
+  const languages = new Set([...props.languages, ...props.presentation.slides.map(({ locale }) => locale)]);
+  return (
+    <fieldset className="slides-field">
+      <legend>{t("presentation.edit.slides")}</legend>
+      {[...languages].map((locale) => (
+        <LanguageRow key={locale} {...props} locale={locale} />
+      ))}
+    </fieldset>
+  );
+}
+
+function LanguageRow({ presentation, locale, onStart, onEnd }: SlidesFieldProps & { readonly locale: Locale }) {
   const { session } = useApp();
+  const chooser = useRef<HTMLInputElement>(null);
   const [problem, setProblem] = useState<string | null>(null);
-  const [sending, setSending] = useState<readonly Locale[]>([]);
-  const upload = async (locale: Locale, file: File | undefined): Promise<void> => {
-    if (!file) return;
+  const [isSending, setSending] = useState(false);
+  const upload = async (file: File): Promise<void> => {
     if (file.size > MAX_BYTES) return setProblem(t("presentation.edit.notPdf"));
     setProblem(null);
-    setSending((earlier) => [...earlier, locale]);
-    const headers = { "content-type": "application/pdf" };
+    setSending(true);
+    onStart?.();
     const response = await session
-      .fetch(`/slides/${id}/${locale.toLowerCase()}`, {
+      .fetch(`/slides/${presentation.id}/${locale.toLowerCase()}`, {
         method: "PUT",
-        headers,
+        headers: { "content-type": "application/pdf" },
         body: file,
         signal: AbortSignal.timeout(SLIDES_TIME_LIMIT),
       })
       .catch(() => null);
-    setSending((earlier) => earlier.filter((one) => one !== locale));
-    if (response?.ok) onUploaded();
-    else
-      setProblem(
-        t(response && [400, 413].includes(response.status) ? "presentation.edit.notPdf" : "refusal.UNANSWERED"),
-      );
+    setSending(false);
+    const isRefused = response && [400, 413].includes(response.status);
+    if (!response?.ok) setProblem(t(isRefused ? "presentation.edit.notPdf" : "refusal.UNANSWERED"));
+    onEnd();
   };
+  const language = enumLabel("language", locale);
+  const stored = presentation.slides.find((file) => file.locale === locale);
+  const state = stored && t("presentation.edit.uploadedSize", { size: megabytes(stored.size) });
   return (
-    <fieldset className="stack">
-      <legend>{t("presentation.edit.slides")}</legend>
-      {languages.map((locale) => (
-        <label key={locale}>
-          {enumLabel("language", locale)}
-          {slides.some((one) => one.locale === locale) && <> · ✓ {t("presentation.edit.uploaded")}</>}
-          <input
-            type="file"
-            accept="application/pdf"
-            onChange={({ target }) => void upload(locale, target.files?.[0])}
-          />
-          {sending.includes(locale) && <progress aria-label={t("presentation.edit.slides")} />}
-        </label>
-      ))}
+    <div>
+      <p aria-live="polite">
+        {language} {!isSending && <span className="small quiet">{state}</span>}
+      </p>
+      {isSending && <progress aria-label={t("presentation.edit.slides")} />}
+      <button
+        type="button"
+        className="button is-small"
+        aria-disabled={isSending}
+        onClick={() => isSending || chooser.current!.click()}
+      >
+        {t(stored ? "presentation.edit.replace" : "presentation.edit.choose")}
+        <span className="unseen"> {language}</span>
+      </button>
+      <input
+        type="file"
+        hidden
+        ref={chooser}
+        accept="application/pdf"
+        onChange={({ target }) => {
+          const file = target.files?.[0];
+          target.value = ""; // so that the same file can be chosen again after it was corrected
+          if (file) void upload(file);
+        }}
+      />
       <Problem message={problem} />
-    </fieldset>
+    </div>
   );
 }

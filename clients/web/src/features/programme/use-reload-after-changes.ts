@@ -18,6 +18,7 @@ const COMPLETE = /^RoundTable(Opened|OpeningUndone|Suspended|Resumed|Closed)Even
 export const PROGRAMME_KINDS: readonly RoundTableEventKind[] = [
   "PROGRAMME_CHANGED",
   "AGENDA_CHANGED",
+  "PRESENTATION_CHANGED",
   "ROUND_TABLE_CANCELLED",
   "ADMISSION_GRANTED",
   "CONFERENCE_CHANGED",

@@ -16,6 +16,8 @@ import {
   maySpeakForDelegation,
   type Viewer,
 } from "../../features/delegation/viewer.js";
+import { About, type PresentedItem } from "../../features/presentation/about.js";
+import { usePresentedItems } from "../../features/presentation/use-presented-items.js";
 import { UnreadCount } from "../../features/unread/unread-mark.js";
 
 interface AgendaProps {
@@ -25,7 +27,7 @@ interface AgendaProps {
   readonly onSent: (id: string) => void;
 }
 
-/** The agenda. The item under discussion is marked, and each item lists its texts. Delegations can propose texts. */
+/** The agenda. The item under discussion is marked, and each item lists its speakers, slides and texts. Delegations can propose texts. */
 export function Agenda({ viewer, read, onSent }: AgendaProps) {
   const { roundTable } = viewer;
   const writing = useView("writing");
@@ -38,6 +40,7 @@ export function Agenda({ viewer, read, onSent }: AgendaProps) {
     requestPolicy: "cache-and-network",
   });
   const origins = new Map(data?.roundTable?.agendaItems.map((item) => [item.id, item]));
+  const { presentationOf } = usePresentedItems(roundTable.agendaItems.some((item) => item.presentation));
   const written = roundTable.agendaItems.find(({ id }) => id === itemId);
   const mayPropose = maySpeakForDelegation(viewer) && !isOver(roundTable);
   const own = usePolledQuery(PrivateDraftsDocument, { id: roundTable.id }, mayPropose && !written ? 10 : null);
@@ -67,6 +70,7 @@ export function Agenda({ viewer, read, onSent }: AgendaProps) {
             key={item.id}
             item={item}
             origin={origins.get(item.id)}
+            presentation={presentationOf(item.id)}
             read={read}
             readBreakout={readable.includes(item) ? () => reading.open(item.breakout!.id) : null}
             drafts={own.data?.privateDrafts.filter((one) => one.agendaItemId === item.id && !one.isChairsText) ?? []}
@@ -82,6 +86,7 @@ interface EntryProps {
   readonly item: Item;
   /** Undefined until it is loaded. */
   readonly origin: ComponentProps<typeof ItemOrigin>["item"] | undefined;
+  readonly presentation: PresentedItem["presentation"] | undefined;
   readonly read: (id: string) => void;
   readonly readBreakout: (() => void) | null;
   readonly drafts: readonly { readonly id: string; readonly title: string }[];
@@ -89,8 +94,11 @@ interface EntryProps {
   readonly write: ((draftId: string | null) => void) | null;
 }
 
-function Entry({ item, origin, read, readBreakout, drafts, write }: EntryProps) {
+function Entry({ item, origin, presentation, read, readBreakout, drafts, write }: EntryProps) {
   const isItemOver = item.state === "CLOSED" || item.state === "DEFERRED";
+  // People come to a presentation to listen. Until its turn it has no state worth a mark, and texts come second.
+  const isComing = item.presentation !== null && item.state === "PENDING";
+  const offersText = write && !isItemOver && !(isComing && item.kind === "INFORMATION");
   return (
     <li aria-current={item.state === "UNDER_DISCUSSION" ? "true" : undefined}>
       <p className="numbered">
@@ -98,13 +106,20 @@ function Entry({ item, origin, read, readBreakout, drafts, write }: EntryProps) 
         <strong dir="auto">{item.title}</strong>
       </p>
       <p>
-        <span className="state-mark" data-state={item.state}>
-          {enumLabel("itemState", item.state)}
-        </span>{" "}
+        {!isComing && (
+          <span className="state-mark" data-state={item.state}>
+            {enumLabel("itemState", item.state)}
+          </span>
+        )}{" "}
         <UnreadCount of={[item, ...item.recommendations]} /> {origin && <ItemOrigin item={origin} />}
       </p>
-      {write && !isItemOver && (
-        <button type="button" className="button is-small" onClick={() => write(null)}>
+      {presentation && <About presentation={presentation} title={item.title} />}
+      {offersText && (
+        <button
+          type="button"
+          className={item.presentation ? "button is-small is-plain" : "button is-small"}
+          onClick={() => write(null)}
+        >
           {t("delegate.write.new")}
         </button>
       )}

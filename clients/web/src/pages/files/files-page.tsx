@@ -9,6 +9,7 @@ import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "../../features/files/downloads.js";
 import { Discussions } from "./discussions.js";
 import { Masthead } from "./masthead.js";
+import { Slides } from "./slides.js";
 
 /** The ideas and comments of each round table are a query of their own. With more round tables, they wait for a click. */
 const OPEN_TABLES = 10;
@@ -30,15 +31,15 @@ export function FilesPage({ id }: { readonly id: string }) {
         <h1>{t("files.title")}</h1>
         <p className="quiet">{t("files.words")}</p>
         <Languages />
-        {files.length > 0 && (
-          <section className="panel" aria-labelledby={id}>
-            <h2 id={id}>
-              <bdi>{conference.title}</bdi>
-            </h2>
-            <Downloads kind="CONCLUSIONS" files={files} />
-            <Downloads kind="FOLLOW_UP" files={files} />
-          </section>
-        )}
+        <section className="panel" aria-labelledby={id}>
+          <h2 id={id}>
+            <bdi>{conference.title}</bdi>
+          </h2>
+          <Downloads kind="PROGRAMME" files={conference.programmeFiles} />
+          <Downloads kind="CONCLUSIONS" files={files} />
+          <Downloads kind="FOLLOW_UP" files={files} />
+        </section>
+        <Slides roundTables={conference.roundTables} />
         {conference.roundTables.map((roundTable) => (
           <section key={roundTable.id} className="panel" aria-labelledby={roundTable.id}>
             <h2 id={roundTable.id}>

@@ -24,7 +24,7 @@ const INLINE_WORDINGS = 2;
 /** "What we agreed". A round table without any priority or text only says that it has ended. */
 export function EndingScene({ roundTable }: { readonly roundTable: HallRoundTable }) {
   const [agreed, ...others] = useAgreedInHall(roundTable.id);
-  const texts = agreed ? [...agreed.adopted, ...agreed.notAdopted, ...agreed.undecided] : [];
+  const texts = agreed?.isAboutTexts ? [...agreed.adopted, ...agreed.notAdopted, ...agreed.undecided] : [];
   if (!agreed || agreed.rankings.length + texts.length === 0)
     return <BreakScene kind="closed" roundTable={roundTable} />;
   const all = [agreed, ...others.flatMap((other) => other ?? [])];
@@ -56,9 +56,11 @@ export function EndingScene({ roundTable }: { readonly roundTable: HallRoundTabl
             ))}
           </Column>
         )}
-        <Column heading={t("ending.adopted")} content={all}>
-          <Texts all={all} titleOf={titleOf} />
-        </Column>
+        {agreed.isAboutTexts && (
+          <Column heading={t("ending.adopted")} content={all}>
+            <Texts all={all} titleOf={titleOf} />
+          </Column>
+        )}
       </div>
     </>
   );

@@ -125,7 +125,7 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
       <Layout>
         <ErrorBoundary key={current}>
           {current === "overview" && <Overview conference={conference} />}
-          {current === "programme" && <ProgrammeEditor id={id} />}
+          {current === "programme" && <ProgrammeEditor id={id} path={path} />}
           {SECRETARIAT_ONLY.includes(current) && !isSecretariat && <p role="alert">{t("refusal.NOT_ENTITLED")}</p>}
           {current === "announcements" && isSecretariat && <Announcements id={id} />}
           {current === "consultation" && isSecretariat && <ConsultationDesk id={id} />}

@@ -1,5 +1,5 @@
 import type { Locale, ProgrammePlanQuery, SittingInput, SittingKind } from "../../../api/generated/types.js";
-import type { Sitting } from "../../../features/programme/programme.js";
+import type { Sitting } from "../../../features/programme/entries.js";
 import { findSaved, isSame, rebase } from "../../../parts/rebase.js";
 import { readTitles, titleIn, type Titles, writeTitles } from "../../../features/planning/titles.js";
 
@@ -109,9 +109,7 @@ export function applyChanges(plan: Plan, changes: readonly Change[], locale: Loc
     .map(({ id, values }) => ({
       __typename: "Sitting" as const,
       id,
-      isMine: values.roundTableId === null && values.bilateralTables === 0,
-      agendaItems: [],
-      myBilateralTable: null,
+      isMine: values.roundTableId === null,
       roundTable: values.roundTableId === null ? null : { __typename: "RoundTable" as const, id: values.roundTableId },
       ...shownValues(values, plan, locale),
     }));
@@ -119,9 +117,18 @@ export function applyChanges(plan: Plan, changes: readonly Change[], locale: Loc
 }
 
 function shownValues(values: SittingValues, { roundTables }: Plan, locale: Locale) {
-  const { roundTableId, titles, kind, room, startsAt, endsAt, interpretation, isCancelled } = values;
+  const { roundTableId, titles, kind, room, startsAt, endsAt, interpretation, isCancelled, bilateralTables } = values;
   const title = titleIn(titles, locale) || (roundTables.find(({ id }) => id === roundTableId)?.title ?? "");
-  return { title, kind, room: room || null, startsAt, endsAt, interpretation: [...interpretation], isCancelled };
+  return {
+    title,
+    kind,
+    room: room || null,
+    startsAt,
+    endsAt,
+    interpretation: [...interpretation],
+    isCancelled,
+    bilateralTables,
+  };
 }
 
 /** Returns the changes as the API expects them. */

@@ -1,15 +1,17 @@
 import "../../../features/planning/planning.css";
 import { useState } from "react";
+import { Link } from "wouter";
 import { ChangeProgrammeDocument, ProgrammePlanDocument } from "../../../api/generated/planning.js";
 import { locale, t } from "../../../messages/messages.js";
 import { idempotencyKey, useAction } from "../../../parts/action.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { useDialogs } from "../../../parts/dialog.js";
-import { ErrorBoundary } from "../../../parts/error-boundary.js";
 import { LoadingContent } from "../../../parts/loading.js";
 import { useDraft } from "../../../parts/use-draft.js";
 import { useQuery } from "../../../parts/use-query.js";
-import { Programme, type Sitting } from "../../../features/programme/programme.js";
+import { hasSitting, type Sitting } from "../../../features/programme/entries.js";
+import { Programme } from "../../../features/programme/programme.js";
+import { useAskedDay } from "../../../features/programme/use-asked-day.js";
 import { PROGRAMME_KINDS, useReloadAfterChanges } from "../../../features/programme/use-reload-after-changes.js";
 import {
   addChange,
@@ -25,6 +27,8 @@ import {
 } from "./programme-changes.js";
 import { SaveBar } from "./save-bar.js";
 import { SittingDialog } from "./sitting-dialog.js";
+import { SpeakerSteps } from "./speaker-steps.js";
+import { needsSpeakers, speakersPath, useSpeakerTools } from "./speaker-tools.js";
 import { whenAndWhere } from "../../../features/planning/when-and-where.js";
 import { Arrangement } from "../../../features/bilaterals/arrangement.js";
 
@@ -32,7 +36,7 @@ import { Arrangement } from "../../../features/bilaterals/arrangement.js";
  * The programme on the secretariat page. Changes are collected and saved in one step, so that two sittings can swap their rooms.
  * Until then they are a draft, which survives a reload.
  */
-export function ProgrammeEditor({ id }: { readonly id: string }) {
+export function ProgrammeEditor({ id, path }: { readonly id: string; readonly path: string }) {
   const [{ data, error, fetching }, execute] = useQuery({
     query: ProgrammePlanDocument,
     variables: { id, locale: locale() },
@@ -43,53 +47,50 @@ export function ProgrammeEditor({ id }: { readonly id: string }) {
   const plan = data?.conference;
   useReloadAfterChanges({ conference: plan, kinds: PROGRAMME_KINDS, reload, isLoading: fetching });
   if (!plan) return <LoadingContent error={error} retry={reload} />;
-  return <Editor plan={plan} reload={reload} />;
+  return path === "speakers" ? <SpeakerSteps plan={plan} reload={reload} /> : <Editor plan={plan} reload={reload} />;
 }
 
 function Editor({ plan, reload }: { readonly plan: Plan; readonly reload: () => void }) {
   const openDialog = useDialogs();
+  const times = useTimes();
+  const [, showDay] = useAskedDay();
   const action = useAction(ChangeProgrammeDocument);
-  const draft = useDraft(`programme ${plan.id}`);
-  const [isSaved, setSaved] = useState(false);
-  const stored = identifySaved(draft.text === "" ? [] : (JSON.parse(draft.text) as Change[]), plan);
-  const changes = rebaseChanges(stored, plan);
-  const write = (next: readonly Change[]): void => {
-    setSaved(false);
-    draft.write(next.length === 0 ? "" : JSON.stringify(next));
-  };
+  const { stored, changes, write, isSaved, setSaved } = useChanges(plan);
   const sittings = applyChanges(plan, changes, locale());
-  const edit = (sittingId: string | null): void =>
+  const edit = (change: Change, day: string | null): void =>
     openDialog((close) => (
       <SittingDialog
         plan={plan}
         sittings={sittings}
-        change={changeOf(plan, changes, sittingId)}
+        change={change}
+        day={day ?? plan.startsOn}
         onClose={close}
-        onChange={(changed) => write(changed.reduce(addChange, stored))}
+        onChange={(changed) => {
+          write(changed.reduce(addChange, stored));
+          const { startsAt } = changed[0]!.values;
+          showDay(startsAt && times.date(startsAt));
+        }}
         changeOf={(other) => changeOf(plan, changes, other)}
       />
     ));
+  const tools = {
+    ...useSpeakerTools(plan, reload),
+    ofDay: (date: string | null) => <DayTools plan={plan} onAdd={() => edit(newChange(null), date)} />,
+    ofEntry: (entry: Sitting) => (
+      <Extra
+        sitting={entry}
+        change={changes.find(({ id }) => id === entry.id)}
+        onEdit={() => edit(hasSitting(entry) ? changeOf(plan, changes, entry.id) : newChange(entry.id), null)}
+      />
+    ),
+  };
   return (
     <>
-      <fieldset disabled={action.isBusy}>
-        <Programme
-          conference={{ ...plan, sittings }}
-          extraOf={(sitting) => (
-            <Extra
-              sitting={sitting}
-              change={changes.find((one) => one.id === sitting.id)}
-              onEdit={() => edit(sitting.id)}
-            />
-          )}
-        >
-          <button type="button" className="button" onClick={() => edit(null)}>
-            {t("plan.add")}
-          </button>
+      <fieldset className="plan-programme" disabled={action.isBusy}>
+        <Programme conference={{ ...plan, sittings }} tools={tools}>
+          <Arrangement conferenceId={plan.id} programmeVersion={plan.programmeVersion} />
         </Programme>
       </fieldset>
-      <ErrorBoundary>
-        <Arrangement conferenceId={plan.id} programmeVersion={plan.programmeVersion} />
-      </ErrorBoundary>
       <SaveBar
         plan={plan}
         changes={changes}
@@ -108,6 +109,17 @@ function Editor({ plan, reload }: { readonly plan: Plan; readonly reload: () => 
   );
 }
 
+function useChanges(plan: Plan) {
+  const draft = useDraft(`programme ${plan.id}`);
+  const [isSaved, setSaved] = useState(false);
+  const stored = identifySaved(draft.text === "" ? [] : (JSON.parse(draft.text) as Change[]), plan);
+  const write = (next: readonly Change[]): void => {
+    setSaved(false);
+    draft.write(next.length === 0 ? "" : JSON.stringify(next));
+  };
+  return { stored, changes: rebaseChanges(stored, plan), write, isSaved, setSaved };
+}
+
 const NEW_SITTING: SittingValues = {
   roundTableId: null,
   kind: "MEETING",
@@ -120,16 +132,34 @@ const NEW_SITTING: SittingValues = {
   bilateralTables: 0,
 };
 
-/** Returns the change of a sitting, or one that does not change anything yet. Without an id, it adds a sitting. */
-function changeOf(plan: Plan, changes: readonly Change[], id: string | null): Change {
+const newChange = (roundTableId: string | null): Change => ({
+  id: `new ${idempotencyKey()}`,
+  seen: null,
+  values: { ...NEW_SITTING, roundTableId },
+});
+
+/** Returns the change of a sitting, or one that does not change anything yet. */
+function changeOf(plan: Plan, changes: readonly Change[], id: string): Change {
   const known = changes.find((one) => one.id === id);
   const sitting = plan.sittings.find((one) => one.id === id);
-  if (sitting) {
-    const seen = valuesOf(sitting, plan);
-    return { id: sitting.id, seen, values: known?.values ?? seen };
-  }
-  if (known) return known;
-  return { id: `new ${idempotencyKey()}`, seen: null, values: NEW_SITTING };
+  if (!sitting) return known ?? newChange(null);
+  const seen = valuesOf(sitting, plan);
+  return { id, seen, values: known?.values ?? seen };
+}
+
+function DayTools({ plan, onAdd }: { readonly plan: Plan; readonly onAdd: () => void }) {
+  return (
+    <>
+      {plan.roundTables.some(needsSpeakers) && (
+        <Link className="button" href={speakersPath(plan)}>
+          {t("speakerSteps.open")}
+        </Link>
+      )}
+      <button type="button" className="button" onClick={onAdd}>
+        {t("plan.add")}
+      </button>
+    </>
+  );
 }
 
 interface ExtraProps {
@@ -145,7 +175,7 @@ function Extra({ sitting, change, onEdit }: ExtraProps) {
     <>
       {change && <span className="state-mark is-unsaved">{t("plan.unsaved")}</span>}
       <button type="button" className="button is-small" onClick={onEdit}>
-        {t("plan.change")}
+        {t(hasSitting(sitting) ? "plan.change" : "plan.setTime")}
         <span className="unseen"> {sitting.title}</span>
       </button>
       {change?.changedByOthers && (

@@ -8,7 +8,7 @@ import { addDays, daysBetween, localTime, withOffset } from "../../../parts/date
 import { Dialog } from "../../../parts/dialog.js";
 import { LimitedInput } from "../../../parts/limited-field.js";
 import { Problem } from "../../../parts/problem.js";
-import type { Sitting } from "../../../features/programme/programme.js";
+import type { Sitting } from "../../../features/programme/entries.js";
 import type { Change, Plan, SittingValues } from "./programme-changes.js";
 import { TitleFields } from "../../../features/planning/title-fields.js";
 import { writeTitles } from "../../../features/planning/titles.js";
@@ -20,6 +20,8 @@ interface SittingDialogProps {
   /** All sittings as they will be after the changes. */
   readonly sittings: readonly Sitting[];
   readonly change: Change;
+  /** The day that is proposed if the sitting has no time. */
+  readonly day: string;
   /** Returns the change of another sitting, whose meeting room this one can take. */
   readonly changeOf: (id: string) => Change;
   readonly onChange: (changes: readonly Change[]) => void;
@@ -27,9 +29,9 @@ interface SittingDialogProps {
 }
 
 /** The fields of a sitting. The change is only remembered; the page saves all changes together. */
-export function SittingDialog({ plan, sittings, change, changeOf, onChange, onClose }: SittingDialogProps) {
+export function SittingDialog({ plan, sittings, change, day, changeOf, onChange, onClose }: SittingDialogProps) {
   const [values, setValues] = useState(change.values);
-  const [time, setTime] = useState(() => readTime(change.values, plan));
+  const [time, setTime] = useState(() => readTime(change.values, plan, day));
   const [swapWith, setSwapWith] = useState("");
   const [problem, setProblem] = useState<string | null>(null);
   const form = useId();
@@ -165,10 +167,10 @@ interface Time {
   readonly until: string;
 }
 
-function readTime({ startsAt, endsAt }: SittingValues, { timeZone, startsOn }: Plan): Time {
+function readTime({ startsAt, endsAt }: SittingValues, { timeZone }: Plan, day: string): Time {
   const start = startsAt === null ? null : localTime(startsAt, timeZone);
   const until = endsAt === null ? "" : localTime(endsAt, timeZone).time;
-  return { date: start?.date ?? startsOn, from: start?.time ?? "", until };
+  return { date: start?.date ?? day, from: start?.time ?? "", until };
 }
 
 /** A sitting that ends at an earlier time of day than it begins ends on the next day. */
