@@ -8,6 +8,7 @@ import { isStarter } from "../identity/starter-secrets.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { ListedCountry } from "./conference-import.types.js";
 import { MAX_LIST_LENGTH, MAX_LIST_PARTS, readCountryList } from "./read-country-list.rules.js";
+import { readListByRegion } from "./read-list-by-region.rules.js";
 
 /** What a person needs who writes a conference file. */
 @Resolver()
@@ -28,11 +29,21 @@ export class ConferenceImportResolver {
   })
   async readCountryList(
     @Arg("text", () => String, { description: "The list, with up to 40,000 characters and 2,000 names." }) text: string,
+    @Arg("regionNames", () => [String], {
+      nullable: true,
+      description:
+        "The names of the regions that you have already, up to 2,000. With this argument, also if it is empty, headings such as “Africa:” and a column of regions are read as regions and are not returned as names.",
+    })
+    regionNames: string[] | null | undefined,
     @Ctx() context: Context,
   ): Promise<ListedCountry[] | null> {
     const { isAdmin, accountId } = viewerOf(context);
     if (!isAdmin && !(await context.reader.read((tx) => isStarter(tx, accountId)))) return null;
+    if (regionNames && regionNames.length > MAX_LIST_PARTS)
+      rejectArgument("regionNames", `send at most ${MAX_LIST_PARTS} names.`);
     const limits = `a list can have ${MAX_LIST_LENGTH} characters and ${MAX_LIST_PARTS} names.`;
-    return readCountryList(text) ?? rejectArgument("text", limits);
+    return (
+      (regionNames ? readListByRegion(text, regionNames) : readCountryList(text)) ?? rejectArgument("text", limits)
+    );
   }
 }

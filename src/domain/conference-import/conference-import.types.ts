@@ -19,6 +19,17 @@ export class ListedCountry {
   countryCodes!: readonly string[];
   @Field(() => Boolean, { description: "Whether it certainly means one country. If not, ask the user." })
   isClear!: boolean;
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "The region under whose heading it stands: one of `regionNames`, or else as the list first spells it. Null without a heading, and without `regionNames`.",
+  })
+  regionName?: string | null;
+  @Field(() => String, {
+    nullable: true,
+    description: "The code of that region, if it is one of the `suggestedRegions` in any language; otherwise null.",
+  })
+  suggestedRegionCode?: string | null;
 }
 
 @ObjectType({ description: "Something in a valid conference file that probably needs attention." })
