@@ -2,7 +2,7 @@ import { type RefObject, useEffect, useRef, useState } from "react";
 import type { ConsequenceFieldsFragment, RoundTableNameFragment } from "../../api/generated/types.js";
 import { idempotencyKey } from "../../api/idempotency-key.js";
 import { list } from "../../messages/formats.js";
-import { t } from "../../messages/messages.js";
+import { isKey, t } from "../../messages/messages.js";
 import type { Outcome } from "../../parts/action.js";
 import { nameOfRoundTable } from "./effects.js";
 import type { Refusal } from "./field.js";
@@ -91,9 +91,15 @@ interface InTheWay {
 interface ErrorDetails {
   readonly field?: string;
   readonly objects?: readonly InTheWay[];
+  readonly localizedMessage?: unknown;
+  readonly character?: string | null;
+  readonly characterLimit?: number | null;
 }
 
-function refusalOf(outcome: Exclude<Outcome<unknown>, { kind: "done" }>, fieldNames: readonly string[]): Refusal {
+export function refusalOf(
+  outcome: Exclude<Outcome<unknown>, { kind: "done" }>,
+  fieldNames: readonly string[],
+): Refusal {
   if (outcome.kind === "unanswered") return { field: null, reason: "UNANSWERED", message: outcome.message };
   const { reason } = outcome;
   const { field: refused = "", objects = [] } = outcome.details as ErrorDetails;
@@ -103,6 +109,10 @@ function refusalOf(outcome: Exclude<Outcome<unknown>, { kind: "done" }>, fieldNa
     return { field: null, reason, message: t(key, { tables: list([...new Set(tables)]) }) };
   }
   const field = fieldNames.find((name) => `${refused}.`.startsWith(`${name}.`)) ?? null;
-  if (field === null) return { field, reason, message: outcome.message };
-  return { field, reason, message: reason === "VALUE_MISSING" ? t("change.missing") : outcome.message };
+  if (field !== null && reason === "VALUE_MISSING") return { field, reason, message: t("change.missing") };
+  // The server's sentence about a value is English, and names the fields of the API.
+  const { localizedMessage, character, characterLimit } = outcome.details as ErrorDetails;
+  const general = `refusal.${reason}`;
+  const isGeneral = reason.startsWith("VALUE") && !localizedMessage && !character && !characterLimit;
+  return { field, reason, message: isGeneral && isKey(general) ? t(general) : outcome.message };
 }

@@ -6,6 +6,7 @@ import { list } from "../../../messages/formats.js";
 import { type Key, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
+import { isBetweenSplits } from "../../../parts/round-table-state.js";
 import { useSend } from "../../../parts/use-send.js";
 import { OpenConference } from "../parts/open-conference.js";
 import type { Conference } from "../parts/types.js";
@@ -44,7 +45,7 @@ function CloseDialog({ onClose }: Closable) {
   const warning = (states: readonly RoundTableState[], title: Key, words: Key): Effect[] => {
     // Regions that wait for the next split close with the conference.
     const names = conference.roundTables
-      .filter(({ state, meetsOnlyInSplits }) => states.includes(state) && !(meetsOnlyInSplits && state === "SUSPENDED"))
+      .filter((roundTable) => states.includes(roundTable.state) && !isBetweenSplits(roundTable))
       .map((roundTable) => shortNameOf(roundTable, conference));
     return names.length > 0 ? [{ icon: "warning", title: t(title, { names: list(names) }), words: t(words) }] : [];
   };

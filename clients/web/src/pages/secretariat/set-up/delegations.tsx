@@ -8,7 +8,7 @@ import { AddDelegationDialog } from "./add-delegation-dialog.js";
 import { MoveDialog, NamesDialog, WithdrawDialog } from "./delegation-dialogs.js";
 import { DialogButton } from "./dialog-button.js";
 import { DelegationSeatsDialog } from "./seat-dialogs.js";
-import { type Delegation, nameOfRegion, type Region, shortNameOf, useStructure } from "./structure.js";
+import { type Delegation, nameOfRegion, nameOfSeats, type Region, useStructure } from "./structure.js";
 
 const PAGE = 12;
 
@@ -135,7 +135,7 @@ function Row({ delegation }: OfDelegation) {
       </th>
       <td data-label={t("form.region")}>{region && <bdi>{nameOfRegion(region)}</bdi>}</td>
       <td data-label={t("seats.title")} className="quiet">
-        {places.length > 0 ? places.map((one) => shortNameOf(one, conference)).join(" · ") : t("seats.hasNot")}
+        {places.length > 0 ? nameOfSeats(places, conference) : t("seats.hasNot")}
       </td>
       <td data-label={t("people.title")} className="number">
         {number(peopleOf(delegation).length)}

@@ -2,6 +2,7 @@ import { Link } from "wouter";
 import { StructureAgendaDocument } from "../../../api/generated/structure.js";
 import { locale, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
+import { isBetweenSplits, stateLabelOf } from "../../../parts/round-table-state.js";
 import { useTimes } from "../../../parts/app-context.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
@@ -47,7 +48,8 @@ interface OfRoundTable {
   readonly roundTable: RoundTable;
 }
 
-function Facts({ roundTable: { id, kind, state, startsAt, quorum } }: OfRoundTable) {
+function Facts({ roundTable }: OfRoundTable) {
+  const { id, kind, state, startsAt, quorum } = roundTable;
   const { conference, seats } = useStructure();
   const times = useTimes();
   const size = t("place.size", { count: seats.get(id)?.size ?? 0, quorum: quorum.requiredCount });
@@ -58,8 +60,8 @@ function Facts({ roundTable: { id, kind, state, startsAt, quorum } }: OfRoundTab
   ];
   return (
     <p>
-      <span className="state-mark" data-state={state}>
-        {enumLabel("tableState", state)}
+      <span className="state-mark" data-state={isBetweenSplits(roundTable) ? "CLOSED" : state}>
+        {stateLabelOf(roundTable)}
       </span>{" "}
       <span className="quiet">{facts.filter(Boolean).join(" · ")}</span>
     </p>

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { stateLabelOf } from "../../../parts/round-table-state.js";
 import { Icon } from "../../../parts/icon.js";
 import { DialogButton } from "./dialog-button.js";
 import { PlaceDialog } from "./place-dialog.js";
@@ -14,9 +14,10 @@ export function Places() {
   const { regions, roundTables } = conference;
   const bare = regions.filter(({ id }) => !roundTables.some(({ region }) => region?.id === id));
   const title = t(regions.length > 0 ? "place.title" : "stage.roundTables");
-  const describe = ({ id, state, quorum }: RoundTable): string => {
+  const describe = (roundTable: RoundTable): string => {
+    const { id, state, quorum } = roundTable;
     const size = t("place.size", { count: seats.get(id)?.size ?? 0, quorum: quorum.requiredCount });
-    return state === "SCHEDULED" ? size : `${size} · ${enumLabel("tableState", state)}`;
+    return state === "SCHEDULED" ? size : `${size} · ${stateLabelOf(roundTable)}`;
   };
   return (
     <section aria-label={title}>

@@ -1,6 +1,6 @@
 import { createContext, use } from "react";
 import type { Locale, SecretariatSetUpQuery, StructureDelegationsQuery } from "../../../api/generated/types.js";
-import { language, locale } from "../../../messages/messages.js";
+import { language, locale, t } from "../../../messages/messages.js";
 
 export type SetUpConference = NonNullable<SecretariatSetUpQuery["conference"]>;
 export type RoundTable = SetUpConference["roundTables"][number];
@@ -54,6 +54,13 @@ export function nameOfRegion({ names }: Region, wanted: Locale = locale()): stri
 export function shortNameOf(roundTable: RoundTable, { regions }: SetUpConference): string {
   const region = regions.find(({ id }) => id === roundTable.region?.id);
   return region ? nameOfRegion(region) : titleOf(roundTable);
+}
+
+/** Names the round tables at which a delegation sits. Panels have long titles and often seat everybody, so they are counted. */
+export function nameOfSeats(places: readonly RoundTable[], conference: SetUpConference): string {
+  const count = places.filter(({ kind }) => kind === "PANEL").length;
+  const named = places.filter(({ kind }) => kind !== "PANEL").map((one) => shortNameOf(one, conference));
+  return [...named, ...(count > 0 ? [t("seats.panels", { count })] : [])].join(" · ");
 }
 
 /** Whether a delegation can get a seat at a round table. Members sit at that of no other region. */
