@@ -2,8 +2,9 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import {
   addDelegation,
-  addList,
+  addRegion,
   removeRegion,
+  renameRegion,
   takeOverAgendas,
 } from "../../clients/web/src/pages/secretariat/new-conference/changes.js";
 import {
@@ -13,17 +14,25 @@ import {
   placeProblems,
   toConferenceFile,
 } from "../../clients/web/src/pages/secretariat/new-conference/conference-draft.js";
+import {
+  addList,
+  addSuggestedRegions,
+  countChanges,
+} from "../../clients/web/src/pages/secretariat/new-conference/place-countries.js";
 import { withOffset } from "../../clients/web/src/parts/dates.js";
 import { emptyStart, regionalTemplate } from "../../clients/web/src/pages/secretariat/new-conference/template.js";
 import { readConferenceFile } from "../../src/domain/conference-import/file/conference-file.rules.js";
+import { readListByRegion } from "../../src/domain/conference-import/read-list-by-region.rules.js";
+import { SUGGESTED_REGIONS } from "../../src/domain/conference/suggested-regions.rules.js";
 
 const data = (path: string): any => JSON.parse(readFileSync(new URL(`../../data/${path}`, import.meta.url), "utf8"));
 const STAFF = { secretariat: "Secretariat", credentialsOfficer: "Officer", facilitator: "Facilitator" };
+const PLACING = { suggested: SUGGESTED_REGIONS, language: "fr", facilitator: "Facilitator" } as const;
 const check = (draft: ConferenceDraft) => readConferenceFile(JSON.stringify(toConferenceFile(draft)));
 
 /** A filled-in template. */
 function template(): ConferenceDraft {
-  const draft = regionalTemplate(STAFF, "2027-01-10", "Africa/Lusaka");
+  const draft = regionalTemplate(STAFF, "2027-01-10", "Africa/Lusaka", SUGGESTED_REGIONS);
   const conference = { ...draft.conference, title: "Meeting on Borders", city: "Lusaka" };
   return { ...draft, series: { code: "BORDER", title: "" }, conference };
 }
@@ -94,7 +103,7 @@ describe("the form for a new conference", () => {
   it("adds each pasted country once, moves known ones to the chosen region, and keeps unclear names", () => {
     const clear = ["SI", "HU", "SI"].map((code) => ({ text: code, countryCodes: [code], isClear: true }));
     const korea = { text: "Korea", countryCodes: ["KP", "KR"] };
-    const draft = addList(nextEdition(EDITION, STAFF), [...clear, { ...korea, isClear: false }], "UPSTREAM");
+    const draft = addList(nextEdition(EDITION, STAFF), [...clear, { ...korea, isClear: false }], "UPSTREAM", PLACING);
     const upstream = draft.delegations.filter(({ region }) => region === "UPSTREAM");
     expect(upstream.map(({ country }) => country)).toEqual(["SI", "AT", "HU"]);
     expect(draft.unclearNames).toEqual([{ ...korea, region: "UPSTREAM" }]);
@@ -174,5 +183,72 @@ describe("the form for a new conference", () => {
     ["2026-07-01", "09:00", "Asia/Kathmandu", "2026-07-01T09:00:00+05:45"],
   ])("writes %s %s in %s as %s", (date, time, timeZone, expected) => {
     expect(withOffset(date, time, timeZone)).toBe(expected);
+  });
+});
+
+describe("the regions of a new conference", () => {
+  const start = emptyStart(STAFF, "2027-01-10", "Europe/Paris", "fr");
+  const empty: ConferenceDraft = {
+    ...start,
+    series: { code: "CHEFS", title: "" },
+    conference: { ...start.conference, title: "Chefs", city: "Lyon", workingLanguages: ["ar", "en", "fr", "es"] },
+  };
+  const paste = (draft: ConferenceDraft, text: string): ConferenceDraft => {
+    const regionNames = draft.regions.flatMap(({ names }) => Object.values(names));
+    return addList(draft, readListByRegion(text, regionNames)!, "", PLACING);
+  };
+  const regionsOf = ({ delegations }: ConferenceDraft) =>
+    Object.fromEntries(delegations.map(({ country, region }) => [country, region]));
+  const tablesOf = ({ roundTables }: ConferenceDraft): string[] => roundTables.map(({ code }) => code);
+
+  it("take their usual countries, pasted before or after, and get a round table unless they are empty", () => {
+    const few = paste(empty, "France, Peru");
+    expect(few.regions).toEqual([]);
+    const draft = paste(addSuggestedRegions(few, PLACING), "Kenya\nEurope:\nEgypt");
+    expect(regionsOf(draft)).toEqual({ FR: "EUROPE", PE: "AMERICAS", KE: "AFRICA", EG: "EUROPE" });
+    expect(regionsOf(paste(draft, "Egypt"))).toEqual(regionsOf(draft));
+    expect(tablesOf(draft)).toEqual(["PLEN", "AFR", "AME", "EUR"]);
+    expect(tablesOf(paste(draft, "Europe: Kenya"))).toEqual(["PLEN", "AME", "EUR"]);
+    expect(check(draft)).toMatchObject({ ok: true });
+  });
+
+  it("are the suggested ones for a list from the whole world", () => {
+    const draft = paste(empty, SUGGESTED_REGIONS.flatMap(({ countryCodes }) => countryCodes.slice(0, 3)).join());
+    expect(tablesOf(draft)).toEqual(["PLEN", "AFR", "AME", "ASP", "EUR", "MENA"]);
+  });
+
+  it("come from the headings of a list, which counts the countries that it moves", () => {
+    const text = "AFRICA\nKenya\nTansania\nAmont :\nAutriche\nSuisse\nPartenaires :\nEuropol\nInterpol";
+    const before = paste(empty, "Kenya, Autriche");
+    const draft = paste(before, text);
+    expect(draft.regions).toEqual([
+      { code: "AFRICA", names: SUGGESTED_REGIONS[0]!.names },
+      { code: "REGION_1", names: { fr: "Amont" } },
+    ]);
+    expect(draft.unclearNames!.map(({ region }) => region)).toEqual(["AFRICA", "", ""]);
+    const names = readListByRegion(text, [])!;
+    expect(countChanges(before, draft, names)).toEqual({ added: 1, moved: 2, known: 0, unclear: 3 });
+    expect(countChanges(draft, paste(draft, text), names)).toEqual({ added: 0, moved: 0, known: 3, unclear: 3 });
+  });
+
+  it("need one name, which stands in for the other languages and names the round table", () => {
+    const draft = renameRegion(paste(empty, "Amont :\nAutriche"), 0, { fr: "Source", es: "Fuente", en: " " });
+    expect(check(draft)).toMatchObject({
+      ok: true,
+      file: {
+        regions: [{ names: { ar: "Source", en: "Source", fr: "Source", es: "Fuente" } }],
+        roundTables: [{}, { title: "Source", titles: { es: "Fuente" } }],
+      },
+    });
+  });
+
+  it("have one problem without a name, at the field of the page's language", () => {
+    const draft = addRegion(empty, { fr: "" });
+    const { problems } = check(draft) as any;
+    const placed = placeProblems(
+      draft,
+      problems.map(({ pointer, message }: any) => ({ path: pointer, message })),
+    );
+    expect(placed.map(({ path }) => path)).toEqual(["/regions/0/names/fr"]);
   });
 });

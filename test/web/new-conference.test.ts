@@ -8,11 +8,23 @@ import {
   describeInBrowser,
   expectAccessible,
   expectNoSidewaysScroll,
+  expectText,
   expectValue,
   openBrowsers,
 } from "./environment.js";
+import { createConference } from "./new-conference-page.js";
 
 const LIST = ["Country,Name,Function", "Zambia,Chanda Mulenga,Head", "Kenya,Wanjiru Kamau,Head"].join("\n");
+
+/** Runs in the page. Returns the fields and warnings that lie under the button that continues, at the top of the page. */
+const COVERED_BY_BUTTON = `{
+  scrollTo(0, 0);
+  const button = document.querySelector(".making-next").getBoundingClientRect();
+  const isCovered = ({ top, bottom }) => top < button.bottom && bottom > button.top;
+  [...document.querySelectorAll(".making-form > :not(.making-next)")]
+    .filter((part) => isCovered(part.getBoundingClientRect()))
+    .map((part) => part.innerText);
+}`;
 
 /** Everything that a secretariat does before a conference, on a server whose database has none. */
 describeInBrowser("a new conference", () => {
@@ -79,8 +91,6 @@ describeInBrowser("a new conference", () => {
 
   it("lets the administrator change delegations, round tables, agendas and rules", async () => {
     await administrator.getByRole("heading", { name: "Delegations" }).waitFor();
-    const bottom = 'document.querySelector(".making-next").getBoundingClientRect().bottom <= innerHeight';
-    expect(await administrator.evaluate(bottom)).toBe(true); // although the list of delegations is long
     await administrator.getByLabel("Search").fill("zambia");
     const zambia = administrator.getByLabel("Region of Zambia");
     await expectValue(() => zambia.inputValue(), "AFRICA");
@@ -89,8 +99,6 @@ describeInBrowser("a new conference", () => {
     await administrator.getByText("The round table of the region is removed too (no agenda yet).").waitFor();
     await administrator.getByRole("dialog").getByRole("button", { name: "Back" }).click();
     await expectValue(() => zambia.inputValue(), "AFRICA");
-    // In a window that shows the whole step, the button that stays in view covers no field.
-    await administrator.setViewportSize({ width: 1280, height: 2400 });
     await expectAccessible(administrator, "the delegations of a new conference");
     await administrator.locator("summary", { hasText: "Add a delegation" }).click();
     await administrator.getByLabel("Organisation, as an observer").fill("Customs Union");
@@ -107,7 +115,6 @@ describeInBrowser("a new conference", () => {
     await expectValue(() => africa.getByLabel("Item 1", { exact: true }).inputValue(), "Mobile teams");
     await administrator.getByRole("button", { name: "Panel", exact: true }).click();
     const panel = administrator.locator("details", { hasText: "Panel" });
-    await panel.locator("summary").click();
     await panel.getByLabel("All members have a seat").uncheck();
     for (const name of ["Angola", "Peru", "Customs Union"]) await panel.getByLabel(name).check();
     await expectAccessible(administrator, "the round tables of a new conference");
@@ -188,5 +195,87 @@ describeInBrowser("a new conference", () => {
     const warning = page.getByRole("listitem").filter({ hasText: "“Meeting on Borders” is called “Border Council”" });
     await warning.getByRole("button", { name: "Go to: Conference" }).click();
     await expectValue(() => page.evaluate("document.activeElement.dataset.path"), "/series/title");
+  });
+});
+
+describeInBrowser("a new conference with regions", () => {
+  let server: OpenServer;
+  let browsers: Browsers;
+  beforeAll(async () => {
+    server = await openServer();
+    browsers = await openBrowsers(new URL(server.url).origin);
+  });
+  afterAll(() => browsers?.close());
+  afterAll(() => server?.close());
+
+  it("leads by its filled button from the empty home page to the overview of 145 countries", async () => {
+    const { page } = await browsers.visit(server.adminCode, "/");
+    const [firstDay, lastDay] = [90, 92].map((days) =>
+      new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10),
+    );
+    const countries = await createConference(page, {
+      title: "Heads",
+      city: "Lyon",
+      firstDay: firstDay!,
+      lastDay: lastDay!,
+    });
+    await page.getByRole("heading", { level: 1 }).waitFor();
+    const members = await server.sql(`SELECT d.country_code || ' ' || (r.names ->> 'en') AS member
+      FROM delegation d JOIN region r ON r.id = d.region_id`);
+    expect(members.map(({ member }) => member).sort()).toEqual(
+      countries.map(({ code, region }) => `${code} ${region}`).sort(),
+    );
+    const tables = await server.sql(`SELECT t.code || ' ' || count(*) AS seats
+      FROM round_table t JOIN seat s ON s.round_table_id = t.id GROUP BY t.code ORDER BY 1`);
+    expect(tables.map(({ seats }) => seats).join()).toBe("AFR 40,AME 25,ASP 30,EUR 35,MENA 15,PANE 145,PLEN 145");
+    await page.goto(page.url().replace(/(\/overview)?$/, "/set-up"));
+    await expectText(page.getByRole("row").nth(1), /Plenary · Middle East and North Africa · 1 panel/);
+  });
+
+  it("offers five regions and reads headings on a phone, in Arabic and by keyboard", async () => {
+    const { page } = await browsers.visit(server.adminCode, "/conference/new", {
+      language: "ar",
+      width: 360,
+      height: 740,
+    });
+    const field = (path: string) => page.locator(`[data-path="${path}"]`);
+    const press = (name: string): Promise<void> => page.getByRole("button", { name }).press("Enter");
+    const expectUsable = async (where: string): Promise<void> => {
+      await expectAccessible(page, where);
+      await expectNoSidewaysScroll(page, where);
+      expect([where, await page.evaluate(COVERED_BY_BUTTON)]).toEqual([where, []]);
+    };
+    await field("/conference/title").fill("لجنة الأنهار");
+    await field("/conference/city").fill("تونس");
+    await field("/series/code").fill("RIVERS");
+    for (const box of await page.locator(".form-ticks input:not(:checked)").elementHandles()) await box.press("Space");
+    await field("/series/code").press("Enter");
+    await field("/pastedList").fill("كينيا، فرنسا، مصر");
+    await expectUsable("the offer of regions");
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await page.getByText("أُضيفت: 3.").waitFor();
+    await press("استخدام هذه المناطق الخمس");
+    await field("/pastedList").fill("حوض النيل:\r\n• مصر\r\n• كينيا\r\n• تنزانياا\r\n\r\nأوروبا (1)\r\n• فرنسا");
+    await press("إضافة هذه البلدان");
+    await page.getByText(/^نُقلت إلى منطقتها: 2\. موجودة من قبل: 1\. غير واضحة: 1\..*حوض النيل/).waitFor();
+    await page.locator(".form-more > summary").first().press("Enter");
+    await press("إضافة منطقة");
+    await page.locator(".making-next").press("Enter");
+    await expectValue(() => page.evaluate("document.activeElement.dataset.path"), "/regions/6/names/ar");
+    expect(await page.locator("[aria-invalid=true]").count()).toBe(1);
+    await expectUsable("a region without a name");
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.locator(".form-region summary").last().press("Enter");
+    await expectUsable("a region without a name on a laptop");
+    const unnamed = page.locator(".form-region").last();
+    const tops = [unnamed.getByRole("textbox").first(), unnamed.getByRole("button")].map((one) => one.boundingBox());
+    expect(new Set((await Promise.all(tops)).map((box) => box!.y)).size).toBe(1);
+    await page.setViewportSize({ width: 360, height: 740 });
+    await field("/regions/6/names/ar").fill("الجزر");
+    await page.locator(".form-questions button").last().press("Enter");
+    await page.locator(".making-next").press("Enter");
+    await page.locator(".form-more > summary", { hasText: "حوض النيل" }).press("Enter");
+    await expectUsable("the round tables of the regions");
   });
 });

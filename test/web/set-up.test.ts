@@ -44,8 +44,7 @@ describeInBrowser("the set-up of a conference", () => {
       await press(page, "Continue to delegations");
       await page.getByText("No regions").click();
       await press(page, "Add a region");
-      await page.getByLabel("English", { exact: true }).fill("Great Lakes");
-      await page.getByLabel("French", { exact: true }).fill("Grands Lacs");
+      await page.getByLabel("Name of region 1").fill("Great Lakes");
     });
 
     await step("no pasted name is guessed or lost", async () => {
@@ -56,11 +55,9 @@ describeInBrowser("the set-up of a conference", () => {
       await press(page, "Continue to round tables");
       await page.getByText("Press “Add these countries” first").waitFor();
       await press(page, "Add these countries");
-      await page.getByText("Added: 3. Already there: 0. Not clear: 4.").waitFor();
+      await page.getByText("Added: 3. Not clear: 4.").waitFor();
       await press(page, "Continue to round tables");
       await expectValue(() => page.evaluate("document.activeElement.dataset.path"), "/unclearNames");
-      // In a window that shows the whole step, the button that stays in view covers no field.
-      await page.setViewportSize({ width: 1280, height: 2400 });
       await expectAccessible(page, "questions about a list of countries");
       await page.setViewportSize({ width: 360, height: 800 });
       await expectNoSidewaysScroll(page, "questions about a list of countries");
@@ -77,6 +74,9 @@ describeInBrowser("the set-up of a conference", () => {
       await expectTexts(page.locator(".form-delegations bdi"), [...names, "United Republic of Tanzania"]);
       await expectText(page.getByLabel("Region of United Republic of Tanzania").locator(":checked"), "Great Lakes");
       await page.getByLabel("Examine credentials").check();
+      await press(page, "Continue to round tables");
+      await page.locator("summary", { hasText: /Great Lakes.*no agenda yet/ }).click();
+      await press(page, "Remove this round table Great Lakes");
     });
 
     await step("a warning leads to its field, and after the import to its page", async () => {

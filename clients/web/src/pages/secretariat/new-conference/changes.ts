@@ -3,10 +3,11 @@ import type {
   ConferenceDraft,
   Delegation,
   DraftRoundTable,
+  LanguageTag,
   Names,
   Region,
-  UnclearName,
 } from "./conference-draft.js";
+import { TABLE_CODES } from "./template.js";
 
 /** Returns a list with one item replaced. */
 export const replaceAt = <Item>(items: readonly Item[], index: number, item: Item): Item[] =>
@@ -34,30 +35,6 @@ export function addDelegation(
       one.kind === "PLENARY" ? { ...one, observers: [...one.observers, ref] } : one,
     ),
   };
-}
-
-/** Adds countries as members of a region, or of none. A member that is there already moves to the region. */
-export function addCountries(draft: ConferenceDraft, countries: readonly string[], wanted: string): ConferenceDraft {
-  const region = draft.regions.some(({ code }) => code === wanted) ? wanted : "";
-  return countries.reduce((changed, country) => {
-    const index = changed.delegations.findIndex((one) => one.country === country);
-    const known = changed.delegations[index];
-    if (!known) return addDelegation(changed, { country, region });
-    const moves = region !== "" && known.kind === "MEMBER" && known.region !== region;
-    return moves ? changeRegion(changed, index, region) : changed;
-  }, draft);
-}
-
-/** Adds the countries that a pasted list certainly means, and keeps its other names as questions. */
-export function addList(
-  draft: ConferenceDraft,
-  names: readonly (Omit<UnclearName, "region"> & { readonly isClear: boolean })[],
-  region: string,
-): ConferenceDraft {
-  const clear = names.flatMap(({ isClear, countryCodes }) => (isClear ? countryCodes : []));
-  const unclear = new Map(draft.unclearNames?.map((name) => [name.text, name]));
-  for (const { text, countryCodes, isClear } of names) if (!isClear) unclear.set(text, { text, countryCodes, region });
-  return { ...addCountries(draft, clear, region), unclearNames: [...unclear.values()] };
 }
 
 export const removeAllDelegations = (draft: ConferenceDraft): ConferenceDraft =>
@@ -92,9 +69,24 @@ export function changeRegion(draft: ConferenceDraft, index: number, region: stri
   };
 }
 
-export function addRegion(draft: ConferenceDraft): ConferenceDraft {
+/** Adds a region with a name in one language, as the last one. */
+export function addRegion(draft: ConferenceDraft, names: Names): ConferenceDraft {
   const code = unused("REGION_", new Set(draft.regions.map((one) => one.code)));
-  return { ...draft, regions: [...draft.regions, { code, names: {} }] };
+  return { ...draft, regions: [...draft.regions, { code, names }] };
+}
+
+/** Changes the names of a region. Its round table follows, unless it has a title of its own. */
+export function renameRegion(draft: ConferenceDraft, index: number, names: Names): ConferenceDraft {
+  const region = draft.regions[index]!;
+  const follow = (roundTable: DraftRoundTable): DraftRoundTable => {
+    const tag = (Object.keys(region.names) as LanguageTag[]).find((one) => region.names[one] === roundTable.title);
+    return tag ? { ...roundTable, title: names[tag] ?? "", titles: names } : roundTable;
+  };
+  return {
+    ...draft,
+    regions: replaceAt(draft.regions, index, { ...region, names }),
+    roundTables: draft.roundTables.map((one) => (one.region === region.code ? follow(one) : one)),
+  };
 }
 
 /** Removes a region with its round table. Its members remain, without a region. */
@@ -115,7 +107,7 @@ export function addRoundTable(
 ): ConferenceDraft {
   const codes = new Set(draft.roundTables.map((one) => one.code));
   const initials = (region ? title.toUpperCase() : kind).replaceAll(/[^A-Z]/g, "").slice(0, 4);
-  const stem = initials.length < 2 ? "REG" : initials;
+  const stem = TABLE_CODES[region?.code ?? ""] ?? (initials.length < 2 ? "REG" : initials);
   const letters = ["", ..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"];
   const code = letters.map((letter) => stem + letter).find((one) => !codes.has(one)) ?? "";
   const titles: Names = region?.names ?? {};

@@ -17,6 +17,11 @@ export interface Region {
   readonly names: Names;
 }
 
+/** One of the regions that a split suggests, with the countries that usually belong to it. */
+export interface SuggestedRegion extends Region {
+  readonly countryCodes: readonly string[];
+}
+
 /** A delegation, as in the conference file. Its people are enrolled later. */
 export interface Delegation {
   readonly ref: string;
@@ -170,16 +175,24 @@ export function toConferenceFile(form: ConferenceDraft) {
     series: { ...series, title: series.title || conference.title || "?" },
     conference,
     ruleSet,
-    regions: regions.map(({ code, names }) => ({ code, names: { ...missingNames(conference), ...names } })),
+    regions: regions.map(({ code, names }) => ({ code, names: inAllLanguages(names, conference) })),
     delegations: delegations.map((one) => ({ ...one, delegates: [] })),
     staff: staffOf(draft),
     roundTables: roundTables.map((one) => roundTableOf(one, draft)),
   };
 }
 
-/** Returns an empty name in each working language, so that the server reports a missing name at its own path. */
-const missingNames = ({ workingLanguages }: Conference): Names =>
-  Object.fromEntries(workingLanguages.map((tag) => [tag, ""]));
+/** The file needs a name in each working language, so those without one get the name that exists. */
+function inAllLanguages(names: Names, { workingLanguages }: Conference): Names {
+  const source = names[sourceLanguage(names)] ?? "";
+  return Object.fromEntries([...workingLanguages.map((tag) => [tag, source] as const), ...typedNames(names)]);
+}
+
+/** Returns the language whose name stands in for the missing ones. */
+const sourceLanguage = (names: Names): LanguageTag =>
+  names.en?.trim() ? "en" : ((typedNames(names)[0]?.[0] ?? Object.keys(names)[0] ?? "en") as LanguageTag);
+
+const typedNames = (names: Names): [string, string][] => Object.entries(names).filter(([, name]) => name.trim() !== "");
 
 function staffOf({ conference, secretariat, credentialsOfficer, roundTables }: ConferenceDraft) {
   const chairOf = (roundTable: string) => ({ role: "FACILITATOR", roundTable });
@@ -202,7 +215,7 @@ function roundTableOf(roundTable: DraftRoundTable, { conference, delegations }: 
   const { startsOn, timeZone, workingLanguages } = conference;
   // Translations must be in working languages.
   const inLanguages = (names: Names = {}): Names =>
-    Object.fromEntries(Object.entries(names).filter(([tag]) => workingLanguages.includes(tag as LanguageTag)));
+    Object.fromEntries(typedNames(names).filter(([tag]) => workingLanguages.includes(tag as LanguageTag)));
   const seated = members ?? delegations.filter((one) => belongsTo(one, roundTable)).map(({ ref }) => ref);
   const all = kind === "REGIONAL" ? "REGION" : "ALL";
   return {
@@ -236,8 +249,11 @@ export function placeProblems(
   problems: readonly { readonly path: string; readonly message: string }[],
 ): Problem[] {
   const staff = staffOf(draft);
-  return problems.map(({ path, message }) => {
-    const [, part, index] = path.split("/");
+  const placed = problems.map(({ path, message }): Problem => {
+    const [, part, index, key, tag] = path.split("/");
+    const names = part === "regions" && key === "names" && draft.regions[Number(index)]?.names;
+    if (names && !names[tag as LanguageTag]?.trim())
+      return { message, step: "delegations", path: `/regions/${index}/names/${sourceLanguage(names)}` };
     if (part !== "staff") return { message, step: STEP_OF[part ?? ""] ?? "check", path };
     const ref = staff[Number(index)]?.ref;
     const place = draft.roundTables.findIndex((one) => ref === `facilitator-${one.ref}`);
@@ -245,6 +261,7 @@ export function placeProblems(
     const field = ref === "credentials-officer" ? "/credentialsOfficer" : "/secretariat";
     return { message, step: "delegations", path: field };
   });
+  return [...new Map(placed.map((problem) => [problem.path + problem.message, problem])).values()];
 }
 
 const STEP_OF: Readonly<Record<string, Step>> = {

@@ -1,6 +1,7 @@
 import { createContext, type ReactNode, use, useId } from "react";
-import { t } from "../../../messages/messages.js";
-import type { ConferenceDraft, Problem } from "./conference-draft.js";
+import { language, t } from "../../../messages/messages.js";
+import type { ConferenceDraft, Problem, SuggestedRegion } from "./conference-draft.js";
+import type { Placing } from "./place-countries.js";
 import { dateIn } from "../../../parts/dates.js";
 
 interface Form {
@@ -8,6 +9,7 @@ interface Form {
   readonly problems: readonly Problem[];
   /** The names of countries by code, in the current language. */
   readonly countries: ReadonlyMap<string, string>;
+  readonly suggested: readonly SuggestedRegion[];
   /**
    * Changes the form. `path` is the field that the user changes: its problems disappear. Without it all of them do, because
    * their paths may have changed.
@@ -22,6 +24,10 @@ export function useForm(): Form {
   const form = use(FormContext);
   if (!form) throw new Error("useForm() needs a FormProvider.");
   return form;
+}
+
+export function usePlacing(): Placing {
+  return { suggested: useForm().suggested, language: language(), facilitator: t("role.FACILITATOR") };
 }
 
 /** Whether a problem is at a field or inside of it. */
@@ -61,10 +67,12 @@ interface TextFieldProps {
   readonly type?: "text" | "date" | "time" | "number";
   readonly hint?: string | undefined;
   readonly isLabelHidden?: boolean;
+  readonly placeholder?: string;
 }
 
 /** A field for a text, a number, a date or a time of day. */
-export function TextField({ path, label, value, onChange, type = "text", hint, isLabelHidden }: TextFieldProps) {
+export function TextField(props: TextFieldProps) {
+  const { path, label, value, onChange, type = "text", hint, isLabelHidden, placeholder } = props;
   const { change } = useForm();
   const [attributes, problem] = useField(path, (type === "date" ? dateIn(value) : value) === "");
   const id = useId();
@@ -81,6 +89,7 @@ export function TextField({ path, label, value, onChange, type = "text", hint, i
         type={type}
         dir={type === "text" ? "auto" : undefined}
         value={value}
+        placeholder={placeholder}
         autoComplete="off"
         onChange={({ target }) => change(onChange(target.value), path)}
       />

@@ -1,16 +1,17 @@
 import "./new-conference.css";
 import { type FormEvent, useEffect, useMemo, useRef } from "react";
 import { SecretariatNewConferenceDocument } from "../../../api/generated/secretariat.js";
+import { OfferedRegionsDocument } from "../../../api/generated/set-up.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { locale, t } from "../../../messages/messages.js";
 import { causeOf } from "../../../parts/failure.js";
 import { Imported } from "./imported.js";
 import { type Preview, useConferenceImport } from "./use-conference-import.js";
 import { CheckStep } from "./check-step.js";
-import { type Edition, type Step, STEPS, toConferenceFile } from "./conference-draft.js";
+import { type Edition, type Step, STEPS, type SuggestedRegion, toConferenceFile } from "./conference-draft.js";
 import { ConferenceStep } from "./conference-step.js";
 import { DelegationsStep } from "./delegations-step.js";
-import { FormProvider } from "./form-context.js";
+import { FormProvider, useForm } from "./form-context.js";
 import { RoundTablesStep } from "./round-tables-step.js";
 import { RulesStep } from "./rules-step.js";
 import { Stages } from "./stages.js";
@@ -23,17 +24,29 @@ export function NewConference() {
   const [{ data, error }] = useQuery({ query: SecretariatNewConferenceDocument, variables: { locale: locale() } });
   const editions = useMemo(() => data?.lastEditions?.map((file) => JSON.parse(file) as Edition), [data]);
   const countries = useMemo(() => new Map(data?.countries.map(({ code, name }) => [code, name])), [data]);
-  if (!editions) return <p role="status">{error ? causeOf(error) : t("page.loading")}</p>;
-  return <Form editions={editions} countries={countries} />;
+  const [offer] = useQuery({ query: OfferedRegionsDocument });
+  const suggested = useMemo(
+    () =>
+      offer.data?.suggestedRegions.map(({ code, names, countryCodes }) => ({
+        code,
+        names: Object.fromEntries(names.map((one) => [one.locale.toLowerCase(), one.name])),
+        countryCodes,
+      })),
+    [offer.data],
+  );
+  const failure = error ?? offer.error;
+  if (!editions || !suggested) return <p role="status">{failure ? causeOf(failure) : t("page.loading")}</p>;
+  return <Form editions={editions} countries={countries} suggested={suggested} />;
 }
 
 interface FormProps {
   readonly editions: readonly Edition[];
   readonly countries: ReadonlyMap<string, string>;
+  readonly suggested: readonly SuggestedRegion[];
 }
 
-function Form({ editions, countries }: FormProps) {
-  const form = useConferenceDraft(editions);
+function Form({ editions, countries, suggested }: FormProps) {
+  const form = useConferenceDraft(editions, suggested);
   const { draft, step, edition } = form;
   const importing = useConferenceImport();
   const file = useMemo(() => JSON.stringify(toConferenceFile(draft)), [draft]);
@@ -74,7 +87,7 @@ function Form({ editions, countries }: FormProps) {
     forget();
   };
   return (
-    <FormProvider value={{ draft, problems, countries, change }}>
+    <FormProvider value={{ draft, problems, countries, suggested, change }}>
       <div className="making">
         <Stages step={step} problems={problems} onOpen={open} />
         <form className="making-form" ref={element} onSubmit={(event) => void proceed(event)} noValidate>
@@ -103,10 +116,17 @@ function Form({ editions, countries }: FormProps) {
 }
 
 function NextButton({ step, isDisabled }: { readonly step: Step; readonly isDisabled: boolean }) {
+  const { pastedList = "" } = useForm().draft;
   const next = STEPS[STEPS.indexOf(step) + 1];
   if (next === undefined || next === "conference") return null;
+  // Adding a pasted list comes first, and has the filled button.
+  const isNext = step !== "delegations" || pastedList.trim() === "";
   return (
-    <button type="submit" className="button is-main making-next" disabled={isDisabled}>
+    <button
+      type="submit"
+      className={isNext ? "button is-main making-next" : "button making-next"}
+      disabled={isDisabled}
+    >
       {t(`form.to.${next}`)}
     </button>
   );

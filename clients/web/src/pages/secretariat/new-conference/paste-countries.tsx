@@ -1,23 +1,26 @@
 import { useId, useRef, useState } from "react";
-import { ReadCountryListDocument } from "../../../api/generated/set-up.js";
+import { ReadListByRegionDocument } from "../../../api/generated/set-up.js";
+import { list } from "../../../messages/formats.js";
 import { t, tag } from "../../../messages/messages.js";
 import { queryServer } from "../../../live/repeated-queries.js";
 import { useApp } from "../../../parts/app-context.js";
 import { causeOf, codeOf } from "../../../parts/failure.js";
 import { Problem } from "../../../parts/problem.js";
-import { addCountries, addDelegation, addList, removeAt } from "./changes.js";
+import { addDelegation, removeAt } from "./changes.js";
 import type { ConferenceDraft, UnclearName } from "./conference-draft.js";
-import { useField, useForm } from "./form-context.js";
-import { RegionOptions } from "./regions.js";
+import { useField, useForm, usePlacing } from "./form-context.js";
+import { addCountry, addList, countChanges, type ListedName } from "./place-countries.js";
+import { regionName, RegionOptions } from "./regions.js";
 
 /** Adds the countries of a pasted list. Names that the server does not know for certain become questions. */
 export function PasteCountries() {
-  const { draft, change } = useForm();
+  const { draft, suggested, change } = useForm();
   const [attributes, fieldProblem] = useField("/pastedList");
   const [chosenRegion, setRegion] = useState("");
   const region = draft.regions.some(({ code }) => code === chosenRegion) ? chosenRegion : "";
   const { add, isBusy, result, problem } = useCountryList(region);
   const id = useId();
+  const hasUsualRegions = draft.regions.some(({ code }) => suggested.some((one) => one.code === code));
   return (
     <>
       <div className="form-field">
@@ -38,11 +41,16 @@ export function PasteCountries() {
           <label className="form-field">
             <span>{t("paste.region")}</span>
             <select value={region} onChange={({ target }) => setRegion(target.value)}>
-              <RegionOptions />
+              <RegionOptions none={t(hasUsualRegions ? "paste.usualRegion" : "form.noRegion")} />
             </select>
           </label>
         )}
-        <button type="button" className="button" disabled={isBusy} onClick={() => void add()}>
+        <button
+          type="button"
+          className={draft.pastedList?.trim() ? "button is-main" : "button"}
+          disabled={isBusy}
+          onClick={() => void add()}
+        >
           {t("paste.add")}
         </button>
         <p role="status">{result}</p>
@@ -56,6 +64,7 @@ export function PasteCountries() {
 function useCountryList(region: string) {
   const { api } = useApp();
   const { draft, change } = useForm();
+  const placing = usePlacing();
   const latest = useRef({ draft, change });
   latest.current = { draft, change };
   const [isBusy, setBusy] = useState(false);
@@ -64,21 +73,32 @@ function useCountryList(region: string) {
   const add = async (): Promise<void> => {
     const text = draft.pastedList ?? "";
     setBusy(true);
-    const { data, error } = await queryServer(api.urql, ReadCountryListDocument, { text });
+    const regionNames = draft.regions.flatMap(({ names }) => Object.values(names).filter(Boolean));
+    const { data, error } = await queryServer(api.urql, ReadListByRegionDocument, { text, regionNames });
     setBusy(false);
     setResult(null);
     const names = data?.readCountryList;
     if (!names) return setProblem(error && codeOf(error) !== "BAD_USER_INPUT" ? causeOf(error) : t("paste.tooLong"));
     setProblem(null);
     const before = latest.current.draft;
-    const after = addList(before, names, region);
+    const after = addList(before, names, region, placing);
     // What was typed meanwhile stays in the field.
     latest.current.change(before.pastedList === text ? { ...after, pastedList: "" } : after);
-    const added = after.delegations.length - before.delegations.length;
-    const clear = names.filter(({ isClear }) => isClear).length;
-    setResult(t("paste.result", { added, known: clear - added, unclear: names.length - clear }));
+    setResult(resultOf(before, after, names));
   };
   return { add, isBusy, result, problem };
+}
+
+function resultOf(before: ConferenceDraft, after: ConferenceDraft, names: readonly ListedName[]): string {
+  const counts = countChanges(before, after, names);
+  const regions = after.regions.slice(before.regions.length).map(regionName);
+  const sentences = [
+    ...(["added", "moved", "known", "unclear"] as const).flatMap((kind) =>
+      counts[kind] > 0 ? t(`paste.result.${kind}`, { count: counts[kind] }) : [],
+    ),
+    ...(regions.length > 0 ? [t("paste.newRegions", { names: list(regions) })] : []),
+  ];
+  return sentences.join(" ") || t("paste.nothing");
 }
 
 function Questions() {
@@ -116,6 +136,7 @@ function LeaveAllOut() {
 
 function Question({ name, index }: { readonly name: UnclearName; readonly index: number }) {
   const { draft, countries, change } = useForm();
+  const placing = usePlacing();
   const [chosen, choose] = useState("");
   const { text, countryCodes, region } = name;
   const answered: ConferenceDraft = { ...draft, unclearNames: removeAt(draft.unclearNames!, index) };
@@ -126,7 +147,9 @@ function Question({ name, index }: { readonly name: UnclearName; readonly index:
     </button>
   );
   const countryAnswer = (code: string) =>
-    answer(t("paste.take", { name: `${countries.get(code)} (${code})` }), () => addCountries(answered, [code], region));
+    answer(t("paste.take", { name: `${countries.get(code)} (${code})` }), () =>
+      addCountry(answered, code, region, placing),
+    );
   const question = t(countryCodes.length === 0 ? "paste.unknown" : "paste.ambiguous", { text });
   return (
     <li>

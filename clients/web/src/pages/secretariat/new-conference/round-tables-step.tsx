@@ -7,7 +7,8 @@ import { addRoundTable, removeAt, replaceAt } from "./changes.js";
 import type { ConferenceDraft, DraftRoundTable } from "./conference-draft.js";
 import { addDays, dateIn, daysBetween } from "../../../parts/dates.js";
 import { regionName } from "./regions.js";
-import { TextField, useForm } from "./form-context.js";
+import { TextField, useForm, usePlacing } from "./form-context.js";
+import { addRegionalTable } from "./place-countries.js";
 import { RemoveButton } from "./remove-button.js";
 import { Seats } from "./seats.js";
 
@@ -15,15 +16,26 @@ import { Seats } from "./seats.js";
 export function RoundTablesStep() {
   const { draft, change } = useForm();
   const { roundTables } = draft;
-  // A single round table is open from the start.
-  const [onlyRef] = useState(roundTables.length === 1 ? roundTables[0]!.ref : null);
+  // A single round table is open from the start, and so is one that the user adds.
+  const [openRefs, setOpenRefs] = useState(roundTables.length === 1 ? [roundTables[0]!.ref] : []);
+  const add = (changed: ConferenceDraft): void => {
+    const index = changed.roundTables.findIndex((one) => !roundTables.includes(one));
+    change(changed);
+    setOpenRefs([...openRefs, changed.roundTables[index]!.ref]);
+    // Preact renders first.
+    queueMicrotask(() => {
+      const title = document.querySelector<HTMLInputElement>(`[data-path="/roundTables/${index}/title"]`);
+      title?.focus();
+      title?.select();
+    });
+  };
   return (
     <>
       <p className="quiet">
         {t("form.roundTablesWords")} {t("form.inZone", { zone: zoneName(draft.conference.timeZone) })}
       </p>
       {roundTables.map((roundTable, index) => (
-        <details key={roundTable.ref} className="form-more" open={roundTable.ref === onlyRef}>
+        <details key={roundTable.ref} className="form-more" open={openRefs.includes(roundTable.ref)}>
           <summary>
             <bdi>{titleOf(roundTable)}</bdi> <span className="quiet">{itemsOf(roundTable)}</span>
           </summary>
@@ -38,13 +50,13 @@ export function RoundTablesStep() {
           />
         </details>
       ))}
-      <AddRoundTable />
+      <AddRoundTable onAdd={add} />
     </>
   );
 }
 
 /** Returns the title in the current language, or in its original language if there is no translation. */
-const titleOf = ({ title, titles }: DraftRoundTable): string => titles?.[language()] ?? title;
+const titleOf = ({ title, titles }: DraftRoundTable): string => titles?.[language()] || title;
 
 /** Says how many agenda items a round table has. */
 const itemsOf = ({ agenda }: DraftRoundTable): string => t("form.items", { count: agenda.length });
@@ -157,9 +169,10 @@ function Day({ path, value, onChange }: DayProps) {
 const OTHERS = ["PANEL", "DRAFTING_GROUP"] as const;
 
 /** Buttons for the round tables that can be added: the plenary and each region have at most one. */
-function AddRoundTable() {
-  const { draft, change } = useForm();
-  const facilitator = t("role.FACILITATOR");
+function AddRoundTable({ onAdd }: { readonly onAdd: (changed: ConferenceDraft) => void }) {
+  const { draft } = useForm();
+  const placing = usePlacing();
+  const { facilitator } = placing;
   const missing = draft.regions.filter(({ code }) => !draft.roundTables.some(({ region }) => region === code));
   const hasPlenary = draft.roundTables.some(({ kind }) => kind === "PLENARY");
   const kinds = hasPlenary ? OTHERS : (["PLENARY", ...OTHERS] as const);
@@ -172,7 +185,7 @@ function AddRoundTable() {
             key={region.code}
             type="button"
             className="button is-small"
-            onClick={() => change(addRoundTable(draft, "REGIONAL", { title: regionName(region), facilitator, region }))}
+            onClick={() => onAdd(addRegionalTable(draft, region, placing))}
           >
             {regionName(region)}
           </button>
@@ -182,7 +195,7 @@ function AddRoundTable() {
             key={kind}
             type="button"
             className="button is-small"
-            onClick={() => change(addRoundTable(draft, kind, { title: enumLabel("tableKind", kind), facilitator }))}
+            onClick={() => onAdd(addRoundTable(draft, kind, { title: enumLabel("tableKind", kind), facilitator }))}
           >
             {enumLabel("tableKind", kind)}
           </button>

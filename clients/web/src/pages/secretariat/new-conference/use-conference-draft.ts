@@ -3,7 +3,13 @@ import { useApp } from "../../../parts/app-context.js";
 import { useDraft } from "../../../parts/use-draft.js";
 import { deviceTimeZone } from "../../../messages/formats.js";
 import { language, t } from "../../../messages/messages.js";
-import { type ConferenceDraft, type Edition, nextEdition, type Step } from "./conference-draft.js";
+import {
+  type ConferenceDraft,
+  type Edition,
+  nextEdition,
+  type Step,
+  type SuggestedRegion,
+} from "./conference-draft.js";
 import { EMPTY, startOf, TEMPLATE } from "./conference-step.js";
 import { emptyStart, regionalTemplate } from "./template.js";
 
@@ -15,7 +21,7 @@ interface Stored {
 }
 
 /** The content of the form. It survives a reload and a new sign-in of the same person. */
-export function useConferenceDraft(editions: readonly Edition[]) {
+export function useConferenceDraft(editions: readonly Edition[], suggested: readonly SuggestedRegion[]) {
   const { clock } = useApp();
   const { text, key, write, remove } = useDraft("new conference");
   const stored = useMemo(() => (text === "" ? null : (JSON.parse(text) as Stored)), [text]);
@@ -30,9 +36,9 @@ export function useConferenceDraft(editions: readonly Edition[]) {
     };
     const today = new Date(clock.now()).toISOString().slice(0, 10);
     if (edition) return nextEdition(edition, staff);
-    if (start === TEMPLATE) return regionalTemplate(staff, today, deviceTimeZone());
+    if (start === TEMPLATE) return regionalTemplate(staff, today, deviceTimeZone(), suggested);
     return emptyStart(staff, today, deviceTimeZone(), language());
-  }, [clock, edition, start]);
+  }, [clock, edition, start, suggested]);
   const draft = stored?.drafts[start] ?? fresh;
   const save = (changes: Partial<Stored>): void =>
     write(JSON.stringify({ step, start, drafts: stored?.drafts ?? {}, ...changes } satisfies Stored));
