@@ -96,6 +96,14 @@ async function mendAmendments({ room }: Sitting, { chair, phone }: Screens): Pro
   });
 
   await room.replace("ke", 1, "six", "trhee");
+  await button(rowOf(phone, "Kenya"), "Correct …").click();
+  await dialog(phone).getByRole("textbox").fill(PARAGRAPHS[0]!.replace("six", "ثلاثة"));
+  await button(dialog(phone), "Send the correction").click();
+  await dialog(phone)
+    .locator(":focus", { hasText: /seem to be in .?Arabic/ })
+    .waitFor();
+  await dialog(phone).getByRole("textbox").fill(PARAGRAPHS[0]!.replace("six", "trhee"));
+  await phone.keyboard.press("Escape");
   await mend("a delegation's own typo", phone, async () => {
     await button(rowOf(phone, "Kenya"), "Correct …").click();
     await typeInto(dialog(phone).getByRole("textbox"), PARAGRAPHS[0]!.replace("six", "three"));

@@ -6,7 +6,7 @@ import { Difference, RevisedMeanwhile } from "../../parts/text/revised-meanwhile
 import type { Text } from "../delegation/text-query.js";
 import type { Locale } from "../../api/generated/types.js";
 import { draftNameOf, headingOf, KINDS, type Part, wordingBefore } from "./parts.js";
-import { typedLanguage } from "./typed-language.js";
+import { typedLanguage } from "../../parts/text/typed-language.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 import { HyphenNotes } from "../reading/hyphen-notes.js";
 import { OtherLanguage } from "./own-language-form.js";

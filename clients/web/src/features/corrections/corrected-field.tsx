@@ -1,6 +1,9 @@
+import { useState } from "react";
+import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Difference, RevisedMeanwhile } from "../../parts/text/revised-meanwhile.js";
+import { typedLanguage } from "../../parts/text/typed-language.js";
 import type { DraftField } from "../../parts/use-draft.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 import { HyphenNotes } from "../reading/hyphen-notes.js";
@@ -33,6 +36,7 @@ export function CorrectedField({ number, draft, lang, isTitle, onWrite }: Correc
         />
       </label>
       {paste.note}
+      <OtherLanguage draft={draft} original={lang.toUpperCase() as Locale} />
       {!isTitle && <HyphenNotes text={draft.text} before={draft.present} />}
       {draft.text !== draft.present && (
         <p className="passage" dir="auto" lang={lang}>
@@ -43,7 +47,29 @@ export function CorrectedField({ number, draft, lang, isTitle, onWrite }: Correc
   );
 }
 
-/** Leads the user to a change by others that they have not confirmed yet. Returns false if the open dialog shows none. */
+/** A correction changes the original. Arabic among Latin letters, or the reverse, is no wrong guess, so it stops the form. */
+function OtherLanguage({ draft, original }: { readonly draft: DraftField; readonly original: Locale }) {
+  const [kept, keep] = useState<Locale | null>(null);
+  const typed = typedLanguage(draft.present, draft.text, original);
+  if (typed === original || typed === kept) return null;
+  return (
+    <div
+      className="notice is-warning"
+      role="status"
+      tabIndex={-1}
+      data-revised={[typed, original].includes("AR") || undefined}
+    >
+      <p>{t("corrections.otherLanguage", { typed: t(`language.${typed}`), original: t(`language.${original}`) })}</p>
+      <p className="row-of-buttons">
+        <button type="button" className="button is-small" onClick={() => keep(typed)}>
+          {t("corrections.keepWords")}
+        </button>
+      </p>
+    </div>
+  );
+}
+
+/** Leads the user to a change by others, or a warning, that they have not confirmed yet. Returns false if the open dialog shows none. */
 export function showRevisionInDialog(): boolean {
   const notice = document.querySelector<HTMLElement>("dialog[open] [data-revised]");
   notice?.focus();

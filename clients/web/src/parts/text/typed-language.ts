@@ -1,6 +1,6 @@
 import type { Locale } from "../../api/generated/types.js";
-import { detectLanguage } from "../../parts/detect-language.js";
-import { compare } from "../../parts/text/compare.js";
+import { detectLanguage } from "../detect-language.js";
+import { compare } from "./compare.js";
 
 /** Returns the language of the words that an edit adds. Names and abbreviations in Latin letters belong to every language. */
 export function typedLanguage(before: string, after: string, expected: Locale): Locale {
