@@ -4,10 +4,16 @@ import { type Plenary, openSitting, loadPlenary } from "./hall-plenary.js";
 import {
   describeInBrowser,
   expectAccessible,
+  expectNoSidewaysScroll,
   languagesOn,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
+
+/** Runs in the page. Returns the smallest size of the words that it shows, in pixels. */
+const SMALLEST_LETTERS = `Math.min(...[...document.querySelectorAll(".hall *")]
+  .filter((one) => one.checkVisibility() && one.firstChild?.nodeType === Node.TEXT_NODE)
+  .map((one) => parseFloat(getComputedStyle(one).fontSize)))`;
 
 describeInBrowser("access to the hall screen", () => {
   let environment: TestEnvironment;
@@ -33,6 +39,20 @@ describeInBrowser("access to the hall screen", () => {
         await expectAccessible(page, `hall ${language} ${width}`);
         await context.close();
       }
+  });
+
+  it("can be read on the phone of an observer, upright and on its side", async () => {
+    for (const [width, height] of [
+      [360, 740],
+      [740, 360],
+    ]) {
+      const { page, context } = await environment.visit("demo-observer", `/hall/${plenary.id}`, { width, height });
+      await page.locator(".hall-count").first().waitFor();
+      expect(await page.evaluate(SMALLEST_LETTERS)).toBeGreaterThanOrEqual(12);
+      await expectNoSidewaysScroll(page, `hall ${width}`);
+      await expectAccessible(page, `hall ${width}`);
+      await context.close();
+    }
   });
 
   it("shows and queries nothing for users who may see more than an observer", async () => {

@@ -69,8 +69,10 @@ export function usePagination(
 }
 
 function fitLetters(element: HTMLElement, { largest, smallest }: { largest: number; smallest: number }): void {
-  const floor = innerHeight * smallest;
-  let size = innerHeight * largest;
+  // On an upright phone, a line would have room for only two words.
+  const height = Math.min(innerHeight, innerWidth * 1.4);
+  const floor = height * smallest;
+  let size = height * largest;
   element.style.fontSize = `${size}px`;
   while (element.scrollWidth > element.clientWidth + 1 && size > floor) {
     size = Math.max(floor, size * STEP);

@@ -1,4 +1,5 @@
 import "./hall.css";
+import "./phone.css";
 import { HallRoundTableDocument } from "../../api/generated/hall.js";
 import { MyAdmissionDocument } from "../../api/generated/session.js";
 import { useRoomFeed } from "../../parts/use-round-table-feed.js";
