@@ -510,6 +510,13 @@ describeInBrowser("the facilitator page", () => {
         await page.locator(".ballot-panel .tally").waitFor();
         await expectAccessible(page, `facilitator ${language} ${width}, voting`);
         await expectNoSidewaysScroll(page, `facilitator ${language} ${width}`);
+        const isCut = (title: any): boolean =>
+          title.scrollWidth > title.clientWidth || title.scrollHeight > title.clientHeight + 4;
+        expect([language, width, await page.locator(".strip-place > span").evaluate(isCut)]).toEqual([
+          language,
+          width,
+          false,
+        ]);
         await context.close();
       }
     await roundTable.closeBallot(ballotId);

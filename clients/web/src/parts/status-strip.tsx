@@ -5,6 +5,7 @@ import type { FeedState } from "../live/round-table-feed.js";
 import { t } from "../messages/messages.js";
 import { useApp, useFeed, useFeedState, useTimes } from "./app-context.js";
 import { type Guide, guideAddress } from "./guides.js";
+import { Icon } from "./icon.js";
 import { Languages } from "./languages.js";
 import { Menu } from "./menu.js";
 import { Strip } from "./strip.js";
@@ -41,7 +42,15 @@ export function StatusStrip(props: StatusStripProps) {
   const { title, note, titleMenu, who, tools, menuEntries, notices, children } = props;
   const label = (
     <>
-      {who}
+      {/* Beside tools, the word would leave a phone no room for the title. */}
+      {tools ? (
+        <span className="menu-person">
+          <Icon name="person" />
+          <span>{who}</span>
+        </span>
+      ) : (
+        who
+      )}
       {notices?.count}
     </>
   );

@@ -23,6 +23,14 @@ export function Header() {
   const opening = useOpening();
   const find = opening(Finder, {});
   useShortcuts(find);
+  const help = (
+    <span className="menu-person">
+      <b className="icon help-sign" aria-hidden="true">
+        ?
+      </b>
+      <span>{t("page.guide")}</span>
+    </span>
+  );
   const tools = (
     <>
       <button type="button" className="finder-button" aria-keyshortcuts="Control+K Meta+K" onClick={find}>
@@ -30,7 +38,7 @@ export function Header() {
         <span>{t("finder.title")}</span>
         <kbd aria-hidden="true">{FINDER_KEYS}</kbd>
       </button>
-      <Menu label={t("page.guide")}>
+      <Menu label={help}>
         {() => (
           <>
             <a
