@@ -8,8 +8,9 @@ mkdir "$1"
 target=$(cd "$1" && pwd)
 cd "$(dirname "$0")/.."
 
-NODE_ENV=production npm run --silent build # in production, without the embedded PostgreSQL
-archive=$(npm pack --silent --ignore-scripts --pack-destination "$target")
+# Not --silent: the `npm ci` of the build would inherit that, and fail without saying why.
+NODE_ENV=production npm run --loglevel=error build # in production, without the embedded PostgreSQL
+archive=$(npm pack --loglevel=error --ignore-scripts --pack-destination "$target")
 cp package-lock.json "$target"
 
 cd "$target"
