@@ -96,7 +96,7 @@ describeInBrowser("a commission of 12 members on an empty server", () => {
     await phone.goto(origin + first!.path);
     await phone.getByRole("heading", { name: "Your invitation" }).waitFor();
     await press("Sign in", phone);
-    await follow(/^(?!Programme).*Plenary/, phone);
+    await follow(/Your delegation has a seat here/, phone);
     return { phone, others: await Promise.all(mails.map(({ token }) => server.signIn(token))) };
   }
 

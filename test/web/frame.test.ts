@@ -81,7 +81,7 @@ describeInBrowser("the frame of the pages, the lobby and the secretariat's overv
       "Files",
     ]);
     const places = {
-      "": ["Overview", "Round tables"],
+      "": ["Overview", "Overview"],
       "/announcements": ["Overview", "Announcements"],
       "/consultation": ["Programme", "Consultation"],
       "/texts/merge": ["Documents", "Texts"],

@@ -152,8 +152,7 @@ describeInBrowser("a new conference", () => {
     await administrator.getByRole("button", { name: "Hand over" }).click();
     await administrator.getByText("Give this badge to the secretariat").waitFor();
     secretariat = await signIn(await administrator.locator(".badge-code").innerText());
-    await secretariat.getByRole("link", { name: /Secretariat/ }).click();
-    await secretariat.getByText("The conference is not open yet").waitFor();
+    await secretariat.getByRole("list", { name: "Preparation" }).waitFor();
     const seats = await server.sql(`SELECT coalesce(d.country_code, d.organisation) AS name FROM seat s
       JOIN round_table t ON t.id = s.round_table_id AND t.kind = 'PANEL' JOIN delegation d ON d.id = s.delegation_id ORDER BY 1`);
     expect(seats.map(({ name }) => name)).toEqual(["AO", "Customs Union", "PE"]);

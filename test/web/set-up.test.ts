@@ -89,9 +89,9 @@ describeInBrowser("the set-up of a conference", () => {
       await page.getByText("Delegations without delegates: 6.").waitFor();
       await expectAccessible(page, "the page after the import");
       await press(page, "Go to: Overview");
-      await page.getByText("5 members have no delegates yet").waitFor();
-      await page.getByRole("link", { name: "Write the agenda" }).click();
-      await page.getByRole("button", { name: /Add an item/ }).waitFor();
+      await page.getByText("5 countries, no people yet").waitFor();
+      await page.getByRole("link", { name: "Plan the sittings" }).click();
+      await page.getByRole("button", { name: "Set a time: Plenary" }).waitFor();
       await page.goBack();
     });
 
@@ -111,12 +111,13 @@ describeInBrowser("the set-up of a conference", () => {
       await page.getByLabel("Uganda").uncheck();
       await expectAccessible(page, "the dialog for many credentials");
       await press(page, "Accept 3 delegations");
-      await page.getByText("2 delegations cannot vote yet").waitFor();
+      await page.getByText("3 of 5 examined").waitFor();
     });
 
     await step("a printed badge is in English and French, and has its code only on the lower half", async () => {
-      await page.getByText("4 delegates cannot sign in yet").waitFor();
-      await page.getByRole("link", { name: "Print badges" }).click();
+      await page.getByText("None printed").waitFor();
+      await page.getByRole("link", { name: "Print badges" }).last().click();
+      await page.getByText(/address http:..127.0.0.1:\d+, which no phone can open/).waitFor();
       await press(page, "New badge Head of CD");
       await expectText(
         page.locator(".badge-front"),

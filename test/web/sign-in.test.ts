@@ -194,9 +194,9 @@ describeInBrowser("the sign-in page and the lobby", () => {
     const participationId = await participationOf(await environment.client("demo-delegate-ng"));
     await (await environment.client("demo-secretariat")).mutate("issueAccessCode", { participationId });
     const { page, context } = await environment.visit("demo-delegate-ng", "");
-    await page.getByText("New access codes").waitFor();
+    await page.getByText("Your other ways to sign in").waitFor();
     await page.reload();
-    await page.getByText("New access codes").waitFor();
+    await page.getByText("Your other ways to sign in").waitFor();
     await page.locator("main button:focus").waitFor();
     await page.keyboard.press("Enter");
     await page.getByText("Regional round table: Africa").waitFor();

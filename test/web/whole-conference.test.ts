@@ -108,7 +108,6 @@ describeInBrowser("a whole conference", () => {
 
     const secretariat = await enter("Secretariat");
     await step("the secretariat enrols the delegates and prints badges", async () => {
-      await secretariat.getByRole("link", { name: /Secretariat/ }).click();
       await press(secretariat, "Open the conference");
       await openDeskPage(secretariat, "People", "Import a list");
       const lines = countries.map((code) => `${code},${DELEGATES[code] ?? `Head of ${code}`},Head`);

@@ -1,4 +1,5 @@
 import type { ConferenceState, RoundTableKind, RoundTableState } from "../api/generated/types.js";
+import { isBetweenSplits } from "./round-table-state.js";
 
 export type ConferencePhase = "before" | "during" | "after";
 
@@ -34,8 +35,4 @@ export function phaseOfConference(conference: PhaseFacts, today: string): Confer
 export const hasMet = ({ state }: Pick<RoundTableFacts, "state">): boolean =>
   state !== "SCHEDULED" && state !== "CANCELLED";
 
-export const isOver = ({ state }: Pick<RoundTableFacts, "state">): boolean =>
-  state === "CLOSED" || state === "CANCELLED";
-
-export const isBetweenSplits = ({ state, meetsOnlyInSplits }: RoundTableFacts): boolean =>
-  meetsOnlyInSplits && state === "SUSPENDED";
+const isOver = ({ state }: Pick<RoundTableFacts, "state">): boolean => state === "CLOSED" || state === "CANCELLED";

@@ -12,7 +12,7 @@ const SUBJECTS: readonly (readonly [RegExp, Key])[] = [
   [/^\/(table|hall|watch)\//, "loading.roundTable"],
   [/^\/ballot\//, "loading.result"],
   [/^\/conference\/(?!new$)[^/]+(\/overview)?$/, "loading.overview"],
-  [/\/programme$/, "loading.programme"],
+  [/\/programme(\/|$)/, "loading.programme"],
   [/\/consultation$/, "loading.consultation"],
   [/\/priorities$/, "loading.priorities"],
   [/\/conclusions$/, "loading.conclusions"],

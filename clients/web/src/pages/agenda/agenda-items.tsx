@@ -16,6 +16,8 @@ import { PresentationDialog } from "../../features/presentation/presentation-dia
 const KINDS: readonly AgendaItemKind[] = ["INFORMATION", "DISCUSSION", "DECISION"];
 
 interface AgendaItemsProps {
+  /** Whether adding an item has the filled button. */
+  readonly isNextStep: boolean;
   readonly roundTable: RoundTable;
   readonly items: readonly ItemValues[];
   readonly onChange: (items: readonly ItemValues[]) => void;
@@ -23,7 +25,7 @@ interface AgendaItemsProps {
 }
 
 /** The agenda items with their fields. Items can be added, moved and removed. */
-export function AgendaItems({ roundTable, items, onChange, reload }: AgendaItemsProps) {
+export function AgendaItems({ roundTable, items, onChange, reload, isNextStep }: AgendaItemsProps) {
   const rows = useRef<HTMLOListElement>(null);
   const add = (): void => {
     const id = `new ${idempotencyKey()}`;
@@ -50,7 +52,7 @@ export function AgendaItems({ roundTable, items, onChange, reload }: AgendaItems
         ))}
       </ol>
       <p>
-        <button type="button" className="button" onClick={add}>
+        <button type="button" className={isNextStep ? "button is-main" : "button"} onClick={add}>
           {t("form.addItem")}
         </button>
       </p>

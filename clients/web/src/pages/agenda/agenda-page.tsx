@@ -8,6 +8,7 @@ import { useAction } from "../../parts/action.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
+import { ToOverview } from "../../parts/to-overview.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { useQuery } from "../../parts/use-query.js";
 import {
@@ -77,6 +78,8 @@ function AgendaEditor({ roundTable, reload }: { readonly roundTable: RoundTable;
     stored.write("");
     setSaved(true);
   };
+  const isChanged = !isSame(items.map(toItemInput), present.map(toItemInput));
+  const isFromOverview = new URLSearchParams(location.search).has("overview");
   return (
     <fieldset className="agenda-editor" disabled={action.isBusy}>
       <header>
@@ -93,8 +96,19 @@ function AgendaEditor({ roundTable, reload }: { readonly roundTable: RoundTable;
           {t("plan.agendaSaved")}
         </p>
       )}
-      <AgendaItems roundTable={roundTable} items={items} onChange={change} reload={reload} />
-      {!isSame(items.map(toItemInput), present.map(toItemInput)) && (
+      <AgendaItems
+        roundTable={roundTable}
+        items={items}
+        onChange={change}
+        reload={reload}
+        isNextStep={items.length === 0 && !isChanged}
+      />
+      {isFromOverview && items.length > 0 && !isChanged && (
+        <p>
+          <ToOverview conferenceId={roundTable.conference.id} />
+        </p>
+      )}
+      {isChanged && (
         <ChangesBar
           words={t("plan.agendaUnsaved")}
           problem={isIncomplete ? t("plan.itemNeedsTitle") : action.problem}

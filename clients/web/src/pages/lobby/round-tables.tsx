@@ -3,8 +3,7 @@ import { Link } from "wouter";
 import { LobbyRoundTableDocument } from "../../api/generated/lobby.js";
 import type { RoundTableState } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
-import { isBetweenSplits } from "../../parts/conference-phase.js";
+import { isBetweenSplits, stateLabelOf } from "../../parts/round-table-state.js";
 import { Empty } from "../../parts/empty.js";
 import { Icon } from "../../parts/icon.js";
 import { useQuery } from "../../parts/use-query.js";
@@ -50,7 +49,7 @@ function Card({ roundTable, reloadCount }: { readonly roundTable: RoundTable; re
       >
         <span className="lobby-marks">
           <span className="state-mark" data-state={state}>
-            {enumLabel("tableState", state)}
+            {stateLabelOf(roundTable)}
           </span>
           {isVoting && <span className="state-mark is-voting">{t("lobby.voting")}</span>}
         </span>

@@ -10,7 +10,7 @@ import { searchable } from "../../../parts/names.js";
 import { type Badge, BadgeSheet, linesBelow, LocalAddressWarning } from "./badge-sheet.js";
 import { EarlierCodes } from "./earlier-codes.js";
 import { useIssueCodes } from "./use-issue-codes.js";
-import { ToOverview } from "../parts/to-overview.js";
+import { ToOverview } from "../../../parts/to-overview.js";
 import type { Conference } from "../parts/types.js";
 import { Problem } from "../../../parts/problem.js";
 import { useQuery } from "../../../parts/use-query.js";

@@ -15,7 +15,7 @@ import { LoadingContent } from "../../../parts/loading.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
 import { isDemo } from "../../../parts/demo-visit.js";
 import { type Counts, Recipients, REFRESH_SECONDS } from "./recipients.js";
-import { ToOverview } from "../parts/to-overview.js";
+import { ToOverview } from "../../../parts/to-overview.js";
 import { InvitationNote, useInvitationNote } from "./invitation-note.js";
 import { DemoMails } from "./demo-mails.js";
 

@@ -13,8 +13,7 @@ import { LoadingContent } from "../../../parts/loading.js";
 import { PlaceAndDays } from "../../../parts/place-and-days.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
 import type { Conference } from "../parts/types.js";
-import { Checklist, linkTo, type Step } from "./checklist.js";
-import { REFRESH_SECONDS, useAgendas } from "./use-agendas.js";
+import { Checklist, linkTo, REFRESH_SECONDS, type Step } from "./checklist.js";
 
 type Results = NonNullable<AftermathQuery["conference"]>;
 
@@ -130,8 +129,7 @@ function closingStep(conferenceId: string): Step {
 
 function Records({ results }: { readonly results: Results }) {
   const files = `/conference/${results.id}/files`;
-  const agendas = useAgendas(results.roundTables);
-  const withSlides = [...(agendas?.values() ?? [])].flat().filter(({ presentation }) => presentation?.slides.length);
+  const slidesCount = results.roundTables.reduce((sum, roundTable) => sum + roundTable.slidesCount, 0);
   const attendance = plenaryOf(results)?.files.filter(({ kind }) => kind === "ATTENDANCE");
   return (
     <ul className="link-list">
@@ -146,9 +144,9 @@ function Records({ results }: { readonly results: Results }) {
       <LinkRow href={files} title={t("aftermath.records")}>
         {t("aftermath.roundTables", { count: results.roundTables.filter(hasMet).length })}
       </LinkRow>
-      {withSlides.length > 0 && (
+      {slidesCount > 0 && (
         <LinkRow href={`${files}#slides`} title={t("aftermath.slides")}>
-          {t("aftermath.presentations", { count: withSlides.length })}
+          {t("aftermath.files", { count: slidesCount })}
         </LinkRow>
       )}
     </ul>

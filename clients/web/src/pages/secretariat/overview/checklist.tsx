@@ -6,6 +6,9 @@ import { number } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { Icon } from "../../../parts/icon.js";
 
+/** What a checklist shows has hardly any events, and colleagues work on it at the same time. */
+export const REFRESH_SECONDS = 15;
+
 /** A line of a checklist. Its state follows from the data, so nobody ticks it. */
 export interface Step {
   readonly name: string;

@@ -1,4 +1,5 @@
 import type { ConsultationState, RecipientStatus, RoundTableKind } from "../../../api/generated/types.js";
+import { findUntimed, needingPlan } from "../../../features/planning/needs-plan.js";
 import type { ConferenceTimes } from "../../../messages/formats.js";
 import { type Key, t } from "../../../messages/messages.js";
 import type { Share } from "./tasks.js";
@@ -78,19 +79,19 @@ function delegations(facts: PreparationFacts): Progress {
   return progress("open", words + lacking, "desk.list", "list");
 }
 
-/** Beside a plenary, a region needs neither agenda nor time: a split gives it both. A panel gets its items with its speakers. */
+/** A panel gets its items with its speakers. */
 function programme(facts: PreparationFacts, times: ConferenceTimes): Progress {
   const progress = progressIn(facts);
   const { roundTables, sittings, regionCount } = facts;
   if (roundTables.length === 0) return progress("open", t("checklist.noTables"), "checklist.addTables", "set-up");
-  const hasPlenary = roundTables.some(({ kind }) => kind === "PLENARY");
-  const planned = roundTables.filter(({ kind }) => !hasPlenary || kind === "PLENARY" || kind === "PANEL");
-  const empty = planned.find(({ kind, hasAgenda }) => kind !== "PANEL" && !hasAgenda);
-  if (empty)
-    return progress("open", t("task.agenda", { table: empty.title }), "task.writeAgenda", `/table/${empty.id}/agenda`);
-  const timed = sittings.filter(({ startsAt }) => startsAt !== null);
-  const untimed = planned.find(({ id }) => !timed.some(({ roundTable }) => roundTable?.id === id));
+  const untimed = findUntimed(roundTables, sittings);
   if (untimed) return progress("open", t("checklist.noTime", { table: untimed.title }), "checklist.plan", "programme");
+  const empty = needingPlan(roundTables).find(({ kind, hasAgenda }) => kind !== "PANEL" && !hasAgenda);
+  if (empty) {
+    const path = `/table/${empty.id}/agenda?overview`;
+    return progress("open", t("task.agenda", { table: empty.title }), "task.writeAgenda", path);
+  }
+  const timed = sittings.filter(({ startsAt }) => startsAt !== null);
   const days = new Set(timed.map(({ startsAt }) => times.date(startsAt!))).size;
   const words = t("checklist.sittings", { sittings: timed.length, days });
   const regions = regionCount > 0 ? `${t("days.regions", { count: regionCount })} · ` : "";
@@ -100,8 +101,7 @@ function programme(facts: PreparationFacts, times: ConferenceTimes): Progress {
 function speakers(facts: PreparationFacts): Progress {
   const progress = progressIn(facts);
   const lacking = facts.roundTables.filter(({ kind, hasSpeaker }) => kind === "PANEL" && !hasSpeaker);
-  if (lacking.length === 0)
-    return progress("done", t("checklist.allSpeakers"), "checklist.change", "programme/speakers");
+  if (lacking.length === 0) return progress("done", t("checklist.allSpeakers"), "checklist.change", "programme");
   const words = t("checklist.noSpeaker", { title: lacking[0]!.title, others: lacking.length - 1 });
   return progress("open", words, "checklist.addSpeakers", "programme/speakers");
 }

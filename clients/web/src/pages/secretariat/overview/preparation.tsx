@@ -1,6 +1,8 @@
 import { Link } from "wouter";
-import { PreparationDocument } from "../../../api/generated/checklist.js";
+import { PreparationDocument, PreparedAgendasDocument } from "../../../api/generated/checklist.js";
 import { DayList } from "../../../features/programme/day-list.js";
+import { needingPlan } from "../../../features/planning/needs-plan.js";
+import { ProgrammeDownload } from "../../../features/programme/programme-download.js";
 import { locale, t } from "../../../messages/messages.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { daysBetween } from "../../../parts/dates.js";
@@ -12,9 +14,8 @@ import { useQuery } from "../../../parts/use-query.js";
 import { AcceptCredentials } from "../delegations/accept-credentials.js";
 import { OpenConference } from "../parts/open-conference.js";
 import type { Conference } from "../parts/types.js";
-import { Checklist, linkTo, type Step } from "./checklist.js";
+import { Checklist, linkTo, REFRESH_SECONDS, type Step } from "./checklist.js";
 import { preparationSteps } from "./preparation-steps.js";
-import { REFRESH_SECONDS, useAgendas } from "./use-agendas.js";
 import { type People, usePeople } from "./use-people.js";
 
 /** The secretariat's first page until the opening. `today` is the date at the conference. */
@@ -35,6 +36,7 @@ export function Preparation({ conference, today }: { readonly conference: Confer
       <aside aria-labelledby="checklist-days">
         <h2 id="checklist-days">{t("lobby.programme")}</h2>
         {data?.conference && <DayList conferenceId={id} sittings={data.conference.sittings} />}
+        <ProgrammeDownload conferenceId={id} />
         <Link className="button is-plain" href={`/conference/${id}/announcements`}>
           <Icon name="comment" />
           {t("checklist.announce")}
@@ -57,9 +59,14 @@ export function PreparationList({ conference, leads = false }: PreparationListPr
   const { data, error, reload } = usePolledQuery(PreparationDocument, { id, locale: locale() }, REFRESH_SECONDS);
   const planned = data?.conference;
   const roundTables = planned?.roundTables.filter(({ state }) => state !== "CANCELLED");
-  const agendas = useAgendas(roundTables);
+  const ids = needingPlan(roundTables ?? []).map((roundTable) => roundTable.id);
+  const agendas = usePolledQuery(PreparedAgendasDocument, { ids }, ids.length > 0 ? REFRESH_SECONDS : null);
   const people = usePeople(id);
-  if (!planned || !roundTables || !agendas || !people) return <LoadingContent error={error} retry={reload} />;
+  if (!planned || !roundTables || !people) return <LoadingContent error={error} retry={reload} />;
+  if (ids.length > 0 && !agendas.data) return <LoadingContent error={agendas.error} retry={agendas.reload} />;
+  const withAgenda = agendas.data?.nodes.filter(
+    (node) => node?.__typename === "RoundTable" && node.agendaItems.length > 0,
+  );
   const counts = Object.fromEntries(planned.mailRecipientCounts?.map(({ status, count }) => [status, count]) ?? []);
   const facts = {
     conferenceId: id,
@@ -67,11 +74,11 @@ export function PreparationList({ conference, leads = false }: PreparationListPr
     delegateCount: people.delegates.count,
     withoutCodeCount: planned.delegateWithoutCodeCount ?? 0,
     regionCount: planned.regions.length,
-    roundTables: roundTables.map((roundTable) => {
-      const items = agendas.get(roundTable.id) ?? [];
-      const hasSpeaker = items.some(({ presentation }) => presentation?.speakers.length);
-      return { ...roundTable, hasAgenda: items.length > 0, hasSpeaker };
-    }),
+    roundTables: roundTables.map((roundTable) => ({
+      ...roundTable,
+      hasAgenda: Boolean(withAgenda?.some((node) => node?.id === roundTable.id)),
+      hasSpeaker: roundTable.presentationSpeakerCount > 0,
+    })),
     sittings: planned.sittings.filter(({ isCancelled }) => !isCancelled),
     consultations: planned.consultations,
     recipients: conference.hasMail ? counts : null,

@@ -2,6 +2,7 @@ import { SecretariatBallotDocument } from "../../../api/generated/secretariat.js
 import type { SecretariatRoundTableQuery } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
+import { stateLabelOf } from "../../../parts/round-table-state.js";
 import { useApp, useFeedState, useTimes } from "../../../parts/app-context.js";
 import { turnoutOf, turnoutSentence } from "../../../parts/ballot/turnout.js";
 import { Countdown } from "../../../parts/countdown.js";
@@ -70,9 +71,7 @@ function Now({ roundTable, isPlanned }: CellProps) {
   if (ballots.some((one) => one.state === "CLOSED")) return t("glance.result");
   if (state === "SUSPENDED" && roundTable.splitItem && !roundTable.region) return t("split.meeting");
   if (state === "SUSPENDED")
-    return resumesAt
-      ? t("page.resumesAt", { at: times.start(resumesAt, clock.now()) })
-      : enumLabel("tableState", state);
+    return resumesAt ? t("page.resumesAt", { at: times.start(resumesAt, clock.now()) }) : stateLabelOf(roundTable);
   if (!isPlanned && (state === "SCHEDULED" || state === "OPEN") && !quorum.isMet)
     return <span className="quiet">{t("glance.missing", { count: quorum.requiredCount - quorum.presentCount })}</span>;
   return state === "OPEN" ? <span className="quiet">{enumLabel("tableState", state)}</span> : null;

@@ -7,6 +7,8 @@ import { idempotencyKey, useAction } from "../../../parts/action.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { useDialogs } from "../../../parts/dialog.js";
 import { LoadingContent } from "../../../parts/loading.js";
+import { ToOverview } from "../../../parts/to-overview.js";
+import { findUntimed } from "../../../features/planning/needs-plan.js";
 import { useDraft } from "../../../parts/use-draft.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { hasSitting, type Sitting } from "../../../features/programme/entries.js";
@@ -73,9 +75,30 @@ function Editor({ plan, reload }: { readonly plan: Plan; readonly reload: () => 
         changeOf={(other) => changeOf(plan, changes, other)}
       />
     ));
+  const untimed = findUntimed(
+    plan.roundTables.filter(({ state }) => state === "SCHEDULED"),
+    sittings,
+  );
+  const setTime = (roundTableId: string, date: string | null): void => {
+    const sitting = sittings.find(({ roundTable, isCancelled }) => roundTable?.id === roundTableId && !isCancelled);
+    edit(sitting ? changeOf(plan, changes, sitting.id) : newChange(roundTableId), date);
+  };
+  const nextStep = (date: string | null) =>
+    untimed ? (
+      <button type="button" className="button is-main" onClick={() => setTime(untimed.id, date)}>
+        {t("plan.setTimeOf", { title: untimed.title })}
+      </button>
+    ) : (
+      isSaved && <ToOverview conferenceId={plan.id} />
+    );
   const tools = {
     ...useSpeakerTools(plan, reload),
-    ofDay: (date: string | null) => <DayTools plan={plan} onAdd={() => edit(newChange(null), date)} />,
+    ofDay: (date: string | null) => (
+      <>
+        <DayTools plan={plan} onAdd={() => edit(newChange(null), date)} />
+        {changes.length === 0 && nextStep(date)}
+      </>
+    ),
     ofEntry: (entry: Sitting) => (
       <Extra
         sitting={entry}

@@ -1,5 +1,5 @@
 import { Link } from "wouter";
-import { t } from "../../../messages/messages.js";
+import { t } from "../messages/messages.js";
 
 /** The filled button of a page whose work is done. The overview has the next step. */
 export function ToOverview({ conferenceId }: { readonly conferenceId: string }) {
