@@ -60,6 +60,14 @@ it("names the title in the person's language, the city and the days, and adds th
   await desk.waitFor(2, "DELIVERED");
   await expectSuccess(desk.invite({ participationIds: [desk.idOf("Head of ZM")] }));
   expect((await smtp.waitForMail(english!, 2)).text).not.toContain("coat");
+
+  const [refused] = await desk.addressHeads("NG");
+  smtp.refused.set(refused!, 550);
+  await expectSuccess(desk.invite({ status: "NOT_INVITED", note: "Bring a hat." }));
+  await desk.waitFor(1, "FAILED");
+  smtp.refused.clear();
+  await expectSuccess(desk.invite({ status: "FAILED" }));
+  expect((await smtp.waitForMail(refused!)).text).toContain("Bring a hat.");
 });
 
 it("invites each person once, in their language, and keeps names as text", async () => {

@@ -108,7 +108,7 @@ describeInBrowser("a commission of 12 members on an empty server", () => {
     const [plenary] = await server.sql<{ id: string; conference_id: string }>("SELECT * FROM round_table");
 
     await step("the sitting opens, and Austria proposes a text", async () => {
-      await follow("Overview");
+      await follow("Back to the overview");
       await press("Open the conference");
       await page.getByText("Nothing needs you now").waitFor();
       await follow("Enter: Plenary");

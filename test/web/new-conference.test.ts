@@ -175,9 +175,9 @@ describeInBrowser("a new conference", () => {
   });
 
   it("lets a delegate sign in by typing the code in capitals, with spaces", async () => {
-    const delegate = await signIn(codes[0]!.toUpperCase().replaceAll("-", " "));
+    const delegate = await signIn(codes[1]!.toUpperCase().replaceAll("-", " "));
     await delegate.locator(".menu summary", { hasText: "Chanda Mulenga" }).waitFor();
-    await delegate.getByRole("link", { name: /^(?!Programme).*Africa/ }).waitFor();
+    await delegate.getByText("You are invited for Zambia.").waitFor();
   });
 
   it("offers the conference as the start of its next edition, once it is closed", async () => {

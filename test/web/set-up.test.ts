@@ -144,7 +144,7 @@ describeInBrowser("the set-up of a conference", () => {
       await later.getByText("LAKES/1").waitFor();
       await expectAccessible(later, "the administrator's home");
       await press(later, "Go on as the secretariat Lakes Commission");
-      await later.getByText("2 delegations cannot vote yet").waitFor();
+      await later.getByText("3 of 5 examined").waitFor();
       await openDeskPage(later, "People", "Delegations");
       await press(later, "Uganda");
       await press(later, "Appoint myself credentials officer");

@@ -142,12 +142,12 @@ describeInBrowser("a whole conference", () => {
     });
 
     const chair = await enter(CHAIRS.Africa);
-    await chair.getByRole("link", { name: /^(?!Programme).*Africa/ }).click();
+    await chair.locator(".lobby-table", { hasText: "Africa" }).click();
     await openSitting(chair);
     const phones: Page[] = [];
     for (const name of Object.values(DELEGATES)) {
       const phone = await enter(name, PHONE);
-      await phone.getByRole("link", { name: /^(?!Programme).*Africa/ }).click();
+      await phone.locator(".lobby-table", { hasText: "Africa" }).click();
       phones.push(phone);
     }
     const [zambia, kenya, ghana] = phones as [Page, Page, Page];
@@ -218,7 +218,7 @@ describeInBrowser("a whole conference", () => {
 
     await step("the plenary endorses it in a roll-call vote", async () => {
       const president = await enter(CHAIRS.Plenary);
-      await president.getByRole("link", { name: /^(?!Programme).*Plenary/ }).click();
+      await president.locator(".lobby-table", { hasText: "Plenary" }).click();
       await openSitting(president);
       await filledButton(president, "Endorse 1 text").waitFor();
       await president.locator(".text-row").getByRole("heading").getByRole("button").click();

@@ -3,7 +3,10 @@ import type { Transaction } from "../../event-log/transactions.js";
 import { insertMailCodes, prolongMailCodes } from "../../domain/identity/write-access-codes.js";
 import { MailKind } from "./mail.enums.js";
 
-/** Queues a mail to each person. If one of this kind is still waiting, it becomes due now, and there is no second one. */
+/**
+ * Queues a mail to each person. If one of this kind is still waiting, it becomes due now, and there is no second one. One that
+ * has not arrived keeps its note, unless there is a new one.
+ */
 export async function queueMails(
   tx: EntityManager,
   kind: MailKind,
@@ -15,7 +18,8 @@ export async function queueMails(
   const dueAt = kind === MailKind.NEW_LINK ? "'epoch'" : "now()";
   await tx.query(
     `INSERT INTO mail (participation_id, kind, request_id, note, next_attempt_at) SELECT unnest($1::uuid[]), $2, $3, $4, ${dueAt}
-     ON CONFLICT (participation_id, kind) DO UPDATE SET request_id = $3, note = $4, queued_at = clock_timestamp(), state = 'PENDING',
+     ON CONFLICT (participation_id, kind) DO UPDATE SET request_id = $3, queued_at = clock_timestamp(), state = 'PENDING',
+       note = CASE WHEN mail.state = 'DELIVERED' THEN $4 ELSE coalesce($4, mail.note) END,
        attempt_count = 0, next_attempt_at = ${dueAt}, last_attempt_at = NULL, failure = NULL, reply = NULL`,
     [participationIds, kind, requestId, note],
   );

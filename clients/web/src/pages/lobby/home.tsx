@@ -42,8 +42,12 @@ export function Home({ participation, phase, reloadCount }: HomeProps) {
   // The publication opens the follow-up.
   useEffect(() => void (conclusionsPublishedAt && reload()), [conclusionsPublishedAt, reload]);
   const asked = data?.conference ?? null;
-  const isMember = delegation?.kind === "MEMBER";
-  const task = asked && findTask({ ...asked, isMember, number: conference.number }, now, (at) => times.date(at));
+  // Whoever belongs to the secretariat reads all answers, and gives none.
+  const isMember = delegation?.kind === "MEMBER" && !participation.isSecretariat;
+  const bilateralRequests = phase === "before" ? asked?.bilateralRequests : null;
+  const task =
+    asked &&
+    findTask({ ...asked, isMember, bilateralRequests, number: conference.number }, now, (at) => times.date(at));
   const taskCard = task && delegation && <TaskCard task={task} conferenceId={conference.id} delegation={delegation} />;
   const deskIds = translatedRoundTableIds ?? [];
   const roundTables = <RoundTables roundTables={conference.roundTables} reloadCount={reloadCount} />;

@@ -12,6 +12,8 @@ export const REFRESH_SECONDS = 15;
 /** A line of a checklist. Its state follows from the data, so nobody ticks it. */
 export interface Step {
   readonly name: string;
+  /** Which part of its work is next. "Later" holds only for that part. */
+  readonly stage?: string | undefined;
   readonly title: string;
   readonly words: string;
   /** A step that is `waiting` cannot or need not be taken now. */
@@ -34,7 +36,7 @@ interface ChecklistProps {
 export function Checklist({ conferenceId, label, steps, leads = true }: ChecklistProps) {
   const key = `rotunda.later.${conferenceId}`;
   const [postponed, setPostponed] = useState(() => localStorage.getItem(key)?.split(" ") ?? []);
-  const next = leads ? steps.find(({ name, state }) => state === "open" && !postponed.includes(name)) : undefined;
+  const next = leads ? steps.find((step) => step.state === "open" && !postponed.includes(taskOf(step))) : undefined;
   const postpone = (name: string, list: HTMLElement | null): void => {
     setPostponed([...postponed, name]);
     tryToStore(localStorage, key, [...postponed, name].join(" "));
@@ -63,7 +65,9 @@ export function Checklist({ conferenceId, label, steps, leads = true }: Checklis
               <button
                 type="button"
                 className="button is-plain"
-                onClick={({ currentTarget, detail }) => detail < 2 && postpone(step.name, currentTarget.closest("ol"))}
+                onClick={({ currentTarget, detail }) =>
+                  detail < 2 && postpone(taskOf(step), currentTarget.closest("ol"))
+                }
               >
                 {t("checklist.later")}
               </button>
@@ -76,6 +80,8 @@ export function Checklist({ conferenceId, label, steps, leads = true }: Checklis
     </ol>
   );
 }
+
+const taskOf = ({ name, stage = "" }: Step): string => `${name}:${stage}`;
 
 /** Returns the action of a step that is taken on another page. `title` tells links with the same words apart. */
 export const linkTo =

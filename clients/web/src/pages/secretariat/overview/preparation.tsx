@@ -61,8 +61,9 @@ export function PreparationList({ conference, leads = false }: PreparationListPr
   const roundTables = planned?.roundTables.filter(({ state }) => state !== "CANCELLED");
   const ids = needingPlan(roundTables ?? []).map((roundTable) => roundTable.id);
   const agendas = usePolledQuery(PreparedAgendasDocument, { ids }, ids.length > 0 ? REFRESH_SECONDS : null);
-  const people = usePeople(id);
-  if (!planned || !roundTables || !people) return <LoadingContent error={error} retry={reload} />;
+  const { people, ...peopleLoading } = usePeople(id);
+  if (!planned || !roundTables) return <LoadingContent error={error} retry={reload} />;
+  if (!people) return <LoadingContent {...peopleLoading} />;
   if (ids.length > 0 && !agendas.data) return <LoadingContent error={agendas.error} retry={agendas.reload} />;
   const withAgenda = agendas.data?.nodes.filter(
     (node) => node?.__typename === "RoundTable" && node.agendaItems.length > 0,
@@ -86,6 +87,7 @@ export function PreparationList({ conference, leads = false }: PreparationListPr
   const steps = preparationSteps(facts, times).map(({ title, link, ...step }): Step => ({
     ...step,
     title: t(title),
+    stage: link?.label,
     ...(link && { action: linkTo(link.href, t(link.label), t(title)) }),
   }));
   if (conference.requiresCredentials) steps.push(credentialsStep(conference, people));

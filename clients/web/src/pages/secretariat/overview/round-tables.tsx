@@ -37,7 +37,7 @@ export function RoundTables({ conference, withTasks }: RoundTablesProps) {
   const now = useNow();
   const transport = useTransport(conference.id);
   const { roundTables, ruleSet } = data?.conference ?? {};
-  const people = usePeople(conference.id);
+  const { people } = usePeople(conference.id);
   const found = roundTables?.flatMap(({ id }) => sittings.get(id) ?? []) ?? [];
   const isSecretariat = Boolean(conference.myParticipation?.isSecretariat);
   const splitPlenary = isSecretariat && found.find(({ isSplit, isOnWall }) => isSplit && !isOnWall);

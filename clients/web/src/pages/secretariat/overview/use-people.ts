@@ -1,3 +1,4 @@
+import type { CombinedError } from "urql";
 import { SecretariatAccessDocument, SecretariatDelegationsDocument } from "../../../api/generated/secretariat.js";
 import { locale } from "../../../messages/messages.js";
 import { useQuery } from "../../../parts/use-query.js";
@@ -14,20 +15,32 @@ export interface People {
   readonly delegates: Share;
 }
 
-/** Returns what the tasks and the checklist need to know about delegations and delegates; null while it is loaded. */
-export function usePeople(id: string): People | null {
+interface LoadingPeople {
+  /** Null while they are loaded. */
+  readonly people: People | null;
+  readonly error: CombinedError | undefined;
+  readonly retry: () => void;
+}
+
+/** Loads what the tasks and the checklist need to know about delegations and delegates. */
+export function usePeople(id: string): LoadingPeople {
   const requestPolicy = "cache-and-network";
-  const [{ data }] = useQuery({
+  const [{ data, error }, refetch] = useQuery({
     query: SecretariatDelegationsDocument,
     variables: { id, locale: locale() },
     requestPolicy,
   });
-  const [{ data: access, error }] = useQuery({ query: SecretariatAccessDocument, variables: { id }, requestPolicy });
+  const [{ data: access, error: accessError }] = useQuery({
+    query: SecretariatAccessDocument,
+    variables: { id },
+    requestPolicy,
+  });
   const delegations = data?.conference?.delegations;
-  if (!delegations || !(access || error)) return null;
+  const retry = (): void => refetch();
+  if (!delegations || !(access || accessError)) return { people: null, error, retry };
   const members = delegations.filter(({ kind }) => kind === "MEMBER");
   const pending = members.filter(({ credentials }) => credentials === "PENDING");
-  return {
+  const people = {
     pending,
     pendingIds: pending.map((delegation) => delegation.id),
     members: { count: members.length, lackingCount: members.filter((member) => sizeOf(member) === 0).length },
@@ -36,6 +49,7 @@ export function usePeople(id: string): People | null {
       lackingCount: access?.conference?.delegateWithoutAccessCount ?? 0,
     },
   };
+  return { people, error, retry };
 }
 
 const sizeOf = ({ delegates }: Delegation): number =>
