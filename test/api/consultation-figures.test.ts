@@ -37,6 +37,14 @@ describe("the figures of a consultation", () => {
   const TOTALS = [32, "15", "17", "Training: 15", "Databases: 6"];
   const REGIONS = [null, "≥12, AFRICA 12", "≥0", "Training: ≥12, AFRICA 12", "Databases: ≥6, others 6"];
 
+  it("are computed again at the publication, whatever was stored with the themes", async () => {
+    const { consultationId, as } = await importConsultation(server, KNOWN_ANSWERS);
+    const revealing = JSON.stringify([{ regionId: null, bureauCount: 5 }]);
+    await server.sql("UPDATE theme SET groups = $2 WHERE consultation_id = $1", [consultationId, revealing]);
+    await expectSuccess((await as("secretariat")).mutate("publishThemes", { consultationId, expectedVersion: 1 }));
+    expect(await summary(await as("head-fr"), consultationId)).toEqual(REGIONS);
+  });
+
   it.each([
     ["TOTALS", TOTALS, "REGIONS"],
     [undefined, REGIONS, "TOTALS"],

@@ -37,7 +37,11 @@ describeInBrowser("the programme page", () => {
   const dayOf = (at: string): string => new Date(at).toLocaleDateString("sv", { timeZone: "Europe/Paris" });
 
   it("opens the day on which a delegate has to be somewhere, with that sitting unfolded", async () => {
-    const { page, context } = await environment.visit("demo-delegate-zm", programme.path, PHONE);
+    const { page, context } = await environment.visit("demo-delegate-zm", "/", PHONE);
+    const link = page.getByRole("link", { name: /^Programme/ });
+    // Shortly after midnight the sitting began yesterday, so its day can precede the time.
+    await expectText(link, /Now: Regional round table: Africa\s+.*\d\d:00 · Room 1/);
+    await link.click();
     const africa = page.locator(".sitting", { hasText: "Regional round table: Africa" });
     await expectText(africa, /Now\s+Room 1 · Interpretation: French and Arabic\s+1\./);
     await expectCount(page.locator(".sitting", { hasText: /Europe|Opening/ }), 0);

@@ -30,7 +30,7 @@ import type {
 import { MAX_CONSULTATIONS, MAX_QUESTIONS, optionsProblem } from "../../domain/conference/checks/consultation.rules.js";
 import { ConsultedBureau } from "./consulted-bureau.entity.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
-import { storeThemeTotals } from "./store-theme-totals.js";
+import { storePublishedGroups } from "./store-published-groups.js";
 
 const { PREPARED, OPEN, CLOSED, PUBLISHED } = ConsultationState;
 
@@ -141,7 +141,7 @@ export class ConsultationService {
         id,
         figures,
       ]);
-      if (figures === PublishedFigures.TOTALS) await storeThemeTotals(tx, consultation);
+      await storePublishedGroups(tx, consultation, figures);
       tx.publish(ThemesPublishedEvent, conferenceId, { consultationId: id, figures });
       return tx.findOneByOrFail(Consultation, { id });
     });

@@ -8,7 +8,7 @@ import {
   ConsultationQuestionKind,
   PublishedFigures,
 } from "./consultation.entity.js";
-import { storeThemeTotals } from "./store-theme-totals.js";
+import { storePublishedGroups } from "./store-published-groups.js";
 import { countByRegion, themeGroups } from "./theme-groups.rules.js";
 import { Theme, ThemeMention } from "./theme.entity.js";
 import type { ConferenceFile } from "../../domain/conference-import/file/conference-file.rules.js";
@@ -57,7 +57,7 @@ export async function importConsultations(
     themes.flatMap(({ mentions }) => mentions),
   );
   for (const consultation of all)
-    if (consultation.figures === PublishedFigures.TOTALS) await storeThemeTotals(tx, consultation);
+    if (consultation.figures === PublishedFigures.TOTALS) await storePublishedGroups(tx, consultation, consultation.figures);
 }
 
 interface ConsultationToImport {
