@@ -2,15 +2,17 @@
  * Takes pictures in Chromium.
  * - `npm run screens -- DIR`: every screen of the web app, from a running server with fresh demo data.
  * - `npm run pictures` and `npm run pictures:readme`: those in docs/pictures/, from a server of their own.
+ *   `npm run pictures -- --organiser` takes only those of the organiser's guide.
  */
 import { parseArgs } from "node:util";
 import { chromium } from "playwright-core";
 import { withDemoServer } from "../dist/scripts/demo-server.js";
 import { Camera } from "./screens/camera.mjs";
 import { DOCS_PICTURES, takeLiveDemo } from "./screens/docs.mjs";
+import { takeOrganiser } from "./screens/organiser.mjs";
 import { takeScreens } from "./screens/sitting.mjs";
 
-const options = { docs: { type: "boolean" }, readme: { type: "boolean" } };
+const options = { docs: { type: "boolean" }, readme: { type: "boolean" }, organiser: { type: "boolean" } };
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const isForDocs = values.docs || values.readme;
 const directory = isForDocs ? "docs/pictures" : positionals[0];
@@ -29,5 +31,6 @@ try {
 /** @type {(url: string) => Promise<void>} */
 function takePictures(url) {
   const camera = new Camera(browser, new URL(url).origin, directory, isForDocs ? DOCS_PICTURES : undefined);
+  if (values.organiser) return takeOrganiser(camera, url);
   return values.readme ? takeLiveDemo(camera) : takeScreens(camera, url);
 }

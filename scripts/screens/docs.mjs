@@ -13,6 +13,11 @@ export const DOCS_PICTURES = {
   "breakout-3-priorities": [416, 900],
   "breakout-4-ranking": [1440, 810],
   "breakout-5-regions": [1440, 810],
+  "organiser-1-checklist": [1366, 768],
+  "organiser-2-programme": [1366, 768],
+  "organiser-3-home": [360, 720],
+  "organiser-4-results": [1024, 900],
+  "organiser-5-after": [1366, 640],
 };
 
 /** @type {(camera: Camera) => Promise<void>} The wall of the live demo, when some regions vote and others have a result, and the plenary after the return. */

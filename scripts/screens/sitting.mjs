@@ -3,6 +3,7 @@ import { takeDrafting, takeEnding } from "./chair.mjs";
 import { takeStrawPoll } from "./straw-poll.mjs";
 import { takePlayground } from "./docs.mjs";
 import { mutate, signIn } from "./demo-client.mjs";
+import { takeOrganiser } from "./organiser.mjs";
 import { takePriorities } from "./priorities.mjs";
 import { planSittings } from "./programme.mjs";
 
@@ -32,6 +33,7 @@ export async function takeScreens(camera, url) {
   await takePriorities(camera, sitting, url);
   await takeBreak(camera, sitting);
   await takeEnding(camera, sitting);
+  await takeOrganiser(camera, url);
   if (camera.selection) await takePlayground(camera);
   else camera.writePaintTimes();
 }
@@ -195,18 +197,18 @@ async function takeProgramme(camera, { id, conferenceId }, url) {
   await camera.take("programme-1-delegate", delegate);
   await camera.take("programme-2-calendar", { ...delegate, act: createCalendar });
   await camera.take("programme-3-secretariat", { ...secretariat, act: swapRooms });
-  await camera.take("programme-4-sitting", { ...secretariat, act: (page) => page.click(".sitting .button") });
+  await camera.take("programme-4-sitting", { ...secretariat, act: (page) => page.click(".sitting-extra .button") });
   await camera.take("programme-5-agenda", { path: `/table/${id}/agenda`, code: CHAIR, ready: ".agenda-items" });
 }
 
 async function createCalendar(page) {
-  await page.click(".programme-tools > .button");
+  await page.click(".programme-take-away > .button");
   await page.click("dialog .is-main");
 }
 
 /** Swaps the meeting rooms of two regional round tables, without saving it. */
 async function swapRooms(page) {
-  await page.locator(".sitting", { hasText: "Room 2" }).locator(".button").click();
+  await page.locator(".sitting", { hasText: "Room 2" }).locator(".sitting-extra .button").click();
   const others = page.locator("dialog .plan-row:not(.is-time) select");
   await others.selectOption(await others.locator("option", { hasText: "Room 1" }).getAttribute("value"));
   await page.click("dialog .is-main");

@@ -6,8 +6,7 @@ import { itForAll } from "../support/for-all.js";
 
 const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
 
-const WITH_PICTURES = ["docs/using/chair-a-sitting.md", "docs/using/take-part.md"];
-const GUIDES = [...WITH_PICTURES, "docs/using/around-the-sittings.md"];
+const GUIDES = ["docs/using/chair-a-sitting.md", "docs/using/take-part.md", "docs/using/set-up.md"];
 const MESSAGES = new Set(
   Object.values<string>(JSON.parse(read("clients/web/messages/en.json"))).map((message) =>
     message.replace(/\{\w+\}/g, "{}"),
@@ -17,6 +16,7 @@ const MESSAGES = new Set(
 const EXAMPLE = /(Angola|A\.1|\d+)$|\d+(?= of )/g;
 /** Such as openBallot, RoundTable, GraphQL, ROLL_CALL and API. Names of one word, such as "ballot", are also English. */
 const API_NAME = /\w*[a-z][A-Z]\w*|\b[A-Z][A-Z_]{2,}\b/g;
+const LINK_TARGET = /\]\([^)]+\)/g;
 const BOLD = /\*\*([^*]+)\*\*/g;
 
 describe.each(GUIDES)("%s", (guide) => {
@@ -25,17 +25,20 @@ describe.each(GUIDES)("%s", (guide) => {
   it("has only labels of the web app in bold", () => {
     const labels = [...text.matchAll(BOLD)].map(([, label]) => label!);
     expect(labels.length).toBeGreaterThan(10);
-    expect(labels.filter((label) => !MESSAGES.has(label.replace(EXAMPLE, "{}")))).toEqual([]);
+    // A button that opens a dialog can add the dots itself.
+    const isKnown = (label: string): boolean => MESSAGES.has(label) || MESSAGES.has(label.replace(/ …$/, ""));
+    expect(labels.filter((label) => !MESSAGES.has(label) && !isKnown(label.replace(EXAMPLE, "{}")))).toEqual([]);
   });
 
   it("contains no code and no name of the API", () => {
     expect(text.match(/`[^`]*`|<code/g)).toBeNull();
-    expect(text.replace(BOLD, "").match(API_NAME)).toBeNull();
+    expect(text.replace(BOLD, "").replace(LINK_TARGET, "").match(API_NAME)).toBeNull();
   });
 });
 
 const WITH_BOLD_LABELS = [
   "breakout",
+  "change-a-conference",
   "delegate-lists",
   "drafting",
   "e-mail",
@@ -44,7 +47,6 @@ const WITH_BOLD_LABELS = [
   "plenary",
   "quick-round-table",
   "regions",
-  "set-up",
   "slips",
   "texts",
   "word-and-pdf",
@@ -62,7 +64,7 @@ it.each([...GUIDES, ...WITH_BOLD_LABELS.map((name) => `docs/using/${name}.md`), 
   },
 );
 
-it.each(WITH_PICTURES)("%s has pictures", (guide) => {
+it.each(GUIDES)("%s has pictures", (guide) => {
   expect(read(guide)).toMatch(/!\[[^\]]+\]\(\.\.\/pictures\/[\w-]+\.png\)/);
 });
 
