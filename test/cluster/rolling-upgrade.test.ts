@@ -181,7 +181,7 @@ async function stopNode(index: number): Promise<void> {
   expect(node.output()).not.toMatch(/"level":[56]0/); // errors
 }
 
-/** Follows the steps in docs/operating/operations.md. It waits for running requests instead of DRAIN_SECONDS. */
+/** Follows the steps in docs/operating/upgrading.md. It waits for running requests instead of DRAIN_SECONDS. */
 async function replaceNode(index: number, code: string): Promise<void> {
   await proxy.markDown(ports[index]!);
   await writers!.finishRunning();

@@ -141,8 +141,8 @@ it("docs/testing.md quotes test/api/example.test.ts exactly", () => {
   expect(example!.text).toBe(read("test/api/example.test.ts"));
 });
 
-describe("README.md", () => {
-  it("names the addresses and access codes that npm start prints", async () => {
+describe("README.md and the start of docs/demo.md", () => {
+  it("name the addresses and access codes that npm start prints", async () => {
     const signIns = { signIn: async () => ({ accessToken: "eyJhbGciOi…" }) };
     const banner = await startupBanner({
       config: readConfig({}),
@@ -151,7 +151,8 @@ describe("README.md", () => {
       demo: true,
       milliseconds: 1_900,
     });
-    const named = read("README.md").match(/demo-[\w-]+|http:\/\/127[^>]+/g)!;
+    const [start] = read("docs/demo.md").split("## The live meeting");
+    const named = (read("README.md") + start).match(/demo-[\w-]+|http:\/\/127[^>]+/g)!;
     expect(named.length).toBeGreaterThan(4);
     expect(named.filter((name) => !banner.includes(name))).toEqual([]);
   });

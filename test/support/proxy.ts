@@ -95,7 +95,7 @@ export class ReverseProxy {
     return JSON.parse(response.text).data;
   }
 
-  /** Marks a node as down in nginx, or none, as docs/operating/operations.md describes. Resolves when new connections use the change. */
+  /** Marks a node as down in nginx, or none, as docs/operating/upgrading.md describes. Resolves when new connections use the change. */
   async markDown(port: number | null): Promise<void> {
     // A reload closes idle connections, and a request that is sent on one at this moment fails. Browsers repeat it, but
     // this client repeats nothing. So it uses a new connection for each request until the reload is over.
