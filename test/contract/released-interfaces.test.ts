@@ -48,7 +48,8 @@ describe.each(RELEASES)("release %s", (version) => {
   it("has no exception that the changelog does not name", () => {
     const path = releasePath(version, "exceptions.txt");
     const names = (existsSync(path) && readFileSync(path, "utf8").match(/^[\w.]+/gm)) || [];
-    const changelog = readFileSync(join(packageRoot(), "CHANGELOG.md"), "utf8");
+    const pages = ["CHANGELOG.md", "releases/CHANGELOG.md"];
+    const changelog = pages.map((page) => readFileSync(join(packageRoot(), page), "utf8")).join("\n");
     expect(names.filter((name) => !changelog.includes(`\`${name}\``))).toEqual([]);
   });
 });
