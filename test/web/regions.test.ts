@@ -336,6 +336,9 @@ describeInBrowser("regions, from an empty meeting", () => {
         /Fast answers[^]*The regions on \W*Stolen vehicles[^]*slow replies/,
       );
       await kenya.goto(new URL("/en/", kenya.url()).href);
+      await expectText(kenya.locator(".home-agreed"), /Fast answers[^]*Report/);
+      await expectAccessible(kenya, "the home page after the meeting");
+      await kenya.locator("summary", { hasText: "Round tables" }).click();
       await expectText(kenya.locator(".lobby-tables"), /Heads of Bureaus[^]*Africa\s*Meets only while/);
     });
     expect(room.errors).toEqual([]);
