@@ -12,7 +12,7 @@ import type { Recommendation } from "../../domain/recommendation/recommendation.
 import { currentVersionOf, recommendationById } from "../../domain/recommendation/recommendation.loaders.js";
 import { passagesOf } from "../../domain/translation/translation.loaders.js";
 import { bestTranslation } from "../../domain/translation/translation.rules.js";
-import { candidatesIn, excerptOf, matchesIn } from "./excerpt.rules.js";
+import { candidatesIn, excerptOf, matchesIn } from "../../platform/kernel/excerpt.js";
 import { type Match, type SearchHit, SearchKind, type Term } from "./search.types.js";
 
 interface Wording {

@@ -1,5 +1,5 @@
 import { type NamedDelegation, nameReader } from "../../domain/conference/written-names.rules.js";
-import { placedWordsOf, type PlacedWord } from "./excerpt.rules.js";
+import { placedWordsOf, type PlacedWord } from "../../platform/kernel/excerpt.js";
 import { otherFormsOf, withoutArabicParticles } from "./word-forms.rules.js";
 
 /** A word of a search, with all that can stand for it in a result. */

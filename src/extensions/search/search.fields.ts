@@ -24,7 +24,7 @@ import { Recommendation } from "../../domain/recommendation/recommendation.entit
 import { currentVersionOf, numbersOf, recommendationById } from "../../domain/recommendation/recommendation.loaders.js";
 import { viewerRoleIn } from "../../domain/round-table/admission.policy.js";
 import { admittedRoundTables } from "../../domain/round-table/round-table.loaders.js";
-import { wordsOf } from "./excerpt.rules.js";
+import { wordsOf } from "../../platform/kernel/excerpt.js";
 import { findMatches, MAX_HITS, type Scope } from "./find-matches.js";
 import { readHits } from "./read-hits.js";
 import { readSearch } from "./search-words.rules.js";

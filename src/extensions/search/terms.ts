@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import { plainOf } from "./excerpt.rules.js";
+import { plainOf } from "../../platform/kernel/excerpt.js";
 import type { SearchWord } from "./search-words.rules.js";
 import type { Term } from "./search.types.js";
 

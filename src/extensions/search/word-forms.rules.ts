@@ -1,5 +1,5 @@
 /** The forms of a word that neither a stemmer nor `search_vector` connects. They are added to a search, not to the indexes. */
-import { plainOf } from "./excerpt.rules.js";
+import { plainOf } from "../../platform/kernel/excerpt.js";
 
 /** British and American spelling, and the two spellings of "responsible" in Arabic. */
 const SPELLINGS: readonly (readonly [RegExp, string])[] = [

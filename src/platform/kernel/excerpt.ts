@@ -1,4 +1,7 @@
-import type { SearchPiece } from "./search.types.js";
+export interface ExcerptPiece {
+  readonly text: string;
+  readonly isMatch: boolean;
+}
 
 const EXCERPT_LENGTH = 240;
 /** How many characters come before the first match of an excerpt. */
@@ -27,7 +30,7 @@ export function placedWordsOf(text: string, pattern = WORD): PlacedWord[] {
 }
 
 /** Returns the compounds and dotted abbreviations of a text, each as the one word that `search_vector` makes of it. */
-function compoundsOf(text: string): PlacedWord[] {
+export function compoundsOf(text: string): PlacedWord[] {
   return placedWordsOf(text, COMPOUND).map((one) => ({ ...one, word: one.word.replace(/[-.\u2010\u2011]/g, "") }));
 }
 
@@ -70,7 +73,7 @@ export function matchesIn(text: string, matching: ReadonlySet<string>): PlacedWo
 }
 
 /** Returns the part of a text with the most different matches, cut between words where possible. */
-export function excerptOf(text: string, matching: ReadonlySet<string>): SearchPiece[] {
+export function excerptOf(text: string, matching: ReadonlySet<string>): ExcerptPiece[] {
   const [words, matches] = [placedWordsOf(text), matchesIn(text, matching)];
   const first = densestStart(matches);
   const earliest = Math.min(first - LEAD, text.length - EXCERPT_LENGTH);
@@ -78,7 +81,7 @@ export function excerptOf(text: string, matching: ReadonlySet<string>): SearchPi
   const limit = start + EXCERPT_LENGTH;
   const end = limit >= text.length ? text.length : (words.findLast((one) => one.start < limit)?.end ?? limit);
 
-  const pieces: SearchPiece[] = [];
+  const pieces: ExcerptPiece[] = [];
   const add = (part: string, isMatch: boolean): void =>
     void (part && pieces.push({ text: part.toWellFormed(), isMatch }));
   let [position, before] = [start, start > 0 ? "… " : ""];
