@@ -155,7 +155,7 @@ function pagesAndFiles(
   return {
     routes: [...routes({ schema, contextOf: (principal) => makeContext(principal, "", null) }), ...(demo ?? [])],
     webApp: config.web ? loadWebApp(join(built, "web"), demo !== null) : null,
-    manual: config.web || config.playground ? new Manual(packageRoot(), config.introspection) : null,
+    manual: config.web || config.playground ? new Manual(packageRoot(), config.introspection, config.web) : null,
     playground: config.playground
       ? loadPlayground(join(built, "playground"), () => hasDemo(database), reference)
       : null,

@@ -125,6 +125,7 @@ async function followBanner(terminal: Terminal, demo: Demo): Promise<void> {
   expect((await fetch(`http://127.0.0.1:${demo.port}/sdk.tgz`, { method: "HEAD" })).status).toBe(200);
   const [, manual] = /Manual +(\S+)/.exec(demo.banner)!;
   expect(await (await fetch(`${manual}using/take-part`)).text()).toContain('<img src="/docs/pictures/');
+  expect(await (await fetch(`${manual}search?q=ballot`)).text()).toContain("<mark>ballot</mark>");
   const [, reference] = /Reference +(\S+)/.exec(demo.banner)!;
   expect(await (await fetch(reference!)).text()).toContain("Ballots and votes");
   expect(await demo.stop()).toContain("All confirmed changes are saved.");

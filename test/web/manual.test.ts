@@ -35,12 +35,45 @@ describeInBrowser("the manual", () => {
       "?lang=fr",
       "api/integrators",
       "reference/conference-file",
+      "search?q=vote&lang=ar",
       "none",
     ]) {
       await guide.goto(`${environment.origin}/docs/${name}`);
       await expectAccessible(guide, name);
       await expectNoSidewaysScroll(guide, name);
     }
+  });
+
+  it("folds the sidebar on a phone, and is searched in Arabic", async () => {
+    const { page } = await environment.visit("demo-delegate-zm", "/", { language: "ar", width: 360 });
+    await page.goto(`${environment.origin}/docs/?lang=ar`);
+    const sidebar = page.getByRole("navigation", { name: "جميع الصفحات" });
+    expect(await sidebar.isVisible()).toBe(false);
+    await page.getByRole("button", { name: "جميع الصفحات" }).click();
+    await sidebar.waitFor();
+    await expectAccessible(page, "the unfolded sidebar");
+    await sidebar.getByRole("link", { name: "المشاركة", exact: true }).click();
+    await page.waitForURL(/take-part\?lang=ar$/);
+    await page.getByRole("searchbox").fill("تصويت");
+    await page.keyboard.press("Enter");
+    await page.locator(".results a[href*=take-part]").getByText("التصويت", { exact: true }).click();
+    await expectText(page.locator("html[lang=ar] :target"), "التصويت");
+  });
+
+  it("has a sidebar on a laptop, which the keyboard can skip and the printer leaves out", async () => {
+    const { page } = await environment.visit("demo-delegate-zm", "/", { width: 1280 });
+    await page.goto(`${environment.origin}/docs/using/take-part`);
+    await expectText(page.locator("[aria-current=page]:visible"), await page.locator("h1").innerText());
+    await page.keyboard.press("Tab");
+    await expectText(page.locator(":focus"), "Skip to the text");
+    await page.keyboard.press("Enter");
+    await page.keyboard.press("Tab");
+    await page.locator("main a:focus").waitFor();
+    await page.emulateMedia({ media: "print" });
+    expect(await page.locator("header:visible, nav:visible").count()).toBe(0);
+    await page.emulateMedia({ media: "screen", colorScheme: "dark" });
+    await page.goto(`${environment.origin}/docs/search?q=secret+ballot`);
+    await expectAccessible(page, "results in dark colours");
   });
 
   it("has a guide for the secretariat, and one for the translation desk", async () => {

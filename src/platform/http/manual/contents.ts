@@ -3,6 +3,8 @@ import { join, posix } from "node:path";
 import { SCHEMA_ADDRESSES } from "../schema-file.js";
 
 export const MANUAL_PATH = "/docs/";
+export const SEARCH_PATH = `${MANUAL_PATH}search`;
+export const FIRST_PAGE = "docs/README.md";
 
 /** What the manual consists of. Files are named by their paths in the package, and folders end with a slash. */
 export interface Contents {
@@ -17,7 +19,7 @@ export interface Contents {
 export function readContents(root: string, introspection: boolean): Contents {
   const files = new Map<string, string>();
   const addresses = new Map<string, string>(introspection ? SCHEMA_ADDRESSES : []);
-  const linked = new Set(["docs/README.md"]);
+  const linked = new Set([FIRST_PAGE]);
   for (const file of linked) {
     if (SCHEMA_ADDRESSES.has(file) || file.startsWith("../") || !existsSync(join(root, file))) continue;
     const path = file.startsWith("docs/") ? `/${file}` : `${MANUAL_PATH}package/${file}`;
@@ -25,7 +27,7 @@ export function readContents(root: string, introspection: boolean): Contents {
     addresses.set(file, address);
     for (const spelling of [address, address.replace(/\/$/, ""), path]) files.set(spelling, file);
     if (!isPage(file)) continue;
-    for (const [, link] of markdownOf(root, file).matchAll(/\]\(([\w./-]+)[#)]/g)) linked.add(targetOf(file, link!));
+    for (const target of linksIn(file, markdownOf(root, file))) linked.add(target);
   }
   return { root, files, addresses };
 }
@@ -35,6 +37,10 @@ export const isPage = (file: string): boolean => /(\.md|\/)$/.test(file);
 /** Returns the file that a relative link on a page means. */
 export const targetOf = (page: string, link: string): string => posix.join(page.replace(/[^/]*$/, ""), link);
 
+/** Returns the files to which a part of a page links, in its order. */
+export const linksIn = (page: string, markdown: string): string[] =>
+  [...markdown.matchAll(/\]\(([\w./-]+)[#)]/g)].map(([, link]) => targetOf(page, link!));
+
 /** The page of a folder lists the pages in it. */
 export function markdownOf(root: string, page: string): string {
   if (!page.endsWith("/")) return readFileSync(join(root, page), "utf8");
@@ -43,4 +49,4 @@ export function markdownOf(root: string, page: string): string {
   return [`# ${posix.basename(page).replace(/^./, (letter) => letter.toUpperCase())}`, ...links].join("\n");
 }
 
-export const titleOf = (markdown: string): string => /^# (.+)/m.exec(markdown)?.[1] ?? "";
+export const titleOf = (markdown: string): string => /^# (.+)/m.exec(markdown)?.[1]!.replaceAll("`", "") ?? "";

@@ -1,27 +1,45 @@
-import { createHash } from "node:crypto";
-import { MANUAL_PATH } from "./contents.js";
+import { MANUAL_PATH, SEARCH_PATH } from "./contents.js";
+import { escapeHtml, inLanguage, writtenIn } from "./html.js";
+import type { Navigation } from "./navigation.js";
+import { STYLE } from "./style.js";
+import { type Language, WORDS } from "./words.js";
 
-export const LANGUAGES = ["ar", "en", "fr", "es"] as const;
-export type Language = (typeof LANGUAGES)[number];
-
-interface Page {
-  readonly address: string;
-  readonly title: string;
-  /** HTML. */
-  readonly body: string;
-  /** The language of the reader. */
+/** What is the same on all pages for the readers of one language. */
+export interface Frame {
   readonly language: Language;
-  /** Those in which the page exists. If the reader's is not among them, the body is English. */
-  readonly languages: readonly Language[];
+  readonly navigation: Navigation;
+  readonly hasWebApp: boolean;
 }
 
-/** Puts the header and the styles around the body of a page. */
-export function layOut({ address, title, body, language, languages }: Page): string {
+export interface Page {
+  readonly title: string;
+  /** HTML, without the title. */
+  readonly body: string;
+  /** What the reader has typed into the search field. */
+  readonly query?: string;
+  /** Only for a page that is made from a file. */
+  readonly source?: Source;
+}
+
+interface Source {
+  readonly file: string;
+  readonly address: string;
+  /** Those in which the page exists. */
+  readonly languages: readonly Language[];
+  /** The reader's language, or else English. */
+  readonly shown: Language;
+  /** That of the title. */
+  readonly anchor: string;
+  /** HTML. */
+  readonly tableOfContents: string;
+}
+
+/** Puts the header, the sidebar and the styles around a page. On a narrow screen the sidebar is a popover, which needs no script. */
+export function layOut(frame: Frame, page: Page): string {
+  const { language, navigation } = frame;
+  const { title, body, source } = page;
   const words = WORDS[language];
-  const shown = languages.includes(language) ? language : "en";
-  const choices = languages
-    .filter((other) => other !== shown)
-    .map((other) => `<a href="${inLanguage(address, other)}" lang="${other}">${WORDS[other].name}</a>`);
+  const shown = source?.shown ?? language;
   return `<!doctype html>
 <html ${writtenIn(language)}>
 <head>
@@ -32,89 +50,47 @@ export function layOut({ address, title, body, language, languages }: Page): str
 <style>${STYLE}</style>
 </head>
 <body>
-<header>
-<nav><a href="${inLanguage(MANUAL_PATH, language)}">${words.manual}</a>${choices.join("")}</nav>
-${shown === language ? "" : `<p>${words.onlyEnglish}</p>`}
-</header>
-<main ${writtenIn(shown)}>
-${body}</main>
+${header(frame, page)}
+<nav id="all:pages" class="sidebar" aria-label="${words.pages}" popover>
+<button popovertarget="all:pages" popovertargetaction="hide">${words.close}</button>
+${navigation.sidebar(source?.file)}
+</nav>
+<main ${writtenIn(shown)} id="main:text" tabindex="-1">
+<div>
+${source ? languageChoice(language, source) : ""}
+<h1${source ? ` id="${source.anchor}"` : ""}>${escapeHtml(title)}</h1>
+</div>
+${source?.tableOfContents ?? ""}
+<div class="text">
+${body}${source ? navigation.neighbours(source.file) : ""}
+</div>
+</main>
 </body>
 </html>
 `;
 }
 
-export function missingPage(language: Language): string {
-  const title = WORDS[language].missing;
-  return layOut({ address: MANUAL_PATH, title, body: `<h1>${title}</h1>`, language, languages: [language] });
+/** The ids of the frame have a colon, which no anchor of a heading can have. */
+function header({ language, hasWebApp }: Frame, { query = "" }: Page): string {
+  const words = WORDS[language];
+  return `<header>
+<a class="skip" href="#main:text">${words.skip}</a>
+<a class="home" href="${inLanguage(MANUAL_PATH, language)}">${words.manual}</a>
+${hasWebApp ? `<a href="/">${words.app}</a>` : ""}
+<form role="search" action="${SEARCH_PATH}">
+<input type="search" name="q" dir="auto" value="${escapeHtml(query)}" aria-label="${words.searchManual}" required>
+${language === "en" ? "" : `<input type="hidden" name="lang" value="${language}">`}
+<button>${words.search}</button>
+</form>
+<button popovertarget="all:pages">${words.pages}</button>
+</header>`;
 }
 
-export const inLanguage = (address: string, language: Language): string =>
-  language === "en" ? address : `${address}?lang=${language}`;
-
-export const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
-
-const writtenIn = (language: Language): string => `lang="${language}" dir="${language === "ar" ? "rtl" : "ltr"}"`;
-
-const WORDS: Readonly<Record<Language, Record<"name" | "manual" | "onlyEnglish" | "missing", string>>> = {
-  ar: {
-    name: "العربية",
-    manual: "دليل Rotunda",
-    onlyEnglish: "هذه الصفحة متاحة بالإنكليزية فقط.",
-    missing: "هذه الصفحة غير موجودة في الدليل",
-  },
-  en: { name: "English", manual: "Rotunda manual", onlyEnglish: "", missing: "The manual has no such page" },
-  fr: {
-    name: "Français",
-    manual: "Manuel de Rotunda",
-    onlyEnglish: "Cette page n’existe qu’en anglais.",
-    missing: "Cette page ne figure pas dans le manuel",
-  },
-  es: {
-    name: "Español",
-    manual: "Manual de Rotunda",
-    onlyEnglish: "Esta página solo está disponible en inglés.",
-    missing: "Esta página no figura en el manual",
-  },
-};
-
-/** The colours are those of the web app. */
-const STYLE = `
-:root { color-scheme: light dark; --paper: #fff; --sunk: #edf0f4; --ink: #131c28; --line: #d8dee6; --action: #12406f; }
-@media screen and (prefers-color-scheme: dark) {
-  :root { --paper: #141d29; --sunk: #1c2735; --ink: #eef2f7; --line: #2b3848; --action: #9cc8f5; }
+function languageChoice(language: Language, { address, languages, shown }: Source): string {
+  const notice =
+    shown === language ? "" : `<p class="notice" ${writtenIn(language)}>${WORDS[language].onlyEnglish}</p>`;
+  const choices = languages
+    .filter((other) => other !== shown)
+    .map((other) => `<a href="${inLanguage(address, other)}" lang="${other}">${WORDS[other].name}</a>`);
+  return notice + (choices.length > 0 ? `<p class="languages">${choices.join("")}</p>` : "");
 }
-* { box-sizing: border-box; }
-body { max-inline-size: 50rem; margin: auto; padding: 0 16px 48px; background: var(--paper); color: var(--ink); }
-body { font: 1rem/1.625 system-ui, "Noto Sans", "Noto Sans Arabic", sans-serif; overflow-wrap: break-word; }
-main:lang(ar) { font-size: 1.125rem; line-height: 1.8; }
-nav { display: flex; flex-wrap: wrap; column-gap: 12px; border-block-end: 1px solid var(--line); }
-nav a { padding-block: 12px; }
-nav a:first-child { margin-inline-end: auto; font-weight: 600; }
-a { color: var(--action); }
-h1, h2, h3 { margin-block: 32px 8px; line-height: 1.3; scroll-margin-block-start: 16px; }
-h1, h2, h3, strong, th { font-weight: 600; }
-h1 { font-size: 1.75rem; }
-h2 { font-size: 1.25rem; }
-h3 { font-size: 1rem; }
-ul, ol { padding-inline-start: 24px; }
-li { margin-block: 8px; }
-img { max-inline-size: 100%; block-size: auto; border: 1px solid var(--line); border-radius: 8px; }
-code { font: 0.875em ui-monospace, monospace; unicode-bidi: isolate; }
-pre, code { direction: ltr; }
-pre, header p { padding: 12px; border-radius: 8px; background: var(--sunk); }
-pre, .table { overflow-x: auto; margin-block: 16px; }
-table { border-collapse: collapse; }
-th, td { padding: 8px; border-block-end: 1px solid var(--line); vertical-align: top; }
-th:not([align]) { text-align: start; }
-@media print { header { display: none; } pre { white-space: pre-wrap; } }
-`;
-
-/** The Content-Security-Policy. The manual shares its origin with the web app's access tokens, so it may run no script. */
-export const POLICY = [
-  "default-src 'none'",
-  `style-src 'sha256-${createHash("sha256").update(STYLE).digest("base64")}'`,
-  "img-src 'self' data:",
-  "frame-ancestors 'none'",
-  "base-uri 'none'",
-  "form-action 'none'",
-].join("; ");

@@ -3,18 +3,21 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname, join } from "node:path";
 import { securityHeaders } from "../assets.js";
 import { endCompressed } from "../compression.js";
-import { type Contents, isPage, MANUAL_PATH, readContents } from "./contents.js";
-import { type Language, LANGUAGES, missingPage, POLICY } from "./layout.js";
+import { type Contents, isPage, MANUAL_PATH, readContents, SEARCH_PATH } from "./contents.js";
+import type { Site } from "./site.js";
+import { POLICY } from "./style.js";
+import { LANGUAGES } from "./words.js";
 
 /** The manual at `/docs/`. A page is made from its Markdown file at its first request, so no build or start waits for it. */
 export class Manual {
   private contents?: Contents;
-  private readonly pages = new Map<string, string>();
+  private site?: Site;
 
   /** `root` is the folder of the package. */
   constructor(
     private readonly root: string,
     private readonly introspection: boolean,
+    private readonly hasWebApp: boolean,
   ) {}
 
   /** Responds to a GET or HEAD request for which `isManualPath()` holds. */
@@ -27,16 +30,13 @@ export class Manual {
     const headers = { ...securityHeaders(undefined), "content-security-policy": POLICY, "cache-control": "no-cache" };
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
     if (file && !isPage(file)) return sendFile(response, join(this.root, file));
-    const page = file ? await this.pageOf(contents, file, language) : missingPage(language);
+    const { Site } = await import("./site.js");
+    const site = (this.site ??= new Site(contents, this.hasWebApp));
+    const sendPage = (page: string): Promise<void> =>
+      endCompressed(response.setHeader("content-type", "text/html; charset=utf-8"), page);
+    if (pathname === SEARCH_PATH) return sendPage(await site.search(searchParams.get("q") ?? "", language));
     response.statusCode = file ? 200 : 404;
-    await endCompressed(response.setHeader("content-type", "text/html; charset=utf-8"), page);
-  }
-
-  private async pageOf(contents: Contents, file: string, language: Language): Promise<string> {
-    const { renderPage } = await import("./render-page.js");
-    const key = `${language} ${file}`;
-    if (!this.pages.has(key)) this.pages.set(key, renderPage(contents, file, language));
-    return this.pages.get(key)!;
+    await sendPage(file ? site.page(file, language) : site.missingPage(language));
   }
 }
 

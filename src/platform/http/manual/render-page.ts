@@ -1,35 +1,28 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Marked, Renderer, type RendererObject } from "marked";
 import { type Contents, isPage, markdownOf, targetOf, titleOf } from "./contents.js";
-import { escapeHtml, inLanguage, type Language, LANGUAGES, layOut } from "./layout.js";
+import { escapeHtml, inLanguage } from "./html.js";
+import type { Page } from "./layout.js";
+import { tableOfContents } from "./navigation.js";
+import { fileIn, languagesOf, sectionsOf } from "./sections.js";
+import type { Language } from "./words.js";
 
-/** Returns the HTML of a page. The translation of `NAME.md` is `NAME.fr.md`; without one, the text is English. */
-export function renderPage(contents: Contents, file: string, language: Language): string {
+/** Makes a page from its Markdown. Without a translation, the text is English. */
+export function renderPage(contents: Contents, file: string, language: Language): Page {
   const { root } = contents;
-  const fileIn = (wanted: Language): string => (wanted === "en" ? file : file.replace(/(\.md)?$/, `.${wanted}.md`));
-  const languages = LANGUAGES.filter((known) => existsSync(join(root, fileIn(known))));
-  const markdown = markdownOf(root, languages.includes(language) ? fileIn(language) : file);
-  const renderer = { ...blocks(anchorsOf(markdownOf(root, file))), ...links(contents, file, language) };
-  const body = new Marked({ renderer }).parse(markdown, { async: false });
-  return layOut({ address: contents.addresses.get(file)!, title: titleOf(markdown), body, language, languages });
-}
-
-/** Returns the anchors that GitHub gives the headings. A translation has those of the English page, in their order. */
-function anchorsOf(markdown: string): string[] {
-  const headings = new Marked()
-    .lexer(markdown)
-    .flatMap((token) => (token.type === "heading" ? String(token.text) : []));
-  const names = headings.map((text) =>
-    text
-      .toLowerCase()
-      .replace(/[^\w -]/g, "")
-      .replaceAll(" ", "-"),
-  );
-  return names.map((name, index) => {
-    const earlier = names.slice(0, index).filter((other) => other === name).length;
-    return earlier === 0 ? name : `${name}-${earlier}`;
-  });
+  const languages = languagesOf(root, file);
+  const shown = languages.includes(language) ? language : "en";
+  const markdown = markdownOf(root, fileIn(file, shown));
+  const sections = sectionsOf(root, file, shown);
+  const [anchor = "", ...anchors] = sections.map((section) => section.anchor);
+  const renderer = { ...blocks(anchors), ...links(contents, file, language) };
+  const address = contents.addresses.get(file)!;
+  return {
+    title: titleOf(markdown),
+    body: new Marked({ renderer }).parse(markdown.replace(/^# .+/m, ""), { async: false }),
+    source: { file, address, languages, shown, anchor, tableOfContents: tableOfContents(sections, shown) },
+  };
 }
 
 /** Tables and code can be wider than a phone. They take the focus, so that the keyboard can scroll them. */
