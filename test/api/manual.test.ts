@@ -116,6 +116,13 @@ describe("search", () => {
     for (const address of addresses) expect(await read(address)).toContain(` id="${address.split("#")[1]}"`);
   });
 
+  it("looks for the subject of a question, and has an excerpt for each result", async () => {
+    const results = resultsOf(await search("secret ballot"));
+    expect(results).toContain('href="/docs/trust/secrecy#');
+    expect(results).not.toContain("<p></p>");
+    expect(resultsOf(await search("What is a secret ballot?"))).toBe(results);
+  });
+
   it("says when it finds only something similar, nothing, or has no word to look for", async () => {
     for (const query of ["webhok", "webhook qqqzzz"])
       expect(await search(query)).toMatch(/These come closest.*href="\/docs\/api\/webhooks#/s);

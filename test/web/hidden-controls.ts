@@ -6,6 +6,7 @@ const REACHABLE = [
   ".asked .to-text", // the text is beside it
   ".seat-tabs", // they return after the vote, and with "Read the text"
   "nav:not(#app *) summary", // the menu of the API reference is always open
+  "[popovertarget='all:pages']", // so is the sidebar of the manual
 ].join(", ");
 
 /** Returns the controls of a page that a style hides at some width, whatever the width is now. */

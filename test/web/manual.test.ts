@@ -69,6 +69,7 @@ describeInBrowser("the manual", () => {
     await page.keyboard.press("Enter");
     await page.keyboard.press("Tab");
     await page.locator("main a:focus").waitFor();
+    await page.getByRole("link", { name: "Rotunda manual" }).click({ trial: true });
     await page.emulateMedia({ media: "print" });
     expect(await page.locator("header:visible, nav:visible").count()).toBe(0);
     await page.emulateMedia({ media: "screen", colorScheme: "dark" });
@@ -78,7 +79,7 @@ describeInBrowser("the manual", () => {
 
   it("has a guide for the secretariat, and one for the translation desk", async () => {
     const { page } = await environment.visit("demo-secretariat", (await DemoProgramme.open(environment)).path);
-    await page.locator("#arrangement").waitFor();
+    await page.locator("main h1").waitFor();
     const guide = await openGuide(page);
     await expectText(guide.locator("h1"), "A conference of your own");
     await guide.emulateMedia({ colorScheme: "dark" });

@@ -11,6 +11,9 @@ const MAX_QUERY_LENGTH = 200;
 const MAX_QUERY_WORDS = 12;
 const MAX_RESULTS = 30;
 
+/** The words around the subject of a question, which count only if the query has no other. */
+const FILLER = /^(a|an|the|i|my|to|of|is|do|does|can|how|what|where|why|je|le|la|les|un|une|de|como|el|los|las|كيف)$/;
+
 export interface Entry extends Section {
   readonly id: number;
   readonly address: string;
@@ -79,6 +82,8 @@ export class SearchIndex {
     const words = wordsOf(query.slice(0, MAX_QUERY_LENGTH));
     const isShortened = query.length > MAX_QUERY_LENGTH || words.length > MAX_QUERY_WORDS;
     if (words.length === 0) return { outcome: "noWords", isShortened, count: 0, best: [] };
+    const used = words.slice(0, MAX_QUERY_WORDS);
+    const subject = used.filter((word) => !FILLER.test(plainOf(word))).join(" ") || used.join(" ");
     const fuzzy = (term: string): number | false => term.length > 4 && 1;
     const attempts: SearchOptions[] = [
       { combineWith: "AND" },
@@ -91,26 +96,28 @@ export class SearchIndex {
     };
     for (const options of attempts) {
       const hits = this.index
-        .search(words.slice(0, MAX_QUERY_WORDS).join(" "), { ...options, boostDocument })
+        .search(subject, { ...options, boostDocument })
         .map(({ id, terms }) => ({ entry: this.entries[id as number]!, terms }));
       // A section that matches in several languages is shown in the best.
       const sections = [...Map.groupBy(hits, ({ entry }) => `${entry.address}#${entry.anchor}`).values()];
       if (sections.length === 0) continue;
       const best = sections
         .slice(0, MAX_RESULTS)
-        .map(([hit]) => ({ entry: hit!.entry, excerpt: excerptFor(hit!.entry.text, hit!.terms) }));
+        .map(([hit]) => ({ entry: hit!.entry, excerpt: this.excerptOf(hit!.entry, hit!.terms) }));
       return { outcome: options.fuzzy ? "closest" : "found", isShortened, count: sections.length, best };
     }
     return { outcome: "nothing", isShortened, count: 0, best: [] };
+  }
+
+  /** A heading that stands directly above another one shows the text below that. */
+  private excerptOf({ id, address }: Entry, terms: readonly string[]): ExcerptPiece[] {
+    const text = this.entries.slice(id).find((entry) => entry.address === address && entry.text)?.text ?? "";
+    const words = [...wordsOf(text), ...compoundsOf(text).map(({ word }) => word)];
+    return excerptOf(text, new Set(words.filter((word) => terms.includes(termOf(word)))));
   }
 }
 
 /** Returns a word without accents, without the Arabic article, and without the s of a plural. */
 function termOf(word: string): string {
   return plainOf(word).replace(/^(?:[وفبك]?ال|و?لل)(?=...)|(?<=..[^s])s$/g, "");
-}
-
-function excerptFor(text: string, terms: readonly string[]): ExcerptPiece[] {
-  const words = [...wordsOf(text), ...compoundsOf(text).map(({ word }) => word)];
-  return excerptOf(text, new Set(words.filter((word) => terms.includes(termOf(word)))));
 }

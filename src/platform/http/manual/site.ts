@@ -10,7 +10,7 @@ import { type Language, WORDS } from "./words.js";
 export class Site {
   private readonly frames = new Map<Language, Frame>();
   private readonly pages = new Map<string, string>();
-  private index?: Promise<SearchIndex>;
+  private index: Promise<SearchIndex> | undefined;
 
   constructor(
     private readonly contents: Contents,

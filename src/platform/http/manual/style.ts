@@ -54,7 +54,7 @@ header > button { flex: 1; margin-block-start: 8px; }
 .sidebar { inset-inline: 0 auto; inline-size: min(20rem, 88vw); block-size: 100%; margin: 0; padding: 16px; border: 0; }
 .sidebar { background: var(--paper); color: inherit; font-size: 0.9375rem; line-height: 1.4; }
 .sidebar::backdrop { background: #0008; }
-.sidebar button { display: block; margin-inline-start: auto; }
+.sidebar button { display: block; margin-block-end: 8px; margin-inline-start: auto; }
 .sidebar a, .sidebar summary { padding: 12px 8px; border-radius: 8px; color: inherit; }
 .sidebar summary { margin-block-start: 4px; font-weight: 600; }
 .sidebar details a { padding-inline-start: 24px; }
@@ -77,7 +77,7 @@ small { display: block; color: var(--soft); font-size: 0.875rem; }
   header { grid-column: 1 / -1; column-gap: 24px; padding-block: 12px; }
   header form { flex: 0 1 24rem; }
   header > button, .sidebar:not(:popover-open) button { display: none; }
-  .sidebar:not(:popover-open) { display: block; position: sticky; inset-block-start: 0; inline-size: auto; }
+  .sidebar:not(:popover-open) { display: block; position: sticky; inset: 0 auto auto; inline-size: auto; }
   .sidebar:not(:popover-open) { block-size: fit-content; max-block-size: 100vh; padding: 24px 4px; }
   .sidebar a, .sidebar summary { padding-block: 5px; }
 }
@@ -89,7 +89,7 @@ small { display: block; color: var(--soft); font-size: 0.875rem; }
   .contents .minor { display: block; }
 }
 @media print {
-  header, nav, .sidebar, .languages, .notice { display: none; }
+  header, .sidebar, .contents, .neighbours, .languages, .notice { display: none; }
   pre { white-space: pre-wrap; }
   pre, .table { overflow: visible; }
   h1, h2, h3 { break-after: avoid; }
