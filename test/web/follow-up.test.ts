@@ -86,4 +86,21 @@ describeInBrowser("the follow-up page", () => {
     });
     expect(environment.errors).toEqual([]);
   }, 90_000);
+
+  it("is reached from the first pages after a conference, which fit a phone in Arabic", async () => {
+    const firstPages = { "demo-secretariat-12": ".checklist .is-main", "demo-delegate-jo-12": ".home-agreed a" };
+    for (const [code, shown] of Object.entries(firstPages)) {
+      const { page, context } = await environment.visit(code, "/", { width: 360, language: "ar" });
+      await page.locator(shown).waitFor();
+      await expectAccessible(page, code);
+      await expectNoSidewaysScroll(page, code);
+      await page.goto(`${environment.origin}/en`);
+      const report = page.getByRole("button", { name: /Report$/ });
+      const [file] = await Promise.all([page.waitForEvent("download"), report.press("Enter")]);
+      expect(file.suggestedFilename()).toMatch(/\.pdf$/);
+      await page.getByRole("link", { name: /Follow-up/ }).click();
+      await page.getByRole("heading", { name: "Follow-up", exact: true }).waitFor();
+      await context.close();
+    }
+  });
 });

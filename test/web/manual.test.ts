@@ -81,7 +81,7 @@ describeInBrowser("the manual", () => {
     const { page } = await environment.visit("demo-secretariat", (await DemoProgramme.open(environment)).path);
     await page.locator("main h1").waitFor();
     const guide = await openGuide(page);
-    await expectText(guide.locator("h1"), "A conference of your own");
+    await expectText(guide.locator("h1"), "Organise a conference");
     await guide.emulateMedia({ colorScheme: "dark" });
     await expectAccessible(guide, "a guide in dark colours");
     await page.goto(`${environment.origin}/en/desk/${await environment.roundTableId("AFR")}`);
