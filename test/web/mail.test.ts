@@ -10,6 +10,7 @@ import {
   expectAccessible,
   expectCount,
   expectNoSidewaysScroll,
+  expectTexts,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -139,7 +140,8 @@ describeInBrowser("invitations by e-mail", () => {
     const tab = await opened;
     await tab.getByRole("heading", { name: "دعوتكم" }).waitFor();
     await tab.locator(".door-card .is-main").click();
-    await tab.getByText("دعوة بالبريد الإلكتروني").waitFor(); // this person also has a code of the demo
+    // This person also has a code of the demo. The invitation that was just used is not listed.
+    await expectTexts(tab.locator(".new-codes strong"), ["رمز دخول"]);
     expect(smtp.mailsTo("visitor@example.org")).toEqual([]);
   });
 });

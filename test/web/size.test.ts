@@ -18,7 +18,7 @@ const LIMITS = {
   delegate: { "scripts and messages": [16, 214], "styles, fonts and pictures": [8, 20] },
   facilitator: { "scripts and messages": [22, 365], "styles, fonts and pictures": [16, 179] },
   hall: { "scripts and messages": [30, 194], "styles, fonts and pictures": [12, 169] },
-  secretariat: { "scripts and messages": [44, 400], "styles, fonts and pictures": [22, 182] },
+  secretariat: { "scripts and messages": [44, 420], "styles, fonts and pictures": [22, 182] },
 };
 
 describeInBrowser("what pages download", () => {

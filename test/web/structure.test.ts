@@ -90,7 +90,7 @@ describeInBrowser("changing the structure of a conference", () => {
       await desk.press("See what changes");
       await desk.confirm("Save the changes", "4 sittings move", "7 days later");
       await expectText(desk.page.locator("main"), /16\s?–\s?18 April 2019/);
-      await expectText(ghana, "16 Apr 2019");
+      await expectText(ghana, /16\s?–\s?18 April 2019/);
     });
 
     await step("a round table is added", async () => {
