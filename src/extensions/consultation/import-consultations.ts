@@ -57,7 +57,8 @@ export async function importConsultations(
     themes.flatMap(({ mentions }) => mentions),
   );
   for (const consultation of all)
-    if (consultation.figures === PublishedFigures.TOTALS) await storePublishedGroups(tx, consultation, consultation.figures);
+    if (consultation.figures === PublishedFigures.TOTALS)
+      await storePublishedGroups(tx, consultation, consultation.figures);
 }
 
 interface ConsultationToImport {

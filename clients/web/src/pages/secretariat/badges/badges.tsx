@@ -58,7 +58,6 @@ export function Badges({ conference }: { readonly conference: Conference }) {
     if (!next.delete(id)) next.add(id);
     choose(next);
   };
-  const all = shown.map(({ person }) => person.id);
   // The list is hidden meanwhile, so that no new codes replace those that are not printed yet.
   if (badges)
     return (
@@ -98,15 +97,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
             {t("badge.issue", { count: chosen.size })}
           </button>
         )}
-        {all.some((id) => !chosen.has(id)) && (
-          <button
-            type="button"
-            className={chosen.size === 0 ? "button is-main" : "button"}
-            onClick={() => choose(new Set(all))}
-          >
-            {t("badge.chooseAll", { count: all.length })}
-          </button>
-        )}
+        <ChooseAll ids={shown.map(({ person }) => person.id)} chosen={chosen} onChoose={choose} />
         {isWithoutCode && described.every(({ person }) => person.hasAccessCode) && (
           <ToOverview conferenceId={conference.id} />
         )}
@@ -140,6 +131,25 @@ function badgesOf(
       linesIn: (translator) => badgeLines(person, names, translator),
       accessCode: codes.get(person.id)!,
     }));
+}
+
+interface ChooseAllProps {
+  readonly ids: readonly string[];
+  readonly chosen: ReadonlySet<string>;
+  readonly onChoose: (ids: ReadonlySet<string>) => void;
+}
+
+function ChooseAll({ ids, chosen, onChoose }: ChooseAllProps) {
+  if (ids.every((id) => chosen.has(id))) return null;
+  return (
+    <button
+      type="button"
+      className={chosen.size === 0 ? "button is-main" : "button"}
+      onClick={() => onChoose(new Set(ids))}
+    >
+      {t("badge.chooseAll", { count: ids.length })}
+    </button>
+  );
 }
 
 function Introduction({ conference, onEnded }: { readonly conference: Names; readonly onEnded: () => void }) {
