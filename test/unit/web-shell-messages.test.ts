@@ -70,8 +70,8 @@ describe("the language", () => {
     expect(paris.clock(at)).toContain("15:03:20");
     expect(paris.moment(at)).toMatch(/27.*15:03/);
     expect(day("2026-11-27")).toMatch(/27/);
-    expect(days("2026-11-27", "2026-11-27")).toBe(day("2026-11-27"));
-    expect(days("2026-11-27", "2026-11-29")).toMatch(/27.* – .*29/);
+    expect(days("2026-11-27", "2026-11-27")).toMatch(/^27\D+2026$/);
+    expect(days("2026-11-27", "2026-11-29")).toMatch(/^27\s?–\s?29\D+2026$/);
   });
 
   it("finds the next moment at which the clocks of the conference show a time", () => {
