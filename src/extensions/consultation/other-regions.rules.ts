@@ -11,8 +11,16 @@ export interface Unknown {
  * out reveals nothing.
  */
 export function revealsPart(parts: readonly Unknown[], sums: readonly number[]): boolean {
-  return parts.some((_, target) =>
-    [null, ...parts.keys()].some((reader) => {
+  // Equal parts give equal results, and trying each of 40 regions against each other would block the server.
+  const kinds = [...Map.groupBy(parts.keys(), (index) => JSON.stringify(parts[index])).values()];
+  const targets = kinds.map(([first]) => first!);
+  const readersOf = (target: number): (number | null)[] => [
+    null,
+    target,
+    ...kinds.flatMap((equal) => equal.find((index) => index !== target) ?? []),
+  ];
+  return targets.some((target) =>
+    readersOf(target).some((reader) => {
       const others = parts[target]!.bureaus - (reader === target ? 1 : 0);
       const cases = (reader === null ? [0] : [0, 1]).map((own) => fittingCounts(parts, target, reader, own));
       const counts = sums.map((sum) => cases.map((fitting) => fitting(sum)).filter((some) => some.length > 0));
