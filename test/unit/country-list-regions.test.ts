@@ -30,6 +30,7 @@ describe("a pasted list of countries with regions", () => {
     "Annual Meeting 2027:\nA. Africa\n1.1 Kenya\n1.2 Uganda\nB. Europe\n2.1 France",
     "África: Kenya y Uganda\n**Europa:** Francia",
     "Africa: Kenya; Uganda\nEurope: France",
+    '"Country","Region"\n"Kenya","Africa"\n"Uganda","Africa"\n"France","Europe"',
     "Kenya\tAfrica\r\nUganda\tAfrica\r\nFrance\tEurope\r\n",
     "No.\tRegion\tCountry\tHead\n1\tAfrica\tKenya\tW. Kamau\n2\t\tUganda\tA. Okello\n3\tEurope\tFrance\tM. Roy",
     "Africa\t\n\tKenya\n\tUganda\nEurope\t\n\tFrance",
@@ -53,6 +54,7 @@ describe("a pasted list of countries with regions", () => {
     ["Asia\nJapan\nOceania\nFiji\nAsia-Pacific\nSamoa", "[Asia] JP [Oceania] FJ [ASIA_SOUTH_PACIFIC] WS"],
     ["Europa\nEspaña\nAmérica\nPerú\nAmerica", "[EUROPE] ES [AMERICAS] PE US"],
     ["Peru\nAmerica\nChile", "PE US CL"],
+    ["Source: list\nCountry,Region\nKenya,Africa\nSpain,Europe", "Source: list? [AFRICA] KE [EUROPE] ES"],
     ["Kenya\tAfrica\nPeru\t\nSpain\tEurope", "[AFRICA] KE [] PE [EUROPE] ES"],
     ["Europe:\nSpain\nObservers:\nSwitzerland\nEuropol", "[EUROPE] ES [] Switzerland? Europol?"],
   ])("reads %j", (text, expected) => expect(read(text)).toBe(expected));

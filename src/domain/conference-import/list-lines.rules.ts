@@ -1,3 +1,5 @@
+import { saysRegion } from "./region-names.rules.js";
+
 /** How a line of a pasted list differs from a plain one. Headings have such marks, but in some lists the countries do. */
 export type Mark = "colon" | "emphasis" | "count" | "capitals" | "noBullet" | "firstOfBlock";
 
@@ -17,9 +19,7 @@ export function linesOf(list: string): Line[] {
     .split(/\r\n|[\n\r\v\f\u2028\u2029]/);
   // Otherwise "S. Africa" would be the 19th heading.
   const isLettered = rows.some((row) => /^[ #*]*[AI]\. /.test(row));
-  // Commas make columns only if every line has the same few.
-  const commas = new Set(rows.filter(hasLetter).map((row) => row.split(",").length - 1));
-  const betweenCells = commas.size === 1 && (commas.has(1) || commas.has(2)) && !list.includes(":") ? /,/ : /[\t;؛|]/;
+  const betweenCells = hasCommaColumns(rows.filter(hasLetter)) ? /,/ : /[\t;؛|]/;
   return rows.flatMap((row, index) => {
     if (!hasLetter(row)) return [];
     const marks: Mark[] = [];
@@ -41,8 +41,16 @@ export function linesOf(list: string): Line[] {
     if (/^ ?[-=_]{3,} ?$/.test(rows[index + 1] ?? "")) marks.push("emphasis");
     if (/\p{Lu}/u.test(text) && text === text.toUpperCase()) marks.push("capitals");
     if (!hasLetter(rows[index - 1] ?? "")) marks.push("firstOfBlock");
-    return { cells: row.split(betweenCells).map((cell) => cell.trim()), text, marks };
+    return { cells: row.split(betweenCells).map((cell) => cell.trim().replace(/^"(.*)"$/, "$1")), text, marks };
   });
+}
+
+/** Commas make columns only if every line has the same few. Notes above a header row do not count. */
+function hasCommaColumns(rows: readonly string[]): boolean {
+  const header = rows.findIndex((row) => row.includes(",") && row.split(",").filter(hasLetter).some(saysRegion));
+  const table = rows.slice(Math.max(0, header));
+  const commas = new Set(table.map((row) => row.split(",").length - 1));
+  return commas.size === 1 && (commas.has(1) || commas.has(2)) && !table.some((row) => row.includes(":"));
 }
 
 export const hasLetter = (text: string): boolean => /\p{L}/u.test(text);
