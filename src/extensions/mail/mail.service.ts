@@ -85,9 +85,9 @@ export class MailService {
     return this.transactions.run(viewer, async (tx) => {
       await lockContacts(tx, conferenceId);
       requireChoice(ids, status);
+      const note = input.note?.trim() ? requireText("note", input.note, MAXIMUM_NOTE_LENGTH) : null;
       this.requireOn();
       const requestId = uuidv7();
-      const note = input.note?.trim() ? requireText("note", input.note, MAXIMUM_NOTE_LENGTH) : null;
       const keyed = { conferenceId, ids, status, ...(note !== null && { note }) };
       const earlier = await claimIdempotencyKey(tx, viewer, "sendInvitations", key, keyed, requestId);
       if (earlier) return countQueued(tx, conferenceId, earlier);

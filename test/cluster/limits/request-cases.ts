@@ -142,6 +142,17 @@ export const REQUEST_CASES: Readonly<Record<string, Case>> = {
   "words of a search": { attempt: (scene, size) => search(scene, times(size, (index) => `w${index}`).join(" ")) },
   "characters of a search": withFarPast((scene, size) => search(scene, "x".repeat(size)), 900_000),
   "characters of `readCountryList`": withFarPast((scene, size) => readCountries(scene, "x".repeat(size)), 900_000),
+  "`regionNames` of `readCountryList`": withFarPast(
+    ({ administrator }, size) =>
+      send(
+        administrator,
+        'query ($names: [String!]) { readCountryList(text: "Peru", regionNames: $names) { isClear } }',
+        {
+          names: times(size, (index) => `Region ${index}`),
+        },
+      ),
+    19_000,
+  ),
   "names of `readCountryList`": withFarPast((scene, size) => readCountries(scene, "x,".repeat(size - 1) + "x"), 19_000),
   "errors in the response to an invalid operation": withFarPast(async ({ secretariat }, size) => {
     const input = { ballotId: SOME_UUID, ...Object.fromEntries(times(size, (index) => [`k${index}`, 1])) };
