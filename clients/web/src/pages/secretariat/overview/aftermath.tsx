@@ -1,5 +1,5 @@
 import { Link } from "wouter";
-import { AftermathDocument } from "../../../api/generated/checklist.js";
+import { AftermathDocument, PlenaryAttendanceDocument } from "../../../api/generated/checklist.js";
 import type { AftermathQuery } from "../../../api/generated/types.js";
 import { DownloadButton } from "../../../features/files/download-button.js";
 import { ReopenButton } from "../../../features/structure/reopen-button.js";
@@ -12,6 +12,7 @@ import { LinkRow, RowWords } from "../../../parts/link-list.js";
 import { LoadingContent } from "../../../parts/loading.js";
 import { PlaceAndDays } from "../../../parts/place-and-days.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
+import { useQuery } from "../../../parts/use-query.js";
 import type { Conference } from "../parts/types.js";
 import { Checklist, linkTo, REFRESH_SECONDS, type Step } from "./checklist.js";
 
@@ -130,13 +131,20 @@ function closingStep(conferenceId: string): Step {
 function Records({ results }: { readonly results: Results }) {
   const files = `/conference/${results.id}/files`;
   const slidesCount = results.roundTables.reduce((sum, roundTable) => sum + roundTable.slidesCount, 0);
-  const attendance = plenaryOf(results)?.files.filter(({ kind }) => kind === "ATTENDANCE");
+  const plenary = plenaryOf(results);
+  const attendance = plenary?.files.filter(({ kind }) => kind === "ATTENDANCE");
+  const [{ data }] = useQuery({
+    query: PlenaryAttendanceDocument,
+    variables: { id: plenary?.id ?? "" },
+    pause: !plenary,
+  });
+  const count = data?.roundTable?.attendanceRecord.totalAttendedCount;
   return (
     <ul className="link-list">
       {attendance && (
         <li>
           <DownloadButton files={attendance}>
-            <RowWords title={t("fileKind.ATTENDANCE")}>{t("aftermath.attendance")}</RowWords>
+            <RowWords title={t("fileKind.ATTENDANCE")}>{count ? t("aftermath.attendance", { count }) : null}</RowWords>
             <Icon name="download" />
           </DownloadButton>
         </li>
