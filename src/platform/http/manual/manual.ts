@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname, join } from "node:path";
+import { Overloaded } from "../../kernel/semaphore.js";
 import { securityHeaders } from "../assets.js";
 import { endCompressed } from "../compression.js";
 import { type Contents, isPage, MANUAL_PATH, readContents, SEARCH_PATH } from "./contents.js";
@@ -39,7 +40,13 @@ export class Manual {
     const site = (this.site ??= new Site(contents, this.hasWebApp));
     const sendPage = (page: string): Promise<void> =>
       endCompressed(response.setHeader("content-type", "text/html; charset=utf-8"), page);
-    if (pathname === SEARCH_PATH) return sendPage(await site.search(searchParams.get("q") ?? "", language));
+    const explainOverload = (error: unknown): string => {
+      if (!(error instanceof Overloaded)) throw error;
+      response.setHeader("retry-after", "5").statusCode = 503;
+      return site.busyPage(language);
+    };
+    if (pathname === SEARCH_PATH)
+      return sendPage(await site.search(searchParams.get("q") ?? "", language).catch(explainOverload));
     response.statusCode = file ? 200 : 404;
     await sendPage(file ? site.page(file, language) : site.missingPage(language));
   }
