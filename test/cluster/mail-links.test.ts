@@ -61,11 +61,13 @@ it("names the title in the person's language, the city and the days, and adds th
   await expectSuccess(desk.invite({ participationIds: [desk.idOf("Head of ZM")] }));
   expect((await smtp.waitForMail(english!, 2)).text).not.toContain("coat");
 
-  const [refused] = await desk.addressHeads("NG");
-  smtp.refused.set(refused!, 550);
+  const [refused, corrected] = await desk.addressHeads("NG", "GH");
+  for (const address of [refused, corrected]) smtp.refused.set(address!, 550);
   await expectSuccess(desk.invite({ status: "NOT_INVITED", note: "Bring a hat." }));
-  await desk.waitFor(1, "FAILED");
+  await desk.waitFor(2, "FAILED");
   smtp.refused.clear();
+  await expectSuccess(desk.invite({ participationIds: [desk.idOf("Head of GH")], note: "" }));
+  expect((await smtp.waitForMail(corrected!)).text).not.toContain("Bring a hat.");
   await expectSuccess(desk.invite({ status: "FAILED" }));
   expect((await smtp.waitForMail(refused!)).text).toContain("Bring a hat.");
 });

@@ -38,7 +38,7 @@ export class SendInvitationsInput extends RetryableInput {
 
   @Field(() => String, {
     nullable: true,
-    description: `Words of the secretariat for these invitations, at most ${MAXIMUM_NOTE_LENGTH} characters. Everybody gets them as plain text, untranslated.`,
+    description: `Words of the secretariat for these invitations, at most ${MAXIMUM_NOTE_LENGTH} characters. Everybody gets them as plain text, untranslated. If it is omitted, an invitation that has not arrived keeps its earlier note; an empty text removes that.`,
   })
   note?: string | null;
 }

@@ -85,7 +85,8 @@ export class MailService {
     return this.transactions.run(viewer, async (tx) => {
       await lockContacts(tx, conferenceId);
       requireChoice(ids, status);
-      const note = input.note?.trim() ? requireText("note", input.note, MAXIMUM_NOTE_LENGTH) : null;
+      const note =
+        input.note == null ? null : input.note.trim() && requireText("note", input.note, MAXIMUM_NOTE_LENGTH);
       this.requireOn();
       const requestId = uuidv7();
       const keyed = { conferenceId, ids, status, ...(note !== null && { note }) };

@@ -5,7 +5,7 @@ import { MailKind } from "./mail.enums.js";
 
 /**
  * Queues a mail to each person. If one of this kind is still waiting, it becomes due now, and there is no second one. One that
- * has not arrived keeps its note, unless there is a new one.
+ * has not arrived keeps its note if `note` is null.
  */
 export async function queueMails(
   tx: EntityManager,
