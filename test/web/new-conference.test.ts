@@ -231,6 +231,21 @@ describeInBrowser("a new conference with regions", () => {
     await expectText(page.getByRole("row").nth(1), /Plenary · Middle East and North Africa · 1 panel/);
   });
 
+  it("adds a pasted observer as one, and shows the translations of a region that is renamed", async () => {
+    const { page } = await browsers.visit(server.adminCode, "/conference/new");
+    for (const [label, text] of Object.entries({ Title: "Lakes", City: "Kigali", Code: "LAKES" }))
+      await page.getByLabel(label, { exact: true }).fill(text);
+    await page.getByLabel("Spanish", { exact: true }).check();
+    await page.getByRole("button", { name: "Continue to delegations" }).click();
+    await page.getByLabel("List of countries").fill("Europe:\nFrance\nObservers:\nSwitzerland");
+    await page.getByRole("button", { name: "Add these countries" }).click();
+    await page.getByRole("button", { name: "Add it as an observer" }).click();
+    await expectText(page.locator(".form-delegations li", { hasText: "Switzerland" }), "Observer");
+    await page.locator(".form-more > summary").first().click();
+    await page.getByLabel("Name of region 1").fill("Europe and Central Asia");
+    await page.locator('[data-path="/regions/0/names/es"]').waitFor();
+  });
+
   it("offers five regions and reads headings on a phone, in Arabic and by keyboard", async () => {
     const { page } = await browsers.visit(server.adminCode, "/conference/new", {
       language: "ar",

@@ -88,7 +88,8 @@ describeInBrowser("the months before a conference of 145 countries, on an empty 
       for (const [title, time] of Object.entries({ Plenary: "09:00", "New technologies": "14:00" })) {
         await follow(`Set a time: ${title}`);
         await page.getByRole("dialog").locator("input[type=time]").first().fill(time);
-        await follow("");
+        await follow("Add to the changes");
+        await expectText(page.locator(".sitting", { hasText: title }), "Not saved");
         await follow("Save");
       }
       await follow("Back to the overview");

@@ -113,6 +113,14 @@ describeInBrowser("speakers and slides", () => {
       await expectCount(page.getByRole("button", { name: "Time not set yet" }), 0);
     });
 
+    await step("a correction that was begun stays with its item", async () => {
+      await desk.goto(`${environment.origin}/en${programme.path}/speakers?table=${borders}`);
+      await desk.getByRole("button", { name: "Change the speakers" }).click();
+      await desk.getByLabel("Speaker 1: name").fill("Benjamin Example");
+      await desk.getByLabel("Agenda item").selectOption({ label: "Biometrics" });
+      await expectValue(() => desk.getByLabel("Speaker 1: name").inputValue(), "Inés Ejemplo");
+    });
+
     await step("it reads in Arabic, and the slides are among the files", async () => {
       const { page } = await environment.visit("demo-delegate-zm", day, { ...PHONE, language: "ar" });
       await (await unfoldSitting(page, "الشبكة الخفية")).getByText("Mei Lin Contoh").waitFor();

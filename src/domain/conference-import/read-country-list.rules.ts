@@ -1,3 +1,4 @@
+import { hasLetter } from "./list-lines.rules.js";
 import { delegationFinder } from "../accreditation/find-delegations.rules.js";
 import { COUNTRY_CODES } from "../conference/country-names.rules.js";
 
@@ -39,8 +40,6 @@ const BETWEEN_PARTS = /( ?[,،] ?(?:(?:and|et|y|e|&) |و ?)?| (?:and|et|y|e|&) |
 const MOST_PARTS = 3;
 /** Words such as "No." and "Can", which are also codes. */
 const WORD_OR_CODE = /^(?:[A-Z][a-z]{1,2}|[A-Za-z]{2,3}\.)$/;
-
-const hasLetter = (text: string): boolean => /\p{L}/u.test(text);
 
 const findCountry = delegationFinder(COUNTRY_CODES.map((country) => ({ country, names: [] })));
 

@@ -36,8 +36,8 @@ export function Programme({ conference, children, tools }: ProgrammeProps) {
   const entries = entriesOf(conference);
   const [asked, ask] = useAskedDay();
   const [chosenScope, chooseScope] = useState<boolean | null>(null);
-  // The secretariat is expected only at the sittings for everybody, so it begins with all of them.
-  const showsAll = chosenScope ?? !entries.some(({ isMine, roundTable }) => isMine && roundTable);
+  // Whoever plans the programme, or is expected at no round table, begins with all sittings.
+  const showsAll = chosenScope ?? (Boolean(tools) || !entries.some(({ isMine, roundTable }) => isMine && roundTable));
   const days = withDay(
     groupByDay(entries, (at) => times.date(at)),
     asked,

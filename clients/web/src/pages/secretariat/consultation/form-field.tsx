@@ -111,9 +111,10 @@ interface OtherLanguagesProps {
   readonly languages: readonly Locale[];
 }
 
-/** The same words in the other working languages, folded away. */
+/** The same words in the other working languages, and in any that they already have, folded away. */
 export function OtherLanguages({ subject, words, languages }: OtherLanguagesProps) {
-  const others = languages.filter((language) => language !== mainLanguage(languages));
+  const written = words.flatMap(({ texts }) => Object.keys(texts) as Locale[]);
+  const others = [...new Set([...languages, ...written])].filter((language) => language !== mainLanguage(languages));
   if (others.length === 0) return null;
   const count = others.filter((language) => words.some(({ texts }) => texts[language]?.trim())).length;
   return (

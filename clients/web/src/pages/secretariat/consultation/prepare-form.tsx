@@ -16,6 +16,7 @@ import type { DeskConference } from "../../../features/consultation/types.js";
 import { ClosingTimeFields } from "./closing-time.js";
 import { CheckedForm, mainLanguage, OtherLanguages, type Words, WordsField } from "./form-field.js";
 import {
+  languageOf,
   LIMITS,
   NEW_QUESTION,
   NEW_VALUES,
@@ -54,7 +55,9 @@ export function PrepareForm(props: PrepareFormProps) {
   // If somebody saves the consultation between the two queries, their versions differ.
   if (one?.__typename !== "Consultation" || other?.__typename !== "Consultation" || one.version !== other.version)
     return <Loading error={texts.error ?? options.error} retry={reload} />;
-  const present = readPrepared(one, other, conference.timeZone, mainLanguage(conference.workingLanguages));
+  const { timeZone, workingLanguages: languages } = conference;
+  const written = languageOf([one.title, ...one.questions.map(({ text }) => text)], languages, mainLanguage(languages));
+  const present = readPrepared(one, other, timeZone, written);
   return <Form {...props} present={present} version={one.version} reload={reload} />;
 }
 
@@ -83,7 +86,9 @@ function Form({ conference, consultationId, onClose, present, version, reload }:
   const save = async (): Promise<void> => {
     const id = { conferenceId: conference.id, consultationId, expectedVersion: version };
     const content = writePrepared(values, timeZone);
-    const outcome = await action.run({ input: { ...id, ...content, idempotencyKey: draft.key || null } });
+    // After a lost response the version is another one, and so is the request.
+    const idempotencyKey = draft.key ? `${draft.key} ${version}` : null;
+    const outcome = await action.run({ input: { ...id, ...content, idempotencyKey } });
     if (outcome?.kind !== "done") return reload();
     draft.remove();
     onClose();

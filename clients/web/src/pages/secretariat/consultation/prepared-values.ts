@@ -49,21 +49,21 @@ export interface PreparedValues extends ClosingTime {
 export const NEW_QUESTION: QuestionValues = { kind: "TEXT", texts: {}, options: {} };
 export const NEW_VALUES: PreparedValues = { titles: {}, date: "", time: "18:00", questions: [NEW_QUESTION] };
 
-/** Returns the values of a prepared consultation. `main` is the language in which the user writes. */
+/** Returns the values of a prepared consultation. `written` is the language of its original words. */
 export function readPrepared(
   texts: ConsultationOf<ConsultationTextsQuery>,
   options: ConsultationOf<ConsultationOptionsQuery>,
   timeZone: string,
-  main: Locale,
+  written: Locale,
 ): PreparedValues {
   return {
-    titles: readWords({ ...texts, originalTitle: texts.title }, main),
+    titles: readWords({ ...texts, originalTitle: texts.title }, written),
     ...localTime(texts.closesAt, timeZone),
     questions: texts.questions.map((question, index) => {
       const { options: original, ar, en, fr, es } = options.questions[index]!;
       const read = (pick: (labels: readonly string[]) => string): Titles =>
-        readWords({ originalTitle: pick(original), ar: pick(ar), en: pick(en), fr: pick(fr), es: pick(es) }, main);
-      const common = { kind: question.kind, texts: readWords({ ...question, originalTitle: question.text }, main) };
+        readWords({ originalTitle: pick(original), ar: pick(ar), en: pick(en), fr: pick(fr), es: pick(es) }, written);
+      const common = { kind: question.kind, texts: readWords({ ...question, originalTitle: question.text }, written) };
       if (question.kind !== "SCALE") return { ...common, options: read((labels) => labels.join("\n")) };
       return {
         ...common,
@@ -75,9 +75,16 @@ export function readPrepared(
   };
 }
 
-/** The API does not say in which language the original words are, so the words decide, and in doubt the user's language. */
-export function readWords(words: TranslatedTitle, main: Locale): Titles {
-  return readTitles({ ...words, titleLocale: detectLanguage(words.originalTitle, main) });
+export const readWords = (words: TranslatedTitle, written: Locale): Titles =>
+  readTitles({ ...words, titleLocale: written });
+
+/**
+ * The API does not say in which language original words are. So all sentences decide together, because names such as "Africa"
+ * mislead. In doubt it is `main`, the language in which the user writes.
+ */
+export function languageOf(sentences: readonly string[], languages: readonly Locale[], main: Locale): Locale {
+  const detected = detectLanguage(sentences.join("\n"), main);
+  return languages.includes(detected) ? detected : main;
 }
 
 /** Returns what is missing or wrong, by the name of its field. */

@@ -9,7 +9,7 @@ import type { ReviewedConsultation, ThemeValues } from "../../../features/consul
 import { writeTitles } from "../../../features/planning/titles.js";
 import { CheckedForm, mainLanguage, OtherLanguages, type Words, WordsField } from "./form-field.js";
 import { mergeThemes } from "./merge-themes.js";
-import { LIMITS, readWords } from "./prepared-values.js";
+import { languageOf, LIMITS, readWords } from "./prepared-values.js";
 import { ReviewedAnswers } from "./reviewed-answer.js";
 import { useListFocus } from "./use-list-focus.js";
 
@@ -31,8 +31,10 @@ interface Stored {
 export function ThemeEditor({ languages, consultation, isNext, onPublish, reload }: ThemeEditorProps) {
   const { id: consultationId, version: expectedVersion } = consultation;
   const main = mainLanguage(languages);
+  const originals = consultation.themes.map(({ originalTitle }) => originalTitle);
+  const language = languageOf(originals, languages, main);
   const present = consultation.themes.map((theme): ThemeValues => ({
-    titles: readWords(theme, main),
+    titles: readWords(theme, language),
     delegationIds: (theme.delegations ?? []).map(({ id }) => id),
   }));
   const draft = useDraft(`themes of ${consultationId}`);

@@ -27,7 +27,17 @@ export function addDelegation(
     return { ...draft, delegations: [member, ...draft.delegations] };
   }
   const ref = unused("organisation-", new Set(draft.delegations.map((one) => one.ref)));
-  const observer: Delegation = { ref, organisation: added.organisation, kind: "OBSERVER" };
+  return addObserver(draft, { ref, organisation: added.organisation, kind: "OBSERVER" });
+}
+
+/** A country that is already there stays as it is. */
+export function addObserverCountry(draft: ConferenceDraft, country: string): ConferenceDraft {
+  if (draft.delegations.some((delegation) => delegation.country === country)) return draft;
+  return addObserver(draft, { ref: country.toLowerCase(), country, kind: "OBSERVER" });
+}
+
+function addObserver(draft: ConferenceDraft, observer: Delegation): ConferenceDraft {
+  const { ref } = observer;
   return {
     ...draft,
     delegations: [observer, ...draft.delegations],

@@ -6,7 +6,7 @@ import { queryServer } from "../../../live/repeated-queries.js";
 import { useApp } from "../../../parts/app-context.js";
 import { causeOf, codeOf } from "../../../parts/failure.js";
 import { Problem } from "../../../parts/problem.js";
-import { addDelegation, removeAt } from "./changes.js";
+import { addDelegation, addObserverCountry, removeAt } from "./changes.js";
 import type { ConferenceDraft, UnclearName } from "./conference-draft.js";
 import { useField, useForm, usePlacing } from "./form-context.js";
 import { addCountry, addList, countChanges, type ListedName } from "./place-countries.js";
@@ -150,6 +150,7 @@ function Question({ name, index }: { readonly name: UnclearName; readonly index:
     answer(t("paste.take", { name: `${countries.get(code)} (${code})` }), () =>
       addCountry(answered, code, region, placing),
     );
+  const meant = chosen || (countryCodes.length === 1 && countryCodes[0]!);
   const question = t(countryCodes.length === 0 ? "paste.unknown" : "paste.ambiguous", { text });
   return (
     <li>
@@ -167,6 +168,7 @@ function Question({ name, index }: { readonly name: UnclearName; readonly index:
             ))}
         </select>
         {chosen !== "" && !countryCodes.includes(chosen) && countryAnswer(chosen)}
+        {meant && answer(t("paste.observer"), () => addObserverCountry(answered, meant))}
         {countryCodes.length === 0 &&
           answer(t("paste.organisation"), () => addDelegation(answered, { organisation: text }))}
         {answer(t("paste.leaveOut"), () => answered)}

@@ -1,4 +1,4 @@
-import { useRef } from "react";
+import { useRef, useState } from "react";
 import { list } from "../../../messages/formats.js";
 import { language, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
@@ -63,6 +63,9 @@ function RegionFields({ region, index }: { readonly region: Region; readonly ind
   const main = language() in names ? language() : ((Object.keys(names)[0] as LanguageTag | undefined) ?? language());
   const name = names[main] ?? "";
   const others = draft.conference.workingLanguages.filter((tag) => tag !== main);
+  const [firstName] = useState(name);
+  // Translations of the former name would otherwise stay unseen.
+  const areOutdated = name !== firstName && others.some((tag) => names[tag] && names[tag] !== name);
   // An earlier edition has copies of the name in the languages without one of their own.
   const withName = (text: string): Names => ({
     ...Object.fromEntries(Object.entries(names).map(([tag, old]) => [tag, old !== "" && old === name ? text : old])),
@@ -85,7 +88,7 @@ function RegionFields({ region, index }: { readonly region: Region; readonly ind
         onRemove={() => change(removeRegion(draft, region.code))}
       />
       {others.length > 0 && (
-        <details>
+        <details open={areOutdated || undefined}>
           <summary>
             {t("structure.translations")}
             <span className="unseen"> {regionName(region)}</span>

@@ -73,7 +73,8 @@ export function PanelSteps({ id, languages, onward, onSaved }: PanelStepsProps) 
       <div className="panel">
         <PresentationFields
           isPanel
-          draftName={`presentation ${id}`}
+          // New speakers follow the choice of the item, but a correction stays with its presentation.
+          draftName={`presentation ${presentation?.speakers.length ? itemId : id}`}
           presentation={presentation}
           problem={adding.problem ?? editing.problem}
           save={save}
