@@ -283,6 +283,7 @@ export const INPUTS = {
   setAgendaItemSources: { themeIds: ["<themeId>"], expectedVersion: 1 },
   setBreakoutTimer: { seconds: 300 },
   setContact: { address: "amina.banda@example.org", language: "EN" },
+  removeSlides: { locale: "EN" },
   setExternalId: { externalId: "4711" },
   setOrganisationName: { names: [{ locale: "EN", text: "Coastal States Forum" }] },
   setPresentation: {

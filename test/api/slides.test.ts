@@ -47,6 +47,17 @@ describe("the slides of a presentation", () => {
     ]);
   });
 
+  it("can be removed in one language by whoever may upload them", async () => {
+    const { facilitator, observer } = viewers.as;
+    await send(facilitator, "PUT", pdf(1_000), "ar");
+    const input = { presentationId, locale: "AR" };
+    expect((await observer.mutate("removeSlides", input)).code).toBe("NOT_ENTITLED");
+    expect((await send(observer, "GET", undefined, "ar")).status).toBe(200);
+    const { presentation } = await facilitator.mutate("removeSlides", input, "presentation { slides { locale } }");
+    expect(presentation.slides).toEqual([{ locale: "EN" }]);
+    expect((await send(observer, "GET", undefined, "ar")).status).toBe(404);
+  });
+
   it("must be a complete PDF file of at most 50 MB", async () => {
     const upload = async (file: Buffer): Promise<number> =>
       (await send(viewers.as.facilitator, "PUT", file, "fr")).status;

@@ -39,7 +39,7 @@ const EXCEPTIONS = {
     deleteCalendar discardPrivateDraft dismissCredentialsOfficer endFocus enrolDelegates hideQuestion
     issueAccessCode issueAccessCodes markCommentsRead markIdeasRead markQuestionAnswered moveIdea
     openConsultation openHallScreen openPoll openQuestions preparePoll reissueAccessCode
-    removeEmblem reopenAgendaItem reopenAnswer reopenComment reopenQuestion requestBilateralMeeting
+    removeEmblem removeSlides reopenAgendaItem reopenAnswer reopenComment reopenQuestion requestBilateralMeeting
     requestTranslation restoreVotingRights revisePrivateDraft revokeAccessCodes revokeEarlierAccessCodes
     saveAnswerPart saveSummaryNote setContact setExternalId setMachineTranslation setOrganisationName
     setQuestionAside setReadingLanguage sponsorRecommendation stopBreakoutTimer submitAnswer takeTranslationTask

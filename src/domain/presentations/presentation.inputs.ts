@@ -70,3 +70,12 @@ export class CloseQuestionsInput {
   @Field(() => ID, { description: "The presentation." })
   presentationId!: string;
 }
+
+@InputType({ description: "Input for removing the slides of a presentation in one language." })
+export class RemoveSlidesInput {
+  @Field(() => ID, { description: "The presentation." })
+  presentationId!: string;
+
+  @Field(() => Locale, { description: "The language of the slides." })
+  locale!: Locale;
+}

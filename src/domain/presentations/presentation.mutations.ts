@@ -3,7 +3,12 @@ import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from ".
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Presentation } from "./presentation.entity.js";
-import { CloseQuestionsInput, OpenQuestionsInput, SetPresentationInput } from "./presentation.inputs.js";
+import {
+  CloseQuestionsInput,
+  OpenQuestionsInput,
+  RemoveSlidesInput,
+  SetPresentationInput,
+} from "./presentation.inputs.js";
 import type { PresentationService } from "./presentation.service.js";
 
 const SetPresentation = mutationResult(
@@ -12,6 +17,10 @@ const SetPresentation = mutationResult(
   { presentation: [Presentation, "The presentation."] },
   [InvalidInput, InvalidState, StaleVersion, IdempotencyConflict],
 );
+
+const RemoveSlides = mutationResult("removeSlides", "The presentation has no slides in this language.", {
+  presentation: [Presentation, "The presentation."],
+});
 
 const OpenQuestions = mutationResult(
   "openQuestions",
@@ -34,6 +43,14 @@ export class PresentationMutations {
   )
   async setPresentation(@input(SetPresentationInput) input: SetPresentationInput, @currentViewer viewer: Viewer) {
     return SetPresentation.success({ presentation: await this.presentations.set(viewer, input) });
+  }
+
+  @mutation(
+    RemoveSlides,
+    "Removes the slides of a presentation in one language, if it has any. Whoever may upload them may do this.",
+  )
+  async removeSlides(@input(RemoveSlidesInput) input: RemoveSlidesInput, @currentViewer viewer: Viewer) {
+    return RemoveSlides.success({ presentation: await this.presentations.removeSlides(viewer, input) });
   }
 
   @mutation(

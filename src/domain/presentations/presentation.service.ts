@@ -13,9 +13,10 @@ import { lockRow, requireChair, requireNotOver } from "../round-table/access.js"
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
-import { Presentation, PresentationSpeaker } from "./presentation.entity.js";
+import { Presentation, PresentationSpeaker, Slides } from "./presentation.entity.js";
 import { PresentationChangedEvent } from "./presentation.events.js";
-import type { PresentationSpeakerInput, SetPresentationInput } from "./presentation.inputs.js";
+import type { PresentationSpeakerInput, RemoveSlidesInput, SetPresentationInput } from "./presentation.inputs.js";
+import { requireMayRun } from "./presentation.policy.js";
 
 const MAX_SPEAKERS = 20;
 
@@ -66,6 +67,17 @@ export class PresentationService {
       await tx.update(Presentation, { id }, { isTakingQuestions });
       publishChange(tx, presentation);
       return { ...presentation, isTakingQuestions };
+    });
+  }
+
+  async removeSlides(viewer: Viewer, input: RemoveSlidesInput): Promise<Presentation> {
+    const presentationId = requireId(input.presentationId);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: presentation, admission } = await lockRow(tx, viewer, Presentation, presentationId);
+      requireMayRun(admission, await tx.findBy(PresentationSpeaker, { presentationId }));
+      const { affected } = await tx.delete(Slides, { presentationId, locale: input.locale });
+      if (affected) publishChange(tx, presentation);
+      return presentation;
     });
   }
 }
