@@ -127,7 +127,9 @@ it("the programme of a planned conference loses no item, whatever sittings its r
   const [id] = await saveSittings(secretariat, conference, [at(10)]);
   expect(await ending()).toMatch(/12:00 · Borders\n1\.\tBiometrics$/);
   await saveSittings(secretariat, conference, [at(14)]);
-  expect(await ending()).toMatch(/12:00 · Borders\n16:00 · Borders\nTime not set yet\nBorders\n1\.\tBiometrics$/);
+  expect(await ending()).toMatch(
+    /12:00 · Borders\n16:00 · Borders\nOn the agenda of one of the sittings\nBorders\n1\.\tBiometrics$/,
+  );
   await saveSittings(secretariat, conference, [{ ...at(10), id, isCancelled: true }]);
   expect(await ending()).toMatch(/12:00 · Cancelled: Borders\n16:00 · Borders\n1\.\tBiometrics$/);
   expect(await wordsOf(secretariat, roundTableId, "en", "report")).toMatch(/Presentations\nBiometrics\n/);

@@ -22,18 +22,21 @@ export async function readProgramme(query: Query, locale: Locale): Promise<Docum
   };
   const days = Map.groupBy(sittings, ({ startsAt }) => startsAt && wording.weekday(startsAt));
   const dated = [...days].flatMap(([day, ofDay]) => (day ? section("heading", day, ofDay.flatMap(blocksOf)) : []));
-  const withoutSitting = roundTablesWithoutSitting(conference);
-  const undated = roundTables.flatMap((roundTable): Block[] => {
-    const agenda = agendas.get(roundTable.id)!;
-    const isListed = withoutSitting.includes(roundTable);
-    const items = isListed ? agenda.agendaItems : unplacedItems(agenda);
-    if (!isListed && items.length === 0) return [];
-    const title = isolate(roundTable.title, wording.language);
-    return [{ kind: "subheading", text: title }, ...itemBlocks(items, roundTable.title, wording)];
+  const agendaBlocks = (title: string, items: readonly Item[]): Block[] => [
+    { kind: "subheading", text: isolate(title, wording.language) },
+    ...itemBlocks(items, title, wording),
+  ];
+  const unplaced = roundTables.flatMap(({ id, title }) => {
+    const items = unplacedItems(agendas.get(id)!);
+    return items.length > 0 ? agendaBlocks(title, items) : [];
   });
+  const undated = roundTablesWithoutSitting(conference).flatMap(({ id, title }) =>
+    agendaBlocks(title, agendas.get(id)!.agendaItems),
+  );
   const blocks = [
     ...optionalBlock("small", dated.length > 0 && wording.text("timeZone", { timeZone })),
     ...dated,
+    ...section("heading", wording.text("programme.unplaced"), unplaced),
     ...section("heading", wording.text("programme.noTime"), [...(days.get(null) ?? []).flatMap(blocksOf), ...undated]),
   ];
   const reference = referenceOf(conference);
