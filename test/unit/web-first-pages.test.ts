@@ -24,6 +24,8 @@ describe("the phase of a conference from 9 to 11 April", () => {
     ["during", "IN_SESSION", "04-10", ["REGIONAL CLOSED"]],
     ["after", "IN_SESSION", "04-12", ["PLENARY CLOSED", "PANEL SCHEDULED"]],
     ["after", "IN_SESSION", "04-10", ["PLENARY CLOSED", "REGIONAL SUSPENDED splits"]],
+    ["after", "IN_SESSION", "04-11", ["PLENARY CLOSED", "REGIONAL SCHEDULED"]],
+    ["after", "IN_SESSION", "01-08", ["PLENARY CLOSED", "PANEL SCHEDULED"]],
     ["after", "CLOSED", "01-08", ["PLENARY SCHEDULED"]],
   ])("is %s while it is %s on %s with %j", (phase, state: any, day, tables) => {
     const conference = { state, startsOn: "2027-04-09", endsOn: "2027-04-11", roundTables: tables.map(table) };

@@ -70,6 +70,12 @@ describe("the tasks of the secretariat", () => {
     expect(kindsOf([], { delegates: { count: 30, lackingCount: 30 } })).toEqual(["GIVE_ACCESS"]);
   });
 
+  it("include no agenda for a region that has no time of its own and will meet in a split", () => {
+    const empty = { ...ready, hasAgenda: false };
+    expect(kindsOf([{ ...empty, startsAt: null }], { splitIds: ["1"] })).toEqual([]);
+    expect(kindsOf([empty], { splitIds: ["1"] })).toEqual(["WRITE_AGENDA Africa"]);
+  });
+
   it("are grouped by their kind, in the order of the most urgent of each", () => {
     const sittings = [
       { ...ready, quorum: short },

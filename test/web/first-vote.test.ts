@@ -110,6 +110,7 @@ describeInBrowser("a commission of 12 members on an empty server", () => {
     await step("the sitting opens, and Austria proposes a text", async () => {
       await follow("Back to the overview");
       await press("Open the conference");
+      await press("Open it now");
       await page.getByText("Nothing needs you now").waitFor();
       await follow("Enter: Plenary");
       for (const one of others) await expectSuccess(one.mutate("checkIn", { roundTableId: plenary!.id }));

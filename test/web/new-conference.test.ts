@@ -240,7 +240,7 @@ describeInBrowser("a new conference with regions", () => {
     await page.getByLabel("List of countries").fill("Europe:\nFrance\nObservers:\nSwitzerland");
     await page.getByRole("button", { name: "Add these countries" }).click();
     await page.getByRole("button", { name: "Add it as an observer" }).click();
-    await expectText(page.locator(".form-delegations li", { hasText: "Switzerland" }), "Observer");
+    await page.locator(".form-delegations li", { hasText: /Switzerland\s*Observer/ }).waitFor();
     await page.locator(".form-more > summary").first().click();
     await page.getByLabel("Name of region 1").fill("Europe and Central Asia");
     await page.locator('[data-path="/regions/0/names/es"]').waitFor();

@@ -66,7 +66,11 @@ describeInBrowser("speakers and slides", () => {
       await desk.reload();
       await chooseSlides(desk, "French", { ...SLIDES, buffer: Buffer.from("no PDF") });
       await desk.getByText("The file was not accepted.").waitFor();
+      await chooseSlides(desk, "Arabic");
+      await desk.getByRole("button", { name: "Remove … Arabic" }).click();
       await expectUsable(desk, "the slides of a panel");
+      await desk.getByRole("button", { name: "Remove the slides" }).click();
+      await desk.getByRole("button", { name: "Choose a PDF … Arabic" }).waitFor();
       await expectText(filled, "Next panel: Ports");
       await filled.click();
       await desk.getByRole("link", { name: "Later" }).click();

@@ -109,6 +109,7 @@ describeInBrowser("a whole conference", () => {
     const secretariat = await enter("Secretariat");
     await step("the secretariat enrols the delegates and prints badges", async () => {
       await press(secretariat, "Open the conference");
+      await press(secretariat, "Open it now");
       await openDeskPage(secretariat, "People", "Import a list");
       const lines = countries.map((code) => `${code},${DELEGATES[code] ?? `Head of ${code}`},Head`);
       const buffer = Buffer.from(["Country,Name,Function", ...lines].join("\n"));

@@ -26,8 +26,9 @@ export function phaseOfConference(conference: PhaseFacts, today: string): Confer
   if (state === "CLOSED") return "after";
   if (!roundTables.some(hasMet)) return today < startsOn ? "before" : "during";
   const waiting = roundTables.filter((roundTable) => !isOver(roundTable) && !isBetweenSplits(roundTable));
-  // A round table that has not begun by the last day will not meet any more.
-  const isDone = waiting.every((roundTable) => roundTable.state === "SCHEDULED" && today > endsOn);
+  // After the plenary only a panel still begins, and only on the days of the conference.
+  const isOnItsDays = today >= startsOn && today <= endsOn;
+  const isDone = waiting.every(({ kind, state }) => state === "SCHEDULED" && !(kind === "PANEL" && isOnItsDays));
   // Others may go on without the user. Only the plenary ends a conference.
   return isDone && roundTables.some(({ kind, state }) => kind === "PLENARY" && state === "CLOSED") ? "after" : "during";
 }

@@ -1,10 +1,12 @@
 import "./presentation-form.css";
 import { useRef, useState } from "react";
+import { PresentationRemoveSlidesDocument } from "../../api/generated/presentation-actions.js";
 import type { Locale } from "../../api/generated/types.js";
 import { SLIDES_TIME_LIMIT } from "../../live/time-limits.js";
-import { t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
+import { locale as ownLocale, t } from "../../messages/messages.js";
+import { enumLabel, useAction } from "../../parts/action.js";
 import { useApp } from "../../parts/app-context.js";
+import { Confirmation } from "../../parts/confirmation.js";
 import { Problem } from "../../parts/problem.js";
 import { megabytes } from "./about.js";
 
@@ -23,7 +25,8 @@ interface SlidesFieldProps {
 
 /** One PDF file for each language. A file is uploaded as soon as it is chosen, and replaces the earlier one. */
 export function SlidesField(props: SlidesFieldProps) {
-  const languages = new Set([...props.languages, ...props.presentation.slides.map(({ locale }) => locale)]);
+  const own = props.languages.filter((language) => language === ownLocale());
+  const languages = new Set([...own, ...props.languages, ...props.presentation.slides.map(({ locale }) => locale)]);
   return (
     <fieldset className="slides-field">
       <legend>{t("presentation.edit.slides")}</legend>
@@ -75,6 +78,9 @@ function LanguageRow({ presentation, locale, onStart, onEnd }: SlidesFieldProps 
         {t(stored ? "presentation.edit.replace" : "presentation.edit.choose")}
         <span className="unseen"> {language}</span>
       </button>
+      {stored && !isSending && (
+        <RemoveSlides presentationId={presentation.id} locale={locale} language={language} onEnd={onEnd} />
+      )}
       <input
         type="file"
         hidden
@@ -88,5 +94,34 @@ function LanguageRow({ presentation, locale, onStart, onEnd }: SlidesFieldProps 
       />
       <Problem message={problem} />
     </div>
+  );
+}
+
+interface RemoveSlidesProps {
+  readonly presentationId: string;
+  readonly locale: Locale;
+  /** The name of the language. */
+  readonly language: string;
+  readonly onEnd: () => void;
+}
+
+function RemoveSlides({ presentationId, locale, language, onEnd }: RemoveSlidesProps) {
+  const remove = useAction(PresentationRemoveSlidesDocument);
+  const [isAsking, setAsking] = useState(false);
+  if (isAsking)
+    return (
+      <Confirmation
+        label={t("presentation.edit.removeSlides")}
+        action={remove}
+        onCancel={() => setAsking(false)}
+        onConfirm={() => void remove.run({ input: { presentationId, locale } }).then(onEnd)}
+      >
+        {t("presentation.edit.removeSlidesWords")}
+      </Confirmation>
+    );
+  return (
+    <button type="button" className="button is-small is-plain" onClick={() => setAsking(true)}>
+      {t("form.remove")} …<span className="unseen"> {language}</span>
+    </button>
   );
 }

@@ -24,6 +24,8 @@ export function FilesPage({ id }: { readonly id: string }) {
   const conference = data?.conference;
   if (!conference) return <MissingPage isLoading={fetching} error={error} reason="refusal.NOT_FOUND" />;
   const files = conference.files.filter(({ kind }) => kind !== "FOLLOW_UP" || conference.followUp.length > 0);
+  // Before the opening, every record would be empty.
+  const recorded = conference.state === "PLANNED" ? [] : conference.roundTables;
   return (
     <div>
       <PageStrip />
@@ -40,7 +42,7 @@ export function FilesPage({ id }: { readonly id: string }) {
           <Downloads kind="FOLLOW_UP" files={files} />
         </section>
         <Slides roundTables={conference.roundTables} />
-        {conference.roundTables.map((roundTable) => (
+        {recorded.map((roundTable) => (
           <section key={roundTable.id} className="panel" aria-labelledby={roundTable.id}>
             <h2 id={roundTable.id}>
               <bdi>{roundTable.title}</bdi>

@@ -26,7 +26,7 @@ export function Headline({ participation, phase, hasTask }: HeadlineProps) {
           <h1>
             {city && <bdi>{city}</bdi>}
             {city && comma()}
-            {days(startsOn, endsOn)}
+            <span className="home-dates">{days(startsOn, endsOn)}</span>
           </h1>
           {delegation && <p className="quiet">{t("home.invited", { delegation: nameOf(delegation) })}</p>}
         </div>

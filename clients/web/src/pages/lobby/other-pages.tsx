@@ -20,6 +20,8 @@ export function OtherPages({ conference, phase, asked, task }: OtherPagesProps) 
   const { consultations = [], followUp = [], bilateralRequests } = asked ?? {};
   const address = `/conference/${conference.id}`;
   const submitted = consultations.find(({ state, myAnswer }) => state === "OPEN" && myAnswer?.lastSubmittedAt);
+  const isPublished = consultations.some(({ state }) => state === "PUBLISHED");
+  const agreedCount = bilateralRequests?.filter(({ state }) => state === "ACCEPTED").length ?? 0;
   const hasTables = conference.sittings.some(({ bilateralTables, isCancelled }) => bilateralTables > 0 && !isCancelled);
   return (
     <ul className="link-list home-pages" aria-label={t("lobby.pages")}>
@@ -31,11 +33,15 @@ export function OtherPages({ conference, phase, asked, task }: OtherPagesProps) 
       )}
       {consultations.length > 0 && task?.kind !== "ANSWER" && (
         <LinkRow href={`${address}/consultation`} icon="bars" title={t("desk.consultation")}>
-          {submitted && t("home.submitted", { at: times.moment(submitted.closesAt) })}
+          {submitted
+            ? t("home.submitted", { at: times.moment(submitted.closesAt) })
+            : isPublished && t("checklist.resultsPublished")}
         </LinkRow>
       )}
       {phase === "before" && bilateralRequests && hasTables && task?.kind !== "MEET" && (
-        <LinkRow href={`${address}/programme#bilaterals`} icon="people" title={t("bilateral.title")} />
+        <LinkRow href={`${address}/programme#bilaterals`} icon="people" title={t("bilateral.title")}>
+          {agreedCount > 0 && t("home.meetings", { count: agreedCount })}
+        </LinkRow>
       )}
       {followUp.length > 0 && task?.kind !== "PLAN" && task?.kind !== "REPORT" && (
         <LinkRow href={`${address}/follow-up`} icon="list" title={t("followUp.title")} />

@@ -4,6 +4,7 @@ import { ConsultationDeskDocument } from "../../../api/generated/consultation.js
 import type { ConsultationState } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
 import { LoadingContent } from "../../../parts/loading.js";
+import { useDraft } from "../../../parts/use-draft.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { Empty } from "../../../parts/empty.js";
 import { Heading } from "../../../features/consultation/heading.js";
@@ -24,8 +25,11 @@ export function ConsultationDesk({ id }: { readonly id: string }) {
     requestPolicy: "network-only",
   });
   const reload = (): void => execute({ requestPolicy: "network-only" });
-  /** `id` is null for a new consultation. */
-  const [current, setCurrent] = useState<{ readonly id: string | null; readonly step: Step } | null>(null);
+  const isBegun = useDraft(`consultation ${id}`).text !== "";
+  /** `id` is null for a new consultation. One that was begun comes back after a reload. */
+  const [current, setCurrent] = useState<{ readonly id: string | null; readonly step: Step } | null>(
+    isBegun ? { id: null, step: "edit" } : null,
+  );
   const page = useStepFocus(current);
   const conference = data?.conference;
   if (!conference) return <LoadingContent error={error} retry={reload} />;

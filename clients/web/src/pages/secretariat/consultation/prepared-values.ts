@@ -115,9 +115,13 @@ function optionsProblem(lines: readonly string[], originals: number | null): str
     return t("consultation.needsOptions", { most: LIMITS.options });
   if (originals !== null && lines.length > 0 && lines.length !== originals)
     return t("consultation.optionsDiffer", { count: originals });
+  const repeated = lines.find((line, index) => lines.slice(0, index).some((earlier) => isSameOption(earlier, line)));
+  if (repeated) return t("consultation.optionTwice", { option: repeated });
   const number = lines.findIndex((line) => [...line].length > LIMITS.option) + 1;
   return number > 0 ? t("consultation.optionTooLong", { number, limit: LIMITS.option }) : null;
 }
+
+const isSameOption = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
 
 export function closingProblems(
   closing: ClosingTime,

@@ -1,3 +1,4 @@
+import { useState } from "react";
 import { locale, t } from "../../../messages/messages.js";
 import { nameOf } from "../../../parts/names.js";
 import { titleIn } from "../../../features/planning/titles.js";
@@ -14,12 +15,18 @@ interface ReviewedAnswersProps {
 /** The submitted answers, each with a box for each theme that it can mention. */
 export function ReviewedAnswers(props: ReviewedAnswersProps) {
   const { answers } = props.consultation;
+  const [areOpen, setOpen] = useState(false);
   if (answers.length === 0) return null;
   return (
     <div>
       <h3>{t("consultation.allAnswers")}</h3>
+      <p className="row-of-buttons">
+        <button type="button" className="button is-small" onClick={() => setOpen(!areOpen)}>
+          {t(areOpen ? "consultation.foldAll" : "consultation.unfoldAll")}
+        </button>
+      </p>
       {answers.map((answer) => (
-        <ReviewedAnswer key={answer.id} {...props} answer={answer} />
+        <ReviewedAnswer key={`${answer.id} ${areOpen}`} {...props} answer={answer} startsOpen={areOpen} />
       ))}
     </div>
   );
@@ -27,9 +34,11 @@ export function ReviewedAnswers(props: ReviewedAnswersProps) {
 
 interface ReviewedAnswerProps extends ReviewedAnswersProps {
   readonly answer: ReviewedConsultation["answers"][number];
+  readonly startsOpen: boolean;
 }
 
-function ReviewedAnswer({ answer, consultation: { questions }, themes, onChange }: ReviewedAnswerProps) {
+function ReviewedAnswer({ answer, consultation: { questions }, themes, startsOpen, onChange }: ReviewedAnswerProps) {
+  const [isOpen, setOpen] = useState(startsOpen);
   const { delegation, parts } = answer;
   const toggle = (index: number): void => {
     const { delegationIds, ...theme } = themes[index]!;
@@ -38,7 +47,11 @@ function ReviewedAnswer({ answer, consultation: { questions }, themes, onChange 
     onChange?.(themes.with(index, { ...theme, delegationIds: next }));
   };
   return (
-    <details className="consultation-submitted">
+    <details
+      className="consultation-submitted"
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
       <summary>{nameOf(delegation)}</summary>
       <dl>
         {questions.map((question) => (

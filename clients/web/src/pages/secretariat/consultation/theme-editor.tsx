@@ -69,15 +69,17 @@ export function ThemeEditor({ languages, consultation, isNext, onPublish, reload
       )}
       <ThemeFields themes={themes} languages={languages} onChange={change} />
       <ReviewedAnswers consultation={consultation} themes={themes} onChange={change} />
-      <Problem message={file.problem} />
-      <button
-        type={isChanged ? "submit" : "button"}
-        className={isNext ? "button is-main" : "button"}
-        data-busy={file.isBusy || undefined}
-        onClick={({ detail }) => !isChanged && detail < 2 && onPublish()}
-      >
-        {isChanged ? t("consultation.fileThemes") : `${t("consultation.publish")} …`}
-      </button>
+      <div className="consultation-next">
+        <Problem message={file.problem} />
+        <button
+          type={isChanged ? "submit" : "button"}
+          className={isNext ? "button is-main" : "button"}
+          data-busy={file.isBusy || undefined}
+          onClick={({ detail }) => !isChanged && detail < 2 && onPublish()}
+        >
+          {isChanged ? t("consultation.fileThemes") : `${t("consultation.publish")} …`}
+        </button>
+      </div>
     </CheckedForm>
   );
 }

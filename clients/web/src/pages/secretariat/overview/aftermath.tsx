@@ -51,7 +51,7 @@ export function Aftermath({ conference }: { readonly conference: Conference }) {
           <Icon name="search" />
           {t("page.search")}
         </Link>
-        {conference.state === "CLOSED" && (
+        {conference.state === "CLOSED" && !publishedAt && (
           <ReopenButton kind="conference" id={id} name={conference.title} className="button is-plain" />
         )}
         <p className="small quiet">{t("aftermath.nextEdition")}</p>

@@ -15,6 +15,7 @@ import { TaskGroup, type TaskGroupProps } from "./task-group.js";
 import { findTasks, groupTasks } from "./tasks.js";
 import type { Conference } from "../parts/types.js";
 import { leavesChairing } from "../../../parts/demo-visit.js";
+import { needingPlan } from "../../../features/planning/needs-plan.js";
 import { useWall } from "../../../features/wall/use-wall.js";
 import { Wall } from "../../../features/wall/wall.js";
 import { usePeople } from "./use-people.js";
@@ -41,6 +42,9 @@ export function RoundTables({ conference, withTasks }: RoundTablesProps) {
   const found = roundTables?.flatMap(({ id }) => sittings.get(id) ?? []) ?? [];
   const isSecretariat = Boolean(conference.myParticipation?.isSecretariat);
   const splitPlenary = isSecretariat && found.find(({ isSplit, isOnWall }) => isSplit && !isOnWall);
+  const planned = needingPlan(roundTables ?? []);
+  const splitIds =
+    roundTables?.flatMap((table) => (table.kind === "REGIONAL" && !planned.includes(table) ? table.id : [])) ?? [];
   const isComplete = people !== null && found.length === roundTables?.length;
   return (
     <>
@@ -78,7 +82,7 @@ export function RoundTables({ conference, withTasks }: RoundTablesProps) {
       )}
       {withTasks && isComplete && (
         <Tasks
-          tasks={findTasks({ ...people, conference: conference.state, sittings: found, now })}
+          tasks={findTasks({ ...people, conference: conference.state, sittings: found, splitIds, now })}
           conference={conference}
           delegations={people.pending}
         />

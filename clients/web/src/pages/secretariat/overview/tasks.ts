@@ -45,6 +45,8 @@ interface Situation {
   readonly sittings: readonly Sitting[];
   /** The members whose credentials nobody has examined. */
   readonly pendingIds: readonly string[];
+  /** The round tables that need no agenda, because a split gives them one. */
+  readonly splitIds?: readonly string[];
   /** How many members there are, and how many of them have no delegates. */
   readonly members: Share;
   /** How many delegates there are, and how many of them cannot sign in. */
@@ -54,7 +56,8 @@ interface Situation {
 }
 
 /** Returns the tasks of the secretariat: first what stops a sitting now, then the others by the time of their sitting. */
-export function findTasks({ conference, sittings, pendingIds, members, delegates, now }: Situation): Task[] {
+export function findTasks(situation: Situation): Task[] {
+  const { conference, sittings, pendingIds, splitIds = [], members, delegates, now } = situation;
   if (conference === "CLOSED") return [];
   const byTime = sittings.filter(({ state }) => state !== "CLOSED" && state !== "CANCELLED").toSorted(compareStart);
   // From the opening day on, those who lack something have probably not come, unless all do.
@@ -66,7 +69,11 @@ export function findTasks({ conference, sittings, pendingIds, members, delegates
     ...(conference === "PLANNED" ? [{ kind: "OPEN_CONFERENCE" } as const] : []),
     ...byTime.filter((sitting) => isDue(sitting, now)).flatMap(findObstacle),
     ...byTime.flatMap((sitting) => sitting.untranslated.map((text) => ({ kind: "TRANSLATE", sitting, text }) as const)),
-    ...byTime.flatMap((sitting) => (sitting.hasAgenda ? [] : [{ kind: "WRITE_AGENDA", sitting } as const])),
+    ...byTime.flatMap((sitting) =>
+      sitting.hasAgenda || (splitIds.includes(sitting.id) && !sitting.startsAt)
+        ? []
+        : [{ kind: "WRITE_AGENDA", sitting } as const],
+    ),
     ...(pendingIds.length > 0 ? [{ kind: "EXAMINE_CREDENTIALS", delegationIds: pendingIds } as const] : []),
   ];
 }

@@ -90,6 +90,11 @@ export function SittingDialog({ plan, sittings, change, day, changeOf, onChange,
           </details>
         )}
         <TimeFields plan={plan} time={time} onChange={setTime} />
+        {time.until !== "" && time.until <= time.from && (
+          <p className="notice is-warning" role="status">
+            {t("plan.nextDay")}
+          </p>
+        )}
         <Room sittings={sittings} id={change.id} values={values} set={set} swapWith={swapWith} onSwap={setSwapWith} />
         <Interpretation plan={plan} values={values} set={set} />
         {values.roundTableId === null && <BilateralTables values={values} set={set} />}

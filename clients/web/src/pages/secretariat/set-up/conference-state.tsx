@@ -30,16 +30,22 @@ export function ConferenceState({ conference }: { readonly conference: Conferenc
         </span>
         <OpenConference conference={conference} />
         {isSecretariat && state === "IN_SESSION" && (
-          <DialogButton dialog={(close) => <CloseDialog onClose={close} />}>{t("desk.closeConference")} …</DialogButton>
+          <DialogButton
+            dialog={(close) => <CloseDialog isFinal={conference.conclusionsPublishedAt !== null} onClose={close} />}
+          >
+            {t("desk.closeConference")} …
+          </DialogButton>
         )}
-        {isSecretariat && state === "CLOSED" && <ReopenButton kind="conference" id={id} name={titleOf(full)} />}
+        {isSecretariat && state === "CLOSED" && !conference.conclusionsPublishedAt && (
+          <ReopenButton kind="conference" id={id} name={titleOf(full)} />
+        )}
         <ReopeningNote id={id} state={state} />
       </div>
     </section>
   );
 }
 
-function CloseDialog({ onClose }: Closable) {
+function CloseDialog({ isFinal, onClose }: Closable & { readonly isFinal: boolean }) {
   const { conference, onChanged } = useStructure();
   const mutate = useSend();
   const warning = (states: readonly RoundTableState[], title: Key, words: Key): Effect[] => {
@@ -52,7 +58,7 @@ function CloseDialog({ onClose }: Closable) {
   const effects: Effect[] = [
     ...warning(["OPEN", "SUSPENDED"], "closing.inSession", "closing.inSessionWords"),
     ...warning(["SCHEDULED"], "closing.notMet", "closing.notMetWords"),
-    { icon: "minus", title: t("closing.effect"), words: t("closing.effectWords") },
+    { icon: "minus", title: t("closing.effect"), words: t(isFinal ? "closing.finalWords" : "closing.effectWords") },
   ];
   return (
     <ChangeDialog
