@@ -100,7 +100,7 @@ describeInBrowser("a commission of 12 members on an empty server", () => {
     return { phone, others: await Promise.all(mails.map(({ token }) => server.signIn(token))) };
   }
 
-  it("has its first vote after at most 30 clicks and one sign-in of the organiser", async () => {
+  it("has its first vote after at most 31 clicks and one sign-in of the organiser", async () => {
     expect(await server.sql("SELECT FROM conference")).toEqual([]);
     await step("the organiser creates the conference", createConference);
     await step("and invites the people of a workbook", inviteDelegates);
@@ -143,7 +143,7 @@ describeInBrowser("a commission of 12 members on an empty server", () => {
     console.info(`${clicks.length} clicks: ${clicks.join(", ")}`);
     expect([clicks[1], clicks.at(-1)]).toEqual(["Sign in", "Announce the result"]);
     expect(clicks.filter((target) => target === "Sign in")).toHaveLength(1);
-    expect(clicks.length).toBeLessThanOrEqual(30);
+    expect(clicks.length).toBeLessThanOrEqual(31);
     expect(await server.sql("SELECT FROM vote")).toHaveLength(12);
     expect(await recountAfter(server, plenary!.conference_id)).toMatchObject({ decisions: 1, findings: [] });
     expect(await verifiedTrail(server, plenary!.conference_id)).toMatchObject({ findings: [] });

@@ -1,18 +1,15 @@
-import { ProgrammeFilesDocument } from "../../api/generated/programme.js";
-import { locale, t } from "../../messages/messages.js";
+import type { FileFormat } from "../../api/generated/types.js";
+import { t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
-import { useQuery } from "../../parts/use-query.js";
 import { DownloadButton } from "../files/download-button.js";
 
 interface ProgrammeDownloadProps {
-  readonly conferenceId: string;
+  readonly files: readonly { readonly format: FileFormat; readonly path: string }[];
   readonly className?: string;
 }
 
 /** Downloads the programme as PDF, or as DOCX from a server that cannot write PDF. */
-export function ProgrammeDownload({ conferenceId: id, className = "button is-plain" }: ProgrammeDownloadProps) {
-  const [{ data }] = useQuery({ query: ProgrammeFilesDocument, variables: { id, locale: locale() } });
-  const file = data?.conference?.programmeFiles[0];
+export function ProgrammeDownload({ files: [file], className = "button is-plain" }: ProgrammeDownloadProps) {
   if (!file) return null;
   return (
     <DownloadButton className={className} files={[file]}>

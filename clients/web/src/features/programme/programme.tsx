@@ -83,7 +83,7 @@ export function Programme({ conference, children, tools }: ProgrammeProps) {
         </ol>
       </div>
       <div className="programme-side">
-        <TakeAway conferenceId={conference.id} />
+        <TakeAway conference={conference} />
         <ErrorBoundary>{children}</ErrorBoundary>
       </div>
     </div>
@@ -131,7 +131,8 @@ function Scope({ showsAll, onChoose }: { readonly showsAll: boolean; readonly on
 }
 
 /** The programme as a calendar and as a file. */
-function TakeAway({ conferenceId }: { readonly conferenceId: string }) {
+function TakeAway({ conference }: Pick<ProgrammeProps, "conference">) {
+  const { id: conferenceId, programmeFiles } = conference;
   const [isCalendarOpen, setCalendarOpen] = useState(false);
   const close = (): void => setCalendarOpen(false);
   return (
@@ -139,7 +140,7 @@ function TakeAway({ conferenceId }: { readonly conferenceId: string }) {
       <button type="button" className="button" onClick={() => setCalendarOpen(true)}>
         {t("calendar.title")}
       </button>
-      <ProgrammeDownload conferenceId={conferenceId} className="button" />
+      <ProgrammeDownload files={programmeFiles} className="button" />
       {isCalendarOpen && (
         <ErrorBoundary onClose={close}>
           <CalendarDialog conferenceId={conferenceId} onClose={close} />

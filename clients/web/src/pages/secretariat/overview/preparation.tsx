@@ -35,13 +35,18 @@ export function Preparation({ conference, today }: { readonly conference: Confer
       </div>
       <aside aria-labelledby="checklist-days">
         <h2 id="checklist-days">{t("lobby.programme")}</h2>
-        {data?.conference && <DayList conferenceId={id} sittings={data.conference.sittings} />}
-        <ProgrammeDownload conferenceId={id} />
-        <Link className="button is-plain" href={`/conference/${id}/announcements`}>
-          <Icon name="comment" />
-          {t("checklist.announce")}
-        </Link>
-        <OpenConference conference={conference} className="button is-plain" icon="now" />
+        {/* All at once, so that no button moves away under a click. */}
+        {data?.conference && (
+          <>
+            <DayList conferenceId={id} sittings={data.conference.sittings} />
+            <ProgrammeDownload files={data.conference.programmeFiles} />
+            <Link className="button is-plain" href={`/conference/${id}/announcements`}>
+              <Icon name="comment" />
+              {t("checklist.announce")}
+            </Link>
+            <OpenConference conference={conference} className="button is-plain" icon="now" />
+          </>
+        )}
       </aside>
     </div>
   );
