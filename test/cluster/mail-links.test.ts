@@ -44,7 +44,7 @@ it("names the title in the person's language, the city and the days, and adds th
   const request = { status: "NOT_INVITED", note: "Answer <b>soon</b>.\r\n\r\nBring a coat.", idempotencyKey: "first" };
   expect((await desk.invite({ ...request, note: "x".repeat(2_001) })).reason).toBe("VALUE_INVALID");
   await expectSuccess(desk.invite(request));
-  expect((await desk.invite({ ...request, note: "Other words." })).reason).toBe("IDEMPOTENCY_KEY_REUSED");
+  expect((await desk.invite({ ...request, note: "Other words." })).reason).toBe("IDEMPOTENCY_CONFLICT");
   const [first, second] = [await smtp.waitForMail(english!), await smtp.waitForMail(french!)];
   expect(first.text).toMatch(
     /\n\nLyon, 9\s?–\s?11 April 2019\n\nAnswer <b>soon<\/b>\.\n\nBring a coat\.\n\nTo sign in/,

@@ -80,9 +80,10 @@ describeInBrowser("single sign-on", () => {
       await desk.getByText("Not used yet").waitFor();
       await expectUsable(desk, "links");
     });
-    await step("the delegate sees the new link and returns to the same page", async () => {
+    await step("the delegate sees the other access code, not the link just used, and returns to the same page", async () => {
       await signOn(phone);
-      await phone.getByRole("listitem").getByText(EMAIL).waitFor();
+      await phone.getByRole("listitem").getByText("رمز دخول").waitFor();
+      await phone.getByText(EMAIL).waitFor({ state: "detached" });
       await expectUsable(phone, "notice");
       await phone.getByRole("button", { name: "متابعة" }).click();
       await phone.getByText("أفريقيا").first().waitFor();

@@ -144,7 +144,9 @@ function Records({ results }: { readonly results: Results }) {
       {attendance && (
         <li>
           <DownloadButton files={attendance}>
-            <RowWords title={t("fileKind.ATTENDANCE")}>{count ? t("aftermath.attendance", { count }) : null}</RowWords>
+            <RowWords title={t("fileKind.ATTENDANCE")}>
+              {count ? t("aftermath.attendance", { count }) : "\u00a0"}
+            </RowWords>
             <Icon name="download" />
           </DownloadButton>
         </li>
