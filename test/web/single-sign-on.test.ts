@@ -80,15 +80,18 @@ describeInBrowser("single sign-on", () => {
       await desk.getByText("Not used yet").waitFor();
       await expectUsable(desk, "links");
     });
-    await step("the delegate sees the other access code, not the link just used, and returns to the same page", async () => {
-      await signOn(phone);
-      await phone.getByRole("listitem").getByText("رمز دخول").waitFor();
-      await phone.getByText(EMAIL).waitFor({ state: "detached" });
-      await expectUsable(phone, "notice");
-      await phone.getByRole("button", { name: "متابعة" }).click();
-      await phone.getByText("أفريقيا").first().waitFor();
-      expect(phone.url()).toBe(`${network.origin}/ar${path}`);
-    });
+    await step(
+      "the delegate sees the other access code, not the link just used, and returns to the same page",
+      async () => {
+        await signOn(phone);
+        await phone.getByRole("listitem").getByText("رمز دخول").waitFor();
+        await phone.getByText(EMAIL).waitFor({ state: "detached" });
+        await expectUsable(phone, "notice");
+        await phone.getByRole("button", { name: "متابعة" }).click();
+        await phone.getByText("أفريقيا").first().waitFor();
+        expect(phone.url()).toBe(`${network.origin}/ar${path}`);
+      },
+    );
     await step("with a second conference, the delegate chooses", async () => {
       const other = await (await buildConference(server)).as("secretariat");
       await other.mutate("linkIdentities", {
