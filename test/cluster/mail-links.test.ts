@@ -41,7 +41,8 @@ it("names the title in the person's language, the city and the days, and adds th
     "UPDATE access_code SET revoked_at = now() WHERE account_id = (SELECT account_id FROM participation WHERE id = $1)",
     [desk.idOf("Head of ZM")],
   );
-  const request = { status: "NOT_INVITED", note: "Answer <b>soon</b>.\r\n\r\nBring a coat.", idempotencyKey: "first" };
+  const participationIds = [desk.idOf("Head of ZM"), desk.idOf("Head of KE")];
+  const request = { participationIds, note: "Answer <b>soon</b>.\r\n\r\nBring a coat.", idempotencyKey: "first" };
   expect((await desk.invite({ ...request, note: "x".repeat(2_001) })).reason).toBe("VALUE_INVALID");
   await expectSuccess(desk.invite(request));
   expect((await desk.invite({ ...request, note: "Other words." })).reason).toBe("IDEMPOTENCY_CONFLICT");

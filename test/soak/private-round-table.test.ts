@@ -9,6 +9,7 @@ import type { Client, Watch } from "../support/client.js";
 import { openConsultation } from "../support/consultation.js";
 import { issueCorrigendum, proposeCorrigendum } from "../support/corrigenda.js";
 import { documentsForEverything } from "../support/documents-for-everything.js";
+import { FURTHER_SELECTIONS } from "../support/further-selections.js";
 import {
   minimalOperation,
   publishedSchema,
@@ -119,8 +120,6 @@ const QUERY_IDS: Readonly<Record<string, RoundTableId | ConferenceId>> = {
   translationDesk: "roundTableId",
 };
 
-const MOTION_EVENTS = publishedSchema.getPossibleTypes(publishedSchema.getType("MotionEvent") as GraphQLInterfaceType);
-
 const rootsOf = (wanted: RootField["kind"]): RootField[] => rootFields().filter(({ kind }) => kind === wanted);
 const takesId = ({ field }: RootField): boolean => field.args.some((one) => String(one.type) === "ID!");
 /** node-query.test.ts shows that these return only what the other queries return. */
@@ -166,34 +165,7 @@ describe("a round table that does not admit the viewer", () => {
     await Promise.all(
       queries.map(async (root) => documents.set(root.name, await documentsForEverything(observer, root, 4))),
     );
-    // The only fields that are one step further away, whose type is an interface, or that fit only once.
-    for (const [query, selection] of [
-      ["roundTable", "{ summaryRecord { sections { sentences { source { id } } } } }"],
-      ["roundTable", "{ summaryRecord { sections { sentences { correctedText { title } } } } }"],
-      [
-        "roundTable",
-        "{ summaryRecord { sections { sentences { adoptedText { locale title paragraphs { level label text } } } } } }",
-      ],
-      ["recommendation", "{ currentVersion { languages { outdated { pieces { op text } } } } }"],
-      [
-        "roundTable",
-        "{ agendaItems { breakout { ranking { breakout { id } ourPriorities { id } result { count rank topic { id } } } } } }",
-      ],
-      ["roundTable", "{ agendaItems { breakout { ideas(first: 3) { nodes { answerPart { ideas { id } } } } } } }"],
-      ["recommendation", "{ division(paragraphIds: []) { remaining { text } } }"],
-      [
-        "roundTableEvents",
-        `{ ${MOTION_EVENTS.map(({ name }) => `... on ${name} { ballotEvent { ballot { question } } }`).join(" ")} }`,
-      ],
-      ["recommendation", "{ negotiatingText { paragraphs { pieces { options { amendments { text } } } } } }"],
-      ["amendment", "{ inLanguage(locale: FR) { originalLocale pieces { text } } }"],
-      ["conference", "{ titleOfConclusions(locale: FR) }"],
-      ["roundTable", "{ priorityTable { rows { machineTitle(locale: FR) cells { machineTitle(locale: FR) } } } }"],
-      ["readText", "{ problem { objects { id } } }"],
-      ["conference", "{ setUpFile }"],
-      ["conference", '{ participantByExternalId(externalId: "1") { id } }'],
-      ["conference", "{ consultations { themes { groups { region { code } } } } }"],
-    ] as const) {
+    for (const [query, selection] of FURTHER_SELECTIONS) {
       const { query: document } = minimalOperation([...queries, ...subscriptions].find(({ name }) => name === query)!);
       documents.set(query, [...documents.get(query)!, document.replace("{ __typename }", selection)]);
     }
