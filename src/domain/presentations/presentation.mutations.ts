@@ -47,7 +47,7 @@ export class PresentationMutations {
 
   @mutation(
     RemoveSlides,
-    "Removes the slides of a presentation in one language, if it has any. Whoever may upload them may do this.",
+    "Removes the slides of a presentation in one language, if it has any. People who may upload them may do this; API tokens may not.",
   )
   async removeSlides(@input(RemoveSlidesInput) input: RemoveSlidesInput, @currentViewer viewer: Viewer) {
     return RemoveSlides.success({ presentation: await this.presentations.removeSlides(viewer, input) });
