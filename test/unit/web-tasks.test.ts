@@ -72,8 +72,8 @@ describe("the tasks of the secretariat", () => {
 
   it("include no agenda for a region that has no time of its own and will meet in a split", () => {
     const empty = { ...ready, hasAgenda: false };
-    expect(kindsOf([{ ...empty, startsAt: null }], { splitIds: ["1"] })).toEqual([]);
-    expect(kindsOf([empty], { splitIds: ["1"] })).toEqual(["WRITE_AGENDA Africa"]);
+    expect(kindsOf([{ ...empty, startsAt: null }], { regionalIds: ["1"] })).toEqual([]);
+    expect(kindsOf([empty], { regionalIds: ["1"] })).toEqual(["WRITE_AGENDA Africa"]);
   });
 
   it("are grouped by their kind, in the order of the most urgent of each", () => {

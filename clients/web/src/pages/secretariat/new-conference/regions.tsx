@@ -63,9 +63,9 @@ function RegionFields({ region, index }: { readonly region: Region; readonly ind
   const main = language() in names ? language() : ((Object.keys(names)[0] as LanguageTag | undefined) ?? language());
   const name = names[main] ?? "";
   const others = draft.conference.workingLanguages.filter((tag) => tag !== main);
-  const [firstName] = useState(name);
+  const [initialName] = useState(name);
   // Translations of the former name would otherwise stay unseen.
-  const areOutdated = name !== firstName && others.some((tag) => names[tag] && names[tag] !== name);
+  const areOutdated = name !== initialName && others.some((tag) => names[tag] && names[tag] !== name);
   // An earlier edition has copies of the name in the languages without one of their own.
   const withName = (text: string): Names => ({
     ...Object.fromEntries(Object.entries(names).map(([tag, old]) => [tag, old !== "" && old === name ? text : old])),

@@ -43,7 +43,7 @@ export function RoundTables({ conference, withTasks }: RoundTablesProps) {
   const isSecretariat = Boolean(conference.myParticipation?.isSecretariat);
   const splitPlenary = isSecretariat && found.find(({ isSplit, isOnWall }) => isSplit && !isOnWall);
   const planned = needingPlan(roundTables ?? []);
-  const splitIds =
+  const regionalIds =
     roundTables?.flatMap((table) => (table.kind === "REGIONAL" && !planned.includes(table) ? table.id : [])) ?? [];
   const isComplete = people !== null && found.length === roundTables?.length;
   return (
@@ -82,7 +82,7 @@ export function RoundTables({ conference, withTasks }: RoundTablesProps) {
       )}
       {withTasks && isComplete && (
         <Tasks
-          tasks={findTasks({ ...people, conference: conference.state, sittings: found, splitIds, now })}
+          tasks={findTasks({ ...people, conference: conference.state, sittings: found, regionalIds, now })}
           conference={conference}
           delegations={people.pending}
         />

@@ -45,8 +45,8 @@ interface Situation {
   readonly sittings: readonly Sitting[];
   /** The members whose credentials nobody has examined. */
   readonly pendingIds: readonly string[];
-  /** The round tables that need no agenda, because a split gives them one. */
-  readonly splitIds?: readonly string[];
+  /** The regional round tables beside a plenary. Without a time of their own, a split gives them their agenda. */
+  readonly regionalIds?: readonly string[];
   /** How many members there are, and how many of them have no delegates. */
   readonly members: Share;
   /** How many delegates there are, and how many of them cannot sign in. */
@@ -57,7 +57,7 @@ interface Situation {
 
 /** Returns the tasks of the secretariat: first what stops a sitting now, then the others by the time of their sitting. */
 export function findTasks(situation: Situation): Task[] {
-  const { conference, sittings, pendingIds, splitIds = [], members, delegates, now } = situation;
+  const { conference, sittings, pendingIds, regionalIds = [], members, delegates, now } = situation;
   if (conference === "CLOSED") return [];
   const byTime = sittings.filter(({ state }) => state !== "CLOSED" && state !== "CANCELLED").toSorted(compareStart);
   // From the opening day on, those who lack something have probably not come, unless all do.
@@ -70,7 +70,7 @@ export function findTasks(situation: Situation): Task[] {
     ...byTime.filter((sitting) => isDue(sitting, now)).flatMap(findObstacle),
     ...byTime.flatMap((sitting) => sitting.untranslated.map((text) => ({ kind: "TRANSLATE", sitting, text }) as const)),
     ...byTime.flatMap((sitting) =>
-      sitting.hasAgenda || (splitIds.includes(sitting.id) && !sitting.startsAt)
+      sitting.hasAgenda || (regionalIds.includes(sitting.id) && !sitting.startsAt)
         ? []
         : [{ kind: "WRITE_AGENDA", sitting } as const],
     ),
