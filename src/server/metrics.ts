@@ -1,4 +1,4 @@
-import { collectDefaultMetrics, Counter, Gauge, Histogram, type Registry } from "prom-client";
+import { collectDefaultMetrics, Counter, Gauge, Histogram, type Registry } from "@prometheus-io/client";
 import type { QueueMetrics } from "../extensions/mail/queue-state.js";
 import type { DeliveryObserver } from "../event-log/cohort.js";
 import type { LiveCounters } from "../event-log/counters.js";

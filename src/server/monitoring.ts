@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import type { Pool } from "pg";
 import type { Logger } from "pino";
-import { Registry } from "prom-client";
+import { Registry } from "@prometheus-io/client";
 import type { Config } from "../config.js";
 import type { DeliveryObserver } from "../event-log/cohort.js";
 import { MailSender } from "../extensions/mail/mail-sender.service.js";

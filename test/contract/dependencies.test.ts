@@ -13,6 +13,11 @@ it("no override holds a package back, because npm ignores overrides where it ins
   expect(manifest.overrides).toBeUndefined();
 });
 
+it("each package that the server runs has an exact version, because npm ignores the lock file where it installs Rotunda", () => {
+  const versions = Object.entries<string>({ ...manifest.dependencies, ...manifest.optionalDependencies });
+  expect(versions.filter(([, version]) => !/^\d+\.\d+\.\d+(-[\w.]+)?$/.test(version))).toEqual([]);
+});
+
 it("CONTRIBUTING.md gives a reason for each package that no file imports, and for no other", () => {
   const files = [...codeIn(""), ...FOLDERS.flatMap((folder) => codeIn(folder, true))];
   const imported = new Set(files.flatMap((file) => [...read(file).matchAll(IMPORT)].map(([, name]) => name)));

@@ -1,4 +1,4 @@
-import { Counter, Gauge, Histogram, type Registry } from "prom-client";
+import { Counter, Gauge, Histogram, type Registry } from "@prometheus-io/client";
 import { type RequestObserver, SIGN_IN_METHODS } from "./request-record.js";
 
 /** In seconds, as the semantic conventions of OpenTelemetry recommend. */
