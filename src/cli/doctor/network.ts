@@ -1,5 +1,5 @@
-import { createServer, type IncomingMessage } from "node:http";
-import { get } from "node:https";
+import { createServer, get, type IncomingMessage } from "node:http";
+import { get as getOverTls } from "node:https";
 import { json } from "node:stream/consumers";
 import type { Config } from "../../config.js";
 import { discoverProvider } from "../../platform/auth/identity-provider.js";
@@ -27,9 +27,8 @@ export async function* checkPort({ host, port, meeting }: Config): AsyncFindings
 async function readiness(host: string, port: number, mayUseTls: boolean): Promise<string | null> {
   try {
     const target = `${host.includes(":") ? `[${host}]` : host}:${port}/readyz`;
-    const { status } = (await fetch(`http://${target}`, { signal: AbortSignal.timeout(TIMEOUT_MS) }).then(
-      (response) => response.json(),
-      (cause: Error) => (mayUseTls ? readOverTls(`https://${target}`) : Promise.reject(cause)),
+    const { status } = (await readJson(get, `http://${target}`).catch((cause: Error) =>
+      mayUseTls ? readJson(getOverTls, `https://${target}`) : Promise.reject(cause),
     )) as { status: string };
     return ["ok", "disk full", "unavailable"].includes(status) ? status : null;
   } catch {
@@ -37,10 +36,13 @@ async function readiness(host: string, port: number, mayUseTls: boolean): Promis
   }
 }
 
-/** Accepts any certificate: the request stays on this machine, has no secret, and does not use the certificate's name. */
-async function readOverTls(url: string): Promise<unknown> {
+/**
+ * Uses no outbound proxy, and accepts any certificate: the request stays on this machine, has no secret, and does not use the
+ * certificate's name.
+ */
+async function readJson(send: typeof getOverTls, url: string): Promise<unknown> {
   const options = { rejectUnauthorized: false, agent: false, signal: AbortSignal.timeout(TIMEOUT_MS) };
-  return json(await new Promise<IncomingMessage>((resolve, reject) => get(url, options, resolve).on("error", reject)));
+  return json(await new Promise<IncomingMessage>((resolve, reject) => send(url, options, resolve).on("error", reject)));
 }
 
 export async function* checkIdentityProvider({ identityProvider }: Config): AsyncFindings {
