@@ -1,10 +1,11 @@
 import "reflect-metadata";
 import { mkdirSync } from "node:fs";
 import type { AddressInfo } from "node:net";
+import type { Logger } from "pino";
 import { type App, createApp, INTERVALS } from "./server/app.js";
 import { type Config, readConfig } from "./config.js";
 import { loadDemoIfWanted } from "./server/demo-data.js";
-import { openInfrastructure } from "./server/infrastructure.js";
+import { type Infrastructure, openInfrastructure } from "./server/infrastructure.js";
 import { logDestination } from "./platform/log-destination.js";
 import { createLog } from "./platform/monitoring/log.js";
 import { loggableError } from "./platform/monitoring/loggable-error.js";
@@ -13,8 +14,16 @@ import { ensureAdministrator } from "./server/meeting/administrator.js";
 import { announceMeeting, watchAddress } from "./server/meeting/announce.js";
 import { MeetingNetwork } from "./server/meeting/network.js";
 import { secretariatNotices } from "./server/secretariat-notices.js";
-import { explainStartupError, listen } from "./server/startup-errors.js";
+import { explainStartupError, listen, waitingNotice } from "./server/startup-errors.js";
 import { startupBanner } from "./server/startup-banner.js";
+import { waitingForDatabase } from "./server/wait-for-database.js";
+
+interface Started {
+  readonly infrastructure: Infrastructure;
+  readonly app: App;
+  /** The banner and the warnings. */
+  readonly greeting: string;
+}
 
 // Node itself would print all properties of the error.
 process.on("uncaughtException", (error) => {
@@ -25,23 +34,53 @@ process.on("uncaughtException", (error) => {
 const startedAt = Date.now();
 let config: Config | undefined;
 try {
-  config = readConfig(process.env);
+  await serve((config = readConfig(process.env)));
+} catch (error) {
+  console.error(explainStartupError(error, config));
+  process.exit(1);
+}
+
+async function serve(config: Config): Promise<void> {
   const network = config.meeting ? new MeetingNetwork(config) : undefined;
   const log = createLog(config.logLevel, logDestination());
+  const attempt = (): Promise<Started> => start(config, log, network);
+  const started = await (config.databaseUrl
+    ? waitingForDatabase(attempt, (error) => console.error(waitingNotice(error)))
+    : attempt());
+  stopWhenNeeded(config, started);
+  if (network) watchAddress(network, console.log);
+  console.log(started.greeting);
+}
+
+/** Returns when the server listens. If a step fails, closes what it has opened. */
+async function start(config: Config, log: Logger, network?: MeetingNetwork): Promise<Started> {
+  await using opened = new AsyncDisposableStack();
   const infrastructure = await openInfrastructure(config, {
     log: (message, error) => (error === undefined ? log.debug(message) : log.warn({ err: error }, message)),
     publicOrigin: network && (() => network.publicOrigin()),
   });
-  let demo: boolean;
-  let app: App;
-  try {
-    demo = await loadDemoIfWanted(config, infrastructure);
-    if (config.meeting) await ensureAdministrator(infrastructure.database);
-    app = await createApp(config, infrastructure, log, INTERVALS, network?.certificate);
-  } catch (error) {
-    await infrastructure.close();
-    throw error;
+  opened.defer(() => infrastructure.close());
+  const demo = await loadDemoIfWanted(config, infrastructure);
+  if (config.meeting) await ensureAdministrator(infrastructure.database);
+  const notices = [...infrastructure.warnings, ...(await infrastructure.database.read(secretariatNotices))];
+  const app = await createApp(config, infrastructure, log, INTERVALS, network?.certificate);
+  opened.defer(() => app.close());
+  const address = await listen(app.server, config);
+  if (network) {
+    mkdirSync(config.dataDir, { recursive: true, mode: 0o700 }); // the database and the keys can both be elsewhere
+    network.port = (app.server.address() as AddressInfo).port;
   }
+  const banner = network
+    ? await announceMeeting(config, infrastructure, network)
+    : await startupBanner({ config, infrastructure, address, demo, milliseconds: Date.now() - startedAt });
+  opened.move();
+  // The notices come last, because the banner of the demo fills a small terminal.
+  const greeting = [banner, ...notices.map((notice) => `  Warning: ${notice.replaceAll("\n", "\n    ")}\n`)].join("\n");
+  return { infrastructure, app, greeting };
+}
+
+/** Stops the server after a signal, if the embedded database ends, and if the database gets other keys. */
+function stopWhenNeeded({ drainSeconds }: Config, { infrastructure, app }: Started): void {
   let stopping = false;
   const stop = async (code: number): Promise<void> => {
     if (stopping) return; // the terminal and npm can both send the signal
@@ -55,7 +94,7 @@ try {
   process.on("SIGINT", () => void stop(0));
   process.on(
     "SIGTERM",
-    stopAfterDraining(app, config.drainSeconds, () => void stop(0)),
+    stopAfterDraining(app, drainSeconds, () => void stop(0)),
   );
   void infrastructure.embedded?.exited.then(({ requested, lastLines }) => {
     if (!requested) console.error(`The embedded PostgreSQL ended unexpectedly:\n${lastLines}`);
@@ -65,25 +104,4 @@ try {
     console.error(`Rotunda stops: ${error.message}`);
     void stop(1);
   });
-  try {
-    const notices = await infrastructure.database.read(secretariatNotices);
-    const address = await listen(app.server, config);
-    if (network) {
-      mkdirSync(config.dataDir, { recursive: true, mode: 0o700 }); // the database and the keys can both be elsewhere
-      network.port = (app.server.address() as AddressInfo).port;
-      watchAddress(network, console.log);
-    }
-    const banner = network
-      ? await announceMeeting(config, infrastructure, network)
-      : await startupBanner({ config, infrastructure, address, demo, milliseconds: Date.now() - startedAt });
-    // The notices come last, because the banner of the demo fills a small terminal.
-    console.log([banner, ...notices.map((notice) => `  Warning: ${notice.replaceAll("\n", "\n    ")}\n`)].join("\n"));
-  } catch (error) {
-    await app.close();
-    await infrastructure.close();
-    throw error;
-  }
-} catch (error) {
-  console.error(explainStartupError(error, config));
-  process.exit(1);
 }

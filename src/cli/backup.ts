@@ -6,6 +6,9 @@ import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { Sequencer } from "../audit-trail/sequencer.js";
 import { type Config, readConfig } from "../config.js";
+import { grantCommand } from "../server/database-role/advice.js";
+import { backupObstacle } from "../server/database-role/check-role.js";
+import { currentRole } from "../server/database-role/rights.js";
 import { commandLineFor } from "../server/meeting/hints.js";
 import { trailTerms } from "../server/trail-terms.js";
 import { WrongKeys } from "../platform/auth/key-binding.js";
@@ -25,7 +28,7 @@ import {
   withInfrastructure,
 } from "./command.js";
 import { requireKeysOfDatabase } from "./doctor/keys.js";
-import { migrationState } from "./migration-state.js";
+import { migrationState } from "../server/migration-state.js";
 import { findPrograms, howToInstall, installedPrograms, serverVersion, startProgram } from "./postgresql-programs.js";
 import { copyRows } from "./row-copy/copy-rows.js";
 import { SIGNATURE } from "./row-copy/format.js";
@@ -81,7 +84,9 @@ async function dump(programs: string, url: string, file?: string): Promise<void>
   const options = ["--format=custom", "--lock-wait-timeout=60s", ...(file ? [`--file=${file}`] : [])];
   const streams = { url, input: "ignore", output: "inherit" } as const;
   const failure = await startProgram(join(programs, "pg_dump"), options, streams).failure;
-  if (failure) throw new CommandRefused(`${failure}\nThere is no backup.`);
+  if (!failure) return;
+  const obstacle = await withConnection(url, backupObstacle).catch(() => null); // the failure may be a lost connection
+  throw new CommandRefused(`${failure}\nThere is no backup.${obstacle === null ? "" : ` ${obstacle}`}`);
 }
 
 async function copy(url: string, file?: string): Promise<void> {
@@ -142,6 +147,8 @@ export async function restore(file: string, { keys: keyFolder }: { keys?: string
     await prepareForServers(config, url);
   };
   await withDatabaseUrl(config, work, { create: true });
+  if (config.databaseUrl && !config.meeting)
+    say(`A restore grants no rights. If the servers use a restricted role, run ${grantCommand("ROLE")} now.`);
   const next = config.meeting ? `the meeting with \`${commandLineFor(config, "meeting")}\`` : "the servers";
   say(
     `Check the result with \`${commandLineFor(config, "recount")}\` and \`${commandLineFor(config, "audit", "verify")}\`, then start ${next}.`,
@@ -174,8 +181,11 @@ function requireEmptyDatabase(config: Config, url: string): Promise<number> {
       throw new CommandRefused(
         `There are tables in ${describeDatabase(config)}, and a restore never replaces data. ${other}. Start no server on it before the restore.`,
       );
-    if (!(await isTrue("has_schema_privilege(current_schema(), 'CREATE')")))
-      throw new CommandRefused(`The role cannot create tables in ${describeDatabase(config)}. Make it the owner.`);
+    const { name, mayCreate } = await currentRole(client);
+    if (!mayCreate)
+      throw new CommandRefused(
+        `The role ${name} may not create tables in ${describeDatabase(config)}. Restore with the owner's DATABASE_URL, then run ${grantCommand(name)} with that URL too. Nothing was restored.`,
+      );
     return serverVersion(client);
   });
 }

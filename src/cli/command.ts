@@ -8,6 +8,7 @@ import { startEmbeddedServer } from "../embedded-postgres/embedded-server.js";
 import { runningServerUrl } from "../embedded-postgres/running-server.js";
 import { sqlState } from "../platform/database/errors.js";
 import { loggableError } from "../platform/monitoring/loggable-error.js";
+import { adviceAfterRefusal } from "../server/database-role/advice.js";
 import type { Infrastructure } from "../server/infrastructure.js";
 import { namingDatabaseVariable } from "../server/meeting/hints.js";
 import { requireDatabaseServer } from "../server/require-database-server.js";
@@ -43,6 +44,11 @@ export function reportFailure(error: unknown): void {
   process.exitCode = error instanceof UsageError ? 2 : 1;
 }
 
+/** The log of a command, which leaves out messages without an error. */
+export function logErrors(message: string, error?: unknown): void {
+  if (error !== undefined) process.stderr.write(`${message}: ${messageOf(error)}\n`);
+}
+
 /**
  * Opens the database and the keys for a command, and closes them afterwards. A server may run at the same time. With
  * `allowOtherKeys`, the command also works if the database is used with other keys.
@@ -52,12 +58,9 @@ export async function withInfrastructure<T>(
   work: (infrastructure: Infrastructure) => Promise<T>,
   { allowOtherKeys = false } = {},
 ): Promise<T> {
-  const log = (message: string, error?: unknown): void => {
-    if (error !== undefined) process.stderr.write(`${message}: ${messageOf(error)}\n`);
-  };
   // Imported here, because loading TypeORM takes half a second. Wrong arguments are reported faster this way.
   const { openInfrastructure } = await import("../server/infrastructure.js");
-  const infrastructure = await openInfrastructure(config, { join: true, allowOtherKeys, log });
+  const infrastructure = await openInfrastructure(config, { join: true, allowOtherKeys, log: logErrors });
   try {
     return await work(infrastructure);
   } finally {
@@ -168,6 +171,7 @@ export function messageOf(error: unknown): string {
   }
   if (/^(28...|3D000)$/.test(code ?? ""))
     return `The database refused the connection: ${(error as Error).message}. Check the name, the user and the password in DATABASE_URL.`;
+  if (code === "42501") return `The database refused an access: ${(error as Error).message}. ${adviceAfterRefusal()}`;
   if (code === "55P03") return "Another command has locked the same rows. Wait until it has ended and try again.";
   return error instanceof Error && error.message !== "" ? error.message : `The command failed: ${String(error)}.`;
 }

@@ -107,6 +107,14 @@ admin
   .description("creates or updates the tables, as the start of a server does")
   .action(lazy(loadAdmin, "migrateTables"));
 admin
+  .command("grant")
+  .summary("updates the tables, and gives a restricted database role its rights")
+  .description(
+    `Creates or updates the tables, and gives a role the rights to serve and to back up the database, but not to change the audit trail. Run it with the owner's DATABASE_URL: at the installation, at each upgrade and after a restore. Servers can keep running. See ${packageFile("docs/operating/database-role.md")}.`,
+  )
+  .argument("<role>", "an existing role of PostgreSQL, such as rotunda_app")
+  .action(lazy(() => import("./grant.js"), "grant"));
+admin
   .command("create-admin")
   .description("creates an administrator of the server and prints an access code, once")
   .requiredOption("--name <name>", "the name of the person")

@@ -3,7 +3,7 @@ import type { Config } from "../config.js";
 import { sqlState } from "../platform/database/errors.js";
 import { commandLineFor } from "../server/meeting/hints.js";
 import { CommandRefused, describeDatabase, withConnection, withDatabaseUrl } from "./command.js";
-import { migrationState } from "./migration-state.js";
+import { migrationState } from "../server/migration-state.js";
 
 const MISSING_TABLE_OR_COLUMN = /^(42P01|42703)$/;
 

@@ -19,6 +19,8 @@ import { Database } from "../platform/database/database.js";
 import { type EmbeddedServer, startEmbeddedServer } from "../embedded-postgres/embedded-server.js";
 import { runningServerUrl } from "../embedded-postgres/running-server.js";
 import { migrate } from "../platform/database/migrate.js";
+import { SteadyClient } from "../platform/database/steady-client.js";
+import { missingRights, requireCurrentTables, RightsMissing } from "./database-role/check-role.js";
 import { requireDatabaseServer } from "./require-database-server.js";
 import { openTransport } from "./transports.js";
 import { addTokenToConference } from "../domain/conference/add-api-tokens.js";
@@ -32,6 +34,8 @@ export interface Infrastructure extends ExtensionResources {
   /** Null if DATABASE_URL is set, or if another process runs the embedded server. */
   readonly embedded: EmbeddedServer | null;
   readonly migrations: readonly string[];
+  /** What the operator should read at the start. */
+  readonly warnings: readonly string[];
   readonly keyBinding: KeyBinding;
   readonly transport: Transport;
   readonly journal: Journal;
@@ -63,12 +67,20 @@ export async function openInfrastructure(config: Config, options: Infrastructure
   const databaseUrl = config.databaseUrl ?? joined ?? embedded!.url;
   let isClosing = false;
   let source: DataSource | undefined;
+  let transport: Transport | undefined;
+  const close = async (): Promise<void> => {
+    isClosing = true;
+    await transport?.close();
+    await source?.destroy();
+    await embedded?.stop();
+  };
   try {
     const tuning = {
       pool: config.databasePool,
       // While closing, the embedded server may end a connection before the pool does.
       onPoolError: (error: unknown) => isClosing || options.log("an idle database connection failed", error),
     };
+    const warnings = config.databaseUrl ? await checkRole(databaseUrl, !options.join) : [];
     const migrations = await migrate(dataSourceOptions(databaseUrl), options.log);
     source = await new DataSource(dataSourceOptions(databaseUrl, tuning)).initialize();
     const database = new Database(source, config.databasePool, (error) =>
@@ -76,13 +88,14 @@ export async function openInfrastructure(config: Config, options: Infrastructure
     );
     const keyBinding = new KeyBinding(database, config.keyDir, keys, keyStore);
     if (!options.allowOtherKeys) await keyBinding.check();
-    const transport = await openTransport(config, databaseUrl, keys, options);
+    transport = await openTransport(config, databaseUrl, keys, options);
     const journal = new Journal(database);
     await journal.checkIdentity();
     return {
       databaseUrl,
       embedded,
       migrations,
+      warnings,
       database,
       keys,
       keyStore,
@@ -93,18 +106,28 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       journal,
       transactions: new Transactions(database, transport, requireAllowedAfterTrail),
       ...identityServices(database, keys),
-      close: async () => {
-        isClosing = true;
-        await transport.close();
-        await database.source.destroy();
-        await embedded?.stop();
-      },
+      close,
     };
   } catch (error) {
-    isClosing = true;
-    await source?.destroy();
-    await embedded?.stop();
+    await close();
     throw error;
+  }
+}
+
+/**
+ * Throws `RightsMissing` if the role cannot work, and returns warnings. A command needs only some of the tables. A server that
+ * can read all of them starts, because an operator may have withheld the right to change one on purpose.
+ */
+async function checkRole(url: string, isServer: boolean): Promise<string[]> {
+  const client = new SteadyClient({ connectionString: url, connectionTimeoutMillis: 2_000, query_timeout: 10_000 });
+  await client.connect();
+  try {
+    await requireCurrentTables(client);
+    const missing = isServer ? await missingRights(client) : null;
+    if (missing && !missing.isReadable) throw new RightsMissing(missing.message);
+    return missing ? [missing.message] : [];
+  } finally {
+    await client.end();
   }
 }
 

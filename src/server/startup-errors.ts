@@ -1,16 +1,18 @@
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type Config, ConfigError } from "../config.js";
+import { RightsMissing } from "./database-role/check-role.js";
 import { DemoRefused } from "./demo-data.js";
 import { WrongKeys } from "../platform/auth/key-binding.js";
 import { KeysMissing } from "../platform/auth/keys.js";
 import { DataDirectoryInUse, EmbeddedUnavailable } from "../embedded-postgres/embedded-server.js";
 import { commandLine } from "../platform/package-root.js";
-import { sqlState } from "../platform/database/errors.js";
+import { isTemporary, sqlState } from "../platform/database/errors.js";
 import { CONNECTION_LIMITS } from "../platform/http/limits.js";
 import { withVariable } from "../platform/shell.js";
 import { commandLineFor, namingDatabaseVariable } from "./meeting/hints.js";
 import { explainSystemError } from "./system-errors.js";
+import { DATABASE_WAIT } from "./wait-for-database.js";
 
 export class PortBusy extends Error {}
 
@@ -47,6 +49,13 @@ function listenError({ code, message }: NodeJS.ErrnoException, { host, port, mee
   );
 }
 
+export function waitingNotice(error: unknown): string {
+  return `The database is not available (${reasonOf(error)}). Waiting for up to ${DATABASE_WAIT.patienceMs / 1_000} seconds …`;
+}
+
+/** If a name has several addresses and all of them fail, Node's error has no message. */
+const reasonOf = (error: unknown): string => (error as Error).message || (sqlState(error) ?? "no reason given");
+
 /** Returns the text to print if the server cannot start: a sentence for known errors, a stack trace for others. */
 export function explainStartupError(error: unknown, config?: Config): string {
   return namingDatabaseVariable(explain(error, config), Boolean(config?.meeting));
@@ -59,13 +68,24 @@ function explain(error: unknown, config?: Config): string {
     const command = commandLineFor(config, "admin", "adopt-keys"); // the plain one would change the demo's database
     return `Rotunda cannot start: ${error.message.replace(commandLine("admin", "adopt-keys"), () => command)}`;
   }
-  const known = [ConfigError, KeysMissing, WrongKeys, DataDirectoryInUse, EmbeddedUnavailable, DemoRefused, PortBusy];
+  const known = [
+    ConfigError,
+    KeysMissing,
+    WrongKeys,
+    DataDirectoryInUse,
+    EmbeddedUnavailable,
+    DemoRefused,
+    PortBusy,
+    RightsMissing,
+  ];
   if (known.some((kind) => error instanceof kind)) return `Rotunda cannot start: ${(error as Error).message}`;
   const explanation = explainSystemError(error);
   if (explanation !== null) return `Rotunda cannot start: ${explanation}`;
   if (/^(ECONN|ENOTFOUND|EAI_|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|28|3D|53300|57P03)/.test(sqlState(error) ?? ""))
-    return `Rotunda cannot reach the database of DATABASE_URL: ${(error as Error).message}. Check the address, the name and the password, and that the database server is running.`;
+    return `Rotunda cannot reach the database of DATABASE_URL: ${reasonOf(error)}. Check the address, the name and the password, and that the database server is running.`;
   if (/^08...$|CERT|^UNABLE_TO_/.test(sqlState(error) ?? ""))
     return `Rotunda cannot connect to the database of DATABASE_URL: ${(error as Error).message}. Check the parameters of the URL, such as sslmode, sslrootcert and options.`;
+  if (isTemporary(error))
+    return `Rotunda cannot reach the database${config?.databaseUrl ? " of DATABASE_URL" : ""}: ${reasonOf(error)}. Check that the database server is running, then start again.`;
   return `Rotunda cannot start: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
 }

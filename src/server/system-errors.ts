@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { userInfo } from "node:os";
 import { dirname } from "node:path";
 import { isReadOnly, sqlState } from "../platform/database/errors.js";
+import { adviceAfterRefusal } from "./database-role/advice.js";
 
 const OTHER_FOLDER = "choose another folder with DATA_DIR (database and keys) or KEY_DIR (only keys)";
 
@@ -11,8 +12,7 @@ const OTHER_FOLDER = "choose another folder with DATA_DIR (database and keys) or
  */
 export function explainSystemError(error: unknown): string | null {
   const code = sqlState(error);
-  if (code === "42501")
-    return `the database refused an access: ${(error as Error).message}. The role in DATABASE_URL must own the database.`;
+  if (code === "42501") return `the database refused an access: ${(error as Error).message}. ${adviceAfterRefusal()}`;
   if (isReadOnly(error))
     return `the database is read-only (${(error as Error).message}). DATABASE_URL must lead to the primary.`;
   if (code === "53100") return "the disk of the database is full. Free some space on it, then try again.";

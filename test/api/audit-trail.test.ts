@@ -1,10 +1,7 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { readFileSync } from "node:fs";
 import { compactVerify, importJWK } from "jose";
-import pg from "pg";
 import { waitForCompleteTrail } from "../support/verified-trail.js";
 import { buildConference, type TestConference } from "../support/conference.js";
-import { createTestDatabase } from "../support/database.mjs";
 import { exampleOperations } from "../support/operations.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
@@ -90,39 +87,5 @@ describe("the audit trail of a conference", () => {
       `DELETE FROM trail_head ${own}`,
     ])
       await expect(server.sql(statement)).rejects.toThrow(/append-only/);
-  });
-});
-
-describe("the database role in docs/trust/audit.md", () => {
-  it("can neither change the audit trail nor disable its protection", async () => {
-    const database = await createTestDatabase();
-    const client = new pg.Client({ connectionString: database.url });
-    await client.connect();
-    const role = `rotunda_test_${process.pid}`;
-    const text = readFileSync(new URL("../../docs/trust/audit.md", import.meta.url), "utf8");
-    const [, grants] = /```sql\n([\s\S]*?)```/.exec(text)!;
-    await client.query(grants!.replaceAll("rotunda_app", role));
-    try {
-      await client.query(`SET ROLE ${role}`);
-      await client.query("SELECT FROM trail_entry");
-      await client.query("DELETE FROM comment");
-      for (const statement of [
-        "UPDATE trail_entry SET kind = 'X'",
-        "DELETE FROM trail_entry",
-        "TRUNCATE trail_entry CASCADE",
-        "UPDATE trail_head SET signed = 'X'",
-        "DELETE FROM trail_head",
-        "DROP TRIGGER trail_entry_append_only ON trail_entry",
-        "ALTER TABLE trail_entry DISABLE TRIGGER ALL",
-        "SET session_replication_role = replica",
-      ])
-        await expect(client.query(statement)).rejects.toThrow(/permission denied|must be owner/);
-    } finally {
-      await client.query("RESET ROLE");
-      await client.query(`DROP OWNED BY ${role}`);
-      await client.query(`DROP ROLE ${role}`);
-      await client.end();
-      await database.drop();
-    }
   });
 });

@@ -1,7 +1,9 @@
-// Covers: ormconfig.ts platform/database/
+// Covers: ormconfig.ts platform/database/ main.ts server/wait-for-database.ts
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { execFileSync } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { delimiter, join } from "node:path";
 import { DataSource } from "typeorm";
 import { findPrograms, startProgram } from "../../src/cli/postgresql-programs.js";
@@ -12,7 +14,7 @@ import { eventually } from "../support/eventually.js";
 import { followRoundTable, openBallot, openRoundTable } from "../support/open-round-table.js";
 import { type OwnPostgres, OwnServers, sql, urlAt } from "../support/own-postgres.js";
 import { castSecretVotes, openSecretBallot } from "../support/secret-ballots.js";
-import { freePort } from "../support/server-process.js";
+import { freePort, spawnServer } from "../support/server-process.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
 let servers: OwnServers;
@@ -153,6 +155,49 @@ const pgbouncer = locate("pgbouncer");
       expect.stringMatching(/backup: The programs of PostgreSQL cannot connect .*not in hot standby mode/),
     ]);
   });
+});
+
+describe("a node that starts", () => {
+  const start = async (databaseUrl: string) =>
+    spawnServer({ DATABASE_URL: databaseUrl, KEY_DIR: join(servers.folder, "keys"), PORT: String(await freePort()) });
+
+  /** Returns when the node's first migration waits for a lock, which is held until PostgreSQL ends. */
+  async function startUntilMigration(postgres: OwnPostgres) {
+    sql(postgres.url, "SELECT pg_advisory_lock(7686832), pg_sleep(600)").catch(() => undefined);
+    const isActive = (text: string) => async () =>
+      (await sql(postgres.url, "SELECT FROM pg_stat_activity WHERE query LIKE $1", [`SELECT ${text}%`])).length > 0;
+    await eventually(isActive("pg_advisory_lock"), 30_000, "the lock");
+    const node = await start(postgres.url);
+    await eventually(isActive("pg_try_advisory_lock"), 60_000, "the migration");
+    return node;
+  }
+
+  it("waits if PostgreSQL restarts during its start, and then serves", async () => {
+    const postgres = await servers.startPostgres();
+    const node = await startUntilMigration(postgres);
+    try {
+      await postgres.crash();
+      await postgres.restart();
+      await eventually(() => /Stop with Ctrl-C|Rotunda cannot/.test(node.output()), 90_000, "the start");
+      expect(node.output().match(/The database is not available \(.+\)\. Waiting/g)).toHaveLength(1);
+      expect((await fetch(new URL("/readyz", node.url))).status).toBe(200);
+    } finally {
+      node.signal("SIGTERM");
+    }
+    expect(await node.exited).toBe(0);
+  }, 180_000);
+
+  it("ends with one sentence if its connections keep breaking", async () => {
+    const hangsUp = createServer((socket) => socket.on("error", () => undefined).once("data", () => socket.end()));
+    await once(hangsUp.listen(0, "127.0.0.1"), "listening");
+    const node = await start(urlAt((hangsUp.address() as AddressInfo).port));
+    expect(await node.exited).toBe(1);
+    hangsUp.close();
+    expect(node.output().trimEnd().split("\n")).toEqual([
+      expect.stringMatching(/^The database is not available .* up to 10 seconds/),
+      expect.stringMatching(/^Rotunda cannot reach the database of DATABASE_URL: Connection terminated/),
+    ]);
+  }, 90_000);
 });
 
 it("a server works on a host that refuses the functions of the WAL, as Amazon Aurora does", async () => {

@@ -47,6 +47,12 @@ describe("rotunda doctor", () => {
     expect(await doctor({ PORT: new URL(server.url).port })).toEqual({ code: 0, problems: [] });
   });
 
+  it("asks the server itself, and not an outbound proxy", async () => {
+    const HTTP_PROXY = `http://127.0.0.1:${(otherProgram.address() as AddressInfo).port}`;
+    const environment = { PORT: new URL(server.url).port, NODE_USE_ENV_PROXY: "1", HTTP_PROXY };
+    expect(await doctor(environment)).toEqual({ code: 0, problems: [] });
+  });
+
   it("translates a sample sentence, and only warns if the engine is dead", async () => {
     const engine = await TranslationEngine.start();
     try {
@@ -167,8 +173,8 @@ describe("rotunda doctor", () => {
     [url.username, url.password] = [`guest_${randomBytes(4).toString("hex")}`, "hidden-word"];
     await server.sql(`CREATE ROLE ${url.username} LOGIN PASSWORD 'hidden-word' CONNECTION LIMIT 10`);
     expect((await doctor({ DATABASE_URL: url.href })).problems).toEqual([
-      expect.stringContaining("The role cannot create tables"),
       expect.stringMatching(/DATABASE_POOL: Each server needs 22 connections, but PostgreSQL allows 10/),
+      expect.stringMatching(/role: The role guest_\w+ finds no tables of Rotunda, and may not create any/),
     ]);
     await database.drop();
   });

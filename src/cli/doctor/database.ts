@@ -1,6 +1,5 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { join } from "node:path";
 import type { Client } from "pg";
 import { type Config, isLoopback } from "../../config.js";
 import { EmbeddedUnavailable } from "../../embedded-postgres/errors.js";
@@ -8,11 +7,13 @@ import { secrecyProblems } from "../../platform/database/settings-check.js";
 import { DEMO_IN_MEETING } from "../../server/meeting/hints.js";
 import { requireDatabaseServer } from "../../server/require-database-server.js";
 import { secretariatNotices } from "../../server/secretariat-notices.js";
-import { CommandRefused, describeDatabase, hasEmbeddedDatabase, withConnection, withDatabaseUrl } from "../command.js";
-import { migrationState } from "../migration-state.js";
-import { findPrograms, serverVersion, startProgram } from "../postgresql-programs.js";
+import { describeDatabase, hasEmbeddedDatabase, withConnection, withDatabaseUrl } from "../command.js";
+import { migrationState } from "../../server/migration-state.js";
+import { serverVersion } from "../postgresql-programs.js";
+import { checkBackup } from "./backup.js";
 import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.js";
 import { checkBallotKeys, checkKeysOfDatabase, queriesOf } from "./keys.js";
+import { checkRole } from "./role.js";
 import { checkSessions } from "./sessions.js";
 import { tryFolder } from "./try-folder.js";
 
@@ -25,20 +26,27 @@ export async function* checkDatabase(config: Config): AsyncFindings {
   const url = config.databaseUrl;
   if (url === null) return yield* await checkEmbeddedDatabase(config);
   const findings: Finding[] = [];
-  let isPrimary: boolean;
+  let state: { isPrimary: boolean; isUsable: boolean };
   try {
-    isPrimary = await withConnection(url, async (client) => {
+    state = await withConnection(url, async (client) => {
       await client.query("SET statement_timeout = '10s'");
       const { rowCount: isStandby } = await client.query("SELECT WHERE pg_is_in_recovery()");
-      for (const check of [checkServer, checkBackup, checkTables, ...(isStandby ? [] : [checkNotifications])])
+      const run = async (check: typeof checkServer): Promise<void> => {
         for await (const finding of check(config, client)) findings.push(finding);
-      findings.push(...(await checkSecretariats(client)));
-      return !isStandby;
+      };
+      await run(checkServer);
+      const { findings: ofRole, isUsable } = await checkRole(client);
+      findings.push(...ofRole);
+      await run(checkBackup);
+      if (isUsable) await run(checkTables);
+      if (!isStandby) await run(checkNotifications);
+      if (isUsable) findings.push(...(await checkSecretariats(client)));
+      return { isPrimary: !isStandby, isUsable };
     });
   } finally {
     yield* findings; // also those before a failure
   }
-  if (isPrimary) yield* checkSessions(url);
+  if (state.isPrimary) yield* checkSessions(url, { withTrails: state.isUsable });
 }
 
 async function checkEmbeddedDatabase(config: Config): Promise<Finding[]> {
@@ -67,7 +75,6 @@ async function checkEmbeddedDatabase(config: Config): Promise<Finding[]> {
 interface ServerFacts {
   readonly encoding: string;
   readonly isReadOnly: boolean;
-  readonly mayCreate: boolean;
   readonly isSuperuser: boolean;
   readonly connections: number;
   readonly now: Date;
@@ -75,7 +82,7 @@ interface ServerFacts {
 
 const FACTS = `
   SELECT current_setting('server_encoding') AS encoding, current_setting('transaction_read_only')::bool AS "isReadOnly",
-    coalesce(has_schema_privilege(current_schema(), 'CREATE'), false) AS "mayCreate", rolsuper AS "isSuperuser",
+    rolsuper AS "isSuperuser",
     least(current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int,
       nullif(rolconnlimit, -1), nullif(datconnlimit, -1)) AS connections, clock_timestamp() AS now
   FROM pg_roles, pg_database WHERE rolname = current_user AND datname = current_database()`;
@@ -95,9 +102,8 @@ async function* checkServer(config: Config, client: Client): AsyncFindings {
   if (facts.encoding !== "UTF8")
     yield error(SUBJECT, `The database has the encoding ${facts.encoding}. Create one with ENCODING 'UTF8'.`);
   if (facts.isReadOnly) yield error(SUBJECT, "The database is read-only. If it is a standby, name the primary.");
-  if (!facts.mayCreate) yield error(SUBJECT, "The role cannot create tables. Make it the owner of the database.");
   if (facts.isSuperuser && config.production)
-    yield warning(SUBJECT, "The role is a superuser. Use a role that only owns the database.");
+    yield warning(SUBJECT, "The role is a superuser. Use an ordinary role, best a restricted one.");
   const needed = config.databasePool + 2; // the transport and the migrations have connections of their own
   if (facts.connections < needed)
     yield error(
@@ -106,21 +112,6 @@ async function* checkServer(config: Config, client: Client): AsyncFindings {
     );
   for (const problem of await secrecyProblems(queriesOf(client), config.isDurable))
     yield error("PostgreSQL", `${problem}. Until then, secret ballots are not possible.`);
-}
-
-/** Connects with psql, which reads the connection's parameters in the same way as pg_dump. */
-async function* checkBackup({ databaseUrl }: Config, client: Client): AsyncFindings {
-  try {
-    const psql = join(findPrograms(await serverVersion(client))[0]!, "psql");
-    const streams = { url: databaseUrl!, input: "ignore", output: "ignore" } as const;
-    const failure = await startProgram(psql, ["--no-psqlrc", "--command=SELECT"], streams).failure;
-    yield failure === null
-      ? ok("backup", "The programs of PostgreSQL can connect to the database. Only a restore drill tests a backup.")
-      : error("backup", `The programs of PostgreSQL cannot connect with DATABASE_URL. ${failure.replace(/\s+/g, " ")}`);
-  } catch (cause) {
-    if (!(cause instanceof CommandRefused)) throw cause;
-    yield warning("backup", cause.message);
-  }
 }
 
 async function* checkTables(config: Config, client: Client): AsyncFindings {

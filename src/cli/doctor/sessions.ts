@@ -9,7 +9,7 @@ const SUBJECT = "DATABASE_URL";
 /** A server adds an event to the audit trail within about a second. */
 const STUCK_SECONDS = 10;
 
-export async function* checkSessions(url: string): AsyncFindings {
+export async function* checkSessions(url: string, { withTrails }: { withTrails: boolean }): AsyncFindings {
   const pool = new pg.Pool({ connectionString: url, ...poolOptions(2) }).on("error", () => undefined);
   const clients: pg.PoolClient[] = [];
   try {
@@ -22,7 +22,7 @@ export async function* checkSessions(url: string): AsyncFindings {
         "Connections share their sessions. Connect directly, or use a pooler in session mode.",
       );
     yield* checkTimeouts(one);
-    yield* checkTrails(one, [first, second]);
+    if (withTrails) yield* checkTrails(one, [first, second]);
   } finally {
     for (const client of clients) client.release();
     await pool.end();

@@ -14,7 +14,7 @@ const TEMPORARY_CODES =
 const CONNECTING = /^(connect|getaddrinfo)$/;
 // Errors of the pg package that have no code. The second one also occurs after the process was paused.
 const TEMPORARY_MESSAGES =
-  /timeout exceeded when trying to connect|Query read timeout|Connection terminated|not queryable|Client was closed/;
+  /timeout exceeded when trying to connect|^timeout expired$|Query read timeout|Connection terminated|not queryable|Client was closed/;
 // TypeORM reports this for the next statement of a transaction whose connection was lost between two statements.
 const CONNECTION_RELEASED = /^QueryRunner(Provider)?AlreadyReleasedError$/;
 

@@ -1,4 +1,4 @@
-import type { Client } from "pg";
+import type { ClientBase } from "pg";
 import { MIGRATIONS } from "../../migrations/index.js";
 
 export interface MigrationState {
@@ -11,7 +11,7 @@ export interface MigrationState {
 }
 
 /** Compares the migrations of this version with those that a database has. Changes nothing. */
-export async function migrationState(client: Client): Promise<MigrationState> {
+export async function migrationState(client: ClientBase): Promise<MigrationState> {
   const { rowCount: hasTable } = await client.query("SELECT WHERE to_regclass('migration') IS NOT NULL");
   const rows = hasTable ? (await client.query<{ name: string }>("SELECT name FROM migration")).rows : [];
   const ran = rows.map(({ name }) => name);
