@@ -1,7 +1,17 @@
 # Two Rotunda nodes with PostgreSQL and Redis. deploy/README.md explains the secrets, the first start and the proxy.
 name: rotunda
 
+# Docker's default driver never deletes a log. This one keeps 100 MB for each container.
+x-logging: &logging
+  driver: local
+  options: { max-size: 20m, max-file: "5" }
+
+# The keys of open secret ballots. Set ROTUNDA_BALLOT_KEYS in .env to a folder in memory (deploy/README.md). Without it, they
+# are in a volume on the disk of the database, where a snapshot reveals the votes.
+x-ballot-keys: &ballot-keys ${ROTUNDA_BALLOT_KEYS:-ballot-keys}:/var/lib/rotunda/ballots
+
 x-restricted: &restricted
+  logging: *logging
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
@@ -21,7 +31,7 @@ x-node: &node
   secrets: [database_url]
   volumes:
     - keys:/var/lib/rotunda/keys:ro
-    - ballot-keys:/var/lib/rotunda/ballots
+    - *ballot-keys
     - backups:/var/lib/rotunda/backups
   tmpfs: [/tmp]
   # No core dumps and no swap, because the memory contains secret votes (docs/trust/secrecy.md).
@@ -56,8 +66,19 @@ services:
     ports: ["127.0.0.1:4100:4100"]
     volumes:
       - keys:/var/lib/rotunda/keys
-      - ballot-keys:/var/lib/rotunda/ballots
+      - *ballot-keys
       - backups:/var/lib/rotunda/backups
+
+  # Writes a backup to standard output (docs/operating/scheduled-backups.md). A log would be an unencrypted copy of it.
+  backup:
+    <<: *node
+    profiles: [backup]
+    command: [backup, "-"]
+    logging: { driver: none }
+    restart: "no"
+    healthcheck: { disable: true }
+    depends_on: {}
+    volumes: []
 
   # Creates the keys at the first start, and then ends. The nodes can only read them.
   keys:
@@ -67,13 +88,14 @@ services:
     entrypoint: [sh, -c, 'test -e "$$KEY_DIR/pepper" || rotunda admin make-keys']
     volumes:
       - keys:/var/lib/rotunda/keys
-      - ballot-keys:/var/lib/rotunda/ballots
+      - *ballot-keys
     network_mode: none
     healthcheck: { disable: true }
 
   postgres:
     # The same version as pg_dump in the Dockerfile.
     image: postgres:17-trixie
+    logging: *logging
     restart: unless-stopped
     environment:
       POSTGRES_PASSWORD_FILE: /run/secrets/postgres_password

@@ -32,6 +32,11 @@ const TRANSLATION = /\.(ar|es|fr)\.md$/;
 const NOT_IN_THE_TREE = /^(dist|\.data|node_modules|traces)\b|^(watch\.mjs|\.env)$/;
 /** Shell variables in examples. */
 const SHELL_VARIABLES = ["TOKEN", "VITE_ROTUNDA_URL"];
+/** Node and the scheduled backup read these, not the server. */
+const OTHER_VARIABLES = [
+  ...["NODE_USE_ENV_PROXY", "HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY"],
+  ...read("deploy/backup.env").match(/\w+(?==)/g)!,
+];
 
 interface Block {
   readonly language: string;
@@ -100,7 +105,7 @@ const programs = FILES.filter((path) => /^(scripts|test)\/.*\.(ts|mjs)$/.test(pa
 const ofScripts = [...programs.join("\n").matchAll(/(?:process\.env(?:\.|\["?)|variable(?::| =) ")(\w+)/g)].map(
   ([, name]) => name!,
 );
-const known = new Set([...VARIABLE_NAMES, ...ofScripts, ...SHELL_VARIABLES]);
+const known = new Set([...VARIABLE_NAMES, ...ofScripts, ...SHELL_VARIABLES, ...OTHER_VARIABLES]);
 const source = FILES.filter((path) => /^(src|scripts|schema|clients\/sdk)\/.*\.(ts|graphql)$/.test(path))
   .map(read)
   .join("\n");
