@@ -47,8 +47,6 @@ interface ChainedBatch {
  * on a scope at a time, and the primary key prevents duplicate entries in any case.
  */
 export class Sequencer {
-  /** How long the oldest event without an entry had waited at the last check, in seconds. */
-  lag = 0;
   /** Number of entries that this node has written. */
   entries = 0;
   private readonly knownHeads = new KnownHeads();
@@ -158,7 +156,6 @@ export class Sequencer {
       this.mustRunAgain = false;
       await this.checkTimeline();
       const waiting = await this.database.read((tx) => store.scopesBehind(tx));
-      this.lag = Math.max(0, ...waiting.map(({ seconds }) => seconds));
       if (waiting.length > 0) this.busyAt = performance.now();
       const chainScope = async (scopeId: string): Promise<void> => {
         while ((await this.chain(scopeId)) === BATCH);

@@ -72,7 +72,7 @@ export class RedisStreamTransport implements Transport {
   private waking = false;
   private pending: LiveEvent[] = [];
   private unconfirmed = 0;
-  private sent: Promise<void> = Promise.resolve();
+  private sent: Promise<unknown> = Promise.resolve();
   private readonly reportedErrors = new Map<string, number>();
   private readonly closed = new AbortController();
   private resumeReading: () => void = () => undefined;
@@ -137,6 +137,12 @@ export class RedisStreamTransport implements Transport {
     this.hintListeners.push(listener);
   }
 
+  /** Writes and reads a stream, because a Redis that is frozen, full or read-only keeps its connections. */
+  async isWorking(): Promise<boolean> {
+    if (this.closing || this.writer.status !== "ready" || this.reader.status !== "ready") return false;
+    return this.execute(this.wakeCommands().xread("STREAMS", this.wakeKey, "$"));
+  }
+
   close(): Promise<void> {
     this.closing ??= this.finish();
     return this.closing;
@@ -182,8 +188,11 @@ export class RedisStreamTransport implements Transport {
     this.waking = false;
     // Without a connection, the reader includes the new topic in its next read, a few seconds later.
     if (this.closing || this.writer.status !== "ready") return;
-    const pipeline = this.writer.pipeline().xadd(this.wakeKey, "MAXLEN", "~", 1, "*", "w", "");
-    this.send(pipeline.expire(this.wakeKey, KEPT_SECONDS), 1);
+    this.send(this.wakeCommands(), 1);
+  }
+
+  private wakeCommands(): ChainableCommander {
+    return this.writer.pipeline().xadd(this.wakeKey, "MAXLEN", "~", 1, "*", "w", "").expire(this.wakeKey, KEPT_SECONDS);
   }
 
   private send(pipeline: ChainableCommander, entries: number): void {
@@ -191,12 +200,15 @@ export class RedisStreamTransport implements Transport {
     this.sent = this.execute(pipeline).finally(() => (this.unconfirmed -= entries));
   }
 
-  private async execute(pipeline: ChainableCommander): Promise<void> {
+  /** Returns whether Redis has accepted the commands. */
+  private async execute(pipeline: ChainableCommander): Promise<boolean> {
     const results = await pipeline.exec().catch((error: Error) => [[error] as const]);
-    for (const [error] of results ?? []) {
-      // Events of two nodes can arrive in the wrong order. Redis then rejects the older one, which is not an error.
-      if (error && !error.message.includes("equal or smaller")) return this.handleError(this.writer, error);
-    }
+    // Events of two nodes can arrive in the wrong order. Redis then rejects the older one, which is not an error.
+    const failure = results
+      ?.map(([error]) => error)
+      .find((error) => error && !error.message.includes("equal or smaller"));
+    if (failure) this.handleError(this.writer, failure);
+    return !failure;
   }
 
   private async read(): Promise<void> {

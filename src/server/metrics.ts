@@ -1,5 +1,4 @@
 import { collectDefaultMetrics, Counter, Gauge, Histogram, type Registry } from "@prometheus-io/client";
-import type { QueueMetrics } from "../extensions/mail/queue-state.js";
 import type { DeliveryObserver } from "../event-log/cohort.js";
 import type { LiveCounters } from "../event-log/counters.js";
 import type { SharedReads } from "../platform/http/shared-reads.js";
@@ -8,8 +7,7 @@ export interface MetricSources {
   readonly live: LiveCounters;
   readonly sockets: { readonly size: number; readonly closedSlow: number };
   readonly sharedReads: SharedReads;
-  readonly trail: { readonly lag: number; readonly entries: number };
-  readonly mail: { readonly metrics: QueueMetrics };
+  readonly trail: { readonly entries: number };
   /** The numbers of connections in the database pool. */
   readonly pool: () => { readonly total: number; readonly idle: number; readonly waiting: number };
 }
@@ -38,7 +36,7 @@ const TOTALS: readonly (readonly [keyof LiveCounters, string, string])[] = [
  */
 export function createMetrics(
   registry: Registry,
-  { live, sockets, sharedReads, trail, mail, pool }: MetricSources,
+  { live, sockets, sharedReads, trail, pool }: MetricSources,
 ): () => Promise<string> {
   const total = (name: string, help: string, value: () => number): void => {
     new Counter({
@@ -76,13 +74,6 @@ export function createMetrics(
   );
   total("ws_closed_slow", "Sockets closed because the client read too slowly.", () => sockets.closedSlow);
   total("trail_entries", "Audit trail entries that this node has written.", () => trail.entries);
-  gauge(
-    "trail_lag_seconds",
-    "How long the oldest event has waited for its audit trail entry, at the last check.",
-    () => trail.lag,
-  );
-  gauge("mails_waiting", "Mails in the queue of all nodes.", () => mail.metrics.waitingCount);
-  gauge("mail_pause_seconds", "How long the queue of mails has been paused; else 0.", () => mail.metrics.pauseSeconds);
   gauge("subscriptions_active", "Subscriptions on this node.", () => live.subscribers);
   gauge("topics_watched", "Topics of the event log with subscribers on this node.", () => live.topics);
   gauge("ws_connections", "Open WebSockets and streams of server-sent events.", () => sockets.size);
@@ -90,6 +81,9 @@ export function createMetrics(
   gauge("db_connections_idle", "Idle connections in the database pool.", () => pool().idle);
   gauge("db_connections_awaited", "Queries that wait for a connection.", () => pool().waiting);
   collectDefaultMetrics({ register: registry, prefix: "rotunda_" });
+  // promtool refuses these names, and a released metric cannot be renamed.
+  for (const type of ["histogram", "summary"])
+    registry.removeSingleMetric(`rotunda_nodejs_eventloop_utilization_${type}`);
   return () => registry.metrics();
 }
 

@@ -10,6 +10,7 @@ import { mayReadMetrics } from "../platform/http/network.js";
 import { requestLog } from "../platform/monitoring/request-log.js";
 import { requestMetrics } from "../platform/monitoring/request-metrics.js";
 import type { RequestObserver } from "../platform/monitoring/request-record.js";
+import { addHealthMetrics } from "./health-metrics.js";
 import type { Infrastructure } from "./infrastructure.js";
 import { createMetrics, deliveryMetrics, type MetricSources } from "./metrics.js";
 
@@ -18,14 +19,14 @@ export interface Monitoring {
   readonly observers: readonly RequestObserver[];
   readonly onDelivery: DeliveryObserver | undefined;
   /** Returns the function that serves metrics; see `mayReadMetrics` for who may read them. */
-  metricsOf(sources: Omit<MetricSources, "mail" | "pool">): (request: IncomingMessage) => Promise<string | null>;
+  metricsOf(sources: Omit<MetricSources, "pool">): (request: IncomingMessage) => Promise<string | null>;
   /** Call it after the last request. */
   close(): Promise<void>;
 }
 
 export async function startMonitoring(
   config: Config,
-  { database }: Infrastructure,
+  infrastructure: Infrastructure,
   services: Services,
   log: Logger,
 ): Promise<Monitoring> {
@@ -39,10 +40,12 @@ export async function startMonitoring(
     onDelivery: config.metrics ? deliveryMetrics(registry) : undefined,
     metricsOf: (sources) => {
       if (!config.metrics) return async () => null;
-      const { master: pool } = database.source.driver as unknown as { master: Pool };
+      const { master: pool } = infrastructure.database.source.driver as unknown as { master: Pool };
+      addHealthMetrics(registry, infrastructure, services.get(MailSender), (message, err) =>
+        log.warn({ err }, message),
+      );
       const text = createMetrics(registry, {
         ...sources,
-        mail: services.get(MailSender),
         pool: () => ({ total: pool.totalCount, idle: pool.idleCount, waiting: pool.waitingCount }),
       });
       return async (request) => (mayReadMetrics(request, config.metricsToken) ? text() : null);

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Database } from "../platform/database/database.js";
 import type { Readiness } from "../platform/http/request-handler.js";
 
-/** A frozen database reports no error. Load balancers get an answer after this time at the latest. */
-const TIMEOUT_MS = 2_000;
+/** A frozen database reports no error. Load balancers and Prometheus get an answer after this time at the latest. */
+export const TIMEOUT_MS = 2_000;
 /** How long a full disk is reported after the last write that failed because of it. */
 const DISK_FULL_MS = 3_000;
 

@@ -1,11 +1,15 @@
-// Covers: platform/database/
+// Covers: platform/database/ server/health-metrics.ts
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, describe, expect, it } from "@jest/globals";
+import { BreakableProxy } from "../client/breakable-proxy.js";
 import type { Client, Watch } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
+import { expectMetrics } from "../support/metrics.js";
 import { restoreTopic } from "../support/restore.js";
 import { followRoundTable, openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
-import { useServer } from "../support/server.js";
+import { openServer, useServer } from "../support/server.js";
+import { TestSmtpServer } from "../support/smtp-server.js";
+import { WEBHOOKS_ON } from "../support/webhooks.js";
 
 const COMMENTS = "seq ... on CommentPostedEvent { comment { id body } }";
 
@@ -144,6 +148,41 @@ describe("a database that fails while the server loads the data of an event", ()
     await again.until(1);
     expect(eventsOf(again)).toMatchObject([{ comment: { id, body: "unavailable" } }]);
     again.stop();
+  });
+});
+
+describe("the metrics of a node without requests", () => {
+  const HEALTHY = { ready: 1, health_checks_failed: 0, ballot_keys_missing: 0, webhooks_failing: 0, mails_waiting: 0 };
+
+  it("show a database that is away, and no value from before", async () => {
+    const url = new URL(server.databaseUrl);
+    const proxy = new BreakableProxy(new URL(url));
+    url.port = String(await proxy.open());
+    const parts = { ...WEBHOOKS_ON, ...new TestSmtpServer().environment() };
+    const node = await openServer({ ...parts, DATABASE_URL: url.href, KEY_DIR: server.keyDir });
+    try {
+      await expectMetrics(node, { ...HEALTHY, redis_lost: 0, disk_full_age_seconds: Infinity });
+      proxy.isDown = true;
+      proxy.cut();
+      const unknown = { ballot_keys_missing: NaN, webhooks_failing: NaN, mails_waiting: NaN, trail_lag_seconds: NaN };
+      await expectMetrics(node, { ...unknown, ready: 0, health_checks_failed: 4 });
+      proxy.isDown = false;
+      await expectMetrics(node, HEALTHY);
+    } finally {
+      await node.close();
+      await proxy.close();
+    }
+  });
+
+  it("show a check that fails although the database answers", async () => {
+    await server.sql("ALTER TABLE ballot_seal RENAME TO hidden_seal");
+    try {
+      await expectMetrics(server, { ...HEALTHY, health_checks_failed: 1, ballot_keys_missing: NaN });
+      expect(server.logged.join()).toContain("a metric could not be read");
+    } finally {
+      await server.sql("ALTER TABLE hidden_seal RENAME TO ballot_seal");
+    }
+    await expectMetrics(server, HEALTHY);
   });
 });
 

@@ -7,6 +7,7 @@ import { afterAll, afterEach, describe, expect, it } from "@jest/globals";
 import { Client } from "../support/client.js";
 import { eventually } from "../support/eventually.js";
 import { isListening, KeepAliveConnection } from "../support/keep-alive.js";
+import { metricOf } from "../support/metrics.js";
 import { followRoundTable } from "../support/open-round-table.js";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
 
@@ -59,6 +60,7 @@ describe("a server that receives SIGTERM", () => {
     expect(idle.received).toContain("Connection: keep-alive");
     server.signal("SIGTERM");
     await eventually(async () => (await readiness()) === 503);
+    expect(await metricOf(server, "ready")).toBe(1); // an upgrade raises no alert
     draining.received = "";
     await draining.send("GET /single-sign-on");
     expect(draining.received).toMatch(/^HTTP\/1.1 200 [^]*Connection: close/);

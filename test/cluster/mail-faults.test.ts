@@ -7,6 +7,7 @@ import { afterEach, beforeEach, expect, it } from "@jest/globals";
 import { runCommand } from "../support/command.js";
 import { eventually } from "../support/eventually.js";
 import { MailDesk, redeem, resetQueue, waitForPause } from "../support/mail.js";
+import { expectMetrics } from "../support/metrics.js";
 import { expectSuccess } from "../support/presentation.js";
 import { freePort, startServer } from "../support/server-process.js";
 import { type OpenServer, openServer, useServer } from "../support/server.js";
@@ -100,6 +101,17 @@ it("delivers the others if one address is refused, one deferred and one slow", a
   await expectWorkingLinks();
 });
 
+it("shows mails that fail without a pause, until one is accepted", async () => {
+  for (const address of addresses) smtp.refused.set(address, 550);
+  const node = await startNode();
+  await desk.invite();
+  await expectMetrics(node, { mails_rejected: 8, mails_unanswered: 0, mails_waiting: 0, mail_pause_seconds: 0 });
+  smtp.refused.clear();
+  await desk.invite({ participationIds: [desk.idOf("Head of ZM")] });
+  await desk.waitFor(1, "DELIVERED");
+  await expectMetrics(node, { mails_rejected: 0 });
+});
+
 it("repeats a mail whose attempt timed out, or ended with a crash or a stop", async () => {
   smtp.slow.add(addresses[0]!);
   await desk.invite({ participationIds: [desk.idOf("Head of ZM")] });
@@ -138,6 +150,7 @@ it("repeats a mail whose attempt timed out, or ended with a crash or a stop", as
       return (await server.sql("SELECT FROM mail WHERE state = 'FAILED' AND attempt_count = 12")).length > 0;
     }, 30_000);
     await desk.waitFor(1, "FAILED", "TIMED_OUT");
+    await expectMetrics(server, { mails_unanswered: 1, mails_rejected: 0 });
     await killNodes();
     await server.advanceClock(91);
   });
@@ -149,6 +162,7 @@ it("repeats a mail whose attempt timed out, or ended with a crash or a stop", as
   await desk.invite({ status: "FAILED" });
   await desk.invite();
   await desk.waitFor(8, "DELIVERED");
+  await expectMetrics(server, { mails_unanswered: 0 });
   await expectWorkingLinks();
 });
 

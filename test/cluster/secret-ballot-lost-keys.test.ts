@@ -7,6 +7,7 @@ import type { Client } from "../support/client.js";
 import { runCommand } from "../support/command.js";
 import { buildConference } from "../support/conference.js";
 import { eventually } from "../support/eventually.js";
+import { expectMetrics } from "../support/metrics.js";
 import { type OpenRoundTable, openRoundTable } from "../support/open-round-table.js";
 import { ballotsWithKeys, castSecretVote, openSecretBallot, optionsOf, readBallot } from "../support/secret-ballots.js";
 import { type OpenServer, openServer, type TestServer, useServer } from "../support/server.js";
@@ -77,10 +78,13 @@ describe("while one node lacks the key of a ballot", () => {
     expect((await readBallot(head(healthy), ballotId)).box).toMatchObject({ state: "SEALED", fault: null });
     expect((await readBallot(head(other), ballotId)).box).toMatchObject({ state: "FAULTY", fault: "KEY_MISSING" });
     expect(await doctorOnKeys(mount)).toEqual([expect.stringMatching(`^warning .*${ballotId} is missing`)]);
+    await expectMetrics(other, { ballot_keys_missing: 1 });
+    await expectMetrics(healthy, { ballot_keys_missing: 0 });
     await withoutTriggers(`UPDATE ballot SET closes_at = clock_timestamp() WHERE id = '${ballotId}'`);
     await eventually(async () => (await readBallot(head(healthy), ballotId)).state === "CLOSED");
     expect((await readBallot(roundTable.chair, ballotId)).decision).toMatchObject({ paperCount: 1 });
     expect(linesAbout(ballotId)).toEqual([expect.stringContaining("is missing")]);
+    await expectMetrics(other, { ballot_keys_missing: 0 });
   });
 
   it("it does not report the fault again after a node with the key has withdrawn it", async () => {
@@ -120,7 +124,9 @@ it.each([
   expect(await readBallot(head(other), ballotId)).toMatchObject({ options: null, box: { fault: "KEY_MISSING" } });
   const next = { recommendationId: roundTable.recommendationId, mode: "SECRET" };
   expect(await chair(other).mutate("openBallot", next)).toMatchObject({ code: "MODE_NOT_AVAILABLE" });
+  await expectMetrics(other, { ballot_keys_missing: 1 });
   remount();
+  await expectMetrics(other, { ballot_keys_missing: 0 });
   expect(await castSecretVote(head(other), ballotId, options.FOR)).toMatchObject(CAST);
   expect(await chair(other).mutate("closeBallot", { ballotId })).toMatchObject({ __typename: "CloseBallotSuccess" });
 });

@@ -4,6 +4,7 @@ import { buildRelease } from "../../releases/build.mjs";
 import { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { faultsLogged } from "../support/faults.js";
+import { expectMetrics } from "../support/metrics.js";
 import { expectSuccess } from "../support/presentation.js";
 import { hasCommit, readReleaseFile } from "../support/releases.js";
 import { freePort, startServer } from "../support/server-process.js";
@@ -116,6 +117,27 @@ it("ends a request that gets no response, and goes on with the next event", asyn
   await change("suspend");
   const log = await webhook.log((all) => all.length === 2 && all.every(({ attemptCount }) => attemptCount > 0));
   expect(log).toMatchObject(Array(2).fill({ state: "PENDING", failure: "TIMED_OUT" }));
+  await expectMetrics(nodes[0]!, { webhooks_failing: 1 });
+});
+
+it("shows on all nodes that a webhook fails or is overdue, until a delivery succeeds", async () => {
+  const [client] = await Promise.all([startNode(), startNode()]);
+  const expectFailing = (count: number) =>
+    Promise.all(nodes.map((node) => expectMetrics(node, { webhooks_failing: count })));
+  const webhook = await createWebhook(client, input());
+  receiver.status = null;
+  await change("open");
+  await receiver.until(1);
+  await expectFailing(0);
+  await server.sql("UPDATE webhook_delivery SET next_attempt_at = now() - interval '11 minutes'");
+  await expectFailing(1);
+
+  receiver.requests[0]!.response.writeHead(410).end();
+  await webhook.log(([delivery]) => delivery.state === "FAILED");
+  await expectFailing(1);
+  receiver.status = 204;
+  await change("suspend");
+  await expectFailing(0);
 });
 
 it("loses and repeats no change while a node of 0.4.0 reads the same webhook", async () => {

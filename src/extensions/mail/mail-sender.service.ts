@@ -7,7 +7,14 @@ import { type Attempt, countDueMails, finishAttempt, releaseAttempt, type Sender
 import { composeMail } from "./compose-mail.rules.js";
 import type { DemoMailbox } from "./demo-mailbox.service.js";
 import type { MailSettings } from "./mail-settings.rules.js";
-import { type QueueMetrics, readQueue, readQueueMetrics, releaseQueue, shortenPause } from "./queue-state.js";
+import {
+  hasWaitingMails,
+  type QueueMetrics,
+  readQueue,
+  readQueueMetrics,
+  releaseQueue,
+  shortenPause,
+} from "./queue-state.js";
 import type { SendFailure } from "./send-failure.rules.js";
 import { MAXIMUM_CONNECTIONS, SmtpPool } from "./smtp.js";
 
@@ -22,8 +29,6 @@ const RECORD_AGAIN_MS = 500;
 export class MailSender implements Sender {
   readonly id = uuidv4();
   readonly leaseIds = new Set<string>();
-  /** As of the last poll. */
-  metrics: QueueMetrics = { waitingCount: 0, pauseSeconds: 0 };
   private readonly loops = new Set<Promise<void>>();
   private readonly requests = new Set<AbortController>();
   /** All loops share one database connection, so that votes do not wait for mails. */
@@ -49,8 +54,7 @@ export class MailSender implements Sender {
   async poll(): Promise<void> {
     if (!this.hasPolled && this.settings) await this.transaction(shortenPause);
     this.hasPolled = true;
-    this.metrics = await this.database.read(readQueueMetrics);
-    if (this.metrics.waitingCount === 0 || this.loops.size === MAXIMUM_CONNECTIONS) return;
+    if (this.loops.size === MAXIMUM_CONNECTIONS || !(await this.database.read(hasWaitingMails))) return;
     const queue = await this.database.read((tx) => readQueue(tx, this.id));
     const due = await this.database.read((tx) => countDueMails(tx, this, queue, MAXIMUM_CONNECTIONS - this.loops.size));
     for (let started = 0; started < due; started += 1) {
@@ -59,6 +63,12 @@ export class MailSender implements Sender {
         .finally(() => this.loops.delete(loop));
       this.loops.add(loop);
     }
+  }
+
+  /** All are 0 without a mail server, even if earlier settings have left mails in the queue. */
+  async readMetrics(): Promise<QueueMetrics> {
+    if (this.settings) return this.database.read(readQueueMetrics);
+    return { waitingCount: 0, pauseSeconds: 0, rejectedCount: 0, unansweredCount: 0 };
   }
 
   /** Starts no more attempts. Those that do not end soon are aborted, and the next node repeats them at once. */

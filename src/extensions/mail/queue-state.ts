@@ -1,6 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { isFreeSql } from "../../platform/database/retries.js";
+import { FAILURE_SHOWN_SECONDS } from "../../platform/kernel/retry-pauses.js";
 import type { MailPauseReason } from "./mail.enums.js";
 
 export const ATTEMPT_SECONDS = 60;
@@ -31,6 +32,10 @@ export interface QueueMetrics {
   readonly waitingCount: number;
   /** How long the pause has lasted; 0 if it holds up no mail. */
   readonly pauseSeconds: number;
+  /** Mails that were refused or put off since one was last accepted. Failures that pause the queue do not count. */
+  readonly rejectedCount: number;
+  /** Likewise, those whose attempt timed out or lost its connection. */
+  readonly unansweredCount: number;
 }
 
 /** A time that is further ahead than it can be shows that the clock was set back. */
@@ -55,14 +60,21 @@ export async function readQueue(
   return state!;
 }
 
+export async function hasWaitingMails(tx: EntityManager): Promise<boolean> {
+  const rows = await queryPrepared(tx, "mail_waits", "SELECT FROM mail WHERE next_attempt_at IS NOT NULL LIMIT 1", []);
+  return rows.length > 0;
+}
+
 export async function readQueueMetrics(tx: EntityManager): Promise<QueueMetrics> {
-  const [metrics] = await queryPrepared<QueueMetrics>(
-    tx,
-    "mail_metrics",
-    `SELECT count AS "waitingCount",
+  const [metrics]: QueueMetrics[] = await tx.query(
+    `SELECT count AS "waitingCount", rejected AS "rejectedCount", unanswered AS "unansweredCount",
        CASE WHEN count > 0 THEN greatest(ceil(extract(epoch FROM now() - paused_at)), 0)::int ELSE 0 END AS "pauseSeconds"
-     FROM mail_queue, (SELECT count(*)::int FROM mail WHERE next_attempt_at IS NOT NULL) waiting`,
-    [],
+     FROM mail_queue, (SELECT count(*)::int FROM mail WHERE next_attempt_at IS NOT NULL) waiting,
+       (SELECT count(*) FILTER (WHERE failure IN ('REFUSED', 'DEFERRED'))::int AS rejected,
+          count(*) FILTER (WHERE failure IN ('CONNECTION_FAILED', 'TIMED_OUT'))::int AS unanswered
+        FROM mail WHERE attempt_count > 0 AND last_attempt_at > greatest(now() - make_interval(secs => $1),
+          (SELECT max(last_attempt_at) FROM mail WHERE state = 'DELIVERED'))) failed`,
+    [FAILURE_SHOWN_SECONDS],
   );
   return metrics!;
 }

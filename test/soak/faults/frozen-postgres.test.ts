@@ -7,6 +7,7 @@ import { dataSourceOptions } from "../../../src/server/data-source.js";
 import { Database } from "../../../src/platform/database/database.js";
 import { isTemporary } from "../../../src/platform/database/errors.js";
 import { eventually } from "../../support/eventually.js";
+import { expectMetrics, readMetrics } from "../../support/metrics.js";
 import { openBallot } from "../../support/open-round-table.js";
 import { propose } from "../../support/plenary.js";
 import { readBallot } from "../../support/secret-ballots.js";
@@ -57,6 +58,8 @@ describe("a frozen PostgreSQL", () => {
     receiver.status = 204;
     const askedAt = performance.now();
     expect(await installation.nodes[0]!.readiness()).toBe("503 unavailable");
+    const metrics = Object.fromEntries(await readMetrics(installation));
+    expect(metrics).toMatchObject({ ready: 0, webhooks_failing: NaN, trail_lag_seconds: NaN });
     expect(performance.now() - askedAt).toBeLessThan(RECOVERY_MS);
     await eventually(() => traffic!.refusals.length >= refusals + 4, 30_000, "refusals");
     const { acknowledged } = traffic;
@@ -73,6 +76,7 @@ describe("a frozen PostgreSQL", () => {
       expectNotifications(),
     ]);
     await webhook.delivered(2);
+    await expectMetrics(installation, { ready: 1, webhooks_failing: 0, health_checks_failed: 0 });
     expect(new Set(receiver.ids).size).toBe(receiver.ids.length);
     await traffic.finish();
   });

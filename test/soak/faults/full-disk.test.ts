@@ -4,6 +4,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import { eventually } from "../../support/eventually.js";
+import { metricOf } from "../../support/metrics.js";
 import { openBallot } from "../../support/open-round-table.js";
 import { propose } from "../../support/plenary.js";
 import { castSecretVotes, readBallot } from "../../support/secret-ballots.js";
@@ -44,13 +45,16 @@ describeWithDisks("a full disk", () => {
 
   it("under the data of PostgreSQL refuses writes and keeps serving reads", async () => {
     const logStart = node.output().length;
+    expect(await metricOf(node, "disk_full_age_seconds")).toBe(Infinity);
     disks.fill("data");
     await waitForRefusals();
     await eventually(async () => (await node.readiness()) === "200 disk full");
     expect((await readBallot(traffic.roundTable.chair, traffic.ballotId)).turnout.voted).toBe(4);
     expect(node.output().slice(logStart)).toContain("No space left on device");
+    expect(await metricOf(node, "disk_full_age_seconds")).toBeLessThan(60);
     disks.free("data");
     await traffic.expectRecovery();
+    await eventually(async () => (await metricOf(node, "disk_full_age_seconds")) > 3, 30_000, "an older failure");
     await traffic.finish();
   });
 
