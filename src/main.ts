@@ -18,11 +18,11 @@ import { explainStartupError, listen, waitingNotice } from "./server/startup-err
 import { startupBanner } from "./server/startup-banner.js";
 import { waitingForDatabase } from "./server/wait-for-database.js";
 
-interface Started {
+interface Opened {
   readonly infrastructure: Infrastructure;
   readonly app: App;
-  /** The banner and the warnings. */
-  readonly greeting: string;
+  readonly demo: boolean;
+  readonly notices: readonly string[];
 }
 
 // Node itself would print all properties of the error.
@@ -43,44 +43,52 @@ try {
 async function serve(config: Config): Promise<void> {
   const network = config.meeting ? new MeetingNetwork(config) : undefined;
   const log = createLog(config.logLevel, logDestination());
-  const attempt = (): Promise<Started> => start(config, log, network);
-  const started = await (config.databaseUrl
-    ? waitingForDatabase(attempt, (error) => console.error(waitingNotice(error)))
-    : attempt());
-  stopWhenNeeded(config, started);
-  if (network) watchAddress(network, console.log);
-  console.log(started.greeting);
+  const patiently = <T>(work: () => Promise<T>): Promise<T> =>
+    config.databaseUrl ? waitingForDatabase(work, (error) => console.error(waitingNotice(error))) : work();
+  const opened = await patiently(() => open(config, log, network));
+  const { infrastructure, app, demo, notices } = opened;
+  stopWhenNeeded(config, opened);
+  try {
+    const address = await listen(app.server, config);
+    if (network) {
+      mkdirSync(config.dataDir, { recursive: true, mode: 0o700 }); // the database and the keys can both be elsewhere
+      network.port = (app.server.address() as AddressInfo).port;
+      watchAddress(network, console.log);
+    }
+    const banner = await patiently(() =>
+      network
+        ? announceMeeting(config, infrastructure, network)
+        : startupBanner({ config, infrastructure, address, demo, milliseconds: Date.now() - startedAt }),
+    );
+    // The notices come last, because the banner of the demo fills a small terminal.
+    console.log([banner, ...notices.map((notice) => `  Warning: ${notice.replaceAll("\n", "\n    ")}\n`)].join("\n"));
+  } catch (error) {
+    await app.close();
+    await infrastructure.close();
+    throw error;
+  }
 }
 
-/** Returns when the server listens. If a step fails, closes what it has opened. */
-async function start(config: Config, log: Logger, network?: MeetingNetwork): Promise<Started> {
-  await using opened = new AsyncDisposableStack();
+/** If a step fails, closes what it has opened. */
+async function open(config: Config, log: Logger, network?: MeetingNetwork): Promise<Opened> {
   const infrastructure = await openInfrastructure(config, {
     log: (message, error) => (error === undefined ? log.debug(message) : log.warn({ err: error }, message)),
     publicOrigin: network && (() => network.publicOrigin()),
   });
-  opened.defer(() => infrastructure.close());
-  const demo = await loadDemoIfWanted(config, infrastructure);
-  if (config.meeting) await ensureAdministrator(infrastructure.database);
-  const notices = [...infrastructure.warnings, ...(await infrastructure.database.read(secretariatNotices))];
-  const app = await createApp(config, infrastructure, log, INTERVALS, network?.certificate);
-  opened.defer(() => app.close());
-  const address = await listen(app.server, config);
-  if (network) {
-    mkdirSync(config.dataDir, { recursive: true, mode: 0o700 }); // the database and the keys can both be elsewhere
-    network.port = (app.server.address() as AddressInfo).port;
+  try {
+    const demo = await loadDemoIfWanted(config, infrastructure);
+    if (config.meeting) await ensureAdministrator(infrastructure.database);
+    const notices = [...infrastructure.warnings, ...(await infrastructure.database.read(secretariatNotices))];
+    const app = await createApp(config, infrastructure, log, INTERVALS, network?.certificate);
+    return { infrastructure, app, demo, notices };
+  } catch (error) {
+    await infrastructure.close();
+    throw error;
   }
-  const banner = network
-    ? await announceMeeting(config, infrastructure, network)
-    : await startupBanner({ config, infrastructure, address, demo, milliseconds: Date.now() - startedAt });
-  opened.move();
-  // The notices come last, because the banner of the demo fills a small terminal.
-  const greeting = [banner, ...notices.map((notice) => `  Warning: ${notice.replaceAll("\n", "\n    ")}\n`)].join("\n");
-  return { infrastructure, app, greeting };
 }
 
 /** Stops the server after a signal, if the embedded database ends, and if the database gets other keys. */
-function stopWhenNeeded({ drainSeconds }: Config, { infrastructure, app }: Started): void {
+function stopWhenNeeded({ drainSeconds }: Config, { infrastructure, app }: Opened): void {
   let stopping = false;
   const stop = async (code: number): Promise<void> => {
     if (stopping) return; // the terminal and npm can both send the signal

@@ -7,7 +7,7 @@ import { pipeline } from "node:stream/promises";
 import { Sequencer } from "../audit-trail/sequencer.js";
 import { type Config, readConfig } from "../config.js";
 import { grantCommand } from "../server/database-role/advice.js";
-import { backupObstacle } from "../server/database-role/check-role.js";
+import { accidentalOwner, backupObstacle, hiddenTables, missingCreate } from "../server/database-role/check-role.js";
 import { currentRole } from "../server/database-role/rights.js";
 import { commandLineFor } from "../server/meeting/hints.js";
 import { trailTerms } from "../server/trail-terms.js";
@@ -49,7 +49,9 @@ export async function backUp(file: string, { keys: keyFolder }: { keys?: string 
     report(`Making a backup of ${describeDatabase(config)}.`);
     const version = await withConnection(url, async (client) => {
       if ((await migrationState(client)).isNew)
-        throw new CommandRefused("The database has no tables of Rotunda. Check DATABASE_URL.");
+        throw new CommandRefused(
+          hiddenTables(await currentRole(client)) ?? "The database has no tables of Rotunda. Check DATABASE_URL.",
+        );
       if (keyFolder !== undefined) await requireKeysOfDatabase(config, client);
       return serverVersion(client);
     });
@@ -145,6 +147,8 @@ export async function restore(file: string, { keys: keyFolder }: { keys?: string
     loadKeys(config.keyDir, false);
     await load(input, url, version).finally(() => input.destroy());
     await prepareForServers(config, url);
+    const accident = accidentalOwner(await withConnection(url, currentRole));
+    if (accident !== null) say(`Warning: ${accident}`);
   };
   await withDatabaseUrl(config, work, { create: true });
   if (config.databaseUrl && !config.meeting)
@@ -181,11 +185,9 @@ function requireEmptyDatabase(config: Config, url: string): Promise<number> {
       throw new CommandRefused(
         `There are tables in ${describeDatabase(config)}, and a restore never replaces data. ${other}. Start no server on it before the restore.`,
       );
-    const { name, mayCreate } = await currentRole(client);
-    if (!mayCreate)
-      throw new CommandRefused(
-        `The role ${name} may not create tables in ${describeDatabase(config)}. Restore with the owner's DATABASE_URL, then run ${grantCommand(name)} with that URL too. Nothing was restored.`,
-      );
+    const role = await currentRole(client);
+    const asOwner = `The role ${role.name} may not create tables in ${describeDatabase(config)}. Restore with the owner's DATABASE_URL, then run ${grantCommand(role.name)} with that URL too.`;
+    if (!role.mayCreate) throw new CommandRefused(`${missingCreate(role) ?? asOwner} Nothing was restored.`);
     return serverVersion(client);
   });
 }

@@ -3,7 +3,13 @@ import { type Client, escapeIdentifier } from "pg";
 import { readConfig } from "../config.js";
 import { migrate } from "../platform/database/migrate.js";
 import { dataSourceOptions } from "../server/data-source.js";
-import { backupObstacle, excessRights, inWords } from "../server/database-role/check-role.js";
+import {
+  backupObstacle,
+  excessRights,
+  inWords,
+  missingCreate,
+  mixedOwners,
+} from "../server/database-role/check-role.js";
 import { compareRights, currentRole, PROTECTED_TABLES, TABLE_RIGHTS } from "../server/database-role/rights.js";
 import { SEQUENCES, tablesOfRotunda } from "../server/database-role/rights.js";
 import { CommandRefused, describeDatabase, logErrors, say, withConnection } from "./command.js";
@@ -35,8 +41,15 @@ export async function grant(role: string): Promise<void> {
 }
 
 async function requireOwner(client: Client): Promise<void> {
-  const { name, owner, isOwner, mayCreate } = await currentRole(client);
+  const role = await currentRole(client);
+  const { name, owner, isOwner, mayCreate } = role;
+  const obstacle = owner === null ? missingCreate(role) : isOwner ? await mixedOwners(client, owner) : null;
+  if (obstacle !== null) throw new CommandRefused(`${obstacle} Nothing was changed.`);
   if (owner === null ? mayCreate : isOwner) return;
+  if (role.isInCharge)
+    throw new CommandRefused(
+      `The tables belong to ${owner}, and not to ${name}, who owns the database. Use the DATABASE_URL of ${owner}. If ${owner} is the role to restrict, an administrator of PostgreSQL must first give its tables to ${name} with REASSIGN OWNED.`,
+    );
   throw new CommandRefused(
     `DATABASE_URL has the role ${name}, but only the owner of ${owner === null ? "the database" : `the tables, ${owner},`} can grant rights. Repeat this command with the owner's DATABASE_URL.`,
   );

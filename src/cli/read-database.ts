@@ -1,6 +1,8 @@
 import type { EntityManager } from "typeorm";
 import type { Config } from "../config.js";
 import { sqlState } from "../platform/database/errors.js";
+import { hiddenTables } from "../server/database-role/check-role.js";
+import { currentRole } from "../server/database-role/rights.js";
 import { commandLineFor } from "../server/meeting/hints.js";
 import { CommandRefused, describeDatabase, withConnection, withDatabaseUrl } from "./command.js";
 import { migrationState } from "../server/migration-state.js";
@@ -17,7 +19,8 @@ export function readDatabase<T>(config: Config, work: (tx: Pick<EntityManager, "
       const { isNew, pending } = await migrationState(client);
       if (isNew)
         throw new CommandRefused(
-          `There are no tables of Rotunda in ${describeDatabase(config)}. Check DATABASE_URL, restore a backup, or start the server.`,
+          hiddenTables(await currentRole(client)) ??
+            `There are no tables of Rotunda in ${describeDatabase(config)}. Check DATABASE_URL, restore a backup, or start the server.`,
         );
       try {
         return await work({ query: async (sql, values) => (await client.query(sql, values as never)).rows as never });

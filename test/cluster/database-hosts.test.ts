@@ -165,7 +165,11 @@ describe("a node that starts", () => {
   async function startUntilMigration(postgres: OwnPostgres) {
     sql(postgres.url, "SELECT pg_advisory_lock(7686832), pg_sleep(600)").catch(() => undefined);
     const isActive = (text: string) => async () =>
-      (await sql(postgres.url, "SELECT FROM pg_stat_activity WHERE query LIKE $1", [`SELECT ${text}%`])).length > 0;
+      (
+        await sql(postgres.url, "SELECT FROM pg_stat_activity WHERE datname = current_database() AND query LIKE $1", [
+          `SELECT ${text}%`,
+        ])
+      ).length > 0;
     await eventually(isActive("pg_advisory_lock"), 30_000, "the lock");
     const node = await start(postgres.url);
     await eventually(isActive("pg_try_advisory_lock"), 60_000, "the migration");

@@ -65,10 +65,10 @@ export class MailSender implements Sender {
     }
   }
 
-  /** All are 0 without a mail server, even if earlier settings have left mails in the queue. */
+  /** Without a mail server, failures of earlier settings raise no alert. */
   async readMetrics(): Promise<QueueMetrics> {
-    if (this.settings) return this.database.read(readQueueMetrics);
-    return { waitingCount: 0, pauseSeconds: 0, rejectedCount: 0, unansweredCount: 0 };
+    const metrics = await this.database.read(readQueueMetrics);
+    return this.settings ? metrics : { ...metrics, rejectedCount: 0, unansweredCount: 0 };
   }
 
   /** Starts no more attempts. Those that do not end soon are aborted, and the next node repeats them at once. */

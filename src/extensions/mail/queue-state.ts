@@ -32,7 +32,7 @@ export interface QueueMetrics {
   readonly waitingCount: number;
   /** How long the pause has lasted; 0 if it holds up no mail. */
   readonly pauseSeconds: number;
-  /** Mails that were refused or put off since one was last accepted. Failures that pause the queue do not count. */
+  /** Mails that were refused or put off since one was last accepted. A first attempt that pauses the queue does not count. */
   readonly rejectedCount: number;
   /** Likewise, those whose attempt timed out or lost its connection. */
   readonly unansweredCount: number;
