@@ -14,8 +14,17 @@ fail() { echo "$1" >&2; exit "${2:-1}"; }
 file=${BACKUP_TARGET}rotunda-$(date --utc +%Y%m%dT%H%M%SZ).dump.age
 draft=$file.incomplete
 
-# age also encrypts half a backup without an error, so the file gets its name only after all three programs have succeeded.
-if ! "$@" | age --encrypt --recipients-file "$BACKUP_PUBLIC_KEYS" | rclone rcat "$draft"; then
+# A command that writes to a file instead succeeds too, and would replace all backups by empty ones in time.
+require_archive() {
+  local start=
+  read -r -N 5 start || true
+  [ "$start" = PGDMP ] || fail "The command wrote no backup to standard output. It must end with: backup -"
+  printf %s "$start"
+  cat
+}
+
+# age also encrypts half a backup without an error, so the file gets its name only after all steps have succeeded.
+if ! "$@" | require_archive | age --encrypt --recipients-file "$BACKUP_PUBLIC_KEYS" | rclone rcat "$draft"; then
   rclone deletefile --retries 1 "$draft" 2>/dev/null || true
   fail "The backup has failed. The earlier ones are unchanged."
 fi

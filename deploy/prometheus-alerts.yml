@@ -19,7 +19,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: The node {{ $labels.instance }} cannot write to the database. Check that PostgreSQL runs, can be reached and is the primary. Do not restart the node.
+          summary: The node {{ $labels.instance }} cannot write to the database. Check that PostgreSQL runs, can be reached and is the primary, and run "rotunda doctor". Do not restart the node.
       - alert: RotundaDiskFull
         expr: rotunda_disk_full_age_seconds{job="rotunda"} < 600
         labels: { severity: critical }

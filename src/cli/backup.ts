@@ -6,7 +6,7 @@ import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { Sequencer } from "../audit-trail/sequencer.js";
 import { type Config, readConfig } from "../config.js";
-import { grantCommand } from "../server/database-role/advice.js";
+import { grantCommand, WRONG_OWNER } from "../server/database-role/advice.js";
 import { accidentalOwner, backupObstacle, hiddenTables, missingCreate } from "../server/database-role/check-role.js";
 import { currentRole } from "../server/database-role/rights.js";
 import { commandLineFor } from "../server/meeting/hints.js";
@@ -186,7 +186,7 @@ function requireEmptyDatabase(config: Config, url: string): Promise<number> {
         `There are tables in ${describeDatabase(config)}, and a restore never replaces data. ${other}. Start no server on it before the restore.`,
       );
     const role = await currentRole(client);
-    const asOwner = `The role ${role.name} may not create tables in ${describeDatabase(config)}. Restore with the owner's DATABASE_URL, then run ${grantCommand(role.name)} with that URL too.`;
+    const asOwner = `The role ${role.name} may not create tables in ${describeDatabase(config)}, which belongs to ${role.databaseOwner}. Restore with the owner's DATABASE_URL, then run ${grantCommand(role.name)} with that URL too. ${WRONG_OWNER}`;
     if (!role.mayCreate) throw new CommandRefused(`${missingCreate(role) ?? asOwner} Nothing was restored.`);
     return serverVersion(client);
   });
@@ -213,6 +213,8 @@ async function load(input: Readable, url: string, version: number): Promise<void
     yield start.subarray(offset);
     yield* input;
   }
+  if (start.toString("latin1").startsWith("age-encryption"))
+    throw new CommandRefused("The file is encrypted. Decrypt it with `age --decrypt` first. Nothing was restored.");
   if (start.subarray(0, SIGNATURE.length).equals(SIGNATURE)) {
     const { loadRows } = await import("./row-copy/load-rows.js"); // it loads TypeORM, which a backup does not need
     return loadRows(bytesFrom(SIGNATURE.length), url);

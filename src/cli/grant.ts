@@ -3,6 +3,7 @@ import { type Client, escapeIdentifier } from "pg";
 import { readConfig } from "../config.js";
 import { migrate } from "../platform/database/migrate.js";
 import { dataSourceOptions } from "../server/data-source.js";
+import { WRONG_OWNER } from "../server/database-role/advice.js";
 import {
   backupObstacle,
   excessRights,
@@ -51,7 +52,7 @@ async function requireOwner(client: Client): Promise<void> {
       `The tables belong to ${owner}, and not to ${name}, who owns the database. Use the DATABASE_URL of ${owner}. If ${owner} is the role to restrict, an administrator of PostgreSQL must first give its tables to ${name} with REASSIGN OWNED.`,
     );
   throw new CommandRefused(
-    `DATABASE_URL has the role ${name}, but only the owner of ${owner === null ? "the database" : `the tables, ${owner},`} can grant rights. Repeat this command with the owner's DATABASE_URL.`,
+    `DATABASE_URL has the role ${name}, but only the owner of ${owner === null ? `the database, ${role.databaseOwner},` : `the tables, ${owner},`} can grant rights. Repeat this command with the owner's DATABASE_URL.${owner === null ? ` ${WRONG_OWNER}` : ""}`,
   );
 }
 

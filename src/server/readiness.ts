@@ -12,7 +12,8 @@ export function readinessCheck(database: Database): () => Promise<Readiness> {
   let running: Promise<Readiness> | null = null;
   const check = async (): Promise<Readiness> => {
     try {
-      if (!(await database.isWritable())) return "unavailable";
+      // Every change writes an event. The table or the right is missing if the database was replaced under a running node.
+      if (!(await database.isWritable("live_event"))) return "unavailable";
       return performance.now() - database.diskFullAt < DISK_FULL_MS ? "disk full" : "ok";
     } catch {
       return "unavailable";

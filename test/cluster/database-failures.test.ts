@@ -174,6 +174,17 @@ describe("the metrics of a node without requests", () => {
     }
   });
 
+  it("show a database that answers, but has lost its tables", async () => {
+    await server.sql("ALTER TABLE live_event RENAME TO hidden_event");
+    try {
+      await expectMetrics(server, { ready: 0 });
+      expect((await fetch(new URL("/readyz", server.url))).status).toBe(503);
+    } finally {
+      await server.sql("ALTER TABLE hidden_event RENAME TO live_event");
+    }
+    await expectMetrics(server, HEALTHY);
+  });
+
   it("show a check that fails although the database answers", async () => {
     await server.sql("ALTER TABLE ballot_seal RENAME TO hidden_seal");
     try {

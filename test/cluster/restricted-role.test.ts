@@ -192,6 +192,9 @@ it("installs 0.5.0 with a restricted role, upgrades, votes, backs up, loses the 
     await sql(urlOf("owner"), "REVOKE DELETE ON comment FROM rotunda_app");
     node = await startServer(environment());
     expect(node.output()).toContain("Warning: The role rotunda_app lacks DELETE on comment.");
+    await sql(urlOf("owner"), "REVOKE INSERT ON live_event FROM rotunda_app");
+    expect((await fetch(new URL("/readyz", node.url))).status).toBe(503);
+    await sql(urlOf("owner"), "GRANT INSERT ON live_event TO rotunda_app");
     await stopNode();
     await sql(urlOf("owner"), "REVOKE SELECT ON used_key FROM rotunda_app");
     await expectNoStart(/lacks SELECT on used_key; DELETE on comment\./);

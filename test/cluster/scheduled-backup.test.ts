@@ -118,6 +118,7 @@ const source = hasPrograms() ? await databaseOnServer() : null;
     const copy = (await databaseOnServer())!;
     try {
       const inCopy = { DATABASE_URL: copy.url };
+      expect((await shell(`rotunda restore ${file}`, inCopy)).output).toContain("Decrypt it with `age --decrypt`");
       const cut = await shell(`head -c -70000 ${file} | age -d -i backup-key.txt | rotunda restore -`, inCopy);
       expect(cut).toMatchObject({ code: 1, output: expect.stringContaining("Nothing was restored") });
       const guide = readFileSync(join(packageRoot(), "docs/operating/scheduled-backups.md"), "utf8");
@@ -132,9 +133,10 @@ const source = hasPrograms() ? await databaseOnServer() : null;
 
   it.each<[string, string | undefined, object, RegExp]>([
     ["the database is missing", `env DATABASE_URL=${source?.url}_gone rotunda backup -`, {}, /has failed/],
-    ["the dump is cut off", "sh -c 'head -c 300000 /dev/zero; kill -KILL $$'", {}, /has failed/],
-    ["the public key is wrong", "echo dump", { BACKUP_PUBLIC_KEYS: "known-hosts" }, /has failed/],
-    ["the other machine refuses the key", "echo dump", { RCLONE_SFTP_KEY_FILE: "stranger" }, /has failed/],
+    ["the dump is cut off", "sh -c 'echo PGDMP; head -c 300000 /dev/zero; kill -KILL $$'", {}, /has failed/],
+    ["the command writes to a file", "rotunda backup nightly.dump", {}, /wrote no backup to standard output/],
+    ["the public key is wrong", "echo PGDMP", { BACKUP_PUBLIC_KEYS: "known-hosts" }, /has failed/],
+    ["the other machine refuses the key", "echo PGDMP", { RCLONE_SFTP_KEY_FILE: "stranger" }, /has failed/],
     ["the target lacks its remote", undefined, { BACKUP_TARGET: "backups" }, /Set BACKUP_TARGET/],
     ["no day is kept", undefined, { BACKUP_KEEP_DAYS: "0" }, /Set BACKUP_KEEP_DAYS/],
     ["there is no command", "", {}, /Usage/],
@@ -147,7 +149,7 @@ const source = hasPrograms() ? await databaseOnServer() : null;
   });
 
   it("leaves no file with the name of a backup if it is killed itself", async () => {
-    const args = ["sh", "-c", "head -c 3000000 /dev/zero; sleep 600"];
+    const args = ["sh", "-c", "echo PGDMP; head -c 3000000 /dev/zero; sleep 600"];
     const child = spawn(join(packageRoot(), "deploy/backup.sh"), args, {
       cwd: folder,
       env: environment,

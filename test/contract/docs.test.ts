@@ -32,9 +32,9 @@ const TRANSLATION = /\.(ar|es|fr)\.md$/;
 const NOT_IN_THE_TREE = /^(dist|\.data|node_modules|traces)\b|^(watch\.mjs|\.env)$/;
 /** Shell variables in examples. */
 const SHELL_VARIABLES = ["TOKEN", "VITE_ROTUNDA_URL"];
-/** Node and the scheduled backup read these, not the server. */
+/** Node, the scheduled backup and the shell of an operator read these, not the server. */
 const OTHER_VARIABLES = [
-  ...["NODE_USE_ENV_PROXY", "HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY"],
+  ...["NODE_USE_ENV_PROXY", "HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY", "OWNER_URL"],
   ...read("deploy/backup.env").match(/\w+(?==)/g)!,
 ];
 

@@ -75,13 +75,17 @@ export class Database implements Reader {
     return this.mergedReads.read(batch, keys, isUrgent);
   }
 
-  /** Returns whether the database accepts writes. Like `readUrgently`, it does not wait for other reads. */
-  async isWritable(): Promise<boolean> {
-    const rows: unknown[] = await this.readUrgently((tx) =>
-      tx.query("SELECT WHERE current_setting('transaction_read_only') = 'off'"),
+  /** Returns whether the table exists, and accepts rows from this role. It waits neither for other reads nor for locks. */
+  async isWritable(table: string): Promise<boolean> {
+    const rows: { mayInsert: boolean | null }[] = await this.readUrgently((tx) =>
+      tx.query(
+        `SELECT has_table_privilege(to_regclass($1), 'INSERT') AS "mayInsert"
+         WHERE current_setting('transaction_read_only') = 'off'`,
+        [table],
+      ),
     );
     if (rows.length === 0) this.closeIdleConnections();
-    return rows.length > 0;
+    return rows[0]?.mayInsert === true;
   }
 
   /** Like `read`, but before all reads that wait. Only for short reads of which one runs at a time, such as the check of sessions. */

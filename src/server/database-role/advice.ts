@@ -10,6 +10,8 @@ export const remedy = (role: string): string => `Run ${grantCommand(role)} with 
 export const remedyAfterBackup = (role: string): string =>
   `With the owner's DATABASE_URL, make a backup, then run ${grantCommand(role)}.`;
 
+export const WRONG_OWNER = "If the database has the wrong owner, create it again with `createdb --owner`.";
+
 /** For an error of PostgreSQL, which names the object but not the role. */
 export const adviceAfterRefusal = (): string =>
   `If the role is a restricted one, run ${grantCommand("ROLE")} with the owner's DATABASE_URL.`;

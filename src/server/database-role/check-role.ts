@@ -1,7 +1,7 @@
 /** Says what a database role lacks, and what it has in excess. */
 import type { ClientBase } from "pg";
 import { migrationState } from "../migration-state.js";
-import { grantCommand, remedy, remedyAfterBackup } from "./advice.js";
+import { grantCommand, remedy, remedyAfterBackup, WRONG_OWNER } from "./advice.js";
 import {
   compareRights,
   currentRole,
@@ -28,7 +28,7 @@ export async function requireCurrentTables(client: ClientBase): Promise<void> {
     throw new RightsMissing(
       hiddenTables(role) ??
         missingCreate(role) ??
-        `The role ${name} finds no tables of Rotunda, and may not create any. ${remedy(name)} If you want to restore a backup, do that first, also as the owner.`,
+        `The role ${name} finds no tables of Rotunda, and may not create any in this database, which belongs to ${role.databaseOwner}. ${remedy(name)} If you want to restore a backup, do that first, also as the owner. ${WRONG_OWNER}`,
     );
   if (!(await client.query("SELECT WHERE has_table_privilege('migration', 'SELECT')")).rowCount)
     throw new RightsMissing((await missingRights(client))!.message);

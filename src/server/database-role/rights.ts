@@ -41,6 +41,7 @@ export interface Role {
   /** Whether it has the rights of that role, as a superuser does. */
   readonly isOwner: boolean;
   readonly mayCreate: boolean;
+  readonly databaseOwner: string;
   /** Whether it owns the database, or the schema in which it would create tables. */
   readonly isInCharge: boolean;
   /** A schema with tables of Rotunda, also one that the role may not use or does not search. */
@@ -53,7 +54,7 @@ export async function currentRole(client: ClientBase): Promise<Role> {
     `SELECT current_user AS name, pg_get_userbyid(relowner) AS owner,
        coalesce(pg_has_role(relowner, 'USAGE'), false) AS "isOwner",
        coalesce(has_schema_privilege(current_schema(), 'CREATE'), false) AS "mayCreate",
-       pg_has_role(datdba, 'USAGE') OR EXISTS (
+       pg_get_userbyid(datdba) AS "databaseOwner", pg_has_role(datdba, 'USAGE') OR EXISTS (
          SELECT FROM pg_namespace WHERE nspname = current_schema() AND pg_has_role(nspowner, 'USAGE')) AS "isInCharge",
        (SELECT min(schemaname::text) FROM pg_tables WHERE tablename = 'trail_entry') AS "schemaWithTables"
      FROM pg_database LEFT JOIN pg_class c ON c.oid = to_regclass('migration') WHERE datname = current_database()`,
