@@ -1,6 +1,6 @@
 // Covers: .ci/
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
@@ -53,8 +53,15 @@ describe(".ci/run", () => {
 describe(".ci/full", () => {
   it("runs only the named parts, and says how to repeat a failed one", () => {
     const { status, ran, stdout } = run(".ci/full short soak-2", "test");
-    expect([status, ran]).toEqual([1, ["run build", "test", "run test:soak -- --shard 2/2"]]);
+    expect([status, ran]).toEqual([1, ["run build", "test", expect.stringMatching(/^run test:soak -- --shard 2\/2 /)]]);
     expect(stdout).toContain("repeat it with .ci/full short");
+  });
+
+  it("runs each file that the shards leave out, one at a time", () => {
+    const [, shard, ...alone] = run(".ci/full web-1 alone").ran;
+    const files = shard!.split("--testPathIgnorePatterns ")[1]!.split(" ");
+    expect(alone).toEqual(files.map((file) => `run test:${file.split("/")[1]} -- --runTestsByPath ${file}`));
+    for (const file of files) expect(existsSync(join(packageRoot(), file))).toBe(true);
   });
 
   it("names the parts if it gets an unknown one", () => {
