@@ -16,9 +16,9 @@ import { operationOf } from "./requests.js";
 const LIMITS = {
   "sign-in": { "scripts and messages": [8, 98], "styles, fonts and pictures": [5, 7] },
   delegate: { "scripts and messages": [16, 214], "styles, fonts and pictures": [8, 20] },
-  facilitator: { "scripts and messages": [22, 365], "styles, fonts and pictures": [16, 179] },
-  hall: { "scripts and messages": [30, 194], "styles, fonts and pictures": [12, 169] },
-  secretariat: { "scripts and messages": [44, 420], "styles, fonts and pictures": [22, 182] },
+  facilitator: { "scripts and messages": [22, 365], "styles, fonts and pictures": [16, 175] },
+  hall: { "scripts and messages": [30, 194], "styles, fonts and pictures": [12, 162] },
+  secretariat: { "scripts and messages": [44, 420], "styles, fonts and pictures": [22, 176] },
 };
 
 describeInBrowser("what pages download", () => {
