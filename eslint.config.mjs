@@ -136,7 +136,6 @@ export default tseslint.config(
       "@graphql-eslint/no-hashtag-description": "error",
       "@graphql-eslint/no-scalar-result-type-on-mutation": "error",
       "@graphql-eslint/no-unreachable-types": "error",
-      "@graphql-eslint/require-deprecation-reason": "error",
       "@graphql-eslint/require-description": [
         "error",
         {

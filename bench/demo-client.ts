@@ -51,8 +51,10 @@ export class DemoClient {
   /** Returns the round table of a region. */
   async roundTable(region: string): Promise<RoundTableDetails> {
     const token = await this.token(chairCodeOf(region));
-    const { viewer } = await this.send<{ viewer: { facilitates: { id: string }[] } }>(contractRequest("Me", {}, token));
-    const variables = { roundTableId: viewer.facilitates[0]!.id };
+    const { viewer } = await this.send<{ viewer: { facilitatedRoundTables: { id: string }[] } }>(
+      contractRequest("Me", {}, token),
+    );
+    const variables = { roundTableId: viewer.facilitatedRoundTables[0]!.id };
     return (await this.send<{ roundTable: RoundTableDetails }>(contractRequest("Room", variables, token))).roundTable;
   }
 

@@ -84,7 +84,7 @@ function keptFields(type: GraphQLObjectType | GraphQLInterfaceType): GraphQLFiel
   const isWhole = /(Connection|Edge)$/.test(type.name);
   return Object.values(fields).filter((field) => {
     const target = getNamedType(field.type);
-    return !field.deprecationReason && (isWhole || isLeafType(target) || target.name in CORE_FIELDS);
+    return isWhole || isLeafType(target) || target.name in CORE_FIELDS;
   });
 }
 

@@ -10,7 +10,6 @@ import {
   readEngineUrl,
 } from "./domain/translation-desk/engine/engine-settings.rules.js";
 import { RequestFieldsVariable } from "./domain/translation-desk/engine/request-fields.rules.js";
-import { FORMER_VARIABLES } from "./former-names/table.js";
 import {
   checkMeetingVariables,
   DEMO_DATA_DIR,
@@ -229,23 +228,15 @@ export function checkConfig(environment: NodeJS.ProcessEnv): { config: Config; p
   const entries = Object.entries(environment).map(([name, value]) => [name, value?.replace(/\r$/, "")] as const);
   const given = Object.fromEntries(entries.filter(([, value]) => value !== ""));
   const problems: ConfigProblem[] = readSecretFiles(given);
-  const formerNames = readFormerVariables(given);
   for (const { path, message } of Environment.safeParse(given).error?.issues ?? []) {
     const variable = String(path[0]);
-    problems.push({ variable: formerNames.get(variable) ?? variable, message });
+    problems.push({ variable, message });
     delete given[variable];
   }
   const env = Environment.parse(given["MEETING"] === "on" ? { ...MEETING_DEFAULTS, ...given } : given);
   const isReported = (name: string): boolean => problems.some(({ variable }) => variable.startsWith(name));
   problems.push(...conflictsIn(env).filter(({ variable }) => !isReported(variable)));
   return { config: configOf(env), problems };
-}
-
-/** Fills variables that are not set from their former names. Returns the former names that it has used. */
-function readFormerVariables(given: NodeJS.ProcessEnv): Map<string, string> {
-  const used = Object.entries(FORMER_VARIABLES).filter(([former, current]) => former in given && !(current in given));
-  for (const [former, current] of used) given[current] = given[former];
-  return new Map(used.map(([former, current]) => [current, former]));
 }
 
 const SINGLE_SIGN_ON = ["OIDC_ISSUER", "OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET", "OIDC_REDIRECT_URI"] as const;

@@ -9,7 +9,7 @@ import { Page, type Place, readWebApp } from "./page.js";
 const FIRST_IDEAS = 12;
 
 const OWN_ROUND_TABLE =
-  "{ viewer { facilitates { id conference { id } seats { delegation { id country { code } } } agendaItems { id recommendations { id } } } } }";
+  "{ viewer { facilitatedRoundTables { id conference { id } seats { delegation { id country { code } } } agendaItems { id recommendations { id } } } } }";
 const OWN_PARTICIPATION = "{ viewer { participations { id } } }";
 
 export interface WithId {
@@ -187,7 +187,8 @@ export class Room {
 }
 
 async function ownRoundTable(chair: Device): Promise<OwnRoundTable> {
-  return (await chair.request<{ facilitates: OwnRoundTable[] }>(OWN_ROUND_TABLE, {})).facilitates[0]!;
+  return (await chair.request<{ facilitatedRoundTables: OwnRoundTable[] }>(OWN_ROUND_TABLE, {}))
+    .facilitatedRoundTables[0]!;
 }
 
 async function proposeText(phone: Device, agendaItemId: string): Promise<string> {

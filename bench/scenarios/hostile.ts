@@ -74,7 +74,7 @@ async function measureRound(client: DemoClient, plan: Plan, round: number): Prom
       client.send({
         ...room,
         token,
-        query: `query Q${round}_${index} { viewer { ${"facilitates { id } ".repeat(count)} } }`,
+        query: `query Q${round}_${index} { viewer { ${"facilitatedRoundTables { id } ".repeat(count)} } }`,
       }),
     );
   return [

@@ -45,9 +45,6 @@ const GROUPS = {
 
 const OPERATIONS = fileURLToPath(new URL("../../schema/operations", import.meta.url));
 
-/** contract.graphql stays as existing clients send it. Its examples show the current names instead of these deprecated ones. */
-const CURRENT_NAMES = { facilitates: "facilitatedRoundTables", clientMutationId: "idempotencyKey" };
-
 /**
  * Returns every operation of `schema/operations/*.graphql` as a complete document: its text with the comments above it, then the
  * fragments that it uses. `field` is the first root field that it selects.
@@ -61,8 +58,7 @@ export function readExamples() {
   const placeOf = (file) => (order.indexOf(nameOf(file)) + order.length + 1) % (order.length + 1);
   files.sort((a, b) => placeOf(a) - placeOf(b) || (a < b ? -1 : 1));
   return files.flatMap((file) => {
-    const text = readFileSync(join(OPERATIONS, file), "utf8");
-    const source = file === "contract.graphql" ? withCurrentNames(text) : text;
+    const source = readFileSync(join(OPERATIONS, file), "utf8");
     const definitions = parse(source).definitions;
     const fragments = new Map(definitions.filter(isFragment).map((fragment) => [fragment.name.value, fragment]));
     const operations = definitions.filter((definition) => definition.kind === "OperationDefinition" && definition.name);
@@ -73,8 +69,6 @@ export function readExamples() {
   });
 }
 
-const withCurrentNames = (text) =>
-  text.replace(/\w+/g, (word) => (Object.hasOwn(CURRENT_NAMES, word) ? CURRENT_NAMES[word] : word));
 const nameOf = (file) => file.replace(/\.graphql$/, "");
 const isFragment = (definition) => definition.kind === "FragmentDefinition";
 

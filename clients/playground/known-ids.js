@@ -4,7 +4,6 @@ const SOURCES = {
   conference: "conferenceId",
   regions: "regionId",
   region: "regionId",
-  facilitates: "roundTableId",
   facilitatedRoundTables: "roundTableId",
   roundTables: "roundTableId",
   roundTable: "roundTableId",

@@ -26,23 +26,13 @@ export function definitions(entries) {
 
 export const list = (items) => (items.length > 0 ? `<ul class="names"><li>${items.join("</li><li>")}</li></ul>` : "");
 
-export const deprecation = ({ deprecationReason: reason }) =>
-  reason ? `<p class="deprecated"><strong>Deprecated.</strong> ${prose(reason)}</p>` : "";
+/** Lists fields, arguments or enum values. */
+export const members = (all) => (all.length > 0 ? `<dl>${all.map(member).join("")}</dl>` : "");
 
-/** Lists fields, arguments or enum values. The deprecated ones come last, folded away. */
-export function members(all) {
-  const render = (some) => (some.length > 0 ? `<dl>${some.map(member).join("")}</dl>` : "");
-  const current = render(all.filter((one) => !one.deprecationReason));
-  const deprecated = all.filter((one) => one.deprecationReason);
-  if (deprecated.length === 0) return current;
-  return `${current}<details><summary>Deprecated (${deprecated.length})</summary>${render(deprecated)}</details>`;
-}
-
-function member(one) {
-  const { name, type, description, args = [], astNode } = one;
+function member({ name, type, description, args = [], astNode }) {
   const preset = astNode?.defaultValue ? ` = <code>${escape(print(astNode.defaultValue))}</code>` : "";
   const term = `<code class="name">${name}</code>${type ? `: ${typeLink(type)}` : ""}${preset}`;
-  return `<dt data-name="${name}">${term}</dt><dd>${prose(description)}${deprecation(one)}${members(args)}</dd>`;
+  return `<dt data-name="${name}">${term}</dt><dd>${prose(description)}${members(args)}</dd>`;
 }
 
 /** The fields of a type, or the values of an enum. */

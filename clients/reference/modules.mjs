@@ -59,16 +59,15 @@ const TITLES = {
 const DECLARATION = /^ {2}@(query|mutation|subscription)\((?:[^\n]*\n {4}name: "(\w+)")?.*?^ {2}(?:async )?(\w+)\(/gims;
 
 /**
- * Groups the queries, mutations and subscriptions by the folder that declares them, without the deprecated ones. None is
- * ever left out: those of a folder without a title, or whose declaration is not found, come last as "Other". A test
- * expects that there are none.
+ * Groups the queries, mutations and subscriptions by the folder that declares them. None is ever left out: those of
+ * a folder without a title, or whose declaration is not found, come last as "Other". A test expects that there are none.
  *
  * @returns {{ id: string, group: string, title: string, summary: string, operations: { kind: string, field: object }[] }[]}
  */
 export function readModules(schema, sourceDirectory) {
   const groups = readGroups(sourceDirectory);
   const folders = new Map(["domain", "extensions"].flatMap((name) => [...readFolders(join(sourceDirectory, name))]));
-  const operations = operationsOf(schema).filter(({ field }) => !field.deprecationReason);
+  const operations = operationsOf(schema);
   const moduleOf = ({ kind, field }) => {
     const folder = folders.get(`${kind} ${field.name}`);
     return folder in TITLES && groups.has(folder) ? folder : "other";

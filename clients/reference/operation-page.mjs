@@ -1,5 +1,5 @@
 import { getNamedType, isInputObjectType, isUnionType } from "graphql";
-import { codeBlock, definitions, deprecation, link, list, members, membersOf } from "./html.mjs";
+import { codeBlock, definitions, link, list, members, membersOf } from "./html.mjs";
 import { paragraph, section, typeLink } from "./html.mjs";
 
 /** Renders a query, mutation or subscription with all that a caller needs: input, result, errors and examples. */
@@ -9,7 +9,6 @@ export function operationPage({ kind, field }, module, examples) {
   return [
     `<p class="kind">${kind}${module ? ` in ${link(`module/${module.id}`, module.title)}` : ""}</p>`,
     `<h1>${field.name}</h1>`,
-    deprecation(field),
     paragraph(field.description),
     section("Arguments", members(field.args)),
     ...inputs.map((input) => `<h3>Fields of ${typeLink(input)}</h3>${members(membersOf(input))}`),

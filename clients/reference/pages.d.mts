@@ -14,7 +14,6 @@ export function renderReference(sources: {
   readonly names: readonly {
     readonly name: string;
     readonly path: string;
-    readonly isDeprecated: boolean;
     readonly isCore: boolean;
   }[];
   readonly core: { readonly navigation: string; readonly pages: Readonly<Record<string, string>> };

@@ -1,7 +1,7 @@
 import { codeBlock, definitions, link, membersOf, paragraph, section } from "./html.mjs";
 import { operationsOf } from "./modules.mjs";
 import { operationPage } from "./operation-page.mjs";
-import { deprecatedPage, readTypes, typeListPage, typePage } from "./type-pages.mjs";
+import { readTypes, typeListPage, typePage } from "./type-pages.mjs";
 
 const HEADINGS = { query: "Queries", mutation: "Mutations", subscription: "Subscriptions" };
 
@@ -16,7 +16,6 @@ export function renderReference(sources) {
   const pages = {
     "": introductionPage(sources, operations, topics(modules)),
     types: typeListPage("All types", types),
-    deprecated: deprecatedPage(types, schema),
   };
   for (const module of modules) pages[`module/${module.id}`] = modulePage(module);
   for (const operation of operations) {
@@ -28,7 +27,6 @@ export function renderReference(sources) {
     link("", "Introduction"),
     ...groupsOf(modules).map(([group, members]) => `<strong>${group}</strong>${list(members.map(moduleLink))}`),
     link("types", "All types"),
-    link("deprecated", "Deprecated names"),
   ];
   const inCore = new Set(namesOf(operationsOf(coreSchema), readTypes(coreSchema)).map(({ path }) => path));
   const names = namesOf(operations, types).map((name) => ({ ...name, isCore: inCore.has(name.path) }));
@@ -101,7 +99,7 @@ function modulePage({ title, summary, operations }) {
 }
 
 function operationList(operations, wanted) {
-  const matching = operations.filter(({ kind, field }) => kind === wanted && !field.deprecationReason);
+  const matching = operations.filter(({ kind }) => kind === wanted);
   return definitions(
     matching.map((one) => [`<code>${link(pathOf(one), one.field.name)}</code>`, one.field.description]),
   );
@@ -109,20 +107,19 @@ function operationList(operations, wanted) {
 
 /** Of names that match equally well, the search shows the earlier one first: operations, then types, then their members. */
 function namesOf(operations, types) {
-  const entry = (name, kind, path, { description, deprecationReason }, isDeprecated) => ({
+  const entry = (name, kind, path, { description }) => ({
     name,
     kind,
     path,
-    about: (deprecationReason ?? description ?? "").replaceAll("`", ""),
-    isDeprecated: Boolean(deprecationReason || isDeprecated),
+    about: (description ?? "").replaceAll("`", ""),
   });
   return [
     ...operations.map((one) => entry(one.field.name, one.kind, pathOf(one), one.field)),
-    ...types.map(({ type, kind, isDeprecated }) => entry(type.name, kind, `type/${type.name}`, type, isDeprecated)),
-    ...types.flatMap(({ type, kind, isDeprecated }) =>
+    ...types.map(({ type, kind }) => entry(type.name, kind, `type/${type.name}`, type)),
+    ...types.flatMap(({ type, kind }) =>
       membersOf(type).map((one) => {
         const path = `type/${type.name}/${one.name}`;
-        return entry(`${type.name}.${one.name}`, kind === "enum" ? "value" : "field", path, one, isDeprecated);
+        return entry(`${type.name}.${one.name}`, kind === "enum" ? "value" : "field", path, one);
       }),
     ),
   ];

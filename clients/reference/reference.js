@@ -67,11 +67,10 @@ function showPage() {
   const current = [`#/${path}`, page.querySelector(".kind a")?.hash];
   for (const link of menu.querySelectorAll("a"))
     link.ariaCurrent = current.includes(link.hash) && !link.closest("[hidden]") ? "true" : null;
-  const members = page.querySelectorAll(":scope > dl > dt, :scope > details > dl > dt");
+  const members = page.querySelectorAll(":scope > dl > dt");
   const member = parts[2] && [...members].find(({ dataset }) => dataset.name === parts[2]);
   window.scrollTo(0, 0);
   if (!member) return page;
-  member.closest("details")?.setAttribute("open", "");
   member.classList.add("chosen");
   member.tabIndex = -1;
   member.scrollIntoView({ block: "center" });
@@ -100,13 +99,12 @@ function describeCount(count) {
 }
 
 /**
- * Returns the entries whose name or description has all words: exact names first, deprecated ones last. The
- * search covers the whole schema; of names that match equally well, those of the core come first.
+ * Returns the entries whose name or description has all words: exact names first. The search covers the whole schema;
+ * of names that match equally well, those of the core come first.
  */
 function find(words) {
   const hasAll = (text) => words.every((word) => text.toLowerCase().includes(word));
-  const rank = ({ name, isDeprecated }) => {
-    if (isDeprecated) return 4;
+  const rank = ({ name }) => {
     if (name.toLowerCase() === words.join("")) return 0;
     // A field must not push other results away only because the name of its type matches.
     if (hasAll(name.split(".").at(-1))) return name.includes(".") ? 2 : 1;
@@ -117,14 +115,14 @@ function find(words) {
     .sort((a, b) => rank(a) - rank(b) || b.isCore - a.isCore);
 }
 
-function resultItem({ name, kind, path, about, isDeprecated, isCore }) {
+function resultItem({ name, kind, path, about, isCore }) {
   const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
   const item = create("li");
   item.append(
     create("a", { href: `#/${path}`, textContent: name }),
     create("span", {
       className: "kind",
-      textContent: isDeprecated ? `deprecated ${kind}` : `${isCore ? "core " : ""}${kind}`,
+      textContent: `${isCore ? "core " : ""}${kind}`,
     }),
     create("p", { textContent: about }),
   );

@@ -1,7 +1,6 @@
 import { getNamedType, isAbstractType, isEnumType, isInputObjectType, isInterfaceType } from "graphql";
 import { isIntrospectionType, isObjectType, isScalarType, isUnionType } from "graphql";
 import { definitions, link, list, members, membersOf, paragraph, section, typeLink } from "./html.mjs";
-import { operationsOf } from "./modules.mjs";
 
 const hasInterface = (name) => (type) => isObjectType(type) && type.getInterfaces().some((one) => one.name === name);
 
@@ -18,35 +17,28 @@ const KINDS = [
   ["scalar", "Scalars", isScalarType],
 ];
 
-/**
- * Returns all types except the three root types. GraphQL cannot deprecate a type, so a type counts as deprecated if only
- * deprecated names lead to it.
- */
+/** Returns all types except the three root types. */
 export function readTypes(schema) {
   const roots = [schema.getQueryType(), schema.getMutationType(), schema.getSubscriptionType()];
   const usedBy = new Map();
-  const reached = new Set(roots);
-  // The loop also visits what it adds.
-  for (const type of reached) {
-    for (const field of membersOf(type).filter((one) => one.type && !one.deprecationReason)) {
+  const types = Object.values(schema.getTypeMap()).filter((type) => !isIntrospectionType(type));
+  for (const type of types) {
+    for (const field of membersOf(type).filter((one) => one.type)) {
       const user = roots.includes(type)
         ? link(`${type.name.toLowerCase()}/${field.name}`, field.name)
         : link(`type/${type.name}/${field.name}`, `${type.name}.${field.name}`);
-      for (const used of [field, ...(field.args ?? []).filter((one) => !one.deprecationReason)]) {
+      for (const used of [field, ...(field.args ?? [])]) {
         const named = getNamedType(used.type);
         usedBy.set(named, (usedBy.get(named) ?? new Set()).add(user));
-        reached.add(named);
       }
     }
-    for (const related of [...possibleTypes(schema, type), ...(type.getInterfaces?.() ?? [])]) reached.add(related);
   }
-  return Object.values(schema.getTypeMap())
-    .filter((type) => !isIntrospectionType(type) && !roots.includes(type))
+  return types
+    .filter((type) => !roots.includes(type))
     .sort((a, b) => a.name.localeCompare(b.name, "en"))
     .map((type) => ({
       type,
       kind: KINDS.find(([, , fits]) => fits(type))[0],
-      isDeprecated: !reached.has(type),
       usedBy: [...(usedBy.get(type) ?? [])],
     }));
 }
@@ -54,12 +46,11 @@ export function readTypes(schema) {
 const possibleTypes = (schema, type) => (isAbstractType(type) ? schema.getPossibleTypes(type) : []);
 
 /** `note` is HTML. */
-export function typePage({ type, kind, isDeprecated, usedBy }, schema, note = "") {
+export function typePage({ type, kind, usedBy }, schema, note = "") {
   const interfaces = type.getInterfaces?.() ?? [];
   const possible = possibleTypes(schema, type).map((one) => [typeLink(one), one.description]);
   return [
     `<p class="kind">${kind}</p><h1>${type.name}</h1>`,
-    isDeprecated ? '<p class="deprecated"><strong>Deprecated.</strong> Only deprecated names use this type.</p>' : "",
     paragraph(type.description),
     interfaces.length > 0 ? `<p>Implements ${interfaces.map(typeLink).join(", ")}.</p>` : "",
     note && `<p class="note">${note}</p>`,
@@ -71,26 +62,9 @@ export function typePage({ type, kind, isDeprecated, usedBy }, schema, note = ""
 
 export function typeListPage(heading, types) {
   const groups = KINDS.map(([wanted, title]) => {
-    const matching = types.filter(({ kind, isDeprecated }) => kind === wanted && !isDeprecated);
+    const matching = types.filter(({ kind }) => kind === wanted);
     const names = list(matching.map(({ type }) => typeLink(type)));
     return names && `<details><summary>${title} (${matching.length})</summary>${names}</details>`;
   });
   return `<h1>${heading}</h1>${groups.join("")}`;
-}
-
-export function deprecatedPage(types, schema) {
-  const operations = operationsOf(schema)
-    .filter(({ field }) => field.deprecationReason)
-    .map(({ kind, field }) => [link(`${kind}/${field.name}`, field.name), field.deprecationReason]);
-  const fields = types.flatMap(({ type }) =>
-    membersOf(type)
-      .filter((one) => one.deprecationReason)
-      .map((one) => [link(`type/${type.name}/${one.name}`, `${type.name}.${one.name}`), one.deprecationReason]),
-  );
-  return [
-    "<h1>Deprecated names</h1><p>These names keep working. New programs should use their replacements.</p>",
-    section("Operations", definitions(operations)),
-    section("Fields and values", definitions(fields)),
-    section("Types", list(types.filter(({ isDeprecated }) => isDeprecated).map(({ type }) => typeLink(type)))),
-  ].join("");
 }

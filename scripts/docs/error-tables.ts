@@ -29,9 +29,7 @@ function domainErrors(schemaText: string): Row[] {
   return types.map((type) => {
     const advice = DOMAIN_ERRORS[type.name];
     if (!advice) throw new Error(`Say in scripts/docs/error-advice.ts what to do after ${type.name}.`);
-    const fields = Object.values(type.getFields()).filter(
-      ({ name, deprecationReason }) => !(name in common.getFields()) && !deprecationReason,
-    );
+    const fields = Object.values(type.getFields()).filter(({ name }) => !(name in common.getFields()));
     // A test checks that each error has this code.
     const errorCode = type.name.replaceAll(/(?<=.)[A-Z]/g, "_$&").toUpperCase();
     return [

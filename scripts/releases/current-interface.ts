@@ -6,7 +6,6 @@ import { buildSchema, printSchema } from "graphql";
 import { z } from "zod";
 import { OPTIONS as REHEARSE_OPTIONS } from "../../clients/rehearsal/options.js";
 import { Environment } from "../../src/config.js";
-import { FORMER_VARIABLES } from "../../src/former-names/table.js";
 import { DEMO_PATH } from "../../src/platform/http/playground.js";
 import { MANUAL_PATH } from "../../src/platform/http/manual/contents.js";
 import { REFERENCE_PATH } from "../../src/platform/http/reference.js";
@@ -100,7 +99,7 @@ function usesOfRehearse(): string[] {
 /** Returns each name, and `NAME=value` for each value if there is a fixed list of them. */
 function variables(): string[] {
   const { properties = {} } = z.toJSONSchema(Environment, { io: "input" });
-  const names = [...Object.keys(properties).map((name) => [name, name] as const), ...Object.entries(FORMER_VARIABLES)];
+  const names = Object.keys(properties).map((name) => [name, name] as const);
   return names.flatMap(([name, current]) => {
     const property = properties[current];
     if (typeof property !== "object") return [];

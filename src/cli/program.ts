@@ -187,7 +187,6 @@ program
     "Counts every closed ballot again from its rows and compares the result with the stored decision: tally, eligible delegations, times, presence, quorum, outcome, threshold, text and proof. Exit code 1: there are differences.",
   )
   .addArgument(conference())
-  .helpCommand("help", "shows this text")
   .action(lazy(() => import("./recount.js"), "recount"));
 
 const audit = program.command("audit").description("verifies and exports audit trails");
@@ -214,7 +213,6 @@ audit
   .command("head")
   .description("prints the newest signed head, so that you can keep it elsewhere")
   .addArgument(conference("can be left out if there is only one"))
-  .addOption(new Option("--key <file>", "has no effect; scripts pass it to all three commands").hideHelp())
   .action(lazy(() => import("./audit.js"), "printHead"));
 
 program.commandsGroup("Try the demo:");

@@ -79,8 +79,8 @@ export const CORE_ROOT_FIELDS: Readonly<Record<string, readonly string[]>> = Obj
 );
 
 /**
- * The fields that the core keeps of these types. Any other type that it reaches keeps the fields that are not deprecated
- * and lead to a scalar, an enum or a type in this list. Connections, inputs, unions and enums stay whole. A field that
+ * The fields that the core keeps of these types. Any other type that it reaches keeps the fields that lead to
+ * a scalar, an enum or a type in this list. Connections, inputs, unions and enums stay whole. A field that
  * returns an interface brings all its types along, which is why `node` and `DomainError.objects` are left out.
  */
 export const CORE_FIELDS: Readonly<Record<string, string>> = {

@@ -6,8 +6,6 @@ import { EVENTS, MODULES } from "./modules.js";
 import { sortFields } from "./schema-order.js";
 import { addIdempotencyKeys } from "../domain/repeating/add-idempotency-keys.js";
 import { RoundTableEvent } from "../domain/round-table/round-table-event.js";
-import { acceptFormerInputFields } from "../former-names/inputs.js";
-import { withFormerNames } from "../former-names/schema.js";
 import { hideNewDirectiveLocation } from "../platform/graphql/directive-locations.js";
 import { enforcePolicies } from "../platform/graphql/policy.js";
 import { enforceRowBudget } from "../platform/graphql/row-budget.js";
@@ -52,14 +50,12 @@ export function buildRotundaSchema(resolvers: readonly object[]): GraphQLSchema 
   });
   hideNewDirectiveLocation(schema);
   addIdempotencyKeys(schema, MODULES);
-  acceptFormerInputFields(schema);
   enforcePolicies(schema);
   enforceScopes(schema, MUTATIONS_BY_SCOPE);
   enforceRowBudget(schema);
   explainNotFound(schema);
   recordDomainErrors(schema);
-  const whole = withFormerNames(schema);
-  whole.description = INTRODUCTION;
-  describeRefusedFields(whole);
-  return sortFields(whole);
+  schema.description = INTRODUCTION;
+  describeRefusedFields(schema);
+  return sortFields(schema);
 }

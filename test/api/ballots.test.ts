@@ -69,8 +69,6 @@ describe("ballots and texts", () => {
     expect(await head.execute("CastVote", { ...cast, choice: "AGAINST" })).toMatchObject({
       code: "IDEMPOTENCY_CONFLICT",
     });
-    const withFormerName = { ballotId, choice: "FOR", clientMutationId: cast.idempotencyKey };
-    expect(await head.execute("CastVote", withFormerName)).toEqual(first);
     expect(await head.execute("CastVote", { ballotId, choice: "FOR" })).toMatchObject({ code: "ALREADY_VOTED" });
     expect(await head.execute("CastVote", { ballotId, choice: "AGAINST", idempotencyKey: "v-2" })).toMatchObject({
       code: "ALREADY_VOTED",

@@ -207,7 +207,7 @@ describe("the limits of one operation, both over HTTP and over a WebSocket", () 
 
   it("a field may be repeated only within the limit of tokens, because validation compares all pairs", async () => {
     const repeated = (count: number): Payload => ({
-      query: `{ viewer { ${repeat(count, () => "facilitates { id }")} } }`,
+      query: `{ viewer { ${repeat(count, () => "facilitatedRoundTables { id }")} } }`,
     });
     for (const [, execute] of transports) {
       expect((await execute(repeated(240))).errors).toBeUndefined();

@@ -26,7 +26,7 @@ const vote = ({ heads, ballotId }, voter) =>
   heads[voter].run("CastVote", { input: { ballotId, choice: "FOR" } }).then(outcomeOf);
 const comment = ({ heads, recommendationId }, count) =>
   Array.from({ length: count }, (_, index) => {
-    const input = { recommendationId, body: "Agreed.", clientMutationId: randomUUID() };
+    const input = { recommendationId, body: "Agreed.", idempotencyKey: randomUUID() };
     return heads[index % heads.length].run("PostComment", { input }).then(outcomeOf);
   });
 

@@ -49,11 +49,6 @@ it("allows no script, and serves no file to which no page links", async () => {
     expect([path, (await get(`/docs/${path}`)).status]).toEqual([path, 404]);
 });
 
-it("leads from a released address to the guide that has its subjects", async () => {
-  for (const path of ["around-the-sittings", "around-the-sittings.md"])
-    expect(await read(`/docs/using/${path}`)).toBe(await read("/docs/using/set-up"));
-});
-
 it("serves the core of the schema, and links to it", async () => {
   expect(readFileSync("schema/core.graphql", "utf8").replace(/^#.*\n\n/, "")).toBe(await read("/core.graphql"));
   expect(await read("/docs/")).toContain('<a href="/core.graphql">');

@@ -28,6 +28,5 @@ it("a retry is recognised by what the client sent, however the first release cle
 
   await server.sql("UPDATE client_mutation SET input_hash = sha256('other') WHERE result_id = $1", [first.delegate.id]);
   expect(await add(" Ada ")).toEqual(first);
-  expect(await add(" Ada ", "clientMutationId")).toEqual(first);
   expect(await add("Eva")).toMatchObject({ code: "IDEMPOTENCY_CONFLICT" });
 });

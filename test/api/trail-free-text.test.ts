@@ -59,7 +59,7 @@ async function send(client: Client, mutation: string, input: object, result?: st
 function stringFields(type: GraphQLInputType, path: string): string[] {
   const named = getNamedType(type);
   if (!isInputObjectType(named)) return named.name === "String" ? [path] : [];
-  const fields = Object.values(named.getFields()).filter((field) => !field.deprecationReason);
+  const fields = Object.values(named.getFields());
   return fields.flatMap((field) => stringFields(field.type, `${path}.${field.name}`));
 }
 
@@ -329,7 +329,7 @@ describe("free text and the audit trail", () => {
   }
 
   it("is sent through every text field of every mutation", () => {
-    const mutations = Object.values(MUTATIONS).filter(({ deprecationReason }) => !deprecationReason);
+    const mutations = Object.values(MUTATIONS);
     const fields = mutations.flatMap(({ name, args }) => args.flatMap(({ type }) => stringFields(type, name)));
     expect(fields.length).toBeGreaterThan(60);
     expect(fields.filter((field) => !COMPARED.test(field) && !CODES.test(field) && !sent.has(field))).toEqual([]);

@@ -239,7 +239,6 @@ async function buildScene() {
   const changes: Record<string, object> = {
     appoint: { role: "RAPPORTEUR" },
     arrangeConclusions: { ...arrangement, expectedVersion: 1, preamble: [{ locale: "EN", text: "We parted." }] },
-    callTheRoll: validInput("callAttendance", ids),
     cancelRoundTable: unopened,
     confirmAnnulment: disputed,
     createPriorityRow: { roundTableId: plenary.id },

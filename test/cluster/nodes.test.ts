@@ -32,7 +32,7 @@ describe.each(["postgres", "redis"])("three nodes that are connected by %s", (tr
     cluster = redis === null ? null : await startCluster(3, environment);
     if (!cluster) return;
     const chair = await at(0, "demo-facilitator-europe");
-    tableId = (await chair.run("Me")).data.viewer.facilitates[0].id;
+    tableId = (await chair.run("Me")).data.viewer.facilitatedRoundTables[0].id;
     await chair.execute("OpenRoundTable", { roundTableId: tableId });
     const roundTable = (await chair.run("Room", { roundTableId: tableId })).data.roundTable;
     const item = roundTable.agendaItems.find((one: any) => one.recommendations.length > 0);

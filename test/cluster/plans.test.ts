@@ -27,7 +27,7 @@ it("no prepared statement of a sitting reads a whole table when the database has
   const watch = await followRoundTable(chair, id, EVENT);
   const ballotId = await openBallot(roundTable);
   for (const [ref, head] of heads) {
-    await head.execute("PostComment", { recommendationId, body: "Agreed.", clientMutationId: ref });
+    await head.execute("PostComment", { recommendationId, body: "Agreed.", idempotencyKey: ref });
     await head.execute("CastVote", { ballotId, choice: "FOR" });
   }
   await chair.mutate("closeBallot", { ballotId });

@@ -43,7 +43,7 @@ describe("the process that npm start runs", () => {
       expect(output).toContain(code);
     const token = /#token=(\S+)/.exec(output)![1]!;
     const { data } = await new Client(server.url, token).run("Me");
-    expect(data.viewer.facilitates).toHaveLength(1);
+    expect(data.viewer.facilitatedRoundTables).toHaveLength(1);
     expect(statSync(join(directory, "keys", "pepper")).mode & 0o777).toBe(0o600);
   });
 
@@ -82,7 +82,7 @@ describe("the process that npm start runs", () => {
   it("keeps all confirmed mutations after kill -9 and leaves no process", async () => {
     const chair = await signIn(server.url, "demo-facilitator-americas");
     const { data } = await chair.run("Me");
-    const tableId = data.viewer.facilitates[0].id as string;
+    const tableId = data.viewer.facilitatedRoundTables[0].id as string;
     await chair.execute("OpenRoundTable", { roundTableId: tableId });
     const delegates = await Promise.all(
       ["ca", "us", "mx", "br"].map((code) => signIn(server.url, `demo-delegate-${code}`)),

@@ -50,7 +50,7 @@ async function behind(first: Send, requests: readonly Send[]): Promise<any[]> {
     await waits(sent.push(first()));
     for (const send of requests) {
       sent.push(send());
-      await observer.send("{ viewer { facilitates { id } } }"); // takes longer than the way into the queue
+      await observer.send("{ viewer { facilitatedRoundTables { id } } }"); // takes longer than the way into the queue
     }
   });
   return (await Promise.all(sent)).slice(1);
@@ -283,7 +283,7 @@ it("stores read marks together, and gives each reader an own outcome and count",
     await waits(sent.push(mark(heads[2])));
     for (const reader of readers) {
       sent.push(mark(reader));
-      await reader.send("{ viewer { facilitates { id } } }"); // takes longer than the way into the queue
+      await reader.send("{ viewer { facilitatedRoundTables { id } } }"); // takes longer than the way into the queue
     }
   });
   const results = (await Promise.all(sent)).map((one) => one.reason ?? one.recommendation.unreadCommentCount);

@@ -70,7 +70,9 @@ describe("startRehearsal and stopRehearsal", () => {
     expect(running.progress).toBeGreaterThan(0);
     expect(running.mutationCount).toBeGreaterThan(5);
     const chair = running.access.find(({ role }: any) => role === "Facilitator, PLEN");
-    expect((await (await server.signIn(chair.accessCode as string)).run("Me")).data.viewer.facilitates).toHaveLength(1);
+    expect(
+      (await (await server.signIn(chair.accessCode as string)).run("Me")).data.viewer.facilitatedRoundTables,
+    ).toHaveLength(1);
 
     expect(await send(admin, "StopRehearsal", { rehearsalId: UNKNOWN_ID })).toMatchObject({ code: "NOT_FOUND" });
     const stopped = (await send(admin, "StopRehearsal", { rehearsalId: rehearsal.id })).rehearsal;

@@ -66,7 +66,7 @@ describe("npm run walkthrough", () => {
   it("continues with the next region if a round table is closed", async () => {
     const chair = await server.signIn("demo-facilitator-africa");
     const { data } = await chair.run("Me");
-    const closed = await chair.mutate("closeRoundTable", { roundTableId: data.viewer.facilitates[0].id });
+    const closed = await chair.mutate("closeRoundTable", { roundTableId: data.viewer.facilitatedRoundTables[0].id });
     expect(closed.__typename).toBe("CloseRoundTableSuccess");
     const { code, out } = await walkthrough(["--url", server.url]);
     expect(code).toBe(0);

@@ -52,7 +52,6 @@ describe("the core", () => {
         args.map((arg) => [arg.name, String(arg.type), arg.defaultValue]),
       ];
       expect(signatureOf(field)).toEqual(signatureOf(full.getType(type.name).getFields()[field.name]));
-      expect(field.deprecationReason).toBeUndefined();
     },
   );
 

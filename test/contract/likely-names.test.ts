@@ -11,6 +11,6 @@ itForAll(
     const [type, name] = guess.split(".");
     const fields = publishedSchema.getType(type).getFields();
     expect(fields[name]).toBeUndefined();
-    expect(targets.filter((target) => !fields[target] || fields[target].deprecationReason)).toEqual([]);
+    expect(targets.filter((target) => !fields[target])).toEqual([]);
   },
 );

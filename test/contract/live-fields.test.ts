@@ -51,7 +51,6 @@ it("a field under RoundTable says that it is not live if, and only if, it is ref
   const wrong = [...homes.keys()].flatMap((type) => {
     const accepted = liveFieldsOf(type);
     return Object.values(type.getFields())
-      .filter((field) => !field.deprecationReason)
       .filter((field) => accepted.includes(field) === field.description!.includes("Not live in `liveRoundTable`"))
       .map(({ name }) => `${type.name}.${name}`);
   });

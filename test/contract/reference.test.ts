@@ -57,10 +57,9 @@ describe("the API reference", () => {
     expect(pathsIn(pages[""]!.split("<h2>")[1]!)).toEqual(paths);
     expect(pathsIn(core.navigation)).toEqual(paths);
     expect(paths).toContain("mutation/castVote");
-    expect(names.filter(({ path, isDeprecated }) => isDeprecated && paths.includes(path))).toEqual([]);
   });
 
-  it("has an example from schema/operations for each current operation", () => {
+  it("has an example from schema/operations for each operation", () => {
     const paths = modules.flatMap(({ operations }) => operations.map(({ kind, field }) => `${kind}/${field.name}`));
     expect(paths.filter((path) => !pages[path]!.includes("<h2>Example</h2>"))).toEqual([]);
   });
@@ -71,15 +70,6 @@ describe("the API reference", () => {
     const linked = new Set([...html.matchAll(/href="#\/([^"]*)"/g)].map(([, path]) => path!));
     expect(linked.size).toBeGreaterThan(1_000);
     expect([...linked].filter((path) => !known.has(path))).toEqual([]);
-  });
-
-  it("lists deprecated names apart from the others", () => {
-    expect(pages["module/ballot"]).not.toContain("callTheRoll");
-    expect(pages["types"]).not.toContain("RollEntry");
-    expect(pages["type/Viewer"]).toMatch(/<summary>Deprecated .*data-name="facilitates"/);
-    for (const name of ["callTheRoll", "Viewer.facilitates", "RollEntry"])
-      expect(pages["deprecated"]).toContain(`>${name}<`);
-    expect(names.find(({ name }) => name === "VoteCastEvent")!.isDeprecated).toBe(false);
   });
 
   it("shows a new operation even if its module is unknown, and its description as text", () => {

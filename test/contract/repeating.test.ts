@@ -7,7 +7,7 @@ import { packageRoot } from "../../src/platform/package-root.js";
 import { builtSchema } from "../support/built-schema.js";
 import { addIdempotencyKeys } from "../../src/domain/repeating/add-idempotency-keys.js";
 
-const mutations = Object.values(builtSchema.getMutationType()!.getFields()).filter((field) => !field.deprecationReason);
+const mutations = Object.values(builtSchema.getMutationType()!.getFields());
 const describedAs = (words: RegExp): string[] =>
   mutations.flatMap(({ name, description }) => (words.test(description!) ? name : [])).sort();
 

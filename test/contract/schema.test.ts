@@ -49,15 +49,8 @@ describe("the schema", () => {
     expect(validateSchema(builtSchema)).toEqual([]);
   });
 
-  it("deprecates a field only if its interfaces do, as newer versions of GraphQL and the playground require", () => {
-    const wrong = types.flatMap((type) => {
-      if (!isObjectType(type) && !isInterfaceType(type)) return [];
-      const inherited = type.getInterfaces().flatMap((one) => Object.values(one.getFields()));
-      return inherited
-        .filter(({ name, deprecationReason }) => !deprecationReason && type.getFields()[name]!.deprecationReason)
-        .map(({ name }) => `${type.name}.${name}`);
-    });
-    expect(wrong).toEqual([]);
+  it("has no deprecated name", () => {
+    expect(schemaText(builtSchema).match(/.*@deprecated.*/g)).toBeNull();
   });
 
   it("describes every type, field, argument, input field and enum value", () => {

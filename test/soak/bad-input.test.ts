@@ -17,7 +17,6 @@ const SERVER_ERRORS: Readonly<Record<string, string>> = {
   createConference: "NOT_ENTITLED",
   eraseText: "NOT_ENTITLED",
   importConference: "NOT_ENTITLED",
-  previewConferenceImport: "NOT_ENTITLED",
   startRehearsal: "REHEARSAL_UNAVAILABLE",
   startRoundTable: "NOT_ENTITLED",
   stopRehearsal: "REHEARSAL_UNAVAILABLE",

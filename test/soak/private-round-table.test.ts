@@ -137,7 +137,7 @@ interface Attempt {
 const attempts = mutations.flatMap((root): Attempt[] => {
   const input = getNamedType(root.field.args[0]!.type);
   const fields = isInputObjectType(input) ? Object.keys(input.getFields()) : [];
-  return fields.filter((name) => /Id$/.test(name) && name !== "clientMutationId").map((id) => ({ root, id }));
+  return fields.filter((name) => /Id$/.test(name)).map((id) => ({ root, id }));
 });
 const attemptsWith = (ids: readonly string[]): Attempt[] => attempts.filter(({ id }) => ids.includes(id));
 const roundTableAttempts = attemptsWith(ROUND_TABLE_IDS);

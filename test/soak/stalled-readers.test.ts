@@ -48,7 +48,7 @@ describe("a client that stops reading", () => {
 
   it("does not fill the server's memory or delay others, is disconnected after 30 s, and gets all events when it resumes", async () => {
     const chair = await signIn("demo-facilitator-europe");
-    const tableId = (await chair.run("Me")).data.viewer.facilitates[0].id as string;
+    const tableId = (await chair.run("Me")).data.viewer.facilitatedRoundTables[0].id as string;
     await chair.execute("OpenRoundTable", { roundTableId: tableId });
     const roundTable = (await chair.run("Room", { roundTableId: tableId })).data.roundTable;
     const recommendationId = roundTable.agendaItems.flatMap((item: any) => item.recommendations)[0].id as string;

@@ -9,7 +9,7 @@ import {
   visit,
 } from "graphql";
 
-/** The operations that existing clients send. */
+/** The main operations of a round table. */
 export const contractDocument: DocumentNode = parse(
   readFileSync(new URL("../../schema/operations/contract.graphql", import.meta.url), "utf8"),
 );

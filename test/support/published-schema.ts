@@ -2,7 +2,6 @@ import {
   getNamedType,
   getNullableType,
   type GraphQLField,
-  type GraphQLInputField,
   type GraphQLInputType,
   type GraphQLObjectType,
   type GraphQLSchema,
@@ -70,7 +69,7 @@ export function someValue(
   if (isListType(nullableType)) return [];
   if (isInputObjectType(nullableType)) {
     const fields = Object.values(nullableType.getFields()).filter(
-      (field) => isRequired(field) || field.name in valuesByName,
+      (field) => isNonNullType(field.type) || field.name in valuesByName,
     );
     return Object.fromEntries(fields.map((field) => [field.name, someValue(field.type, valuesByName, field.name)]));
   }
@@ -87,11 +86,6 @@ export function someValue(
     default:
       return "something";
   }
-}
-
-/** A required field that also has a former name is nullable in the schema. */
-function isRequired({ type, description }: GraphQLInputField): boolean {
-  return isNonNullType(type) || /Required, unless the deprecated/.test(description ?? "");
 }
 
 /** Returns a minimal valid operation on a root field, with variables for its required arguments. */

@@ -25,7 +25,7 @@ describeInBrowser("the built playground with the real server", () => {
 
   it("runs a query and a live subscription for a new user who opened the link", async () => {
     const facilitator = await server.signIn("demo-facilitator-africa");
-    const roundTableId = (await facilitator.run("Me")).data.viewer.facilitates[0].id as string;
+    const roundTableId = (await facilitator.run("Me")).data.viewer.facilitatedRoundTables[0].id as string;
     await page.goto(`${server.url}#token=${facilitator.token}`);
     await page.locator(".graphiql-query-editor .view-line").first().waitFor();
     const ide = new PlaygroundPage(page, new URL(server.url).origin);

@@ -42,7 +42,7 @@ describeInBrowser("the API reference in a browser", () => {
 
   const expectTitle = (title: string) => expectText(page.locator("h1"), new RegExp(`^${title}$`));
 
-  it("finds a mutation and a deprecated field by keyboard", async () => {
+  it("finds a mutation and a field by keyboard", async () => {
     const response = await page.goto(at("/reference/"));
     expect(response!.headers()["content-security-policy"]).toMatch(/^default-src 'none';.* style-src 'self';/);
     await expectTitle("Introduction");
@@ -54,11 +54,11 @@ describeInBrowser("the API reference in a browser", () => {
     await expectText(page.locator("nav [aria-current]"), "castVote");
     await expectAccessible(page, "a mutation");
 
-    await page.keyboard.type("/viewer.facilitates");
-    await expectText(page.locator("#results li").first(), "deprecated field");
+    await page.keyboard.type("/viewer.facilitatedRoundTables");
+    await expectText(page.locator("#results li").first(), "core field");
     await page.keyboard.press("ArrowDown");
     await page.keyboard.press("Enter");
-    await expectText(page.locator("dt:focus + dd"), "Deprecated. Use facilitatedRoundTables");
+    await expectText(page.locator("dt:focus"), "facilitatedRoundTables");
     await page.goBack();
     await expectTitle("castVote");
   });

@@ -1,6 +1,6 @@
 import { lazy, Suspense, useEffect, useMemo } from "react";
 import { Provider } from "urql";
-import { Redirect, Route, Switch } from "wouter";
+import { Route, Switch } from "wouter";
 import { openApi } from "./live/client.js";
 import type { Session } from "./api/session.js";
 import { ServerClock } from "./live/clock.js";
@@ -56,8 +56,6 @@ export default function SignedIn({ session }: { readonly session: Session }) {
               <Route path="/ballot/:id">{({ id }) => <ResultSheet id={id} key={id} />}</Route>
               <Route path="/hall/:id">{({ id }) => <Hall id={id} key={id} />}</Route>
               <Route path="/desk/:id">{({ id }) => <Desk id={id} key={id} />}</Route>
-              {/* Released versions of the demo have this address. */}
-              <Route path="/watch/:id">{({ id }) => <Redirect to={`/hall/${id}`} replace />}</Route>
               <Route path="/conference/:id">{({ id }) => <ConferencePage id={id} key={id} />}</Route>
               <Route path="/conference/:id/:page/*?">
                 {({ id, page, "*": path }) => <ConferencePage id={id} page={page} path={path} key={id} />}

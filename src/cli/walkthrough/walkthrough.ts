@@ -43,8 +43,10 @@ async function openRoundTable(url: string): Promise<Sitting> {
   const reasons: string[] = [];
   for (const region of REGIONS) {
     const facilitator = await Person.signIn(url, `demo-facilitator-${region}`);
-    const { viewer } = await facilitator.data<{ viewer: { facilitates: { id: string; title: string }[] } }>("Me");
-    const chaired = viewer.facilitates[0];
+    const { viewer } = await facilitator.data<{ viewer: { facilitatedRoundTables: { id: string; title: string }[] } }>(
+      "Me",
+    );
+    const chaired = viewer.facilitatedRoundTables[0];
     const roundTable = chaired ? await facilitator.loadRoundTable(chaired.id) : null;
     if (!roundTable)
       throw new WalkthroughError(

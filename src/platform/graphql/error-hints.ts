@@ -18,7 +18,7 @@ export function withHint(message: string, { schema, likelyNames }: HintSources):
   const [, missing, unrepresented] = WRONG_ENUM_VALUE.exec(message) ?? [];
   const type = schema.getType(missing ?? unrepresented ?? "");
   if (isEnumType(type)) {
-    const values = type.getValues().filter(({ deprecationReason }) => !deprecationReason);
+    const values = type.getValues();
     const names = values.map(({ name }) => name).join(", ");
     if (names.length > MAX_LIST_LENGTH) return `${message} /reference/ lists its ${values.length} values.`;
     return `${message} Allowed values: ${names}.`;

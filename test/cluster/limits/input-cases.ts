@@ -183,13 +183,11 @@ export function textsAndLists(): [section: string, field: string][] {
     const found: [string, string][] = isListType(getNullableType(type)) ? [["Lists", path]] : [];
     if (named.name === "String") found.push(["Texts", path]);
     const fields = isInputObjectType(named) ? Object.values(named.getFields()) : [];
-    const current = fields.filter(({ name, deprecationReason }) => !deprecationReason && name !== "idempotencyKey");
+    const current = fields.filter(({ name }) => name !== "idempotencyKey");
     return [...found, ...current.flatMap((field) => below(`${path}.${field.name}`, field.type))];
   };
   const mutations = Object.values(publishedSchema.getMutationType()!.getFields());
-  return mutations.flatMap(({ name, args, deprecationReason }) =>
-    args[0] && !deprecationReason ? below(name, args[0].type) : [],
-  );
+  return mutations.flatMap(({ name, args }) => (args[0] ? below(name, args[0].type) : []));
 }
 
 async function prepare(scene: Scene, mutation: string): Promise<{ sender: Client; input: Values }> {

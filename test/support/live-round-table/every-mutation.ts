@@ -54,7 +54,6 @@ const SITTING: Step[] = [
   ...each("openRoundTable undoRoundTableOpening openRoundTable openHallScreen checkIn checkOut"),
   ...checkIns,
   ...each("callAttendance"),
-  step("callTheRoll", { entries: [{ delegationId: "<delegationId>", isPresent: true }] }),
   ...each(`appoint handOverChair takeChair endAppointment anonymisePerson suspendRoundTable resumeRoundTable
     takeUpAgendaItem suspendAgendaItem takeUpAgendaItem deferAgendaItem reopenAgendaItem openSpeakersList requestFloor withdrawRequest requestFloor
     skipSpeaker restoreIntervention callSpeaker startSpeaking extendTime pauseSpeaker resumeSpeaker endSpeech`),

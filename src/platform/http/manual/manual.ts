@@ -9,9 +9,6 @@ import type { Site } from "./site.js";
 import { POLICY } from "./style.js";
 import { LANGUAGES } from "./words.js";
 
-/** A released address. The organiser's guide has its subjects. */
-const FORMER_GUIDE = /^\/docs\/using\/around-the-sittings(\.md)?$/;
-
 /** The manual at `/docs/`. A page is made from its Markdown file at its first request, so no build or start waits for it. */
 export class Manual {
   private contents?: Contents;
@@ -33,8 +30,6 @@ export class Manual {
     const file = contents.files.get(pathname);
     const headers = { ...securityHeaders(undefined), "content-security-policy": POLICY, "cache-control": "no-cache" };
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
-    if (FORMER_GUIDE.test(pathname))
-      return void response.writeHead(308, { location: `${MANUAL_PATH}using/set-up` }).end();
     if (file && !isPage(file)) return sendFile(response, join(this.root, file));
     const { Site } = await import("./site.js");
     const site = (this.site ??= new Site(contents, this.hasWebApp));
