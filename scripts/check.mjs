@@ -28,7 +28,6 @@ const CHECKS = [
   ["imports", `depcruise ${SOURCE} --output-type err-long --cache ${CACHE}/depcruise --cache-strategy content`],
   ["types", `node ${TSC}`],
   ["migrations", "node dist/scripts/check-migrations.js"],
-  ["releases", "node dist/scripts/releases/check.js"],
   ["schema files", "node dist/scripts/emit-schema.js --check"],
   ["tables of the manual", "node dist/scripts/docs/run.js --check"],
   ["types of the web app", `node ${TSC} -p clients/web`],

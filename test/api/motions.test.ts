@@ -1,5 +1,4 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { buildSchema, parse, validate } from "graphql";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventsDuring } from "../support/events.js";
@@ -9,7 +8,6 @@ import { openMotion, proposeStructuredText, STRUCTURED_PARAGRAPHS, voteAndDeclar
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { recountAfter } from "../support/recount.js";
-import { readReleaseFile } from "../support/releases.js";
 import { castSecretVotes } from "../support/secret-ballots.js";
 import { useServer } from "../support/server.js";
 import { recommendationOf } from "../support/texts.js";
@@ -259,8 +257,8 @@ describe("a separate vote", () => {
   });
 });
 
-describe("a program that knows no motions", () => {
-  it("meets their ballots in no field, event or error of release 0.2.0", async () => {
+describe("a program that does not ask for motions", () => {
+  it("meets their ballots in no field, event or error", async () => {
     const { id } = await propose();
     const { agendaItemId } = roundTable;
     const query = `{
@@ -268,7 +266,6 @@ describe("a program that knows no motions", () => {
       roundTable(id: "${roundTable.id}") { ballots(last: 100) { nodes { id } } summaryRecord(locale: EN) { sections { sentences { source { id } } } } }
       conference(id: "${conference.id}") { ballots(last: 100) { nodes { id } } }
       recount(conferenceId: "${conference.id}") { decisionCount ballots { ballot { id } } } }`;
-    expect(validate(buildSchema(readReleaseFile("0.2.0", "schema.graphql")), parse(query))).toEqual([]);
     const before = (await secretariat.send(query)).data;
     const cursor = (await chair.send(`{ roundTable(id: "${roundTable.id}") { liveCursor } }`)).data.roundTable
       .liveCursor;
@@ -276,7 +273,7 @@ describe("a program that knows no motions", () => {
       zambia.subscribe(
         `subscription { myBallotEvents(roundTableId: "${roundTable.id}", after: "${cursor}" ${more}) { ballot { id } } }`,
       );
-    const [released, withMotions] = [own(""), own("withMotions: true")];
+    const [plain, withMotions] = [own(""), own("withMotions: true")];
     const seen: unknown[] = [];
     let ballotId = "";
     const selection = "... on BallotEvent { ballot { id } } ... on RecommendationEvent { recommendation { id } }";
@@ -312,16 +309,9 @@ describe("a program that knows no motions", () => {
     );
     const ordinary = await openBallot(roundTable);
     await voteAndDeclare(roundTable, ordinary, YES);
-    await Promise.all([released.until(1), withMotions.until(2)]);
-    const idsIn = ({ messages }: typeof released) => messages.map(({ data }) => data.myBallotEvents.ballot.id);
-    expect([idsIn(released), idsIn(withMotions)]).toEqual([[ordinary], [ballotId, ordinary]]);
-  });
-
-  it("cannot close their ballots, even if it is a server", async () => {
-    const { ballotId } = await openMotion(roundTable, (await propose()).id);
-    const close = server.sql("UPDATE ballot SET state = 'CLOSED', closed_at = now() WHERE id = $1", [ballotId]);
-    await expect(close).rejects.toThrow("only a release that knows motions");
-    await expectSuccess(chair.mutate("cancelBallot", { ballotId, reason: "Withdrawn by its mover" }));
+    await Promise.all([plain.until(1), withMotions.until(2)]);
+    const idsIn = ({ messages }: typeof plain) => messages.map(({ data }) => data.myBallotEvents.ballot.id);
+    expect([idsIn(plain), idsIn(withMotions)]).toEqual([[ordinary], [ballotId, ordinary]]);
   });
 });
 

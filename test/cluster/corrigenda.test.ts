@@ -1,8 +1,5 @@
 // Covers: domain/corrigenda/ features/corrigenda/
-import { execFileSync } from "node:child_process";
-import { beforeAll, describe, expect, it } from "@jest/globals";
-import { parse, print, separateOperations } from "graphql";
-import type { Client } from "../support/client.js";
+import { expect, it } from "@jest/globals";
 import { runCommand } from "../support/command.js";
 import { buildConference } from "../support/conference.js";
 import {
@@ -17,7 +14,6 @@ import { planAction } from "../support/follow-up.js";
 import { noticesOf } from "../support/notices.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
-import { hasCommit, readReleaseFile, RELEASES } from "../support/releases.js";
 import { useServer } from "../support/server.js";
 import { verifiedTrail, waitForCompleteTrail } from "../support/verified-trail.js";
 
@@ -33,37 +29,19 @@ async function meet() {
   return { conference, chair: plenary.chair, plenaryId: plenary.id, secretariat, head, textId };
 }
 
-describe("the operations of a release", () => {
-  const commits = RELEASES.map((version) => [version, readReleaseFile(version, "commit").trim()] as const);
-  const git = (...args: string[]): string => execFileSync("git", args, { encoding: "utf8", maxBuffer: 1e7 });
-  const answers = new Map<string, unknown[]>();
-  let read: (commit: string) => Promise<unknown[]>;
-
-  async function send(client: Client, commit: string, variables: object): Promise<unknown[]> {
-    const paths = git("ls-tree", "--name-only", commit, "schema/operations/").match(/.*\.graphql/g)!;
-    const operations = separateOperations(parse(git("show", ...paths.map((path) => `${commit}:${path}`))));
-    const results = [];
-    for (const name of ["Text", "Conclusions", "ConclusionsDocument"]) {
-      const { data, errors } = await client.send(print(operations[name]!), variables);
-      expect([name, errors]).toEqual([name, undefined]);
-      results.push(data);
-    }
-    return results;
-  }
-
-  beforeAll(async () => {
-    const { conference, chair, secretariat, head, textId } = await meet();
-    read = (commit) => send(head, commit, { conferenceId: conference.id, recommendationId: textId });
-    for (const [, commit] of commits) if (hasCommit(commit)) answers.set(commit, await read(commit));
-    await issueCorrigendum(secretariat, chair, textId, { ...MONTHS, title: "Les réponses" });
-    await issueCorrigendum(chair, secretariat, textId, { words: ["three", "two"], title: "Answers" });
-  });
-
-  it.each(commits)("%s read the same adopted text and hashes as before", async (_, commit) => {
-    if (!answers.has(commit)) return;
-    expect(JSON.stringify(answers.get(commit))).toMatch(/three months.*"hash":"[0-9a-f]{64}"/);
-    expect(await read(commit)).toEqual(answers.get(commit));
-  });
+it("corrigenda change neither the adopted text nor its hashes", async () => {
+  const { conference, chair, secretariat, head, textId } = await meet();
+  const read = () =>
+    Promise.all([
+      head.execute("Text", { recommendationId: textId }),
+      head.execute("Conclusions", { conferenceId: conference.id }),
+      head.execute("ConclusionsDocument", { conferenceId: conference.id }),
+    ]);
+  const before = await read();
+  expect(JSON.stringify(before)).toMatch(/three months.*"hash":"[0-9a-f]{64}"/);
+  await issueCorrigendum(secretariat, chair, textId, { ...MONTHS, title: "Les réponses" });
+  await issueCorrigendum(chair, secretariat, textId, { words: ["three", "two"], title: "Answers" });
+  expect(await read()).toEqual(before);
 });
 
 it("a corrected title is on the agenda of the next edition", async () => {

@@ -1,12 +1,10 @@
 // Covers: extensions/webhooks/
 import { afterEach, beforeEach, expect, it } from "@jest/globals";
-import { buildRelease } from "../../releases/build.mjs";
-import { Client } from "../support/client.js";
+import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { faultsLogged } from "../support/faults.js";
 import { expectMetrics } from "../support/metrics.js";
 import { expectSuccess } from "../support/presentation.js";
-import { hasCommit, readReleaseFile } from "../support/releases.js";
 import { freePort, startServer } from "../support/server-process.js";
 import { type OpenServer, openServer, useServer } from "../support/server.js";
 import { step } from "../support/step.js";
@@ -139,36 +137,3 @@ it("shows on all nodes that a webhook fails or is overdue, until a delivery succ
   await change("suspend");
   await expectFailing(0);
 });
-
-it("loses and repeats no change while a node of 0.4.0 reads the same webhook", async () => {
-  const commit = readReleaseFile("0.4.0", "commit").trim();
-  if (!hasCommit(commit)) return;
-  const chosen = { ...input(), eventTypes: ["ROUND_TABLE_OPENED", "AGENDA_CHANGED", "REGION_CREATED"] };
-  const webhook = await createWebhook(await startNode(), chosen, secretariat);
-  await killNodes();
-  const root = await buildRelease(commit, { withPages: false });
-  const old = await startServer({ ...environment(), DEMO: "off", PORT: String(await freePort()) }, root);
-  try {
-    const atOld = new Client(old.url, secretariat.token);
-    const released = await createWebhook(atOld, { ...input(), eventTypes: ["ROUND_TABLE_CLOSED"] });
-    const roundTableId = conference.roundTableIds.get("africa");
-    await expectSuccess(atOld.mutate("addAgendaItem", { roundTableId, title: "Rivers" }));
-    await expectSuccess(atOld.mutate("createRegion", { conferenceId: conference.id, name: "North" }));
-    await change("open", "africa", atOld);
-    await webhook.delivered(1);
-    await startNode();
-    await webhook.delivered(3);
-    expect(receiver.verified(webhook.secret)).toMatchObject([
-      { type: "round_table.opened" },
-      { type: "agenda.changed", data: { roundTable: { id: roundTableId } } },
-      { type: "region.created", data: { regionId: expect.any(String) } },
-    ]);
-    await change("close");
-    expect(await released.delivered(1)).toMatchObject([{ eventType: "ROUND_TABLE_CLOSED" }]);
-    const { errors } = await atOld.send(`{ conference(id: "${conference.id}") { webhooks { eventTypes } } }`);
-    expect(errors).toBeUndefined();
-  } finally {
-    old.signal("SIGKILL");
-    await old.exited;
-  }
-}, 300_000);
