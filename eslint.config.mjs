@@ -111,7 +111,7 @@ const importsWithoutSeed = [
 ];
 
 export default tseslint.config(
-  { ignores: ["dist/", "node_modules/", ".data/", "coverage/", "releases/*/", "clients/web/src/api/generated/"] },
+  { ignores: ["dist/", "node_modules/", ".data/", "coverage/", "test/releases/*/", "clients/web/src/api/generated/"] },
   { files: ["**/*.{js,mjs,cjs,ts,tsx}"], ...js.configs.recommended },
   { files: ["**/*.{js,mjs,cjs,ts,tsx}"], rules: { "no-restricted-syntax": ["error", spreadOfLiteral] } },
   {

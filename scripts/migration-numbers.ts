@@ -21,7 +21,7 @@ export function inventedNumbers(names: readonly string[], now: number): string[]
 }
 
 function releasedChecksums(): string {
-  const folder = join(packageRoot(), "releases");
+  const folder = join(packageRoot(), "test/releases");
   const files = readdirSync(folder).map((version) => join(folder, version, "migrations.sha256"));
   return files.flatMap((file) => (existsSync(file) ? readFileSync(file, "utf8") : [])).join("");
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { FILE } from "../../releases/conference.mjs";
+import { FILE } from "../releases/conference.mjs";
 import type { Client } from "../support/client.js";
 import { seriesCode } from "../support/conference.js";
 import { mutateTwice } from "../support/repeater.js";

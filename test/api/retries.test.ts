@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { expect, it } from "@jest/globals";
-import { FILE } from "../../releases/conference.mjs";
+import { FILE } from "../releases/conference.mjs";
 import { importConference, seriesCode } from "../support/conference.js";
 import { useServer } from "../support/server.js";
 

@@ -1,4 +1,4 @@
-// Covers: migrations/ releases/ cli/ former-names/ verification/ domain/personal-data/ domain/structure/
+// Covers: migrations/ test/releases/ cli/ verification/ domain/personal-data/ domain/structure/
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "@jest/globals";

@@ -1,4 +1,4 @@
-// Covers: migrations/ releases/ former-names/ verification/ domain/structure/
+// Covers: migrations/ test/releases/ verification/ domain/structure/
 import { rmSync } from "node:fs";
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { expectChangeable } from "../support/change-release.js";

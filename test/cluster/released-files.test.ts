@@ -1,4 +1,4 @@
-// Covers: releases/ verification/ domain/conference-import/
+// Covers: test/releases/ verification/ domain/conference-import/
 // Covers: extensions/consultation/import-consultations
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

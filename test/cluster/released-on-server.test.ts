@@ -1,4 +1,4 @@
-// Covers: migrations/ releases/ cli/backup.ts cli/row-copy/ former-names/ verification/ domain/structure/
+// Covers: migrations/ test/releases/ cli/backup.ts cli/row-copy/ verification/ domain/structure/
 import { rmSync } from "node:fs";
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { runCommand } from "../support/command.js";

@@ -3,7 +3,7 @@ import { afterAll, expect, it } from "@jest/globals";
 import { execFile, execFileSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { buildRelease } from "../../releases/build.mjs";
+import { buildRelease } from "../releases/build.mjs";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";

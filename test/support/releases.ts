@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { query } from "./chaos-database.js";
 
-const folder = join(packageRoot(), "releases");
+const folder = join(packageRoot(), "test/releases");
 
-/** The versions in releases/, the oldest first. */
+/** The versions in test/releases/, the oldest first. */
 export const RELEASES = readdirSync(folder)
   .filter((name) => /^\d+\.\d+\.\d+$/.test(name))
   .sort((a, b) => a.localeCompare(b, "en", { numeric: true }));

@@ -1,4 +1,4 @@
-import { FILE } from "../../releases/conference.mjs";
+import { FILE } from "../releases/conference.mjs";
 import { Client } from "./client.js";
 import type { Values } from "./valid-input.js";
 

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Route } from "playwright-core";
-import { FILE } from "../../releases/conference.mjs";
+import { FILE } from "../releases/conference.mjs";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { qrOn } from "./qr-reader.js";
 import {

@@ -1,4 +1,4 @@
-import { signIn as openSession } from "../dist/clients/sdk/session.js";
+import { signIn as openSession } from "../../dist/clients/sdk/session.js";
 
 /**
  * Returns a client of the API at `url` for the owner of an access code. It throws on every error, also on a domain error.
