@@ -8,7 +8,7 @@ import { afterAll, describe, expect, it } from "@jest/globals";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { runCommand } from "../support/command.js";
 import { emptyDatabase } from "../support/database.mjs";
-import { hasCommit, readReleaseFile, releasePath, RELEASES } from "../support/releases.js";
+import { commitOf, hasCommit, readReleaseFile, releasePath, RELEASES } from "../support/releases.js";
 
 const folder = mkdtempSync(join(tmpdir(), "rotunda-released-files-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -32,7 +32,7 @@ describe.each(RELEASES)("the files of release %s", (version) => {
   });
 
   it("include conference files that the current code imports", async () => {
-    const commit = readReleaseFile(version, "commit").trim();
+    const commit = commitOf(version);
     if (!hasCommit(commit)) return;
     const names = git("grep", "--files-with-matches", "rotunda-conference/", commit, "--", "data/*.json");
     const database = await emptyDatabase();

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { packageRoot } from "../../src/platform/package-root.js";
+import { LAST_RELEASE } from "../support/releases.js";
 
 const root = packageRoot();
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
@@ -14,7 +15,7 @@ const GUIDES = [
   ...readdirSync(join(root, "docs/operating")).map((name) => `docs/operating/${name}`),
 ];
 /** These are of use only in a clone. Operators also write passwords into compose.yaml, which must not reach an image. */
-const ONLY_IN_A_CLONE = /^(compose\.yaml|releases\/[\d.]+\/commit|.*\.ts)$/;
+const ONLY_IN_A_CLONE = /^(compose\.yaml|test\/releases\/[\d.]+\/commit|.*\.ts)$/;
 
 /** Returns the files that a page names in its text or its commands, by a path from the root, from the page or in deploy/. */
 function filesNamedBy(page: string): string[] {
@@ -37,13 +38,9 @@ it("the guides name only files in deploy/ that exist", () => {
 });
 
 it("the guides check out the last release, for an installation and for an upgrade", () => {
-  const last = readdirSync(join(root, "releases"))
-    .filter((name) => isFile(`releases/${name}/commit`))
-    .toSorted(new Intl.Collator("en", { numeric: true }).compare)
-    .at(-1);
   for (const page of ["deploy/README.md", "docs/operating/upgrading.md"])
-    expect([page, ...new Set(read(page).match(/releases\/[\d.]+\/commit/g))]).toEqual([
+    expect([page, ...new Set(read(page).match(/test\/releases\/[\d.]+\/commit/g))]).toEqual([
       page,
-      `releases/${last}/commit`,
+      `test/releases/${LAST_RELEASE}/commit`,
     ]);
 });

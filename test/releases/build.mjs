@@ -8,27 +8,24 @@ import { promisify } from "node:util";
 const repository = fileURLToPath(new URL("../..", import.meta.url));
 
 /**
- * Builds a commit of this repository with the packages of its own lock file, and returns its folder. The folder stays in
- * the user's cache, so only the first call for a commit takes time.
+ * Builds the server and the commands of a commit with the packages of its own lock file, and returns its folder. The folder
+ * stays in the user's cache, so only the first call for a commit takes time.
  * @param {string} commit the full hash
- * @param {{ withPages?: boolean }} options without the web app and the playground, it needs a fraction of the time
  * @returns {Promise<string>}
  */
-export async function buildRelease(commit, { withPages = true } = {}) {
+export async function buildRelease(commit) {
   const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "rotunda", "releases");
-  const folder = join(cache, withPages ? commit : `${commit}-without-pages`);
+  const folder = join(cache, `${commit}-without-pages`);
   if (existsSync(folder)) return folder;
   mkdirSync(cache, { recursive: true });
   const draft = mkdtempSync(`${folder}.`);
-  // In production, the build does not install the embedded PostgreSQL. Release 0.1.0 needs two more variables for this.
-  const forFirstRelease = { DATABASE_URL: "postgres://unused", npm_lifecycle_event: "prestart" };
-  const settings = { NODE_ENV: "production", NODE_OPTIONS: "", npm_config_prefer_offline: "true" };
-  const env = { ...process.env, ...settings, ...forFirstRelease };
+  // In production, the build does not install the embedded PostgreSQL.
+  const env = { ...process.env, NODE_ENV: "production", NODE_OPTIONS: "", npm_config_prefer_offline: "true" };
   const run = (cwd, program, ...args) => promisify(execFile)(program, args, { cwd, env });
   try {
     await run(repository, "git", "archive", "--output", join(draft, "source.tar"), commit);
     await run(draft, "tar", "-xf", "source.tar");
-    if (!withPages) removePages(draft);
+    removePages(draft);
     await run(draft, process.execPath, "scripts/prepare.mjs");
     if (!existsSync(folder)) renameSync(draft, folder); // another process may have built it in the meantime
   } finally {
@@ -39,10 +36,9 @@ export async function buildRelease(commit, { withPages = true } = {}) {
 
 /** Removes the builds of the pages, which the release then skips, and all development packages but the compiler. */
 function removePages(folder) {
-  const pages = ["clients/web", "clients/playground", "clients/reference", "board", "playground"]; // the last two in release 0.0.1
-  for (const page of pages) rmSync(join(folder, page, "build.mjs"), { force: true });
-  rmSync(join(folder, "clients/sdk/archives/build.mjs"), { force: true });
-  rmSync(join(folder, "clients/web/generate.mjs"), { force: true }); // the types of the web app
+  for (const page of ["web", "playground", "reference", "sdk/archives"])
+    rmSync(join(folder, "clients", page, "build.mjs"));
+  rmSync(join(folder, "clients/web/generate.mjs")); // the types of the web app
   const files = ["package.json", "package-lock.json"].map((name) => join(folder, name));
   const [manifest, lock] = files.map((file) => JSON.parse(readFileSync(file, "utf8")));
   manifest.devDependencies = { "@swc/core": manifest.devDependencies["@swc/core"] };

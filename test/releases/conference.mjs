@@ -1,5 +1,6 @@
 import { signIn } from "./client.mjs";
 import { eraseComment, holdBreakout, publishConclusions } from "./proceedings.mjs";
+import { holdSecondConference } from "./second-conference.mjs";
 import { holdSecondItem } from "./second-item.mjs";
 import { addOtherConferences, holdSplit, translateAfterAdoption } from "./split.mjs";
 
@@ -60,14 +61,14 @@ export const FILE = {
 
 /**
  * Imports a conference through the API and decides three texts, the third by a secret ballot. The plenary stays open,
- * with all delegations present and two more texts, one of them with a pending amendment. Returns the access codes by name.
+ * with all delegations present and two more texts, one of them with a pending amendment. The other files of this folder add
+ * further steps and conferences. Returns the access codes by name.
  * @param {string} url
  * @param {string} adminCode
- * @param {boolean} isExtended adds a breakout, an agreed amendment, a rejected motion, an erasure and published conclusions
- * @param {{ hold(): void } | null} engine the translation engine of the server, if it has one; adds `holdSecondItem`
- * @param {boolean} hasSplit adds a split and the other steps of split.mjs
+ * @param {{ hold(): void }} engine the translation engine of the server
+ * @param {string} webhookUrl a receiver that fails
  */
-export async function holdConference(url, adminCode, isExtended, engine, hasSplit) {
+export async function holdConferences(url, adminCode, engine, webhookUrl) {
   const accessCodes = await importConference(url, adminCode);
   const chair = await signIn(url, accessCodes.Chair);
   const heads = await Promise.all(HEADS.map((name) => signIn(url, accessCodes[name])));
@@ -85,7 +86,6 @@ export async function holdConference(url, adminCode, isExtended, engine, hasSpli
   await decide(chair, heads, { recommendationId: recommendations[1].id, mode: "RECORDED" }, 3);
   await decide(chair, heads, { recommendationId: recommendations[2].id, mode: "SECRET" }, 7);
   await amend(heads[1], recommendations[3].id, TEXTS["Flood warnings"].replace("an hour", "ten minutes"));
-  if (!isExtended) return accessCodes;
 
   const [gauges, , seat, , ladders] = recommendations.map((recommendation) => recommendation.id);
   const secretariat = await signIn(url, accessCodes.Secretariat);
@@ -97,14 +97,13 @@ export async function holdConference(url, adminCode, isExtended, engine, hasSpli
   await chair.mutate("agreeAmendment", { amendmentId });
   await eraseComment(secretariat, heads[3], ladders);
   const meeting = { secretariat, chair, heads, conferenceId: id, roundTableId };
-  if (hasSplit) await translateAfterAdoption(meeting, seat);
+  await translateAfterAdoption(meeting, seat);
   await publishConclusions(secretariat, id, [seat, gauges]);
-  if (engine) await holdSecondItem(meeting, agendaItemId, gauges, engine);
-  if (!hasSplit) return accessCodes;
-
+  await holdSecondItem(meeting, agendaItemId, gauges, engine);
   await holdSplit(meeting, agendaItemId);
-  await addOtherConferences(await signIn(url, adminCode), JSON.stringify(FILE));
-  return accessCodes;
+  const administrator = await signIn(url, adminCode);
+  await addOtherConferences(administrator, JSON.stringify(FILE));
+  return { ...accessCodes, ...(await holdSecondConference(url, administrator, webhookUrl)) };
 }
 
 async function importConference(url, adminCode) {

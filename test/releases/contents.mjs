@@ -70,16 +70,31 @@ const REGION = `query ($id: ID!) {
     } }
   } } }
 }`;
+// The clock of a split goes on after the recording, so this reads nothing that it changes.
+const SECOND_CONFERENCE = `{
+  conferences { nodes {
+    seriesTitle bilateralArrangement { arranged requested isComplete } announcements { text endsWithSplit }
+    consultations { state hasRegionalPreview publishedFigures themes { title } }
+    webhooks { url eventTypes deliveries(first: 10) { nodes { id eventType payload state } } }
+    roundTables {
+      code chairCalls { reason participation { displayName } }
+      attendanceCalls { presentCount entries { isPresent correctsAttendance delegation { id } } }
+      agendaItems { title breakout {
+        plan { ideaMinutes priorityMinutes } topics { id ideaId } report { isBySupport topics { rank } }
+      } }
+    }
+  } }
+}`;
+const NOTICES = "{ viewer { notices(first: 20) { nodes { id kind comment { id body } } } } }";
 
 /**
  * Returns queries for the conference and for each text with its comments, amendments and votes, and the chair's responses.
  * A query that somebody else has sent names this person in `by`.
  * @param {string} url
  * @param {Record<string, string>} accessCodes by name
- * @param {boolean} isExtended also reads what `holdConference` adds with this argument
  * @returns {Promise<{ by?: string, query: string, variables: object, data: object }[]>}
  */
-export async function readContents(url, accessCodes, isExtended) {
+export async function readContents(url, accessCodes) {
   const chair = await signIn(url, accessCodes.Chair);
   /** @type {(query: string, variables: object, by?: string) => Promise<{ query: string, variables: object, data: any }>} */
   const read = async (query, variables, by) => ({
@@ -92,17 +107,15 @@ export async function readContents(url, accessCodes, isExtended) {
   const { id: conferenceId, roundTables } = conference.data.conferences.edges[0].node;
   const { id: agendaItemId, recommendations } = roundTables[0].agendaItems[0];
   const texts = await Promise.all(recommendations.map(({ id }) => read(RECOMMENDATION, { id })));
-  if (!isExtended) return [conference, ...texts];
-  const moved = roundTables[0].agendaItems[1]?.recommendations[0];
-  if (moved) texts.push(await read(SECOND_ITEM, { id: moved.id, adoptedId: recommendations[0].id }));
-  const split = roundTables[0].agendaItems[2];
-  if (split) {
-    texts.push(await read(SPLIT, { id: split.id, translatedId: recommendations[2].id }));
-    texts.push(await read(REGION, { id: split.id }, "Secretariat")); // the region does not admit the plenary's chair
-  }
+  const [, second, split] = roundTables[0].agendaItems;
   return [
     conference,
     ...texts,
+    await read(SECOND_CONFERENCE, {}, "Lake secretariat"),
+    await read(NOTICES, {}, "Head of BI"),
+    await read(SECOND_ITEM, { id: second.recommendations[0].id, adoptedId: recommendations[0].id }),
+    await read(SPLIT, { id: split.id, translatedId: recommendations[2].id }),
+    await read(REGION, { id: split.id }, "Secretariat"), // the region does not admit the plenary's chair
     await read(BREAKOUT, { id: agendaItemId }),
     await read(PROCEEDINGS, { id: recommendations.at(-1).id }),
     await read(CONCLUSIONS, { id: conferenceId }),

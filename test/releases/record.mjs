@@ -1,41 +1,37 @@
 /**
- * `node releases/record.mjs COMMIT [VERSION]`: builds a commit, lets it hold a small conference in the empty database of
- * DATABASE_URL, and writes the files that README.md in this folder describes. The default version is that of its package.json.
+ * `node test/releases/record.mjs COMMIT`: builds a commit, lets it hold small conferences in the empty database of
+ * DATABASE_URL, and writes the files that README.md in this folder describes.
  */
 import "reflect-metadata";
 import { execFileSync, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { cpSync, createWriteStream, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
+import { cpSync, createWriteStream, mkdirSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
 import { rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { closeCodesOf } from "../../dist/scripts/releases/close-codes.js";
-import { freeTextKeysOf } from "../../dist/scripts/releases/free-text.js";
-import { sdkExportsIn } from "../../dist/scripts/releases/sdk-exports.js";
+import { gzipSync } from "node:zlib";
 import { TranslationEngine } from "../../dist/test/support/translation-engine.js";
 import { buildRelease } from "./build.mjs";
-import { holdConference } from "./conference.mjs";
+import { holdConferences } from "./conference.mjs";
 import { readContents } from "./contents.mjs";
 
 const { DATABASE_URL, PATH } = process.env;
-if (![3, 4].includes(process.argv.length) || !DATABASE_URL) {
-  console.error("Usage: DATABASE_URL=postgres://… node releases/record.mjs COMMIT [VERSION]");
+if (process.argv.length !== 3 || !DATABASE_URL) {
+  console.error("Usage: DATABASE_URL=postgres://… node test/releases/record.mjs COMMIT");
   process.exit(2);
 }
 
 const commit = run("git", "rev-parse", "--verify", `${process.argv[2]}^{commit}`).trim();
 const release = await buildRelease(commit);
-const version = process.argv[3] ?? JSON.parse(readFileSync(join(release, "package.json"), "utf8")).version;
-if (!/^\d+\.\d+\.\d+$/.test(version)) throw new Error(`${version} is not a version such as 0.2.0.`);
-const isFirstRelease = version === "0.0.1";
-const isAtLeast030 = version.localeCompare("0.3.0", "en", { numeric: true }) >= 0;
-const isAtLeast040 = version.localeCompare("0.4.0", "en", { numeric: true }) >= 0;
-const isAtLeast050 = version.localeCompare("0.5.0", "en", { numeric: true }) >= 0;
-const engine = isAtLeast040 ? await TranslationEngine.start() : null;
-const numbers = isFirstRelease ? ["1", "2"] : ["1"];
-const conferences = isAtLeast050 ? ["RIVERS/1", "RIVERSP1/1", "FERRIE/1"] : numbers;
+const { version } = JSON.parse(readFileSync(join(release, "package.json"), "utf8"));
+const engine = await TranslationEngine.start();
+/** Stands for the mail server and the receiver of webhooks. It drops each connection, so that both queues keep their rows. */
+const outage = createServer((socket) => socket.destroy()).unref();
+await once(outage.listen(0, "127.0.0.1"), "listening");
+const outageHost = `127.0.0.1:${outage.address().port}`;
 const target = fileURLToPath(new URL(version, import.meta.url));
 const keyDir = mkdtempSync(join(tmpdir(), "rotunda-release-"));
 const env = { PATH, DATABASE_URL, KEY_DIR: keyDir, NODE_ENV: "production", PORT: "0", DRAIN_SECONDS: "0" };
@@ -43,52 +39,34 @@ const env = { PATH, DATABASE_URL, KEY_DIR: keyDir, NODE_ENV: "production", PORT:
 try {
   rotunda("admin", "make-keys");
   const adminCode = rotunda("admin", "create-admin", "--name", "Administrator").trim();
-  const accessCodes = await withServer(
-    (url) => holdConference(url, adminCode, isAtLeast030, engine, isAtLeast050),
-    engine?.environment,
-  );
-  if (isFirstRelease) node(fileURLToPath(new URL("shared-secretariat.mjs", import.meta.url)), release);
+  const accessCodes = await withServer((url) => holdConferences(url, adminCode, engine, `http://${outageHost}/`), {
+    ...engine.environment,
+    WEBHOOKS: "on",
+    WEBHOOK_ALLOWED_NETWORKS: "127.0.0.1/32",
+    SMTP_URL: `smtp://${outageHost}`,
+    SMTP_FROM: "secretariat@lakes.example",
+    PUBLIC_URL: "https://lakes.example",
+  });
   // Otherwise the tests would change after 90 days.
-  for (const conference of conferences)
+  for (const conference of ["RIVERS/1", "RIVERSP1/1", "FERRIE/1", "LAKES/1"])
     rotunda("admin", "keep-events", "--conference", conference, "--days", "36500");
-  const contents = await withServer((url) => readContents(url, accessCodes, isAtLeast030));
+  const contents = await withServer((url) => readContents(url, accessCodes));
   // With INSERT statements and without the commands of psql, every client can load the dump.
   const dump = run("pg_dump", "--no-owner", "--no-privileges", "--rows-per-insert=100", DATABASE_URL);
   mkdirSync(target); // fails if this version is recorded already
   writeFileSync(join(target, "commit"), `${commit}\n`);
-  cpSync(join(release, "schema/schema.graphql"), join(target, "schema.graphql"));
-  const printInterface = join(release, "dist/scripts/releases/print-interface.js"); // missing before 0.3.0
-  if (existsSync(printInterface)) writeFileSync(join(target, "interface.json"), node(printInterface));
-  writeJson("close-codes.json", closeCodesOf((await load("platform/http/limits.js")).CLOSE));
-  if (!isFirstRelease) writeJson("sdk-exports.json", sdkExportsIn(join(release, "clients/sdk")));
-  if (isAtLeast030)
-    cpSync(join(release, "clients/examples"), join(target, "sdk-program"), {
-      recursive: true,
-      filter: (path) => /(examples|\.ts)$/.test(path),
-    });
-  const modules = existsSync(join(release, "src/server/modules.ts")) ? "server/modules.js" : "domain/modules.js"; // up to 0.5.0
-  if (isAtLeast030) writeJson("free-text.json", freeTextKeysOf((await load(modules)).EVENTS));
-  if (!isFirstRelease) writeFileSync(join(target, "migrations.sha256"), checksums());
-  writeFileSync(join(target, "database.sql"), dump.replace(/^\\(un)?restrict .*\n/gm, ""));
+  writeFileSync(join(target, "migrations.sha256"), checksums());
+  writeFileSync(join(target, "database.sql.gz"), gzipSync(dump.replace(/^\\(un)?restrict .*\n/gm, ""), { level: 9 }));
   cpSync(keyDir, join(target, "public-test-keys"), { recursive: true, filter: (path) => !path.endsWith("/ballots") });
-  writeJson("public-access-codes.json", accessCodes);
+  writeFileSync(join(target, "public-access-codes.json"), `${JSON.stringify(accessCodes, null, 2)}\n`);
   writeFileSync(join(target, "contents.json"), `${JSON.stringify(contents)}\n`);
   writeFileSync(join(target, "trail.jsonl"), rotunda("audit", "export", "RIVERS/1"));
-  const hasBackup = ["src/cli", "scripts"].some((folder) => existsSync(join(release, folder, "backup.ts")));
-  if (hasBackup) rotunda("backup", join(target, "backup.dump"));
-  if (isAtLeast050) await writeRowCopy(join(target, "row-copy.dump"));
+  rotunda("backup", join(target, "backup.dump"));
+  await writeRowCopy(join(target, "row-copy.dump"));
   console.log(`Recorded release ${version} in ${target}.`);
 } finally {
-  await engine?.close();
+  await engine.close();
   rmSync(keyDir, { recursive: true });
-}
-
-/**
- * @param {string} name
- * @param {object} value
- */
-function writeJson(name, value) {
-  writeFileSync(join(target, name), `${JSON.stringify(value, null, 2)}\n`);
 }
 
 /**
@@ -115,17 +93,11 @@ function run(program, ...args) {
 
 /**
  * Runs a command of the release and returns its output.
- * @param {string} command
  * @param {string[]} args
  */
-function rotunda(command, ...args) {
-  if (isFirstRelease) return node(join(release, `dist/scripts/${command}.js`), ...args);
-  return node(join(release, "scripts/rotunda.mjs"), command, ...args);
-}
-
-/** @param {string[]} args */
-function node(...args) {
-  return execFileSync(process.execPath, args, { env, encoding: "utf8", stdio: "pipe" });
+function rotunda(...args) {
+  const program = join(release, "scripts/rotunda.mjs");
+  return execFileSync(process.execPath, [program, ...args], { env, encoding: "utf8", stdio: "pipe" });
 }
 
 /** Runs `work` with the address of the release's API. The server then stops, which completes the audit trail. */

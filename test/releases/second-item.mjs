@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 /** @typedef {{ secretariat: Person, chair: Person, heads: Person[], conferenceId: string, roundTableId: string }} Meeting */
 
 /**
- * Fills the tables that release 0.4.0 added, with a new text under a second agenda item. It opens no ballot.
+ * Corrects and translates a new text under a second agenda item, and admits a country. It opens no ballot.
  * @param {Meeting} meeting
  * @param {string} firstItemId
  * @param {string} adoptedTextId
@@ -139,7 +139,7 @@ async function readText(person, id, fields) {
 }
 
 /** @param {() => Promise<boolean>} condition */
-async function until(condition) {
+export async function until(condition) {
   for (const end = Date.now() + 60_000; !(await condition()); await sleep(500))
-    if (Date.now() > end) throw new Error("The queue of the translation engine did not advance within a minute.");
+    if (Date.now() > end) throw new Error("A queue did not advance within a minute.");
 }

@@ -4,8 +4,8 @@ import { randomBytes } from "node:crypto";
 /** @typedef {import("./second-item.mjs").Meeting} Meeting */
 
 /**
- * With the next two functions, fills the tables that release 0.5.0 added. The plenary splits for a third item, and
- * returns with its region's priorities and a text that the region has adopted. Then it goes back to its first item.
+ * The plenary splits for a third item, and returns with its region's priorities and a text that the region has adopted.
+ * Then it goes back to its first item.
  * @param {Meeting} meeting
  * @param {string} firstItemId
  */
@@ -35,7 +35,11 @@ export async function holdSplit(meeting, firstItemId) {
  */
 export async function translateAfterAdoption({ secretariat, conferenceId }, recommendationId) {
   await secretariat.mutate("changeConference", { conferenceId, workingLanguages: ["EN", "FR"] });
-  const french = { locale: "FR", title: "Siège du secrétariat", text: "Décide de s’installer à Ljubljana au printemps." };
+  const french = {
+    locale: "FR",
+    title: "Siège du secrétariat",
+    text: "Décide de s’installer à Ljubljana au printemps.",
+  };
   await secretariat.mutate("fileTranslation", { recommendationId, expectedVersion: 1, ...french, isConformed: true });
 }
 
@@ -83,7 +87,12 @@ async function adoptWithReservation({ secretariat, heads }, agendaItemId, speake
   const french = { recommendationId, locale: "FR", text: "Demande de lâcher de l’eau en août.", isConformed: true };
   await secretariat.mutate("fileTranslation", { ...french, expectedVersion: 1, title: "Réservoirs divisés" });
   const better = { ...french, title: "Réservoirs partagés" };
-  await secretariat.mutate("fileTranslation", { ...better, expectedVersion: 1, isConformed: false, replacesConformed: true });
+  await secretariat.mutate("fileTranslation", {
+    ...better,
+    expectedVersion: 1,
+    isConformed: false,
+    replacesConformed: true,
+  });
   await secretariat.mutate("fileTranslation", { ...better, expectedVersion: 2 });
   const { ballot } = await secretariat.mutate("openBallot", { recommendationId, mode: "CONSENSUS" }, "ballot { id }");
   const ballotId = ballot.id;

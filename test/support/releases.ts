@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { chmodSync, cpSync, existsSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { query } from "./chaos-database.js";
 
@@ -12,8 +13,18 @@ export const RELEASES = readdirSync(folder)
   .filter((name) => /^\d+\.\d+\.\d+$/.test(name))
   .sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
 
+export const LAST_RELEASE = RELEASES.at(-1)!;
+
 export function readReleaseFile(version: string, name: string): string {
   return readFileSync(releasePath(version, name), "utf8");
+}
+
+export function dumpOf(version: string): string {
+  return gunzipSync(readFileSync(releasePath(version, "database.sql.gz"))).toString();
+}
+
+export function commitOf(version: string): string {
+  return readReleaseFile(version, "commit").trim();
 }
 
 export function releasePath(version: string, name: string): string {
@@ -61,7 +72,7 @@ export interface RestoredRelease {
 
 /** Loads the dump of a release into an empty database. */
 export async function restoreRelease(version: string, databaseUrl: string): Promise<RestoredRelease> {
-  await query(databaseUrl, readReleaseFile(version, "database.sql"));
+  await query(databaseUrl, dumpOf(version));
   await renewAccessCodes(databaseUrl);
   return { databaseUrl, ...copyKeysOfRelease(version) };
 }
