@@ -28,7 +28,7 @@ import {
   withInfrastructure,
 } from "./command.js";
 import { requireKeysOfDatabase } from "./doctor/keys.js";
-import { migrationState } from "../server/migration-state.js";
+import { migrationState } from "../platform/database/migration-state.js";
 import { findPrograms, howToInstall, installedPrograms, serverVersion, startProgram } from "./postgresql-programs.js";
 import { copyRows } from "./row-copy/copy-rows.js";
 import { SIGNATURE } from "./row-copy/format.js";

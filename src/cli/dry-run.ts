@@ -6,7 +6,7 @@ import type { Config } from "../config.js";
 import { IS_WINDOWS } from "../platform/shell.js";
 import type { Infrastructure } from "../server/infrastructure.js";
 import { CommandRefused, hasEmbeddedDatabase, withConnection, withDatabaseUrl, withInfrastructure } from "./command.js";
-import { migrationState } from "../server/migration-state.js";
+import { migrationState } from "../platform/database/migration-state.js";
 
 /**
  * Runs `work` like `withInfrastructure`, but never creates keys or changes tables for it. If the keys or the current tables

@@ -5,7 +5,7 @@ import { hiddenTables } from "../server/database-role/check-role.js";
 import { currentRole } from "../server/database-role/rights.js";
 import { commandLineFor } from "../server/meeting/hints.js";
 import { CommandRefused, describeDatabase, withConnection, withDatabaseUrl } from "./command.js";
-import { migrationState } from "../server/migration-state.js";
+import { migrationState } from "../platform/database/migration-state.js";
 
 const MISSING_TABLE_OR_COLUMN = /^(42P01|42703)$/;
 

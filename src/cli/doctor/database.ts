@@ -8,7 +8,7 @@ import { DEMO_IN_MEETING } from "../../server/meeting/hints.js";
 import { requireDatabaseServer } from "../../server/require-database-server.js";
 import { secretariatNotices } from "../../server/secretariat-notices.js";
 import { describeDatabase, hasEmbeddedDatabase, withConnection, withDatabaseUrl } from "../command.js";
-import { migrationState } from "../../server/migration-state.js";
+import { migrationState } from "../../platform/database/migration-state.js";
 import { serverVersion } from "../postgresql-programs.js";
 import { checkBackup } from "./backup.js";
 import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.js";

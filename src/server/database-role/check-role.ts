@@ -1,6 +1,6 @@
 /** Says what a database role lacks, and what it has in excess. */
 import type { ClientBase } from "pg";
-import { migrationState } from "../migration-state.js";
+import { migrationState } from "../../platform/database/migration-state.js";
 import { grantCommand, remedy, remedyAfterBackup, WRONG_OWNER } from "./advice.js";
 import {
   compareRights,

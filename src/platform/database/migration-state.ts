@@ -1,5 +1,5 @@
 import type { ClientBase } from "pg";
-import { MIGRATIONS } from "../../migrations/index.js";
+import { MIGRATIONS } from "../../../migrations/index.js";
 
 export interface MigrationState {
   /** Whether no migration has run yet. */
