@@ -19,7 +19,6 @@ import { canBePrivate } from "../platform/sealing/private-files.js";
 import {
   CommandRefused,
   describeDatabase,
-  isInUse,
   messageOf,
   say,
   tableOf,
@@ -29,6 +28,7 @@ import {
 } from "./command.js";
 import { requireKeysOfDatabase } from "./doctor/keys.js";
 import { migrationState } from "../platform/database/migration-state.js";
+import { isInUse } from "../platform/database/other-releases.js";
 import { findPrograms, howToInstall, installedPrograms, serverVersion, startProgram } from "./postgresql-programs.js";
 import { copyRows } from "./row-copy/copy-rows.js";
 import { SIGNATURE } from "./row-copy/format.js";

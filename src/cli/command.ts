@@ -109,25 +109,14 @@ export async function withDatabaseUrl<T>(
 /** Runs `work` with one connection to a database. */
 export async function withConnection<T>(url: string, work: (client: Client) => Promise<T>): Promise<T> {
   const { SteadyClient } = await import("../platform/database/steady-client.js");
-  const client = new SteadyClient({
-    connectionString: url,
-    application_name: "rotunda command",
-    connectionTimeoutMillis: 10_000,
-  });
+  const client = new SteadyClient({ connectionString: url, connectionTimeoutMillis: 10_000 });
   await client.connect();
   try {
+    await client.query("SET application_name = 'rotunda command'"); // a name in the URL would replace an option
     return await work(client);
   } finally {
     await client.end();
   }
-}
-
-/** Returns whether a server, or a command that writes, is connected to the same database. A server always is. */
-export async function isInUse(client: Client): Promise<boolean> {
-  const { rowCount } = await client.query(
-    "SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'rotunda' LIMIT 1",
-  );
-  return rowCount === 1;
 }
 
 /** Returns the id of the conference with a name such as HNCB/15. Throws `CommandRefused` if there is none. */

@@ -13,7 +13,7 @@ import {
 } from "../server/database-role/check-role.js";
 import { compareRights, currentRole, PROTECTED_TABLES, TABLE_RIGHTS } from "../server/database-role/rights.js";
 import { SEQUENCES, tablesOfRotunda } from "../server/database-role/rights.js";
-import { CommandRefused, describeDatabase, logErrors, say, withConnection } from "./command.js";
+import { CommandRefused, describeDatabase, say, withConnection } from "./command.js";
 
 // Two grants on one table at the same time would fail. The number is arbitrary.
 const GRANT_LOCK = 7_686_833;
@@ -28,7 +28,7 @@ export async function grant(role: string): Promise<void> {
   await withConnection(url, async (client) => {
     await requireOwner(client);
     await requireOtherRole(client, role);
-    const migrations = await migrate(dataSourceOptions(url), logErrors);
+    const migrations = await migrate(dataSourceOptions(url));
     say(migrations.length === 0 ? "The tables were up to date already." : "The tables are up to date now.");
     await setRights(client, role);
     say(`The role ${role} can now serve ${describeDatabase(config)}.`);

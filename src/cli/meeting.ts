@@ -7,7 +7,8 @@ import { issueLink } from "../server/meeting/administrator.js";
 import { linkText, ORIGIN_FILE } from "../server/meeting/announce.js";
 import { commandLineFor } from "../server/meeting/hints.js";
 import { requireDatabaseServer } from "../server/require-database-server.js";
-import { CommandRefused, isInUse, say, withConnection, withInfrastructure } from "./command.js";
+import { isInUse } from "../platform/database/other-releases.js";
+import { CommandRefused, say, withConnection, withInfrastructure } from "./command.js";
 
 interface MeetingOptions {
   readonly address?: string;

@@ -6,6 +6,7 @@ import { currentRole } from "../server/database-role/rights.js";
 import { commandLineFor } from "../server/meeting/hints.js";
 import { CommandRefused, describeDatabase, withConnection, withDatabaseUrl } from "./command.js";
 import { migrationState } from "../platform/database/migration-state.js";
+import { NewerTables } from "../platform/database/other-releases.js";
 
 const MISSING_TABLE_OR_COLUMN = /^(42P01|42703)$/;
 
@@ -16,7 +17,8 @@ const MISSING_TABLE_OR_COLUMN = /^(42P01|42703)$/;
 export function readDatabase<T>(config: Config, work: (tx: Pick<EntityManager, "query">) => Promise<T>): Promise<T> {
   return withDatabaseUrl(config, (url) =>
     withConnection(url, async (client) => {
-      const { isNew, pending } = await migrationState(client);
+      const { isNew, isNewer, pending } = await migrationState(client);
+      if (isNewer) throw new NewerTables();
       if (isNew)
         throw new CommandRefused(
           hiddenTables(await currentRole(client)) ??

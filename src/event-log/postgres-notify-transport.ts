@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
+import { CONNECTION_NAME } from "../platform/database/other-releases.js";
 import { SteadyClient } from "../platform/database/steady-client.js";
 import { isUuid } from "../platform/kernel/ids.js";
 import type { LiveEvent } from "./live-event.js";
@@ -213,7 +214,7 @@ class ListenSession {
     this.ended = new Promise((resolve) => (this.fail = resolve));
     this.client = new SteadyClient({
       connectionString: options.connectionString,
-      application_name: "rotunda notify",
+      application_name: `${CONNECTION_NAME} notify`,
       connectionTimeoutMillis: CONNECT_TIMEOUT_MS,
       keepAlive: true,
     });

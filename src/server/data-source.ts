@@ -3,10 +3,11 @@ import type { DataSourceOptions } from "typeorm";
 import { MIGRATIONS } from "../../migrations/index.js";
 import { ENTITIES } from "./modules.js";
 import { SnakeNamingStrategy } from "../platform/database/naming-strategy.js";
-import { poolOptions } from "../platform/database/pool-options.js";
+import { type ConnectionCheck, poolOptions } from "../platform/database/pool-options.js";
 
 export interface DataSourceTuning {
   readonly pool?: number;
+  readonly checkConnection?: ConnectionCheck;
   readonly onPoolError?: (error: unknown) => void;
 }
 
@@ -23,6 +24,6 @@ export function dataSourceOptions(url: string, tuning: DataSourceTuning = {}): D
     uuidExtension: "pgcrypto",
     installExtensions: false,
     ...(tuning.onPoolError ? { poolErrorHandler: tuning.onPoolError } : {}),
-    extra: poolOptions(tuning.pool ?? 20),
+    extra: poolOptions(tuning.pool ?? 20, tuning.checkConnection),
   };
 }

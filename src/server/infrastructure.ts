@@ -19,6 +19,7 @@ import { Database } from "../platform/database/database.js";
 import { type EmbeddedServer, startEmbeddedServer } from "../embedded-postgres/embedded-server.js";
 import { runningServerUrl } from "../embedded-postgres/running-server.js";
 import { migrate } from "../platform/database/migrate.js";
+import { refuseNewerTables } from "../platform/database/other-releases.js";
 import { SteadyClient } from "../platform/database/steady-client.js";
 import { missingRights, requireCurrentTables, RightsMissing } from "./database-role/check-role.js";
 import { requireDatabaseServer } from "./require-database-server.js";
@@ -77,11 +78,12 @@ export async function openInfrastructure(config: Config, options: Infrastructure
   try {
     const tuning = {
       pool: config.databasePool,
+      checkConnection: refuseNewerTables,
       // While closing, the embedded server may end a connection before the pool does.
       onPoolError: (error: unknown) => isClosing || options.log("an idle database connection failed", error),
     };
     const warnings = config.databaseUrl ? await checkRole(databaseUrl, !options.join) : [];
-    const migrations = await migrate(dataSourceOptions(databaseUrl), options.log);
+    const migrations = await migrate(dataSourceOptions(databaseUrl));
     source = await new DataSource(dataSourceOptions(databaseUrl, tuning)).initialize();
     const database = new Database(source, config.databasePool, (error) =>
       options.log("a transaction ended in a deadlock", error),

@@ -8,6 +8,7 @@ import { KeysMissing } from "../platform/auth/keys.js";
 import { DataDirectoryInUse, EmbeddedUnavailable } from "../embedded-postgres/embedded-server.js";
 import { commandLine } from "../platform/package-root.js";
 import { isTemporary, sqlState } from "../platform/database/errors.js";
+import { NewerTables, UpgradeRefused } from "../platform/database/other-releases.js";
 import { CONNECTION_LIMITS } from "../platform/http/limits.js";
 import { withVariable } from "../platform/shell.js";
 import { commandLineFor, namingDatabaseVariable } from "./meeting/hints.js";
@@ -77,6 +78,8 @@ function explain(error: unknown, config?: Config): string {
     DemoRefused,
     PortBusy,
     RightsMissing,
+    UpgradeRefused,
+    NewerTables,
   ];
   if (known.some((kind) => error instanceof kind)) return `Rotunda cannot start: ${(error as Error).message}`;
   const explanation = explainSystemError(error);

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDiskFull, isTemporary } from "../platform/database/errors.js";
+import { NewerTables } from "../platform/database/other-releases.js";
 
 /** Long enough for a restart of PostgreSQL, and short enough that a wrong address is reported soon. */
 export const DATABASE_WAIT = { patienceMs: 10_000, pauseMs: 500 };
@@ -18,7 +19,8 @@ export async function waitingForDatabase<T>(
     try {
       return await start();
     } catch (error) {
-      if (!isTemporary(error) || isDiskFull(error) || performance.now() >= (deadline ?? Infinity)) throw error;
+      const isAway = isTemporary(error) && !isDiskFull(error) && !(error instanceof NewerTables);
+      if (!isAway || performance.now() >= (deadline ?? Infinity)) throw error;
       if (deadline === undefined) onWait(error);
       deadline ??= performance.now() + patienceMs;
       await sleep(pauseMs);

@@ -35,7 +35,7 @@ describe("a database that closes all connections repeatedly", () => {
   const dropConnections = (): Promise<unknown> =>
     server.sql(
       `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
-       WHERE datname = current_database() AND application_name = 'rotunda'`,
+       WHERE datname = current_database() AND application_name ~ '^rotunda [0-9]+$'`,
     );
 
   it("keeps every confirmed mutation, applies it once, and sends each event once", async () => {

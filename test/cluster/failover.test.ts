@@ -146,7 +146,7 @@ it("leaves a primary that has become read-only, loses nothing, and takes no late
   await expectService(node, "after");
   expect(await node.sql("SELECT FROM comment WHERE body = 'before'")).toHaveLength(12);
   const remaining =
-    "SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'rotunda notify'";
+    "SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name LIKE 'rotunda % notify'";
   await eventually(async () => (await sql(primary.url, remaining)).length === 0, RECOVERY_MS, "the end of LISTEN");
   await waitForCompleteTrail(node, conferenceId);
   expect(await timelineEntries()).toEqual([{ previousTimeline: 1, timeline: 2, lostHead: null }]);
@@ -160,7 +160,7 @@ it("stays stuck if the owner of the database feigns a failover with a function o
     ALTER ROLE CURRENT_USER SET search_path = public, pg_catalog`);
   await cutTrailAt(1);
   await node.sql(
-    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'rotunda'",
+    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND application_name ~ '^rotunda [0-9]+$'",
   );
   await expectService(node, "after");
   await expectStuck();
@@ -185,7 +185,7 @@ it("stays stuck, and doctor fails, if the audit trail was cut before the failove
     async () =>
       (
         await node.sql(
-          "SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'rotunda'",
+          "SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name ~ '^rotunda [0-9]+$'",
         )
       ).length === 0,
   );

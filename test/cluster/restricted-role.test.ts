@@ -10,12 +10,12 @@ import { buildConference, type TestConference } from "../support/conference.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
 import { type OwnPostgres, OwnServers, sql, urlAt } from "../support/own-postgres.js";
 import { programFile } from "../support/quick.mjs";
-import { hasCommit, readReleaseFile } from "../support/releases.js";
+import { commitOf, hasCommit } from "../support/releases.js";
 import { castSecretVotes, openSecretBallot, readBallot } from "../support/secret-ballots.js";
 import { freePort, type ServerProcess, spawnServer, startServer } from "../support/server-process.js";
 import { step } from "../support/step.js";
 
-const COMMIT = readReleaseFile("0.5.0", "commit").trim();
+const COMMIT = commitOf("0.5.0");
 const GUIDE = readFileSync(join(packageRoot(), "docs/operating/database-role.md"), "utf8");
 const GRANT = /admin grant rotunda_app|admin -- grant rotunda_app/;
 
@@ -91,7 +91,7 @@ async function stopNode(): Promise<void> {
 
 it("installs 0.5.0 with a restricted role, upgrades, votes, backs up, loses the database and restores it", async () => {
   if (!hasCommit(COMMIT)) return;
-  const oldCode = await buildRelease(COMMIT, { withPages: false });
+  const oldCode = await buildRelease(COMMIT);
   [servers, port] = [await OwnServers.create(), await freePort()];
   const signIn = (code: string) => new Client(node!.url).signIn(code);
   let conference: TestConference;
@@ -126,11 +126,14 @@ it("installs 0.5.0 with a restricted role, upgrades, votes, backs up, loses the 
     expect(await shell("rotunda backup none.dump")).toEqual({ code: 1, text: expect.stringMatching(GRANT) });
   });
 
-  await step("upgrade while the old node runs", async () => {
+  await step("upgrade, but not while the old node runs", async () => {
+    expect(await shell("as_owner admin grant rotunda_app")).toEqual({
+      code: 1,
+      text: expect.stringContaining("Stop all nodes"),
+    });
+    await stopNode();
     await succeed(commandsUnder("Upgrade"));
     await expectDoctor();
-    await conference.as("secretariat");
-    await stopNode();
     node = await startServer(environment());
   });
 

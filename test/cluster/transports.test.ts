@@ -292,7 +292,7 @@ it("does not load the Redis client before a stream is opened", async () => {
     const { rows } = await (
       await postgresClient()
     ).query<{ pid: number }>(
-      "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'rotunda notify' ORDER BY backend_start",
+      "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND application_name LIKE 'rotunda % notify' ORDER BY backend_start",
     );
     return rows.map((row) => row.pid);
   }

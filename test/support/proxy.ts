@@ -28,18 +28,13 @@ export class ReverseProxy {
   /** The certificate that clients must trust. */
   readonly ca: string;
   private readonly folder = mkdtempSync(join(tmpdir(), "rotunda-proxy-"));
-  private agent: Agent;
+  private readonly agent: Agent;
   private child!: ReturnType<typeof spawn>;
   private exited!: Promise<unknown>;
   private output = "";
 
-  /** With `roundRobin`, nginx uses the nodes in turn, instead of the one with the fewest connections. */
-  static async start(
-    name: ProxyName,
-    nodePorts: readonly number[],
-    { roundRobin = false } = {},
-  ): Promise<ReverseProxy> {
-    const proxy = new ReverseProxy(name, nodePorts, await freePort(), await freePort(), roundRobin);
+  static async start(name: ProxyName, nodePorts: readonly number[]): Promise<ReverseProxy> {
+    const proxy = new ReverseProxy(name, nodePorts, await freePort(), await freePort());
     await proxy.run().catch(async (error: unknown) => {
       await proxy.stop();
       throw error;
@@ -52,7 +47,6 @@ export class ReverseProxy {
     private readonly nodePorts: readonly number[],
     private readonly httpsPort: number,
     readonly httpPort: number,
-    private readonly roundRobin: boolean,
   ) {
     this.origin = `https://127.0.0.1:${httpsPort}`;
     chmodSync(this.folder, 0o755); // if root starts nginx, its workers run as another user
@@ -95,22 +89,6 @@ export class ReverseProxy {
     return JSON.parse(response.text).data;
   }
 
-  /** Marks a node as down in nginx, or none, as docs/operating/upgrading.md describes. Resolves when new connections use the change. */
-  async markDown(port: number | null): Promise<void> {
-    // A reload closes idle connections, and a request that is sent on one at this moment fails. Browsers repeat it, but
-    // this client repeats nothing. So it uses a new connection for each request until the reload is over.
-    const keepAlive = this.agent;
-    this.agent = new Agent({ ca: this.ca });
-    await eventually(() => Object.keys(keepAlive.sockets).length === 0, 60_000, "the running requests");
-    keepAlive.destroy();
-    const reloads = (): number => this.output.split("gracefully shutting down").length;
-    const before = reloads();
-    this.configureNginx(port);
-    this.child.kill("SIGHUP");
-    await eventually(() => reloads() > before, 60_000, "the reload of nginx");
-    this.agent = keepAlive;
-  }
-
   /** Makes nginx fail to store large requests, as a full disk does. */
   removeTemporaryFiles(): void {
     rmSync(join(this.folder, "client_body"), { recursive: true });
@@ -124,7 +102,7 @@ export class ReverseProxy {
   }
 
   private async run(): Promise<void> {
-    const args = this.name === "nginx" ? this.configureNginx(null) : this.configureCaddy();
+    const args = this.name === "nginx" ? this.configureNginx() : this.configureCaddy();
     // systemd starts a service with this limit of open files.
     this.child = spawn("sh", ["-c", 'ulimit -Sn 1024 && exec "$@"', "sh", this.name, ...args], {
       cwd: this.folder,
@@ -147,14 +125,12 @@ export class ReverseProxy {
   }
 
   /** Writes the configuration and returns the arguments of the program. */
-  private configureNginx(downPort: number | null): string[] {
+  private configureNginx(): string[] {
     const site = this.shipped("nginx.conf")
-      .replace("least_conn;", this.roundRobin ? "" : "$&")
       .replace("listen 80", `listen 127.0.0.1:${this.httpPort}`)
       .replace("listen 443", `listen 127.0.0.1:${this.httpsPort}`)
       .replace(/listen \[::\].*/g, "")
-      .replace(/\/etc\/letsencrypt\/live\/rotunda\.example\.org|\/var\/log\/nginx/g, this.folder)
-      .replace(`server 127.0.0.1:${downPort} `, "$&down ");
+      .replace(/\/etc\/letsencrypt\/live\/rotunda\.example\.org|\/var\/log\/nginx/g, this.folder);
     const kinds = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
     const folders = kinds.map((kind) => `${kind}_temp_path ${kind};`).join(" ");
     const main = readFileSync("/etc/nginx/nginx.conf", "utf8")

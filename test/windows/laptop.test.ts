@@ -84,7 +84,8 @@ it("holds a meeting, and continues it from a backup", async () => {
 
   await step("the commands that it has printed work as they are", async () => {
     switchOff();
-    const servers = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'rotunda'";
+    const servers =
+      "SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name ~ '^rotunda [0-9]+$'";
     await eventually(async () => (await query(first.MEETING_DATABASE_URL, servers)).length === 0);
     expect(await run("npm run meeting -- --new-link", first)).toEqual(ending(1, /No meeting runs/));
     // Not while the meeting runs: doctor would ask it with fetch, which fails under Wine 8.

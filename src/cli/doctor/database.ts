@@ -9,6 +9,7 @@ import { requireDatabaseServer } from "../../server/require-database-server.js";
 import { secretariatNotices } from "../../server/secretariat-notices.js";
 import { describeDatabase, hasEmbeddedDatabase, withConnection, withDatabaseUrl } from "../command.js";
 import { migrationState } from "../../platform/database/migration-state.js";
+import { NewerTables, otherNodes } from "../../platform/database/other-releases.js";
 import { serverVersion } from "../postgresql-programs.js";
 import { checkBackup } from "./backup.js";
 import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.js";
@@ -115,13 +116,13 @@ async function* checkServer(config: Config, client: Client): AsyncFindings {
 }
 
 async function* checkTables(config: Config, client: Client): AsyncFindings {
-  const { isNew, pending, unknown } = await migrationState(client);
+  const { isNew, isNewer, pending } = await migrationState(client);
   if (isNew) return yield ok("tables", "There are none yet. The first start creates them.");
-  if (unknown.length > 0)
-    yield warning("tables", "A newer version of Rotunda has changed them. This is normal only during an upgrade.");
-  else if (pending.length > 0)
-    yield warning("tables", `The next start changes them (${pending.join(", ")}). Make a backup before.`);
-  else yield ok("tables", "They are up to date.");
+  if (isNewer) return yield error("tables", new NewerTables().message);
+  if (pending.length > 0) {
+    const advice = (await otherNodes(client, config.databaseUrl ?? "")) ?? "Make a backup before.";
+    yield warning("tables", `The next start changes them (${pending.join(", ")}). ${advice}`);
+  } else yield ok("tables", "They are up to date.");
   if ((await hasDemo(client)) && (config.production || config.meeting || !isLoopback(config.host)))
     yield error(SUBJECT, "The database contains the demo, whose access codes are public. Use another database.");
   yield* checkKeysOfDatabase(config, client);

@@ -1,6 +1,7 @@
 /** The checks that need a connection like those of the server. */
 import pg from "pg";
 import { type ScopeBehind, SCOPES_BEHIND } from "../../audit-trail/store.js";
+import { IS_NODE } from "../../platform/database/other-releases.js";
 import { poolOptions, TIMEOUTS } from "../../platform/database/pool-options.js";
 import { commandLine } from "../../platform/package-root.js";
 import { type AsyncFindings, error, ok, warning } from "./finding.js";
@@ -50,8 +51,7 @@ async function* checkTrails(client: pg.ClientBase, own: readonly number[]): Asyn
   const stuck = (await client.query<ScopeBehind>(SCOPES_BEHIND)).rows.filter(({ seconds }) => seconds > STUCK_SECONDS);
   if (stuck.length === 0) return yield ok("audit trail", "No change has been waiting to enter it.");
   const { rowCount: isServed } = await client.query(
-    `SELECT FROM pg_stat_activity
-     WHERE datname = current_database() AND application_name = current_setting('application_name') AND pid <> ALL($1)`,
+    `SELECT FROM pg_stat_activity WHERE ${IS_NODE} AND pid <> ALL($1)`,
     [own],
   );
   for (const { scopeId, seconds } of stuck) {

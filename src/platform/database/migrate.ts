@@ -1,79 +1,56 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { DataSource, type DataSourceOptions, MigrationExecutor } from "typeorm";
+import type { ClientBase } from "pg";
+import { DataSource, type DataSourceOptions } from "typeorm";
 import { sqlState } from "./errors.js";
+import { migrationState } from "./migration-state.js";
+import { MIGRATION_LOCK, NewerTables, otherNodes, UpgradeRefused } from "./other-releases.js";
 import { sessionsWith } from "./pool-options.js";
 
-// Prevents two servers from migrating the same database at the same time. The number is arbitrary but must not change.
-const MIGRATION_LOCK = 7_686_832;
-const MIGRATION_LOCK_POLL_MS = 100;
-
-/**
- * While a migration waits for a table, all statements of the running servers on this table wait behind it. So it gives
- * up long before they do, and before PostgreSQL would end one of them to resolve a deadlock (after one second).
- */
-const LOCK_TIMEOUT_MS = 200;
-/** The running servers catch up in this time. */
-const RETRY_AFTER_MS = 1_000;
+const POLL_MS = 100;
+/** The connections of a node that has just stopped can take a moment to end. */
+const OTHER_NODES_PATIENCE_MS = 2_000;
+const LOCK_TIMEOUT_MS = 10_000;
 const LOCK_NOT_AVAILABLE = "55P03";
 
 /**
- * Runs all pending migrations and returns their names. If a table is in use for long, for example by a backup, the
- * migration is rolled back and repeated until it succeeds. `log` is called once for each migration that must wait.
+ * Runs all pending migrations and returns their names. Throws `NewerTables` if a later release has changed the tables, and
+ * `UpgradeRefused` if a node of another release is connected or a table stays locked.
  */
-export async function migrate(
-  options: DataSourceOptions,
-  log: (message: string, error: unknown) => void = () => undefined,
-): Promise<string[]> {
+export async function migrate(options: DataSourceOptions): Promise<readonly string[]> {
   // Without a statement timeout, because a migration of a large database may take long.
   const extra = { max: 2, ...sessionsWith({ statement_timeout: 0, lock_timeout: LOCK_TIMEOUT_MS }) };
-  // The default logger would print each attempt as a failure.
+  // The default logger would print a failure a second time.
   const source = await new DataSource({ ...options, logger: "debug", extra } as DataSourceOptions).initialize();
-  const ran: string[] = [];
-  let waiting: string | undefined;
   try {
-    for (;;) {
-      const blocked = await withMigrationLock(source, () => runPending(source, ran));
-      if (!blocked) return ran;
-      if (blocked.name !== waiting)
-        log(`the migration ${blocked.name} waits for a table that is in use`, blocked.error);
-      waiting = blocked.name;
-      await sleep(RETRY_AFTER_MS); // without the lock, so that servers of the previous release can start
-    }
-  } finally {
-    await source.destroy();
-  }
-}
-
-/** Adds the names of the migrations that it has run to `ran`. Returns the migration that got no lock, if there is one. */
-async function runPending(source: DataSource, ran: string[]): Promise<{ name: string; error: unknown } | null> {
-  const pending = async (): Promise<string[]> =>
-    (await new MigrationExecutor(source).getPendingMigrations()).map(({ name }) => name);
-  const names = await pending();
-  try {
+    const client: ClientBase = await source.createQueryRunner().connect();
+    await takeMigrationLock(client);
+    const { pending, isNewer } = await migrationState(client);
+    if (isNewer) throw new NewerTables();
+    if (pending.length === 0) return [];
+    await requireNoOtherNodes(client, (options as { url: string }).url);
     await source.runMigrations({ transaction: "each" });
-    ran.push(...names);
-    return null;
+    return pending;
   } catch (error) {
     if (sqlState(error) !== LOCK_NOT_AVAILABLE) throw error;
-    const remaining = await pending();
-    ran.push(...names.filter((name) => !remaining.includes(name)));
-    return { name: remaining[0]!, error };
+    throw new UpgradeRefused(
+      "The tables must be updated, but another program, such as a backup, keeps one of them locked. Wait until it has ended, and try again.",
+    );
+  } finally {
+    await source.destroy(); // this also releases the lock
   }
 }
 
 /** Asks for the lock repeatedly, because a statement that waits for it would block CREATE INDEX CONCURRENTLY. */
-async function withMigrationLock<T>(source: DataSource, work: () => Promise<T>): Promise<T> {
-  const connection = source.createQueryRunner();
-  const tryLock = (): Promise<{ locked: boolean }[]> =>
-    connection.query("SELECT pg_try_advisory_lock($1) AS locked", [MIGRATION_LOCK]);
-  try {
-    while (!(await tryLock())[0]!.locked) await sleep(MIGRATION_LOCK_POLL_MS);
-    try {
-      return await work();
-    } finally {
-      await connection.query("SELECT pg_advisory_unlock($1)", [MIGRATION_LOCK]);
-    }
-  } finally {
-    await connection.release();
+async function takeMigrationLock(client: ClientBase): Promise<void> {
+  while (!(await client.query("SELECT WHERE pg_try_advisory_lock($1)", [MIGRATION_LOCK])).rowCount)
+    await sleep(POLL_MS);
+}
+
+async function requireNoOtherNodes(client: ClientBase, url: string): Promise<void> {
+  for (let waited = 0; ; waited += POLL_MS) {
+    const advice = await otherNodes(client, url);
+    if (advice === null) return;
+    if (waited >= OTHER_NODES_PATIENCE_MS) throw new UpgradeRefused(`The tables were not updated. ${advice}`);
+    await sleep(POLL_MS);
   }
 }

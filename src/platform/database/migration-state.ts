@@ -1,13 +1,13 @@
 import type { ClientBase } from "pg";
-import { MIGRATIONS } from "../../../migrations/index.js";
+import { LAST_MIGRATION, MIGRATIONS } from "../../../migrations/index.js";
 
 export interface MigrationState {
   /** Whether no migration has run yet. */
   readonly isNew: boolean;
   /** The names of the migrations that the next start runs. */
   readonly pending: readonly string[];
-  /** The names of migrations that a later version of Rotunda has run. */
-  readonly unknown: readonly string[];
+  /** Whether a later release has changed the tables. */
+  readonly isNewer: boolean;
 }
 
 /** Compares the migrations of this version with those that a database has. Changes nothing. */
@@ -19,6 +19,6 @@ export async function migrationState(client: ClientBase): Promise<MigrationState
   return {
     isNew: ran.length === 0,
     pending: known.filter((name) => !ran.includes(name)),
-    unknown: ran.filter((name) => !known.includes(name)),
+    isNewer: ran.some((name) => Number(name.slice(-13)) > LAST_MIGRATION),
   };
 }

@@ -1,6 +1,7 @@
 /** Says what a database role lacks, and what it has in excess. */
 import type { ClientBase } from "pg";
 import { migrationState } from "../../platform/database/migration-state.js";
+import { NewerTables } from "../../platform/database/other-releases.js";
 import { grantCommand, remedy, remedyAfterBackup, WRONG_OWNER } from "./advice.js";
 import {
   compareRights,
@@ -32,7 +33,8 @@ export async function requireCurrentTables(client: ClientBase): Promise<void> {
     );
   if (!(await client.query("SELECT WHERE has_table_privilege('migration', 'SELECT')")).rowCount)
     throw new RightsMissing((await missingRights(client))!.message);
-  const { pending } = await migrationState(client);
+  const { pending, isNewer } = await migrationState(client);
+  if (isNewer) throw new NewerTables();
   if (pending.length > 0)
     throw new RightsMissing(
       `The tables must be updated for this version (${listOf(pending)}), which only their owner, ${owner}, can do. ${remedyAfterBackup(name)}`,
