@@ -1,6 +1,5 @@
 /** Fills a database with the code of any build. It is a process, because the entities of two builds would collide. */
 import "reflect-metadata";
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type * as Loader from "../src/domain/conference-import/conference-loader.service.js";
@@ -20,14 +19,11 @@ serve(async ({ root, location, files }: LoadOptions) => {
   const load = <Module>(path: string): Promise<Module> =>
     import(pathToFileURL(join(root, "dist", path)).href) as Promise<Module>;
   const app = await load<typeof App>("bench/rotunda-app.js");
-  // Builds up to 0.5.0 have all modules in src/domain/, and their loader takes no hooks.
-  const hasExtensions = existsSync(join(root, "dist/src/extensions"));
-  const folder = hasExtensions ? "extensions" : "domain";
-  const hooks = hasExtensions ? (await load<typeof Hooks>("src/server/hooks.js")).HOOKS : undefined;
-  const demo = await load<typeof Demo>(`src/${folder}/rehearsal/demo/demo-data.js`);
+  const { HOOKS } = await load<typeof Hooks>("src/server/hooks.js");
+  const demo = await load<typeof Demo>("src/extensions/rehearsal/demo/demo-data.js");
   const { ConferenceLoader } = await load<typeof Loader>("src/domain/conference-import/conference-loader.service.js");
   const infrastructure = await app.openBenchInfrastructure(location);
-  const loader = new ConferenceLoader(infrastructure.transactions, infrastructure.codes, hooks!);
+  const loader = new ConferenceLoader(infrastructure.transactions, infrastructure.codes, HOOKS);
   if (files.length === 0) await demo.loadDemo(loader, root);
   for (const file of files)
     await loader.load(await demo.readDemoFile(file), {

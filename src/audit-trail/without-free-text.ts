@@ -4,8 +4,8 @@ import { isUuid } from "../platform/kernel/ids.js";
 import type { Json } from "../platform/kernel/json.js";
 
 /**
- * Replaces the free texts of a payload by their salted hashes. During an upgrade, a newer server can write a kind that this
- * one does not know. Each of its texts is hashed then, except for ids.
+ * Replaces the free texts of a payload by their salted hashes. If no module lists the kind, each of its texts but ids is
+ * hashed, because nothing can be erased from the trail.
  */
 export function withoutFreeText(
   payload: { readonly [key: string]: Json },

@@ -1,7 +1,7 @@
 import { RequestError } from "../platform/graphql/errors.js";
 import { marksMatch, type TopicHead } from "./live-event.js";
 
-const FORM = /^(\d{1,9})\.(\d{1,15})\.(?:([0-9a-z]{1,7})\.)?([0-9a-f]{8})$/;
+const FORM = /^(\d{1,9})\.(\d{1,15})\.([0-9a-z]{1,7})\.([0-9a-f]{8})$/;
 
 /** Returns the part of a topic's id that its cursors contain. */
 export const tagOf = (topicId: string): string => topicId.replaceAll("-", "").slice(-8);
@@ -10,8 +10,8 @@ export const tagOf = (topicId: string): string => topicId.replaceAll("-", "").sl
 export interface ParsedCursor {
   readonly epoch: number;
   readonly seq: number;
-  /** The mark of the event with that `seq`; null in cursors from versions without marks. */
-  readonly mark: number | null;
+  /** The mark of the event with that `seq`. */
+  readonly mark: number;
   /** The last eight digits of the topic's id. */
   readonly tag: string;
 }
@@ -32,7 +32,7 @@ export function parseCursor(cursor: string): ParsedCursor | null {
   const match = FORM.exec(cursor.length <= 64 ? Buffer.from(cursor, "base64url").toString("latin1") : "");
   if (!match || Buffer.from(match[0]).toString("base64url") !== cursor) return null;
   const [, epoch, seq, mark, topicTag] = match;
-  return { epoch: Number(epoch), seq: Number(seq), mark: mark ? parseInt(mark, 36) : null, tag: topicTag! };
+  return { epoch: Number(epoch), seq: Number(seq), mark: parseInt(mark!, 36), tag: topicTag! };
 }
 
 /**
@@ -47,7 +47,7 @@ export function validateCursor(cursor: ParsedCursor | null, topic: TopicHead, st
       "after: this is not a cursor of this subscription. Send a liveCursor or the cursor of an event, unchanged.",
     );
   const { seq, mark } = cursor;
-  if (cursor.epoch !== topic.epoch || mark === null) throw epochChanged();
+  if (cursor.epoch !== topic.epoch) throw epochChanged();
   // This is also a security check: with a forged cursor from the future, a client could skip the end of its own access.
   if (seq > topic.head)
     throw new RequestError(

@@ -1,10 +1,7 @@
 import type { Json } from "../platform/kernel/json.js";
 import type { LiveEvent } from "./live-event.js";
 
-/**
- * What an event stores. Stored events and audit trails depend on the keys, so never rename one. Add no free text to a
- * released kind: during an upgrade, a server of the previous release would not hash it.
- */
+/** What an event stores. Stored events and audit trails depend on the keys, so never rename one. */
 export type Payload = { readonly [key: string]: Json | undefined };
 export type NoPayload = Record<never, never>;
 

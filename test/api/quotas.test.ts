@@ -126,7 +126,6 @@ describe("removing a text", () => {
       expect([name, (await client.mutate(name, input)).code]).toEqual([name, "NOT_FOUND"]);
     const kept = await server.sql("SELECT title FROM recommendation_version WHERE recommendation_id = $1", [id]);
     expect(kept).toEqual([{ title: "Unwanted" }]);
-    // What a node of 0.2.0 would do to take it up.
     const revival = server.sql("UPDATE recommendation SET state = 'PROPOSED' WHERE id = $1", [id]);
     await expect(revival).rejects.toThrow("recommendation_removed");
   });

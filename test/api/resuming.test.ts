@@ -177,12 +177,6 @@ describe("a subscription that resumes", () => {
     expect(eventsOf(rest).map(({ comment }) => comment.body)).toEqual(["b2", "c2", "d2"]);
     rest.stop();
   });
-
-  it("is rejected with EPOCH_CHANGED if its cursor comes from an older version, whose cursors had no marks", async () => {
-    const [epoch, , , tag] = partsOf(await cursorNow());
-    const old = Buffer.from(`${epoch}.1.${tag}`).toString("base64url");
-    expect(await errorAfter(old)).toEqual({ code: "EPOCH_CHANGED" });
-  });
 });
 
 /**

@@ -79,10 +79,8 @@ describe("a delegation that changes its region", () => {
     expect((await rowsOf(chair, agendaItemId))[0]).toEqual(["Water", 1, 2]);
   });
 
-  it("can answer again in its former region, and loses a second answer that release 0.5.0 has accepted", async () => {
-    const { chair, heads, agendaItemId, africa, first, second, idOf, move } = await afterMove();
-    const answer = [second.rankingId, idOf("KE"), second.topicIds.slice(0, 1)];
-    await server.sql("INSERT INTO ranking_answer (ranking_id, delegation_id, topic_ids) VALUES ($1, $2, $3)", answer);
+  it("can answer again in its former region", async () => {
+    const { chair, heads, agendaItemId, africa, first, second, move } = await afterMove();
     await change(chair, "closeRanking", { rankingId: second.rankingId });
     await move("KE", "AFRICA");
     expect(await name(heads.KE, { ...first, rankingId: await openRanking(chair, africa.breakoutId) })).toBe("OK");

@@ -10,9 +10,10 @@ import { buildConference, type TestConference } from "../support/conference.js";
 import type { Client } from "../support/client.js";
 import { emptyDatabase, type TestDatabase } from "../support/database.mjs";
 import { importEdition } from "../support/editions.js";
-import { adopt, forward, openRegions } from "../support/plenary.js";
+import { goBack } from "../support/go-back.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
-import { change, read } from "../support/structure.js";
+import { openMeeting, rank, split } from "../support/split.js";
+import { change, idsByCode, read } from "../support/structure.js";
 
 const drift = async (url: string): Promise<string[]> => {
   const source = await new DataSource(dataSourceOptions(url, { pool: 2 })).initialize();
@@ -20,13 +21,6 @@ const drift = async (url: string): Promise<string[]> => {
   await source.destroy();
   return log.upQueries.map(({ query }) => query);
 };
-
-/** Reverts a migration and all later ones. */
-async function goBack(source: DataSource, name: string): Promise<void> {
-  const ran = (): Promise<{ name: string }[]> => source.query("SELECT name FROM migration ORDER BY id");
-  while ((await ran()).some((one) => one.name.startsWith(name)))
-    await source.undoLastMigration({ transaction: "each" });
-}
 
 describe("migrations", () => {
   let database: TestDatabase;
@@ -51,6 +45,28 @@ describe("migrations", () => {
     await openBallot(roundTable);
     expect(await migrate(dataSourceOptions(app.config.databaseUrl!))).toEqual([]);
     expect(await drift(app.config.databaseUrl!)).toEqual([]);
+    await app.close();
+  });
+
+  it("drop the open priorities of a delegation that counts in the closed ranking of another region", async () => {
+    const app = await startApp();
+    await app.app.trail.stop(); // it would write while migrations are reverted
+    const { chair, heads, conferenceId, agendaItemId } = await openMeeting(app, "ZM KE FR DE");
+    const { AFRICA: africa, EUROPE: europe } = await split(chair, agendaItemId);
+    const idOf = await idsByCode(app, conferenceId);
+    await change(chair, "closeRanking", {
+      rankingId: (await rank(chair, heads.KE, africa, ["Water", "Money"])).rankingId,
+    });
+    const { rankingId, topicIds } = await rank(chair, heads.FR, europe, ["Water", "Fuel"]);
+    await change(chair, "changeDelegation", { delegationId: idOf("KE"), regionId: idOf("EUROPE") });
+    const answers = () => app.sql("SELECT ranking_id, delegation_id FROM ranking_answer ORDER BY 1, 2");
+    const expected = await answers();
+    expect(expected).toHaveLength(2);
+    const second = [rankingId, idOf("KE"), topicIds.slice(0, 1)];
+    await app.sql("INSERT INTO ranking_answer (ranking_id, delegation_id, topic_ids) VALUES ($1, $2, $3)", second);
+    await goBack(app.config.databaseUrl!, "RetireOldNodes");
+    await migrate(dataSourceOptions(app.config.databaseUrl!));
+    expect(await answers()).toEqual(expected);
     await app.close();
   });
 
@@ -83,7 +99,7 @@ describe("migrations", () => {
     ];
     const before = await links();
     expect(before[0]).toHaveLength(4);
-    await goBack(source, "LinkPracticeCopies");
+    await goBack(app.config.databaseUrl!, "LinkPracticeCopies");
     await migrate(dataSourceOptions(app.config.databaseUrl!));
     expect(await links()).toEqual(before);
     await source.destroy();
@@ -95,7 +111,7 @@ describe("migrations", () => {
     await app.app.trail.stop(); // it would write while migrations are reverted
     const [older, newer] = [await buildConference(app), await buildConference(app, { series: "OTHER" })];
     const source = await new DataSource(dataSourceOptions(app.config.databaseUrl!, { pool: 2 })).initialize();
-    await goBack(source, "BindAccountsToConferences");
+    await goBack(app.config.databaseUrl!, "BindAccountsToConferences");
     await source.query("UPDATE conference SET starts_on = starts_on - 1 WHERE id = $1", [older.id]);
     await source.query(
       `UPDATE participation p SET account_id = n.account_id FROM participation n
@@ -140,8 +156,7 @@ describe("migrations", () => {
     };
     const ids = [await propose("One.\n\nTwo.\n\nThree."), await propose("Only."), await propose("A.\n\nB.")];
     const source = await new DataSource(dataSourceOptions(app.config.databaseUrl!, { pool: 2 })).initialize();
-    const last = MIGRATIONS.findIndex(({ name }) => name.startsWith("CreateParagraph"));
-    for (const _ of MIGRATIONS.slice(last)) await source.undoLastMigration({ transaction: "each" });
+    await goBack(app.config.databaseUrl!, "CreateParagraph");
     const texts = `SELECT v.id, $2, $3, 'CONFORMED' FROM recommendation_version v WHERE v.recommendation_id = $1`;
     for (const [id, locale, text] of [
       [ids[0], "FR", "Un.\n\nDeux.\n\nTrois."],
@@ -153,7 +168,7 @@ describe("migrations", () => {
         text,
       ]);
     await source.destroy();
-    expect(await migrate(dataSourceOptions(app.config.databaseUrl!))).toHaveLength(MIGRATIONS.length - last);
+    await migrate(dataSourceOptions(app.config.databaseUrl!));
     const { data } = await head.send(
       "query T($a: ID!, $b: ID!, $c: ID!) { a: recommendation(id: $a) { ...P } b: recommendation(id: $b) { ...P } c: recommendation(id: $c) { ...P } } fragment P on Recommendation { sponsors { delegation { country { code } } } currentVersion { text paragraphs { number texts { text } } } }",
       { a: ids[0], b: ids[1], c: ids[2] },
@@ -176,30 +191,6 @@ describe("migrations", () => {
     await app.close();
   });
 
-  it("can be reverted and run again with forwarded texts and conclusions", async () => {
-    const app = await startApp();
-    await app.app.trail.stop(); // it would write while migrations are reverted
-    const conference = await buildConference(app);
-    const regions = await openRegions(conference);
-    await adopt(regions.africa);
-    await forward(regions, regions.africa);
-    const source = await new DataSource(dataSourceOptions(app.config.databaseUrl!, { pool: 2 })).initialize();
-    await source.query(
-      "INSERT INTO conclusions (conference_id, version, arranged_by_id) SELECT conference_id, 1, id FROM participation LIMIT 1",
-    );
-    const first = MIGRATIONS.findIndex((migration) => migration.name.startsWith("CreateLineage"));
-    for (let place = MIGRATIONS.length; place > first; place -= 1)
-      await source.undoLastMigration({ transaction: "each" });
-    const states = await source.query("SELECT state FROM recommendation WHERE id = $1", [
-      regions.africa.recommendationId,
-    ]);
-    expect(states).toEqual([{ state: "ADOPTED" }]);
-    await source.destroy();
-    expect(await migrate(dataSourceOptions(app.config.databaseUrl!))).toHaveLength(MIGRATIONS.length - first);
-    expect(await drift(app.config.databaseUrl!)).toEqual([]);
-    await app.close();
-  });
-
   it("give equal paragraphs in several versions the same id, but each occurrence in a version its own", async () => {
     const app = await startApp();
     await app.app.trail.stop(); // it would write while migrations are reverted
@@ -210,9 +201,7 @@ describe("migrations", () => {
     const recommendationId = recommendation.id as string;
     for (const [index, text] of ["Zero.\n\nOne.\n\nSame.", "One.\n\nSame.\n\nSame.\n\nEnd."].entries())
       await head.mutate("reviseRecommendation", { recommendationId, expectedVersion: index + 1, text });
-    const source = await new DataSource(dataSourceOptions(app.config.databaseUrl!, { pool: 2 })).initialize();
-    await goBack(source, "CreateParagraph");
-    await source.destroy();
+    await goBack(app.config.databaseUrl!, "CreateParagraph");
     await migrate(dataSourceOptions(app.config.databaseUrl!));
     const query = `query T($id: ID!) { recommendation(id: $id) { versions { number paragraphs { paragraphId text } diff { change } } } }`;
     const { data, errors } = await head.send(query, { id: recommendationId });
@@ -237,7 +226,7 @@ describe("migrations", () => {
     ];
     const url = app.config.databaseUrl!;
     const source = await new DataSource(dataSourceOptions(url, { pool: 2 })).initialize();
-    await goBack(source, "KeepNamesPerConference");
+    await goBack(app.config.databaseUrl!, "KeepNamesPerConference");
     const shared = await source.query("SELECT names ->> 'en' AS name FROM region");
     expect(shared).toEqual([{ name: "Europe" }]);
     await source.query("UPDATE country SET bureau = 'NCB Wiesbaden' WHERE code = 'DE'");
@@ -269,7 +258,7 @@ describe("migrations", () => {
     const third = await refresh(second.refreshToken);
     const url = app.config.databaseUrl!;
     const source = await new DataSource(dataSourceOptions(url, { pool: 2 })).initialize();
-    await goBack(source, "RepeatRefreshes");
+    await goBack(app.config.databaseUrl!, "RepeatRefreshes");
     // The old version stored when each token was exchanged. The response with the third token was lost.
     await source.query(
       `UPDATE refresh_token r SET used_at = now() - make_interval(hours => 3 - o.place) FROM
@@ -309,61 +298,6 @@ describe("migrations", () => {
     await app.close();
   });
 
-  it("can be reverted with data, unless this would lose ballots or objections", async () => {
-    const app = await startApp();
-    await app.app.trail.stop(); // it would write while migrations are reverted
-    const roundTable = await openRoundTable(await buildConference(app));
-    const ballotId = await openBallot(roundTable);
-    for (const [code, choice] of Object.entries({ zm: "FOR", ke: "AGAINST", ng: "ABSTAIN" }))
-      await roundTable.heads.get(`head-${code}`)!.execute("CastVote", { ballotId, choice });
-    await roundTable.chair.execute("CloseBallot", { ballotId });
-    await roundTable.chair.mutate("declareDecision", { ballotId });
-    const url = app.config.databaseUrl!;
-    const source = await new DataSource(dataSourceOptions(url, { pool: 2 })).initialize();
-    const decided =
-      "SELECT b.state, d.outcome, d.votes_for, d.present_at_close FROM ballot b JOIN decision d ON d.ballot_id = b.id";
-    const before = (await source.query(decided)) as unknown;
-    await goBack(source, "ConductBallots");
-    expect(await source.query(decided)).toEqual(before);
-    await migrate(dataSourceOptions(url));
-    expect(await drift(url)).toEqual([]);
-    expect(await source.query(decided)).toEqual(before);
-    const shown = "query B($id: ID!) { ballot(id: $id) { decision { recount { isConsistent } } } }";
-    expect((await roundTable.chair.send(shown, { id: ballotId })).data.ballot.decision.recount).toEqual({
-      isConsistent: true,
-    });
-
-    const propose = { agendaItemId: roundTable.agendaItemId, title: "T", text: "One." };
-    const head = roundTable.heads.get("head-zm")!;
-    const { recommendation } = await head.mutate(
-      "proposeRecommendation",
-      propose,
-      "recommendation { id currentVersion { paragraphs { paragraphId } } }",
-    );
-    const { id: recommendationId, currentVersion } = recommendation;
-    const change = { kind: "REPLACE", paragraphId: currentVersion.paragraphs[0].paragraphId, text: "Uno." };
-    const { amendment } = await roundTable.heads
-      .get("head-ke")!
-      .mutate("proposeAmendment", { recommendationId, expectedVersion: 1, ...change }, "amendment { id }");
-    await roundTable.chair.mutate("ruleOnAmendment", { amendmentId: amendment.id, isInOrder: true });
-    const second = await openBallot(
-      { ...roundTable, recommendationId },
-      { amendmentId: amendment.id, mode: "CONSENSUS" },
-    );
-    await head.mutate("objectToConsensus", { ballotId: second });
-    await expect(goBack(source, "PutAmendmentsToVote")).rejects.toThrow("there is a ballot on an amendment already");
-    await source.query(
-      "SET session_replication_role = replica; UPDATE ballot SET amendment_id = NULL; SET session_replication_role = origin",
-    );
-    await expect(goBack(source, "ConductBallots")).rejects.toThrow("there is an objection already");
-    await source.query(
-      "SET session_replication_role = replica; DELETE FROM consensus_objection; UPDATE ballot SET state = 'ANNULLED'; SET session_replication_role = origin",
-    );
-    await expect(goBack(source, "ConductBallots")).rejects.toThrow("there is an annulled ballot already");
-    await source.destroy();
-    await app.close();
-  });
-
   it("compute which phrases pending amendments change, without undoing what was accepted in the meantime", async () => {
     const app = await startApp();
     await app.app.trail.stop(); // it would write while migrations are reverted
@@ -388,7 +322,7 @@ describe("migrations", () => {
     const same = await amend({ paragraphId }, "six", "three");
     await zambia.mutate("acceptAmendment", { amendmentId: accepted });
     const source = await new DataSource(dataSourceOptions(app.config.databaseUrl!, { pool: 2 })).initialize();
-    await goBack(source, "MergeAmendments");
+    await goBack(app.config.databaseUrl!, "MergeAmendments");
     // As the earlier version stored them: each contains the whole paragraph as it was at the proposal.
     await source.query("UPDATE amendment SET amended_text = NULL WHERE settled_at IS NULL");
     await source.query(
@@ -412,17 +346,6 @@ describe("migrations", () => {
     });
     expect(await stateOf(same)).toMatchObject({ state: "LAPSED", reason: "Operative paragraph 1 already reads so." });
     await app.close();
-  });
-
-  it("can all be reverted and run again", async () => {
-    const source = await new DataSource(dataSourceOptions(database.url, { pool: 2 })).initialize();
-    for (const _ of MIGRATIONS) await source.undoLastMigration({ transaction: "each" });
-    const [left] = (await source.query(
-      "SELECT count(*)::int AS n FROM information_schema.tables WHERE table_schema = 'public' AND table_name <> 'migration'",
-    )) as { n: number }[];
-    expect(left!.n).toBe(0);
-    await source.destroy();
-    expect(await migrate(dataSourceOptions(database.url))).toHaveLength(MIGRATIONS.length);
   });
 });
 

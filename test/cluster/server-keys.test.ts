@@ -5,7 +5,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import pg from "pg";
 import { DataSource } from "typeorm";
-import { MIGRATIONS } from "../../migrations/index.js";
 import { dataSourceOptions } from "../../src/server/data-source.js";
 import { KeyBinding, WrongKeys } from "../../src/platform/auth/key-binding.js";
 import { loadKeys, makeKeys } from "../../src/platform/auth/keys.js";
@@ -14,6 +13,7 @@ import { makeMaster } from "../../src/platform/sealing/key-store.js";
 import { Client } from "../support/client.js";
 import { runCommand } from "../support/command.js";
 import { createTestDatabase, type TestDatabase } from "../support/database.mjs";
+import { goBack } from "../support/go-back.js";
 import { freePort, type ServerProcess, spawnServer, startServer } from "../support/server-process.js";
 
 const FILES = ["pepper", "signing-key.pem", "sealing-key"];
@@ -209,10 +209,7 @@ describe("a database from before fingerprints were stored", () => {
       database.url,
       "UPDATE amendment a SET submitted_by_id = d.participation_id FROM delegate d WHERE d.delegation_id = a.proposed_by_id",
     );
-    const source = await new DataSource(dataSourceOptions(database.url, { pool: 2 })).initialize();
-    const first = MIGRATIONS.findIndex(({ name }) => name.startsWith("BindKeys"));
-    for (const _ of MIGRATIONS.slice(first)) await source.undoLastMigration({ transaction: "each" });
-    await source.destroy();
+    await goBack(database.url, "BindKeys");
     const otherKeys = newKeys("old-other");
     expect(await refusedStart({ ...environment, KEY_DIR: otherKeys })).toContain("The file sealing-key is not the one");
     const server = await start(environment);

@@ -81,7 +81,7 @@ describe("the declarations of events", () => {
   });
 });
 
-it("hashes every text but ids in an event that a newer server has written", () => {
+it("hashes every text but ids in an event that no module lists", () => {
   const noteId = "018f0000-0000-7000-8000-000000000001";
   expect(withoutFreeText({ noteId, count: 2, remark: "Out of order" }, undefined)).toEqual({
     noteId,

@@ -354,7 +354,7 @@ describe("a log that was restored to an earlier state", () => {
     expect(pastsSeenBy(again)).toEqual(["second"]);
   });
 
-  it("is not assumed if an older version of the server writes events without marks", async () => {
+  it("is not assumed for stored events without marks", async () => {
     const topicId = await log.openTopic();
     const writeWithoutMark = (): Promise<unknown> =>
       log.sql(

@@ -469,8 +469,8 @@ describe("npm run recount", () => {
     await other.connect();
     await other.query("SET session_replication_role = replica"); // Rules and texts are not needed.
     await other.query(`WITH s AS (INSERT INTO series VALUES (gen_random_uuid(), 'BOTH', 'Series') RETURNING id)
-      INSERT INTO conference (id, series_id, number, title, city, starts_on, ends_on, time_zone, working_languages, state, rule_set_id)
-      SELECT gen_random_uuid(), s.id, n, 'Title ' || n, 'Lyon', now(), now(), 'Europe/Paris', '{en}', 'PLANNED', s.id
+      INSERT INTO conference (id, series_id, number, title, city, starts_on, ends_on, time_zone, working_languages, state, rule_set_id, series_title)
+      SELECT gen_random_uuid(), s.id, n, 'Title ' || n, 'Lyon', now(), now(), 'Europe/Paris', '{en}', 'PLANNED', s.id, 'Series'
       FROM s, generate_series(1, 2) n`);
     await other.end();
     const { code, out } = await runCommand({ databaseUrl: database.url, keyDir: server.keyDir }, "recount", []);

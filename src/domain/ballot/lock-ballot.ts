@@ -65,9 +65,7 @@ export async function lockBallot(tx: EntityManager, ballotId: string): Promise<B
   return lockBallotRow(tx, seen);
 }
 
-async function lockBallotRow(tx: EntityManager, { id, recommendationId, motionId }: Ballot): Promise<Ballot> {
-  // Without this, a trigger refuses to change the state. It stops nodes of releases that know no motions.
-  if (motionId !== null) await tx.query("SET LOCAL rotunda.knows_motions = 'on'");
+async function lockBallotRow(tx: EntityManager, { id, recommendationId }: Ballot): Promise<Ballot> {
   const lock = { mode: "pessimistic_write" } as const;
   await tx.findOneOrFail(Recommendation, { where: { id: recommendationId }, lock });
   return tx.findOneOrFail(Ballot, { where: { id }, lock });

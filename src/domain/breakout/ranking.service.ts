@@ -17,7 +17,6 @@ import { announceAfterResult } from "./announce-counted.js";
 import type { Breakout } from "./breakout.entity.js";
 import { RankingAnsweredEvent, RankingClosedEvent, RankingOpenedEvent } from "./breakout.events.js";
 import { expectedCounts, latestRankingOf, rankingById, topicsWithRemoved } from "./breakout.loaders.js";
-import { countedElsewhere } from "./counted-elsewhere.js";
 import { enterPriorities } from "./enter-priorities.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { chooseIdeas, makeTopics } from "./ideas-as-topics.js";
@@ -110,9 +109,6 @@ export async function closeOpenRanking(tx: Transaction, breakout: Breakout): Pro
   const ranking = await findIn(tx, latestRankingOf, breakout.id);
   if (!ranking || ranking.result) return;
   const { id } = ranking;
-  // A node of release 0.5.0 accepts their answers.
-  const countedIds = (await findIn(tx, countedElsewhere, id))!;
-  if (countedIds.length > 0) await withdrawOpenPriorities(tx, breakout.roundTableId, countedIds, id);
   const answers = await tx.findBy(RankingAnswer, { rankingId: id });
   const result = rankTopics(
     (await findIn(tx, topicsWithRemoved, breakout.id))!,
@@ -157,22 +153,20 @@ export async function removePriority(
   });
 }
 
-/** Deletes the answers of delegations to the open rankings of a round table, which must be locked for writing, or to one whose breakout is locked. */
+/** Deletes the answers of delegations to the open rankings of a round table, which must be locked for writing. */
 export async function withdrawOpenPriorities(
   tx: Transaction,
   roundTableId: string,
   delegationIds: readonly string[],
-  onlyRankingId: string | null = null,
 ): Promise<void> {
   const deleted: { rankingId: string; delegationId: string; breakoutId: string; agendaItemId: string }[] =
     await tx.query(
       `WITH deleted AS (
        DELETE FROM ranking_answer a USING ranking r JOIN breakout b ON b.id = r.breakout_id
        WHERE a.delegation_id = ANY($2) AND r.id = a.ranking_id AND r.round_table_id = $1 AND r.result IS NULL
-         AND r.id = coalesce($3, r.id)
        RETURNING r.id AS "rankingId", a.delegation_id AS "delegationId", b.id AS "breakoutId", b.agenda_item_id AS "agendaItemId")
      SELECT * FROM deleted ORDER BY 1, 2`,
-      [roundTableId, delegationIds, onlyRankingId],
+      [roundTableId, delegationIds],
     );
   for (const [rankingId, answers] of Map.groupBy(deleted, (answer) => answer.rankingId))
     await replaceEntries(

@@ -133,7 +133,7 @@ export class CommentService {
       await notifyDelegations(tx, hasNewWords ? comment.supporterIds : [], admission.participationId, {
         kind: NoticeKind.COMMENT_EDITED,
         roundTableId: roundTable.id,
-        editedCommentId: id,
+        commentId: id,
       });
       tx.publish(CommentEditedEvent, roundTable.id, aboutComment(comment));
       return tx.findOneByOrFail(Comment, { id });

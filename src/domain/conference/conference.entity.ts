@@ -40,9 +40,9 @@ export class Conference {
   @Column({ type: "uuid" })
   seriesId!: string;
 
-  /** The title of the series at this edition; null if a server of an earlier release imported it during an upgrade. */
-  @Column({ type: "text", nullable: true })
-  seriesTitle!: string | null;
+  @Field(() => String, { description: "The title that the series has at this edition." })
+  @Column({ type: "text" })
+  seriesTitle!: string;
 
   @Field(() => Int, { description: "Number of the edition within its series, for example 15." })
   @Column({ type: "integer" })

@@ -83,12 +83,6 @@ export class ConferenceResolver {
   }
 
   @shareable
-  @FieldResolver(() => String, { description: "The title that the series has at this edition." })
-  async seriesTitle(@Root() conference: Conference, @Ctx() context: Context): Promise<string> {
-    return conference.seriesTitle ?? (await context.load(seriesById, conference.seriesId))!.title;
-  }
-
-  @shareable
   @FieldResolver(() => RuleSet, { description: "The rules of procedure of the conference." })
   async ruleSet(@Root() conference: Conference, @Ctx() context: Context): Promise<RuleSet> {
     return (await context.load(ruleSetById, conference.ruleSetId))!;

@@ -53,9 +53,8 @@ export class CorrigendumProposal {
   @Column({ type: "timestamptz", default: () => "clock_timestamp()" })
   proposedAt!: Date;
 
-  /** Null if a server of an earlier release has written the row during an upgrade. */
-  @Column({ type: "text", nullable: true })
-  hash!: string | null;
+  @Column({ type: "text" })
+  hash!: string;
 }
 
 /** What became of a proposal. Rows never change. */

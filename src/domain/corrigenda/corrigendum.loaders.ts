@@ -34,7 +34,7 @@ async function selectBy(reader: Reader, column: string, ids: readonly string[]):
       c.proposed_at AS "proposedAt", CASE o.state WHEN 'ISSUED' THEN o.settled_at END AS "issuedAt", r.id AS "recommendationId",
       r.round_table_id AS "roundTableId", v.id AS "versionId", c.changes, c.origin_id AS "originId", c.proposed_by_id AS "proposedById",
       c.proposed_as AS "proposedAs", o.settled_by_id AS "settledById", o.is_left_behind IS TRUE AS "isLeftBehind",
-      (${IS_IN_FORCE}) IS TRUE AS "isInForce", coalesce(c.hash = ${CORRIGENDUM_HASH}, true) AS "isIntact"
+      (${IS_IN_FORCE}) IS TRUE AS "isInForce", c.hash = ${CORRIGENDUM_HASH} AS "isIntact"
     FROM ${TABLES} WHERE c.${column} = ${anyOf("$1")} ORDER BY o.number, c.proposed_at`;
   const rows = await reader.read((tx) => queryPrepared<Corrigendum>(tx, `corrigenda by ${column}`, sql, [ids]));
   return rows.map((row) => Object.assign(new Corrigendum(), row));

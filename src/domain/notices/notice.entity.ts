@@ -93,7 +93,11 @@ registerEnumType(NoticeKind, {
 @Entity("notice")
 @Index("notice_of_person", ["participationId", "kind", "createdAt"])
 @Index("notice_unread", ["participationId", "id"], { where: "NOT is_read" })
-@Index("notice_once_per_comment", ["commentId", "participationId"], { unique: true, where: "comment_id IS NOT NULL" })
+@Index("notice_once_per_comment", ["commentId", "participationId"], {
+  unique: true,
+  where: "comment_id IS NOT NULL AND kind <> 'COMMENT_EDITED'",
+})
+@Index("notice_of_comment", ["commentId"], { where: "comment_id IS NOT NULL" })
 @Index("notice_of_request", ["bilateralRequestId"], { where: "bilateral_request_id IS NOT NULL" })
 @Index("notice_of_announcement", ["announcementId"], { where: "announcement_id IS NOT NULL" })
 export class Notice {
@@ -119,12 +123,6 @@ export class Notice {
   @ForeignKey(() => Comment)
   @Column({ type: "uuid", nullable: true })
   commentId!: string | null;
-
-  /** Apart from `commentId`, so that nodes of 0.3.0, which do not know its kind, do not list the notice. */
-  @Index()
-  @ForeignKey(() => Comment)
-  @Column({ type: "uuid", nullable: true })
-  editedCommentId!: string | null;
 
   @Index()
   @ForeignKey(() => Breakout)

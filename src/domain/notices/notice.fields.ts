@@ -76,8 +76,7 @@ export class NoticeResolver {
     nullable: true,
     description: "For MENTION, REPLY and COMMENT_EDITED; otherwise null.",
   })
-  comment(@Root() { commentId, editedCommentId }: Notice, @Ctx() context: Context): Promise<Comment | null> | null {
-    const id = commentId ?? editedCommentId;
+  comment(@Root() { commentId: id }: Notice, @Ctx() context: Context): Promise<Comment | null> | null {
     return id === null ? null : context.load(commentById, id);
   }
 

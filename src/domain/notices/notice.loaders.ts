@@ -44,7 +44,7 @@ const LISTED = forEachKey(
             SELECT count(*)::int FROM sitting WHERE id = ANY(item.sitting_ids) AND round_table_id = ANY(rights.admitted)) END AS sittings,
           (SELECT json_build_object('id', id, 'name', display_name) FROM participation
            WHERE id = (SELECT author_id FROM comment WHERE id = item.comment_id)) AS author,
-          coalesce(item.comment_id, item.edited_comment_id, item.idea_id) AS "quotedId"
+          coalesce(item.comment_id, item.idea_id) AS "quotedId"
    FROM ${VISIBLE_NOTICES} AND me.account_id = k.account_id ORDER BY item.created_at DESC, item.id DESC`,
 );
 

@@ -42,10 +42,10 @@ export const VISIBLE_NOTICES = `${PEOPLE}
         SELECT (item.kind <> 'ANNULMENT_PROPOSED' OR t.state NOT IN ('CLOSED', 'CANCELLED'))
           AND (SELECT kind FROM trail_entry WHERE scope_id = t.conference_id ORDER BY number DESC LIMIT 1) IS DISTINCT FROM 'TRAIL_CLOSED'
         FROM round_table t WHERE t.id = item.round_table_id)
-      WHEN coalesce(item.comment_id, item.edited_comment_id) IS NOT NULL THEN (
+      WHEN item.comment_id IS NOT NULL THEN (
         SELECT c.withdrawn_at IS NULL AND r.removed_at IS NULL AND ${readsComment("c.round_table_id", "c.audience")}
         FROM comment c JOIN recommendation r ON r.id = c.recommendation_id
-        WHERE c.id = coalesce(item.comment_id, item.edited_comment_id))
+        WHERE c.id = item.comment_id)
       WHEN item.idea_id IS NOT NULL THEN (SELECT i.withdrawn_at IS NULL FROM idea i WHERE i.id = item.idea_id)
       WHEN coalesce(item.breakout_id, item.ballot_id, item.spoken_entry_id) IS NOT NULL THEN true
       WHEN item.amendment_id IS NOT NULL THEN (

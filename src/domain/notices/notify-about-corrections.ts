@@ -5,7 +5,7 @@ import { addNotices, findPeople, membersOf } from "./write-notices.js";
 
 export type Correction = Pick<Notice, "roundTableId"> &
   (
-    | { readonly kind: NoticeKind.COMMENT_EDITED; readonly editedCommentId: string }
+    | { readonly kind: NoticeKind.COMMENT_EDITED; readonly commentId: string }
     | { readonly kind: NoticeKind.IDEA_EDITED; readonly breakoutId: string; readonly ideaId: string }
     | { readonly kind: NoticeKind.PRIORITY_REMOVED; readonly breakoutId: string }
     | { readonly kind: NoticeKind.CHANGED_BY_STAFF; readonly amendmentId: string }
@@ -82,7 +82,7 @@ async function deleteNotices(
 }
 
 function subjectOf(correction: Correction): [column: string, id: string] {
-  if ("editedCommentId" in correction) return ["edited_comment_id", correction.editedCommentId];
+  if ("commentId" in correction) return ["comment_id", correction.commentId];
   if ("ideaId" in correction) return ["idea_id", correction.ideaId];
   if ("breakoutId" in correction) return ["breakout_id", correction.breakoutId];
   if ("amendmentId" in correction) return ["amendment_id", correction.amendmentId];

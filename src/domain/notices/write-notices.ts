@@ -30,7 +30,6 @@ export type NewNotice = Written<
   | "announcementId"
   | "sittingIds"
   | "recommendationId"
-  | "editedCommentId"
   | "breakoutId"
   | "ideaId"
   | "ballotId"
@@ -57,11 +56,11 @@ export async function insertNotices(tx: EntityManager, notices: readonly NewNoti
   // The time of the statement is later than all waiting for locks, so the order is close to that of the commits.
   await tx.query(
     `INSERT INTO notice (id, participation_id, kind, round_table_id, delegation_id, comment_id, amendment_id, bilateral_request_id,
-                         announcement_id, sitting_ids, recommendation_id, edited_comment_id, breakout_id, idea_id, ballot_id, proposal_id,
+                         announcement_id, sitting_ids, recommendation_id, breakout_id, idea_id, ballot_id, proposal_id,
                          spoken_entry_id, created_at)
      SELECT *, statement_timestamp() FROM json_to_recordset($1) AS n(id uuid, "participationId" uuid, kind text, "roundTableId" uuid,
        "delegationId" uuid, "commentId" uuid, "amendmentId" uuid, "bilateralRequestId" uuid, "announcementId" uuid, "sittingIds" uuid[],
-       "recommendationId" uuid, "editedCommentId" uuid, "breakoutId" uuid, "ideaId" uuid, "ballotId" uuid, "proposalId" uuid,
+       "recommendationId" uuid, "breakoutId" uuid, "ideaId" uuid, "ballotId" uuid, "proposalId" uuid,
        "spokenEntryId" uuid)
      ON CONFLICT DO NOTHING`,
     [JSON.stringify(notices.map((notice) => ({ ...notice, id: uuidv7() })))],

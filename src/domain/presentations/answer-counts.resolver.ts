@@ -11,7 +11,7 @@ import { Poll, PollState } from "./poll.entity.js";
 import type { Presentation } from "./presentation.entity.js";
 import { pollsOf, presentationById } from "./presentation.loaders.js";
 
-/** The counts do not travel as events of the round table, because a node of 0.2.0 could not send these to its subscribers. */
+/** The counts are no events of the round table, so only those who show a poll receive them. */
 @Resolver()
 export class AnswerCountsResolver {
   @guard(signedInOrCohort)

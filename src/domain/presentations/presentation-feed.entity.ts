@@ -6,10 +6,7 @@ export class PresentationFeed {
   @PrimaryColumn({ type: "uuid" })
   presentationId!: string;
 
-  /**
-   * The topic for the people who may run the polls. Its id is random and must stay unknown to clients, because
-   * on a node of 0.2.0, `ballotTally` opens any topic below a round table to all who are admitted.
-   */
+  /** The topic for the people who may run the polls. */
   @Column({ type: "uuid" })
   presenterTopicId!: string;
 

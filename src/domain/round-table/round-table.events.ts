@@ -160,7 +160,7 @@ export class QuorumReachedEvent extends QuorumEvent {}
 @roundTableEvent("QUORUM_LOST", actorForNobody, "The quorum is lost. The round table cannot decide.")
 export class QuorumLostEvent extends QuorumEvent {}
 
-// The stored name is that of release 0.0.1.
+// Stored events and audit trails have this name.
 @roundTableEvent(
   "ROLL_CALLED",
   actorForEveryone,

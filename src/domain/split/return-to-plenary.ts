@@ -32,7 +32,7 @@ export async function returnToPlenary(change: StructureChange, input: ReturnToPl
   const regions = roundTables.filter(({ splitItemId, regionId }) => splitItemId !== null && regionId !== null);
   const regionIds = regions.map(({ id }) => id);
   await requireBallotsDeclared(tx, regionIds);
-  // Release 0.4.0 knows no splits, and can have resumed or closed the plenary.
+  // In stored data, the plenary can have been resumed or closed during its split.
   const hasPriorities = !isOver(plenary) && (await bringWork(change, regions, plenary, item, input));
   if (!isOver(plenary)) await bringPeople(tx, regions, plenary);
   for (const region of regions) if (!isOver(region)) await endMeeting(tx, region, hooks);

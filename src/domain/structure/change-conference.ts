@@ -114,8 +114,7 @@ async function changeSeriesTitle(
   requested: string | null | undefined,
   conferenceTitle: string,
 ): Promise<boolean> {
-  const { id, seriesId, number } = conference;
-  const before = conference.seriesTitle ?? (await tx.findOneByOrFail(Series, { id: seriesId })).title;
+  const { id, seriesId, number, seriesTitle: before } = conference;
   const others = await tx.findBy(Conference, { seriesId, id: Not(id) });
   const usual = before === conference.title && others.length === 0 ? conferenceTitle : before;
   const title = requested == null ? usual : requireLine("seriesTitle", requested, LENGTHS.title);

@@ -38,6 +38,6 @@ export const LIVE_QUERY_INTERVALS = {
   liveQueryPause: 200,
   /** The share of this time can be used at once, so only lasting load makes reads wait. */
   liveQueryBurst: 4_000,
-  /** Executes everything again, for changes without an event: by the clock, by hand, or by a node of an earlier release. */
+  /** Executes everything again, for changes without an event: by the clock or by hand. */
   liveQueryRefresh: 30_000,
 };

@@ -42,7 +42,7 @@ export class BureauAnswer {
   @Column({ type: "timestamptz", nullable: true })
   submittedAt!: Date | null;
 
-  /** Read it with `isReopened()`. */
+  /** Null unless the answer was submitted and reopened. Only then do its parts have drafts. */
   @Column({ type: "timestamptz", nullable: true })
   reopenedAt!: Date | null;
 }

@@ -42,7 +42,7 @@ export class BureauAnswerResolver {
     const { conferenceId } = (await context.load(load.consultationById, answer.consultationId))!;
     if ((await delegateOf(context, conferenceId))?.delegationId !== answer.delegationId) return null;
     const parts = await context.load(load.partsOf, answer.id);
-    return parts.some((part) => !isEqual(part, newestValue(answer, part)));
+    return parts.some((part) => !isEqual(part, newestValue(part)));
   }
 
   @FieldResolver(() => [AnswerPart], {

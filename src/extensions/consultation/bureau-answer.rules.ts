@@ -1,16 +1,13 @@
 import type { AnswerPart, AnswerValue, BureauAnswer } from "./bureau-answer.entity.js";
 
-/**
- * Whether the bureau works on a new version of an answer that counts. The times are compared because a node of an earlier release
- * submits and reopens without knowing `reopenedAt`.
- */
-export function isReopened({ submittedAt, reopenedAt }: BureauAnswer): boolean {
-  return submittedAt !== null && reopenedAt !== null && reopenedAt >= submittedAt;
+/** Whether the bureau works on a new version of an answer that counts. */
+export function isReopened({ reopenedAt }: BureauAnswer): boolean {
+  return reopenedAt !== null;
 }
 
 /** Returns what the delegation has written last. */
-export function newestValue(answer: BureauAnswer, part: AnswerPart): AnswerValue {
-  return (isReopened(answer) && part.draft) || part;
+export function newestValue(part: AnswerPart): AnswerValue {
+  return part.draft ?? part;
 }
 
 export const isEmpty = ({ text, choices }: AnswerValue): boolean => text === "" && choices.length === 0;

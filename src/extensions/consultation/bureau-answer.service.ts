@@ -33,7 +33,7 @@ export class BureauAnswerService {
       const question = await tx.findOneBy(ConsultationQuestion, { consultationId, number: questionNumber });
       const value = requireValue(question ?? refuse(new NotFound()), input);
       const part = await tx.findOneBy(AnswerPart, { answerId, questionNumber });
-      if (part && isEqual(newestValue(answer, part), value)) return consultation;
+      if (part && isEqual(newestValue(part), value)) return consultation;
       const version = part?.version ?? 0;
       // With the part in `objects`, the client can show the text of the colleague.
       if (version !== expectedVersion) refuse(new StaleVersion(version), part ? [part] : []);
@@ -61,10 +61,10 @@ export class BureauAnswerService {
       if (!isDraft(answer)) return consultation;
       if (answer.version !== expectedVersion) refuse(new StaleVersion(answer.version));
       const parts = await tx.findBy(AnswerPart, { answerId: answer.id });
-      if (parts.every((part) => isEmpty(newestValue(answer, part))))
+      if (parts.every((part) => isEmpty(newestValue(part))))
         refuseState("ANSWER_EMPTY", "DRAFT", "The answer is empty. Answer at least one question.");
       for (const part of parts.filter(({ draft }) => draft !== null)) {
-        const { text, choices } = newestValue(answer, part);
+        const { text, choices } = newestValue(part);
         await tx.update(AnswerPart, { id: part.id }, { text, choices, draft: null });
       }
       await tx.query("UPDATE bureau_answer SET submitted_at = clock_timestamp(), reopened_at = NULL WHERE id = $1", [
@@ -80,11 +80,7 @@ export class BureauAnswerService {
       const { answer, own, consultation } = await lockAnswer(tx, viewer, consultationId);
       requireMaySubmit(own);
       if (isDraft(answer)) return consultation;
-      // A node of an earlier release submits without removing the drafts.
-      await tx.update(AnswerPart, { answerId: answer.id }, { draft: null });
-      await tx.query("UPDATE bureau_answer SET reopened_at = greatest(clock_timestamp(), submitted_at) WHERE id = $1", [
-        answer.id,
-      ]);
+      await tx.query("UPDATE bureau_answer SET reopened_at = clock_timestamp() WHERE id = $1", [answer.id]);
       return consultation;
     });
   }

@@ -16,7 +16,7 @@ export interface Change {
   readonly description: string;
 }
 
-export const ROUND_TABLE_CHANGES: readonly Change[] = [
+const ROUND_TABLE_CHANGES: readonly Change[] = [
   change(texts.RecommendationProposedEvent, ["recommendationId"], "A text was proposed."),
   change(texts.RecommendationRevisedEvent, ["recommendationId"], "A text has a new version, also by an amendment."),
   change(texts.RecommendationWithdrawnEvent, ["recommendationId"], "A text was withdrawn."),

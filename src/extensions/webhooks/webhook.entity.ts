@@ -30,33 +30,17 @@ export class Webhook {
   @Column({ type: "text" })
   url!: string;
 
-  /** The chosen types that are not in `CHANGES`. */
-  @Column({ name: "event_types", type: "text", array: true })
-  proceedingTypes!: WebhookEventType[];
-
-  /**
-   * The chosen types that are in `CHANGES`. They have their own column and positions, which a node of 0.4.0 does not know: it
-   * would send them without their ids, or skip them.
-   */
-  @Column({ type: "text", array: true, default: "{}" })
-  changeTypes!: WebhookEventType[];
-
   @Field(() => [WebhookEventType], { description: "The events that are sent." })
-  get eventTypes(): WebhookEventType[] {
-    return [...this.proceedingTypes, ...this.changeTypes];
-  }
+  @Column({ type: "text", array: true })
+  eventTypes!: WebhookEventType[];
 
   @Field(() => Date, { description: "When the webhook was created. Earlier events are not sent." })
   @Column({ type: "timestamptz", default: () => "clock_timestamp()" })
   createdAt!: Date;
 
-  /** The `seq` up to which the event log was read for `proceedingTypes`, by the id of the round table. */
+  /** The `seq` up to which the event log was read, by the id of the round table or the conference. */
   @Column({ type: "jsonb" })
   positions!: Record<string, number>;
-
-  /** The same for `changeTypes`, also by the id of the conference. Unused if there are none. */
-  @Column({ type: "jsonb", default: {} })
-  changePositions!: Record<string, number>;
 
   /** The number of the newest delivery. */
   @Column({ type: "integer", default: 0 })

@@ -14,7 +14,6 @@ import { Participation } from "../../domain/conference/participation.entity.js";
 import { claimIdempotencyKey } from "../../domain/identity/idempotency.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../../domain/refusals.js";
-import { CHANGES } from "./changes.js";
 import type { Destinations } from "./destinations.js";
 import { newestPositions } from "./queue-deliveries.js";
 import { secretOf } from "./signature.js";
@@ -53,11 +52,9 @@ export class WebhookService {
           id,
           conferenceId,
           url,
-          proceedingTypes: values.eventTypes.filter((type) => !CHANGES.has(type)),
-          changeTypes: values.eventTypes.filter((type) => CHANGES.has(type)),
+          eventTypes: values.eventTypes,
           creatorId: viewer.accountId,
           positions,
-          changePositions: positions,
         });
         await record(tx, WebhookCreatedEvent, { id, ...values });
       }

@@ -26,7 +26,7 @@ afterAll(() => owner?.end());
 const issue = (condition: string): string => `
   INSERT INTO corrigendum_outcome SELECT id, recommendation_id, 'ISSUED', 2, false, proposed_by_id FROM corrigendum WHERE ${condition}`;
 const ADD = `INSERT INTO corrigendum SELECT gen_random_uuid(), recommendation_id, version_id, locale, 'Forged', changes, NULL,
-  proposed_by_id, proposed_as FROM corrigendum WHERE locale = 'EN'`;
+  proposed_by_id, proposed_as, now(), hash FROM corrigendum WHERE locale = 'EN'`;
 const CHANGE = `UPDATE corrigendum SET changes = jsonb_set(changes, '{0,after}', '"Autre,"') WHERE locale = 'FR'`;
 
 it.each([
