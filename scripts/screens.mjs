@@ -1,8 +1,8 @@
 /**
  * Takes pictures in Chromium.
  * - `npm run screens -- DIR`: every screen of the web app, from a running server with fresh demo data.
- * - `npm run pictures` and `npm run pictures:readme`: those in docs/pictures/, from a server of their own.
- *   `npm run pictures -- --organiser` takes only those of the organiser's guide.
+ * - `npm run screens -- --docs` and `npm run screens -- --readme`: those in docs/pictures/, from a server of their own.
+ *   `--docs --organiser` takes only those of the organiser's guide.
  */
 import { parseArgs } from "node:util";
 import { chromium } from "playwright-core";
