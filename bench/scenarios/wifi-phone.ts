@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { EventEmitter, once } from "node:events";
 import { decodeJwt } from "jose";
-import { WebSocket } from "ws";
 import type { Sink, Subscribe } from "../../clients/sdk/live.js";
 import { Session } from "../../clients/sdk/session.js";
 import { SessionTokens, type Tokens } from "../../clients/sdk/session-tokens.js";
@@ -41,7 +40,7 @@ export class Phone {
     this.tokens = new SessionTokens({ url, key: randomUUID(), fetch: this.fetch });
     this.tokens.store(tokens);
     const ping = { every: 5_000, answerWithin: 5_000 };
-    this.session = new Session(url, this.tokens, { url, webSocketImpl: WebSocket, ping });
+    this.session = new Session(url, this.tokens, { url, ping });
     this.session.sockets.on("closed", (event) => {
       const { code } = event as { code: number };
       if (REFUSING_CODES.includes(code)) this.refusals.push(`A socket was closed with ${code}.`);

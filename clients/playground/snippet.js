@@ -20,13 +20,11 @@ function asCurl(payload) {
 }
 
 function asSubscription(payload) {
-  return `// npm install graphql graphql-ws ws; save as live.mjs; ROTUNDA_TOKEN=… node live.mjs
+  return `// npm install graphql graphql-ws; save as live.mjs; ROTUNDA_TOKEN=… node live.mjs
 import { createClient } from "graphql-ws";
-import WebSocket from "ws";
 
 const client = createClient({
   url: "${location.origin.replace(/^http/, "ws")}${location.pathname}",
-  webSocketImpl: WebSocket,
   connectionParams: { authorization: \`Bearer \${process.env.ROTUNDA_TOKEN}\` },
 });
 for await (const event of client.iterate(${JSON.stringify(payload)})) console.log(JSON.stringify(event));

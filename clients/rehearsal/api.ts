@@ -1,4 +1,3 @@
-import { WebSocket } from "ws";
 import { type Session, signIn } from "../sdk/session.js";
 import { Stopped } from "./pace.js";
 import type { Statistics } from "./statistics.js";
@@ -30,7 +29,7 @@ export class Api {
   async signIn(accessCode: string): Promise<Session> {
     const backoff = { from: 400, to: 2_000 };
     const { url, fetch } = this;
-    const session = await signIn({ url, accessCode, fetch, attempts: 4, backoff, webSocketImpl: WebSocket });
+    const session = await signIn({ url, accessCode, fetch, attempts: 4, backoff });
     this.sessions.push(session);
     return session;
   }

@@ -1,6 +1,5 @@
-import { ApolloClient, ApolloLink, CombinedGraphQLErrors, HttpLink, InMemoryCache } from "@apollo/client";
+import { ApolloClient, ApolloLink, HttpLink, InMemoryCache } from "@apollo/client";
 import { GraphQLWsLink } from "@apollo/client/link/subscriptions";
-import type { Client } from "graphql-ws";
 import { withPatches } from "./graphql-ws.js";
 import { possibleTypes, typePolicies } from "./schema-types.js";
 import type { Session } from "./session.js";
@@ -16,19 +15,7 @@ export function createApolloClient(session: Session): ApolloClient {
 export function apolloLink(session: Session): ApolloLink {
   return ApolloLink.split(
     ({ operationType }) => String(operationType) === "subscription",
-    new GraphQLWsLink(withApolloErrors(withPatches(session.sockets))),
+    new GraphQLWsLink(withPatches(session.sockets)),
     new HttpLink({ uri: session.url, fetch: session.fetch }),
   );
-}
-
-/** `GraphQLWsLink` converts a list of errors too, but reads the global `WebSocket` first, which Node.js 20 does not have. */
-function withApolloErrors(sockets: Client): Client {
-  return {
-    ...sockets,
-    subscribe: (payload, sink) =>
-      sockets.subscribe(payload, {
-        ...sink,
-        error: (error) => sink.error(Array.isArray(error) ? new CombinedGraphQLErrors({ errors: error }) : error),
-      }),
-  };
 }

@@ -32,15 +32,15 @@ interface Socket extends Channel {
   onclose: ((event: Closed) => void) | null;
 }
 
-/** Opens a WebSocket and sends `first`. If there are no WebSockets here, the channel closes with code 1006. */
+/** Opens a WebSocket and sends `first`. If that is forbidden, the channel closes with code 1006. */
 export function openWebSocket(settings: ChannelSettings, first: string, receiver: Receiver): Channel {
-  const { url, transport, webSocketImpl = (globalThis as { WebSocket?: unknown }).WebSocket } = settings;
+  const { url, transport, webSocketImpl = globalThis.WebSocket } = settings;
   let socket: Socket | undefined;
   try {
     const WebSocket = webSocketImpl as new (url: string, protocol: string) => Socket;
     if (transport !== "sse") socket = new WebSocket(url, "graphql-transport-ws");
   } catch {
-    // There is no such class, or a policy of the browser forbids it.
+    // A policy of the browser forbids it.
   }
   if (socket) {
     socket.onopen = () => socket.send(first);

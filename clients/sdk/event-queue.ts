@@ -107,7 +107,7 @@ export class EventQueue implements Sink {
   private isNext({ cursor, previous }: Position): boolean {
     if (this.recent.has(cursor)) return false;
     const { last } = this;
-    // Older servers send no `previous` with their first message. In a later message it means that the transport started again.
+    // A first message may have no `previous`. In a later message this means that the transport started again.
     const follows = previous === null ? this.isFirst : previous === last || last === null;
     // Cursors are opaque, so in a list a gap looks like a new round table. Loading again is right for both.
     if (isList(last) && !last.some((one) => one === previous))

@@ -40,7 +40,7 @@ export class EventStreams implements Channel {
   /** Settles when the server has accepted or refused the successor. */
   private replacement: Promise<void> | undefined;
   private readonly changeTimers = new Map<number, ReturnType<typeof setTimeout>>();
-  /** Queries and mutations, which must not be sent twice, and subscriptions for which a node refused a shared stream. */
+  /** Queries and mutations, which must not be sent twice. */
   private readonly ownStreams = new Map<string, StreamReader>();
   private timer: ReturnType<typeof setTimeout> | undefined;
   private webSocket: Channel | undefined;
@@ -121,11 +121,14 @@ export class EventStreams implements Channel {
       for (const subscription of all) subscription.mayRepeat = true;
       return void this.read(stream).catch(this.fail);
     }
-    // A node of release 0.3.0 has no shared streams. What runs already stays where it is.
+    // The request is too large, or has too many subscriptions. The new ones end, and those that run go on.
     stream.close();
     this.successor = undefined;
-    for (const subscription of this.subscriptions.values())
-      if (!this.carried.has(subscription.id)) this.runAlone(subscription).catch(this.fail);
+    const { errors } = JSON.parse(event.data) as Message;
+    for (const { id } of all.filter(({ id }) => !this.carried.has(id))) {
+      this.remove(id);
+      this.emit({ id, type: "error", payload: errors });
+    }
   }
 
   private async read(stream: StreamReader): Promise<void> {
@@ -173,8 +176,6 @@ export class EventStreams implements Channel {
     await tabTurns.turn();
     for (let event = await stream.next(); event; event = await stream.next()) {
       const { name, data } = event;
-      // A node of a release without server-sent events answers like this. The next attempt may reach another one.
-      if (name === "refused" && data.includes('"BAD_REQUEST"')) return this.fail("HTTP 400");
       const result = name === "next" || name === "refused" ? (JSON.parse(data) as Message) : null;
       if (!result && name !== "complete") this.emit({ type: "pong" });
       else if (result && (result.data !== undefined || result.extensions || !result.errors))

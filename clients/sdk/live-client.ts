@@ -15,7 +15,7 @@ export interface LiveClientSettings {
    * after a delay.
    */
   readonly token: (rejected: boolean) => string | null | Promise<string | null>;
-  /** Node.js before version 22 has no `WebSocket`. Pass the one of the package `ws`, or server-sent events are used. */
+  /** A class in place of the global `WebSocket`, such as one of the package `ws` with a proxy or a private certificate. */
   readonly webSocketImpl?: unknown;
   /** Uses only this transport. Default: a WebSocket, and server-sent events while WebSockets are blocked. */
   readonly transport?: "websocket" | "sse";

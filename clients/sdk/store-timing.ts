@@ -2,7 +2,7 @@ import type { Problem } from "./error-handling.js";
 import { jitter } from "./timers.js";
 
 const BACKOFF = { from: 500, to: 10_000 };
-/** A refused request is rarely accepted later, but the next one may reach a node that has been upgraded. */
+/** A refused request is rarely accepted later, so its pauses are long. */
 export const AFTER_REFUSAL = { from: 5_000, to: 60_000 };
 
 /** Returns the random pause before the next attempt, in milliseconds. It grows with the number of failures. */

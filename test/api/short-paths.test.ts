@@ -1,6 +1,5 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { createClient } from "graphql-ws";
-import { WebSocket } from "ws";
 import { createLiveClient, overGraphqlWs } from "../../clients/sdk/graphql-ws.js";
 import { resume } from "../../clients/sdk/live.js";
 import type { Client, Watch } from "../support/client.js";
@@ -211,7 +210,7 @@ describe("voteCast and commentAdded", () => {
 
   it("resume with the SDK after a cut, without a loss or a reload", async () => {
     const url = zambia.url.replace(/^http/, "ws");
-    const sockets = createLiveClient(createClient, { url, token: () => zambia.token!, webSocketImpl: WebSocket });
+    const sockets = createLiveClient(createClient, { url, token: () => zambia.token! });
     const received: string[] = [];
     const live = resume<any>({
       subscribe: overGraphqlWs(sockets),

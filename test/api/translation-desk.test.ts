@@ -1,6 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
 import { createClient } from "graphql-ws";
-import { WebSocket } from "ws";
 import { createLiveClient, overGraphqlWs } from "../../clients/sdk/graphql-ws.js";
 import { followState } from "../../clients/sdk/live.js";
 import { createTopic, openBreakout, openRanking, postIdea, readNode } from "../support/breakout.js";
@@ -145,7 +144,7 @@ describe("the queue", () => {
     const { id, translator, chair, agendaItemId } = await openDesk(server);
     const url = translator.url.replace(/^http/, "ws");
     const token = () => translator.token!;
-    const sockets = createLiveClient(createClient, { url, token, webSocketImpl: WebSocket, transport });
+    const sockets = createLiveClient(createClient, { url, token, transport });
     const counts: number[] = [];
     const live = followState<any>({
       subscribe: overGraphqlWs(sockets),

@@ -2,7 +2,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeAll, describe, expect, it, jest } from "@jest/globals";
 import { Client as UrqlClient, subscriptionExchange } from "@urql/core";
 import { parse } from "graphql";
-import { WebSocket } from "ws";
 import { createApolloClient, overApollo } from "../../clients/sdk/apollo-client.js";
 import { followState } from "../../clients/sdk/live.js";
 import { lacksAfter } from "../../clients/sdk/missing-after.js";
@@ -38,7 +37,7 @@ async function connect(transport: "websocket" | "sse"): Promise<void> {
   proxy = new BreakableProxy(new URL(server.url));
   const url = `http://127.0.0.1:${await proxy.open()}/graphql`;
   const accessCode = conference.codes.get("head-zm")!;
-  session = await signIn({ url, accessCode, transport, backoff, webSocketImpl: WebSocket });
+  session = await signIn({ url, accessCode, transport, backoff });
 }
 
 async function comment(body: string): Promise<void> {

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { parse } from "graphql";
-import { WebSocket } from "ws";
 import { overGraphqlWs } from "../../clients/sdk/graphql-ws.js";
 import { iterate } from "../../clients/sdk/iterate.js";
 import { followState, type LiveEvent } from "../../clients/sdk/live.js";
@@ -42,7 +41,7 @@ describe.each(["websocket", "sse"] as const)("the subscriptions of a session ove
   let session: Session;
   beforeAll(async () => {
     const accessCode = conference.codes.get("facilitator-africa")!;
-    session = await signIn({ url: server.url, accessCode, transport, webSocketImpl: WebSocket });
+    session = await signIn({ url: server.url, accessCode, transport });
   });
   afterAll(() => session.close());
 

@@ -110,7 +110,7 @@ describe("a subscription that was rejected or interrupted", () => {
     expect(seqs).toEqual([1, 2, 3, 4]);
   });
 
-  it("accepts a first message without `previous`, which older servers send", async () => {
+  it("accepts a first message without `previous`", async () => {
     const feed = new FakeFeed();
     feed.sendsFirstPrevious = false;
     feed.head = 3;

@@ -28,20 +28,18 @@ describe("the subscriptions of a client without WebSockets, whose requests reach
   let connections: number;
   /** Runs while a request for a shared stream is on its way. */
   let meanwhile: (() => Promise<unknown>) | null;
-  let isOldNode: boolean;
 
   beforeAll(async () => void (second = await openServer({ DATABASE_URL: server.databaseUrl, KEY_DIR: server.keyDir })));
   afterAll(() => second?.close());
   beforeEach(async () => {
-    [streams, connections, meanwhile, isOldNode] = [[], 0, null, false];
+    [streams, connections, meanwhile] = [[], 0, null];
     jest.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
       const body = init!.body as string;
       if (!body.includes("subscription")) return realFetch(url, init);
       const isShared = body.startsWith('{"subscriptions"');
       if (isShared) await meanwhile?.();
       const node = streams.push(init!.signal!) % 2 ? server : second;
-      // To release 0.3.0, the list is a request without a query.
-      return realFetch(node.url, { ...init, body: isShared && isOldNode ? '{"unknown":[]}' : body });
+      return realFetch(node.url, init);
     });
     session = await signIn({ url: server.url, accessCode: conference.codes.get("head-zm")!, transport: "sse" });
     session.sockets.on("connected", () => void (connections += 1));
@@ -130,14 +128,15 @@ describe("the subscriptions of a client without WebSockets, whose requests reach
     expect(connections).toBe(1);
   });
 
-  it("get streams of their own from an old node, while those that run go on", async () => {
+  it("go on if a new one makes the request too large", async () => {
     const running = watch(`subscription { ${events()} }`);
     await addOne();
-    [isOldNode, meanwhile] = [true, () => comment("during")];
-    await addOne();
+    meanwhile = () => comment("during");
+    const tooLarge = watch(`${NOTICES} # ${"x".repeat(3_000_000)}`);
+    expect(await tooLarge.ended).toMatchObject([{ message: expect.stringMatching(/large/) }]);
     await comment("after");
     await running.until(2);
-    expect([bodiesOf(running), openStreams(), connections]).toEqual([["during", "after"], 2, 1]);
+    expect([bodiesOf(running), openStreams(), connections]).toEqual([["during", "after"], 1, 1]);
   });
 
   it("end with the session", async () => {

@@ -212,7 +212,6 @@ describe("the npm package rotunda-sdk", () => {
     writeFileSync(
       join(project, "app.ts"),
       `import { createClient } from "graphql-ws";
-      import { WebSocket } from "ws";
       import { createLiveClient, overGraphqlWs } from "rotunda-sdk/graphql-ws";
       import { resume } from "rotunda-sdk";
       import { scalars } from "rotunda-sdk/schema-types";
@@ -224,7 +223,7 @@ describe("the npm package rotunda-sdk", () => {
       export const choice: CastVoteInput["choice"] = "PERHAPS";
       const session = await signIn({ url: "http://127.0.0.1:1/graphql", apiToken: "unused" });
       const token = await session.token();
-      const sockets = createLiveClient(createClient, { url: "ws://127.0.0.1:1/graphql", token: () => null, webSocketImpl: WebSocket });
+      const sockets = createLiveClient(createClient, { url: "ws://127.0.0.1:1/graphql", token: () => null });
       const live = resume({ subscribe: overGraphqlWs(sockets), query: "subscription { a }", load: async () => null,
         onEvent: () => undefined });
       console.log(live.state, token, scalars.DateTime);

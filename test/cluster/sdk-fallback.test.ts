@@ -1,6 +1,5 @@
 // Covers: clients/sdk/
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
-import { WebSocket } from "ws";
 import { follow } from "../../clients/examples/plain.js";
 import { type Session, signIn } from "../../clients/sdk/session.js";
 import { until } from "../client/fake-feed.js";
@@ -30,7 +29,7 @@ describe("the SDK in a network that blocks WebSockets", () => {
   });
   afterAll(() => network.close());
 
-  const start = async (options: object = { webSocketImpl: WebSocket }) => {
+  const start = async (options: object = {}) => {
     const [url, accessCode] = [`${network.origin}/graphql`, conference.codes.get("head-zm")!];
     session = await signIn({ url, accessCode, backoff: { from: 20, to: 100 }, ...options });
     [transports, shown] = [[], []];
@@ -52,8 +51,14 @@ describe("the SDK in a network that blocks WebSockets", () => {
     expect(transports).toEqual(["sse"]);
   });
 
-  it("works without any WebSocket, and ends a wrong subscription", async () => {
-    await start({ webSocketImpl: null });
+  it("works where a policy forbids WebSockets, and ends a wrong subscription", async () => {
+    await start({
+      webSocketImpl: class {
+        constructor() {
+          throw new Error("SecurityError");
+        }
+      },
+    });
     await shows("live");
     const wrong = session.resume({ query: "subscription { no }", load: async () => "", onEvent: () => undefined });
     expect(await wrong.ended).toMatchObject({ reason: "REFUSED", problem: { code: "GRAPHQL_VALIDATION_FAILED" } });

@@ -12,24 +12,6 @@ import { type TestServer, useServer } from "../support/server.js";
 const folder = mkdtempSync(join(tmpdir(), "rotunda-sdk-from-server-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Programs of earlier releases run on it. .ci/install-tools installs it. */
-const NODE_20 = "/usr/local/lib/node-20/bin/node";
-const withNode20 = existsSync(NODE_20) || process.env["REQUIRE_SERVICES"] === "1" ? it : it.skip;
-
-const FOLLOWING = `import { signIn } from "rotunda-sdk/session";
-  import { LiveStore } from "rotunda-sdk/store";
-  const session = await signIn({ url: process.argv[2], accessCode: "demo-delegate-zm" });
-  await session.token(true);
-  const { conferences } = await session.request("{ conferences(first: 1) { nodes { id } } }");
-  const query = "subscription ($id: ID!) { liveMyRoundTable(conferenceId: $id) { roundTable { kind } } }";
-  const store = new LiveStore({ subscription: { subscribe: session.subscribe, query, variables: conferences.nodes[0] } });
-  const stop = store.subscribe(() => {
-    if (!store.getState().data) return;
-    console.log(process.version, JSON.stringify(store.getState().data));
-    stop();
-    session.close();
-  });`;
-
 const PROGRAM = `import { signIn } from "rotunda-sdk/session";
   const session = await signIn({ url: process.argv[2], accessCode: "demo-delegate-zm" });
   console.log((await session.request("{ viewer { displayName } }")).viewer.displayName);
@@ -74,16 +56,6 @@ describe("/sdk.tgz", () => {
     expect(readFileSync(resolved.trim(), "utf8")).toBe(readFileSync("schema/core.graphql", "utf8"));
     expect(linksOf(sdk, "README.md")).toEqual([]);
   }, 60_000);
-
-  withNode20(
-    "signs in, renews and follows a live query on Node 20",
-    async () => {
-      const project = join(await installAndUse(server), "../..");
-      writeFileSync(join(project, "follow.js"), FOLLOWING);
-      expect(await run(project, NODE_20, "follow.js", server.url)).toMatch(/^v20\..*"kind":"PLENARY"/);
-    },
-    60_000,
-  );
 
   it("works without introspection, but lacks the schema", async () => {
     const sdk = await installAndUse(withoutSchema);

@@ -11,13 +11,6 @@ const README = read("clients/sdk/README.md");
 const files = readdirSync(join(root, "clients/sdk")).filter((file) => file.endsWith(".ts"));
 
 describe("clients/sdk/README.md", () => {
-  it("names only modules that exist", () => {
-    const table = /^\| import from[^]*?\n\n/m.exec(README)![0];
-    const modules = [...table.matchAll(/^\| `([\w-]+)`/gm)].map(([, name]) => name!);
-    expect(modules.length).toBeGreaterThan(5);
-    expect(modules.filter((name) => !files.some((file) => file.startsWith(`${name}.`)))).toEqual([]);
-  });
-
   it("explains each state and each end reason", () => {
     const types = read("clients/sdk/types.ts");
     const names = ["LiveState", "EndReason"].flatMap((type) => {

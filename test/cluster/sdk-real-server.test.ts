@@ -2,7 +2,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { createClient } from "graphql-ws";
-import { WebSocket } from "ws";
 import { follow as withApollo } from "../../clients/examples/apollo.js";
 import { followBallots } from "../../clients/examples/conference.js";
 import { events } from "../../clients/examples/graphql-sse.js";
@@ -29,7 +28,6 @@ const CURSOR = "query ($id: ID!) { roundTable(id: $id) { liveCursor } }";
 const withPlainTransport: typeof withSession = (session, id, show) => {
   const sockets = createClient({
     url: session.url.replace("http", "ws"),
-    webSocketImpl: WebSocket,
     connectionParams: { authorization: `Bearer ${session.tokens!.accessToken}` },
     retryAttempts: Infinity,
     shouldRetry: () => true,
@@ -94,7 +92,7 @@ describe("the SDK with a real server", () => {
   const signIn = async (ref: string, transport: "websocket" | "sse" = "websocket"): Promise<Session> => {
     const accessCode = conference.codes.get(ref)!;
     const backoff = { from: 50, to: 200 };
-    const session = await openSession({ url, accessCode, transport, backoff, webSocketImpl: WebSocket });
+    const session = await openSession({ url, accessCode, transport, backoff });
     sessions.push(session);
     return session;
   };

@@ -1,6 +1,5 @@
 import { expect } from "@jest/globals";
 import { createClient } from "graphql-ws";
-import { WebSocket } from "ws";
 import { createLiveClient, overGraphqlWs } from "../../clients/sdk/graphql-ws.js";
 import { followState } from "../../clients/sdk/live.js";
 import type { Client, Watch } from "./client.js";
@@ -41,7 +40,6 @@ export function followText(
   const sockets = createLiveClient(createClient, {
     url,
     token: () => client.token!,
-    webSocketImpl: WebSocket,
     transport,
   });
   const [results, payloads]: [any[], any[]] = [[], []];

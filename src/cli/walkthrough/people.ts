@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type DocumentNode, parse, print, separateOperations } from "graphql";
-import { WebSocket } from "ws";
 import { RequestError, type Session, signIn } from "../../../clients/sdk/session.js";
 import { commandLine, packageRoot } from "../../platform/package-root.js";
 import type { DomainError, Event, RoundTable } from "./output.js";
@@ -23,7 +22,7 @@ export class Person {
 
   static async signIn(url: string, accessCode: string): Promise<Person> {
     try {
-      const session = await signIn({ url, accessCode, attempts: 3, webSocketImpl: WebSocket });
+      const session = await signIn({ url, accessCode, attempts: 3 });
       const { viewer } = await session.request<{ viewer: { displayName: string } }>("{ viewer { displayName } }");
       return new Person(session, viewer.displayName);
     } catch (error) {
