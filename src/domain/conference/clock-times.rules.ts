@@ -1,39 +1,36 @@
-const DAY = 86_400_000;
-
 /** Returns the date some days later, such as 2019-04-11. */
 export function addDays(date: string, days: number): string {
-  return new Date(Date.parse(`${date}T00:00:00Z`) + days * DAY).toISOString().slice(0, 10);
+  return Temporal.PlainDate.from(date).add({ days }).toString();
 }
 
 export function daysBetween(from: string, to: string): number {
-  return (Date.parse(`${to}T00:00:00Z`) - Date.parse(`${from}T00:00:00Z`)) / DAY;
+  return Temporal.PlainDate.from(from).until(to).days;
 }
 
 /** Returns the date in a time zone, such as 2019-04-11. */
 export function dayOf(time: Date, timeZone: string): string {
-  return new Date(time.getTime() + offsetAt(time.getTime(), timeZone)).toISOString().slice(0, 10);
+  return inZone(time, timeZone).toPlainDate().toString();
 }
 
-/** Returns the same time of day some days later, also if the clocks change in between or it is in another time zone. */
+/**
+ * Returns the same time of day some days later, also if the clocks change in between or it is in another time zone. A time that
+ * the clocks show twice keeps its offset, and one that they skip moves forward.
+ */
 export function sameTimeLater(time: Date, days: number, timeZone: string, newZone = timeZone): Date {
-  const later = time.getTime() + days * DAY;
-  const onTheClock = later + offsetAt(time.getTime(), timeZone);
-  const guess = onTheClock - offsetAt(later, newZone);
-  return new Date(onTheClock - offsetAt(guess, newZone));
+  const before = inZone(time, timeZone);
+  const later = `${before.toPlainDateTime().add({ days }).toString()}${before.offset}[${ianaName(newZone)}]`;
+  return new Date(Temporal.ZonedDateTime.from(later, { offset: "prefer" }).epochMilliseconds);
 }
 
-/** Returns by how many milliseconds the clocks of a time zone are ahead of UTC. PostgreSQL does not know all zones of Node. */
-function offsetAt(time: number, timeZone: string): number {
-  const name = formatOf(timeZone).format(time);
-  const [, sign, hours = 0, minutes = 0, seconds = 0] = /GMT([+-])(\d\d):(\d\d)(?::(\d\d))?/.exec(name) ?? [];
-  return (sign === "-" ? -1_000 : 1_000) * (Number(hours) * 3_600 + Number(minutes) * 60 + Number(seconds));
+function inZone(time: Date, timeZone: string): Temporal.ZonedDateTime {
+  return time.toTemporalInstant().toZonedDateTimeISO(ianaName(timeZone));
 }
 
-/** Creating a format takes far longer than using it. */
-const formats = new Map<string, Intl.DateTimeFormat>();
+/** Creating a format takes far longer than a calculation. */
+const ianaNames = new Map<string, string>();
 
-function formatOf(timeZone: string): Intl.DateTimeFormat {
-  const key = timeZone.toLowerCase();
-  if (!formats.has(key)) formats.set(key, new Intl.DateTimeFormat("en", { timeZone, timeZoneName: "longOffset" }));
-  return formats.get(key)!;
+/** A conference can have a zone such as "JST", which `Intl` knows and `Temporal` does not. */
+function ianaName(timeZone: string): string {
+  const resolve = (): string => new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+  return ianaNames.getOrInsertComputed(timeZone.toLowerCase(), resolve);
 }

@@ -1,3 +1,4 @@
+import { dayOf } from "./clock-times.rules.js";
 import type { Sentence } from "../../platform/kernel/sentence.js";
 import { FORM } from "./checks/value-sentences.rules.js";
 
@@ -35,7 +36,7 @@ export const ROUND_TABLE_CODE: CodeFormat = { pattern: /^[A-Z]{2,6}$/, shape: FO
 
 export function isTimeZone(value: string): boolean {
   try {
-    return /^[A-Za-z]/.test(value) && new Intl.DateTimeFormat("en", { timeZone: value }).format(0) !== "";
+    return /^[A-Za-z]/.test(value) && dayOf(new Date(0), value) !== "";
   } catch {
     return false;
   }

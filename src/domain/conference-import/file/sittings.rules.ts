@@ -1,3 +1,4 @@
+import { dayOf } from "../../conference/clock-times.rules.js";
 import { findClashes } from "../../programme/clashes.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { checkLanguages, namesIn } from "./references.rules.js";
@@ -42,8 +43,7 @@ export function checkDay(found: Findings, path: Path, time: string | undefined, 
   if (!time || !startsOn || !endsOn || !timeZone || endsOn < startsOn) return;
   const start = Date.parse(time);
   if (Number.isNaN(start)) return;
-  // The Swedish locale formats dates as in ISO 8601.
-  const day = new Intl.DateTimeFormat("sv", { timeZone, dateStyle: "short" }).format(start);
+  const day = dayOf(new Date(start), timeZone);
   if (day >= startsOn && day <= endsOn) return;
   found.add(path, SITTING.outsideDays, "OUT_OF_RANGE");
 }

@@ -1,4 +1,5 @@
 import { FORMAT } from "../../../domain/conference-import/file/format.rules.js";
+import { addDays, dayOf } from "../../../domain/conference/clock-times.rules.js";
 import { SUGGESTED_REGIONS } from "../../../domain/conference/suggested-regions.rules.js";
 
 export type DemoLanguage = "ar" | "en" | "fr" | "es";
@@ -29,7 +30,6 @@ export interface LiveDemoSources {
 
 export const LIVE_DEMO_SERIES = "DEMO";
 const HOUR = 3_600_000;
-const DAY = 24 * HOUR;
 const BILATERAL_TABLES = 12;
 const TIME_ZONE = "Europe/Paris";
 const LANGUAGES: readonly DemoLanguage[] = ["ar", "en", "fr", "es"];
@@ -72,8 +72,7 @@ function edition(
   number: number,
   firstDay: number,
 ): Record<string, unknown> & { readonly staff: readonly object[] } {
-  const day = (after: number): string =>
-    new Intl.DateTimeFormat("en-CA", { timeZone: TIME_ZONE }).format(now.getTime() + (firstDay + after) * DAY);
+  const day = (after: number): string => addDays(dayOf(now, TIME_ZONE), firstDay + after);
   const countries = new Intl.DisplayNames(language, { type: "region" });
   const named = (role: Words, of: string | undefined): string => `${role[language]} (${of})`;
   return {
