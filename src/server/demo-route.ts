@@ -22,8 +22,7 @@ export const demoRoutes = (meeting: DemoMeeting, allowsOrigin: OriginCheck): Htt
 function entranceRoute(meeting: DemoMeeting, allowsOrigin: OriginCheck): HttpRoute {
   return {
     method: "POST",
-    path: /^\/demo\/(?<role>chair|facilitator|delegate|secretariat|hall|plenary-hall)(\/(?<language>ar|en|fr|es))?$/,
-    template: "/demo/{role}/{language}",
+    path: "/demo/:role(chair|facilitator|delegate|secretariat|hall|plenary-hall)/:language(ar|en|fr|es)?",
     access: "public",
     parallelRequests: Infinity,
     handle: async ({ message, parameters: { role, language } }, response) => {
@@ -42,8 +41,7 @@ function entranceRoute(meeting: DemoMeeting, allowsOrigin: OriginCheck): HttpRou
 function meetingRoute(meeting: DemoMeeting): HttpRoute {
   return {
     method: "GET",
-    path: /^\/demo\/meeting$/,
-    template: "/demo/meeting",
+    path: "/demo/meeting",
     access: "public",
     parallelRequests: Infinity,
     handle: async (_, response) => sendJson(response, 200, { plenaryId: await meeting.plenaryId() }),

@@ -13,8 +13,7 @@ let most = 0;
 const routes: HttpRoute[] = [
   {
     method: "GET",
-    path: /^\/calendar\/(?<secret>\w+)\.ics$/,
-    template: "/calendar/{secret}.ics",
+    path: "/calendar/:secret(\\w+).ics",
     access: "secret",
     parallelRequests: 2,
     handle: async ({ parameters, principal }, response) => {
@@ -27,8 +26,7 @@ const routes: HttpRoute[] = [
   },
   {
     method: "PUT",
-    path: /^\/files\/1$/,
-    template: "/files/1",
+    path: "/files/1",
     access: "token",
     parallelRequests: 2,
     requestTimeout: 30_000,

@@ -7,8 +7,7 @@ export function jsonSchemaRoute(): HttpRoute {
   let text: string | undefined;
   return {
     method: "GET",
-    path: /^\/conference-file\.schema\.json$/,
-    template: `/${JSON_SCHEMA_FILE}`,
+    path: `/${JSON_SCHEMA_FILE}`,
     access: "public",
     parallelRequests: 4,
     handle: async (_request, response) => {

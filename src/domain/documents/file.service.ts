@@ -72,8 +72,7 @@ export class FileService {
 
   readonly route: HttpRoute = {
     method: "GET",
-    path: /^\/files\/(?<kind>[^/]+)\/(?<id>[^/]+)\/(?<language>[^/.]+)\.(?<format>[^/.]+)$/,
-    template: "/files/{kind}/{id}/{language}.{format}",
+    path: "/files/:kind/:id/:language.:format",
     access: "token",
     parallelRequests: 200,
     handle: (request, response) => this.download(request, response),

@@ -6,8 +6,7 @@ import { readOwnData } from "./own-data.js";
 /** The address from which people download what is stored about them. It takes no id, so nobody can ask for another person. */
 export const ownDataRoute = (database: Database): HttpRoute => ({
   method: "GET",
-  path: /^\/personal-data\.json$/,
-  template: "/personal-data.json",
+  path: "/personal-data.json",
   access: "token",
   parallelRequests: 1,
   handle: async ({ principal }, response) => {

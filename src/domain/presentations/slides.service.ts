@@ -25,7 +25,7 @@ const PART_BYTES = 256 * 1024;
 /** A download ends if the client reads nothing for this time. */
 const STALLED_MS = 30_000;
 
-const PATH = /^\/slides\/(?<presentationId>[\w-]+)\/(?<locale>ar|en|fr|es)$/;
+const PATH = "/slides/:presentationId/:locale(ar|en|fr|es)";
 
 /** Uploads and downloads the slides of presentations: PDF files, one for each language. */
 export class SlidesService {
@@ -39,7 +39,6 @@ export class SlidesService {
     {
       method: "GET",
       path: PATH,
-      template: "/slides/{presentationId}/{locale}",
       access: "token",
       parallelRequests: 100,
       handle: (request, response) => this.download(request, response),
@@ -47,7 +46,6 @@ export class SlidesService {
     {
       method: "PUT",
       path: PATH,
-      template: "/slides/{presentationId}/{locale}",
       access: "token",
       parallelRequests: 4,
       scope: ApiTokenScope.PROGRAMME,

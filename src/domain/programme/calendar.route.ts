@@ -7,8 +7,7 @@ import type { CalendarService } from "./calendar.service.js";
 /** The address from which calendar programs load a person's calendar. */
 export const calendarRoute = (calendars: CalendarService): HttpRoute => ({
   method: "GET",
-  path: /^\/calendar\/(?<secret>[\w-]{32})\.ics$/,
-  template: "/calendar/{secret}.ics",
+  path: "/calendar/:secret([\\w\\-]{32}).ics",
   access: "secret",
   parallelRequests: 4,
   handle: async ({ parameters }, response) => {

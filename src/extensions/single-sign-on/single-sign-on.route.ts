@@ -71,8 +71,7 @@ function jsonRoute(
 ): HttpRoute {
   return {
     method,
-    path: new RegExp(`^${path}$`),
-    template: path,
+    path,
     access: "public",
     // With a limit here, a few clients that send slowly could keep all others waiting.
     parallelRequests: Infinity,

@@ -20,8 +20,7 @@ import { readUploadedText } from "./read-upload.js";
 export function textFileRoute(reader: Reader): HttpRoute {
   return {
     method: "POST",
-    path: /^\/text-files$/,
-    template: "/text-files",
+    path: "/text-files",
     access: "token",
     scope: ApiTokenScope.TRANSLATIONS,
     parallelRequests: 16,

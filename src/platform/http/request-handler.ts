@@ -110,7 +110,8 @@ async function handle(
     record.route = "/docs/*";
     return options.manual.send(request, response);
   }
-  if (await handleRoute(request, response)) return;
+  // Each pattern parses the path again, which the most frequent requests need not wait for.
+  if (path !== "/graphql" && (await handleRoute(request, response))) return;
   if (options.playground?.handle(request, response) || options.webApp?.handle(request, response)) {
     // The files of the playground and the web app, or a page below a language.
     record.route ??= `${/^\/(playground|reference|web)\//.exec(path)?.[0] ?? "/{language}/"}*`;

@@ -16,10 +16,8 @@ import { requireScope } from "../graphql/scopes.js";
 export interface HttpRoute {
   /** GET also stands for HEAD. */
   readonly method: "GET" | "POST" | "PUT";
-  /** Matches the whole path. Its named groups are the parameters. */
-  readonly path: RegExp;
-  /** The path as the log and the metrics show it, without values: `/calendar/{secret}.ics`. */
-  readonly template: string;
+  /** The `pathname` of a `URLPattern`, such as `/calendar/:secret.ics`. Its named groups are the parameters. */
+  readonly path: string;
   /** With `token`, clients must send an access token. With `secret`, the path itself contains a secret. */
   readonly access: "token" | "secret" | "public";
   /**
@@ -38,7 +36,7 @@ export interface HttpRoute {
 export interface RouteRequest {
   readonly message: IncomingMessage;
   /** The named groups of the path. */
-  readonly parameters: Readonly<Record<string, string>>;
+  readonly parameters: Readonly<Record<string, string | undefined>>;
   /** The account of the access token; null for a route that needs none. */
   readonly principal: Principal | null;
   readonly clientAddress: string;
@@ -69,19 +67,24 @@ export function routeHandler(
   routes: readonly HttpRoute[],
   options: RouteOptions,
 ): (request: IncomingMessage, response: ServerResponse) => Promise<boolean> {
-  const queues = new Map(routes.map((route) => [route, queueFor(route)]));
+  const entries = routes.map((route) => ({
+    route,
+    pattern: new URLPattern({ pathname: route.path }),
+    queue: queueFor(route),
+  }));
   return async (request, response) => {
-    const [path] = (request.url ?? "/").split("?", 1) as [string];
+    const [pathname] = (request.url ?? "/").split("?", 1) as [string];
     const method = request.method === "HEAD" ? "GET" : request.method;
-    const route = routes.find((one) => one.method === method && one.path.test(path));
-    if (!route) return false;
-    recordOf(request).route = route.template;
+    const found = entries.find(({ route, pattern }) => route.method === method && pattern.test({ pathname }));
+    if (!found) return false;
+    const { route, pattern, queue } = found;
+    recordOf(request).route = templateOf(route);
     try {
       const principal = route.access === "token" ? await signedInAccount(options, request) : null;
       if (route.method !== "GET") requireScope(principal, route.scope);
       if (route.requestTimeout) options.connections.allowSlowRequest(request, route.requestTimeout);
-      const parameters = { ...route.path.exec(path)!.groups };
-      await queues.get(route)!(request, principal, () =>
+      const parameters = pattern.exec({ pathname })!.pathname.groups;
+      await queue(request, principal, () =>
         route.handle(
           { message: request, parameters, principal, clientAddress: options.clientAddressOf(request) },
           response,
@@ -96,6 +99,11 @@ export function routeHandler(
     }
     return true;
   };
+}
+
+/** Returns the path as the log and the metrics show it, without values: `/calendar/{secret}.ics`. */
+function templateOf({ path }: HttpRoute): string {
+  return path.replace(/:(\w+)(\(.*?\))?\??/g, "{$1}");
 }
 
 type Queue = (request: IncomingMessage, principal: Principal | null, work: () => Promise<void>) => Promise<void>;

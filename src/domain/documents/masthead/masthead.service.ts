@@ -27,8 +27,7 @@ export class MastheadService {
 
   readonly route: HttpRoute = {
     method: "PUT",
-    path: /^\/emblems\/(?<conferenceId>[\w-]+)$/,
-    template: "/emblems/{conferenceId}",
+    path: "/emblems/:conferenceId",
     access: "token",
     parallelRequests: 2,
     requestTimeout: EMBLEM_UPLOAD_MS,

@@ -29,8 +29,7 @@ import { refuseFile, requireDownloadedVersion } from "./downloaded-version.js";
 export function amendedFileRoute(reader: Reader): HttpRoute {
   return {
     method: "POST",
-    path: /^\/text-files\/amendments\/(?<id>[^/]+)$/,
-    template: "/text-files/amendments/{id}",
+    path: "/text-files/amendments/:id",
     access: "token",
     parallelRequests: 16,
     requestTimeout: FILE_UPLOAD_MS,
