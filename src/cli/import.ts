@@ -1,5 +1,6 @@
 /** `rotunda import`: loads a conference file (docs/reference/conference-file.md) and prints the access code of the secretariat. */
 import { readFile, stat } from "node:fs/promises";
+import { utf8Of } from "../../common/utf8.js";
 import { readConfig } from "../config.js";
 import {
   type ConferenceFile,
@@ -80,7 +81,10 @@ async function readText(path: string): Promise<string> {
   try {
     const { size } = await stat(path);
     if (size > MAX_BYTES) throw new CommandRefused(`${path} is too large for a conference file: ${size} bytes.`);
-    return new TextDecoder("utf-8", { fatal: true }).decode(await readFile(path));
+    const text = utf8Of(await readFile(path));
+    if (text === null)
+      throw new CommandRefused(`${path} is not UTF-8. Save it as UTF-8 in your editor. Nothing was loaded.`);
+    return text;
   } catch (error) {
     if (error instanceof CommandRefused) throw error;
     throw new CommandRefused(`${path} ${reasonOf((error as NodeJS.ErrnoException).code)}. Nothing was loaded.`);
@@ -91,7 +95,6 @@ function reasonOf(code: string | undefined): string {
   if (code === "ENOENT") return "does not exist";
   if (code === "EISDIR") return "is a directory";
   if (code === "EACCES" || code === "EPERM") return "may not be read by this user";
-  if (code === "ERR_ENCODING_INVALID_ENCODED_DATA") return "is not UTF-8";
   return `cannot be read (${code ?? "unknown reason"})`;
 }
 

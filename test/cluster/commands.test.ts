@@ -155,7 +155,7 @@ describe("npm run import", () => {
     const cases = [
       [join(scratch, "missing.json"), "missing.json does not exist. Nothing was loaded."],
       [scratch, "is a directory. Nothing was loaded."],
-      [latin, "latin.json is not UTF-8. Nothing was loaded."],
+      [latin, "latin.json is not UTF-8. Save it as UTF-8 in your editor. Nothing was loaded."],
       [text, "(whole file): This is not JSON: line 1, column 1"],
     ] as const;
     const outcomes = await Promise.all(cases.map(([path]) => run("import", [path], { DATABASE_URL: NOWHERE })));

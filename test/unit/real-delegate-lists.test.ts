@@ -1,6 +1,5 @@
 import { expect, it } from "@jest/globals";
 import { readDelegateList } from "../../src/domain/accreditation/delegate-list/delegate-list.rules.js";
-import { encodingOf, likelyEncoding } from "../../clients/web/src/pages/secretariat/enrolment/text-encoding.js";
 
 const DELEGATIONS = [
   ...["ZM", "KE", "CI", "FR", "KR", "KP", "CG", "CD", "CH", "TR", "BO"].map((country) => ({ country, names: [] })),
@@ -11,9 +10,7 @@ const DELEGATIONS = [
  * Returns each person as "country name function", with "?" for what the user must answer, or the headings of unknown
  * columns.
  */
-function read(file: string | Buffer): string[] {
-  const bytes = Buffer.from(file as string);
-  const text = new TextDecoder(encodingOf(bytes) ?? likelyEncoding(bytes)).decode(bytes);
+function read(text: string): string[] {
   const answers = { columns: new Map(), functions: new Map(), countries: new Map(), countryFromAbove: null };
   const reading = readDelegateList(text, DELEGATIONS, answers);
   if ("kind" in reading) return [reading.message];
@@ -22,20 +19,16 @@ function read(file: string | Buffer): string[] {
 }
 
 // Each list as a spreadsheet or a ministry would send it.
-it.each<[string, string | Buffer, string[]]>([
+it.each<[string, string, string[]]>([
   [
     "a German Excel, with semicolons and a byte order mark",
     "\uFEFFCountry;Name;Function\r\nZambia;Banda, Ada;Head of Delegation\r\nKenya;Otieno, Ben;Adviser\r\n",
     ["ZM Banda, Ada HEAD", "KE Otieno, Ben ADVISER"],
   ],
+  ["tabs", "\uFEFFPaís\tNombre\tFunción\r\nCôte d'Ivoire\tAya Koné\tDelegada\r\n", ["CI Aya Koné DELEGATE"]],
   [
-    "“Unicode text” of Excel: UTF-16 with tabs",
-    Buffer.from("\uFEFFPaís\tNombre\tFunción\r\nCôte d'Ivoire\tAya Koné\tDelegada\r\n", "utf16le"),
-    ["CI Aya Koné DELEGATE"],
-  ],
-  [
-    "a French Excel, in Windows-1252",
-    Buffer.from("Pays;Nom;Prénom;Fonction\r\nCôte d'Ivoire;KONÉ;Aya;Cheffe de délégation\r\n", "latin1"),
+    "a French Excel",
+    "Pays;Nom;Prénom;Fonction\r\nCôte d'Ivoire;KONÉ;Aya;Cheffe de délégation\r\n",
     ["CI Aya KONÉ HEAD"],
   ],
   [

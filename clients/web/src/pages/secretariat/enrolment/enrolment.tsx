@@ -3,9 +3,8 @@ import { t } from "../../../messages/messages.js";
 import { useDialogs } from "../../../parts/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { CheckedList } from "./checked-list.js";
-import { EncodingChoice } from "./encoding-choice.js";
 import { forgetFile } from "../parts/forget-file.js";
-import { type OpenedList, openList } from "./list-file.js";
+import { openList } from "./list-file.js";
 import { ListQuestions } from "./list-questions.js";
 import { ListSample } from "./list-sample.js";
 import { SheetChoice } from "./sheet-choice.js";
@@ -25,7 +24,7 @@ const FILE_TYPES = ".xlsx,.xlsm,.csv,.tsv,.txt,text/csv,text/plain,.xls,.ods";
  */
 export function Enrolment({ conference }: { readonly conference: Conference }) {
   const { read, enrol } = useDelegateList(conference.id);
-  const { opened, reading, problem, isChecking, choose, check } = useReading(read);
+  const { reading, problem, isChecking, choose, check } = useReading(read);
   const [isEnrolling, setEnrolling] = useState(false);
   const label = useId();
   return (
@@ -43,9 +42,6 @@ export function Enrolment({ conference }: { readonly conference: Conference }) {
             onClick={forgetFile}
             onChange={(event) => void choose(event)}
           />
-          {opened?.olderText && (
-            <EncodingChoice bytes={opened.olderText} onChoose={(file) => void check({ file }, NO_ANSWERS)} />
-          )}
           {reading && (
             <SheetChoice
               sheets={reading.list.sheets}
@@ -113,9 +109,8 @@ function Questions({ conference, reading, isBusy, check }: QuestionsProps) {
   );
 }
 
-/** Keeps the chosen file and what the server has made of it. Only the response to the last request counts. */
+/** Keeps what the server has made of the chosen file. Only the response to the last request counts. */
 function useReading(read: ReturnType<typeof useDelegateList>["read"]) {
-  const [opened, setOpened] = useState<OpenedList | null>(null);
   const [reading, setReading] = useState<Reading | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   const [isChecking, setChecking] = useState(false);
@@ -139,15 +134,13 @@ function useReading(read: ReturnType<typeof useDelegateList>["read"]) {
     const chosen = target.files?.[0];
     if (!chosen) return;
     const request = start();
-    setOpened(null);
     setReading(null);
     const list = await openList(chosen);
     if (request !== requests.current) return;
-    setOpened(list);
-    if (list) await check(list.file, NO_ANSWERS);
-    else end(t("list.tooLarge"));
+    if (typeof list === "string") end(t(list));
+    else await check(list, NO_ANSWERS);
   };
-  return { opened, reading, problem, isChecking, choose, check };
+  return { reading, problem, isChecking, choose, check };
 }
 
 function linesWithoutName(list: DelegateList): string[] {

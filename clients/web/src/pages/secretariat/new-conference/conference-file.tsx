@@ -1,6 +1,7 @@
 import { Problem } from "../../../parts/problem.js";
 import { type ChangeEvent, useId, useRef, useState } from "react";
 import { Link } from "wouter";
+import { utf8Of } from "../../../../../../common/utf8.js";
 import { t } from "../../../messages/messages.js";
 import { forgetFile } from "../parts/forget-file.js";
 import { ImportPreview } from "./import-preview.js";
@@ -82,22 +83,11 @@ function useChosenFile(check: (file: string, asPracticeCopy: boolean) => Promise
     const chosen = target.files?.[0];
     await examine(null, asPracticeCopy);
     if (!chosen) return;
-    const text = utf8Of(await chosen.arrayBuffer());
+    const text = utf8Of(new Uint8Array(await chosen.arrayBuffer()));
     if (text === null) return setChecked({ kind: "unchecked", message: t("file.notUtf8", { name: chosen.name }) });
     await examine(text, asPracticeCopy);
   };
   return { file, asPracticeCopy, checked, choose, setPracticeCopy: (asCopy: boolean) => void examine(file, asCopy) };
-}
-
-/** Returns null if the bytes are not UTF-8. `File.text()` would replace such letters without a word. */
-function utf8Of(bytes: ArrayBuffer): string | null {
-  try {
-    const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-    // UTF-16 without a byte order mark is valid UTF-8 if it has only ASCII.
-    return text.includes("\0") ? null : text;
-  } catch {
-    return null;
-  }
 }
 
 function wayOut({ kind, path }: Warning) {
