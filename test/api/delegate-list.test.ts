@@ -105,6 +105,21 @@ describe("a file with a list of delegates", () => {
     expect(await problemOf({})).toEqual({ reason: "VALUE_MISSING", listProblem: null });
   });
 
+  it("enrols nobody whose name has a line break", async () => {
+    const { list } = await read('Country,Name,Function\nKE,"Juma\nGrace",Adviser');
+    const rows = list.people.map((person) => ({ ...person, isNameConfirmed: true }));
+    const input = { conferenceId: conference.id, rows, dryRun: true };
+    const result = await secretariat.mutate("enrolDelegates", input, "rows { problem }");
+    expect(result.rows).toEqual([{ problem: "NAME_SEVERAL_LINES" }]);
+  });
+
+  it("is refused with the line of a quote that nothing closes", async () => {
+    expect(await read('Country,Name\nZM,"Ada\nKE,Ben')).toMatchObject({
+      code: "INVALID_INPUT",
+      message: expect.stringMatching(/^In line 2, /),
+    });
+  });
+
   it("can be a workbook, unless it is cut off", async () => {
     const workbook = await workbookOf({
       Kenya: [

@@ -23,6 +23,14 @@ function peopleOn(lines: string | readonly string[], answers: Partial<ListAnswer
   return people.map((one) => [one.number, one.country ?? "?", one.name, one.function ?? "?"].join(" "));
 }
 
+function refusalOf(lines: readonly string[]) {
+  try {
+    return read(lines);
+  } catch (error) {
+    return { message: error.message, ...error.place };
+  }
+}
+
 describe("a file with a list of delegates", () => {
   it("never gives a vote to people whose column of functions is not known: the user must say what it contains", () => {
     const lines = ["Country;Name;Position", "Zambia;Ada Banda;Head of Delegation", "Zambia;José Phiri;Adviser"];
@@ -104,7 +112,7 @@ describe("a file with a list of delegates", () => {
     ["First name,Last name", "Ada,Banda", "Ada Banda"],
     ["Nom,Prénom", "BANDA,Ada", "Ada BANDA"],
     ["Nombre,Apellidos", "Ada,Banda Phiri", "Ada Banda Phiri"],
-    ["Name,No", '"Ada\nBanda",7', "Ada Banda"],
+    ["Name,No", ' "Banda, Ada", ""', "Banda, Ada"],
   ])("can have the name in the columns %s", (headings, cells, name) => {
     expect(peopleOn([`Country,Function,${headings}`, `ZM,Adviser,${cells}`])).toEqual([`2 ZM ${name} ADVISER`]);
   });
@@ -194,22 +202,27 @@ describe("a file with a list of delegates", () => {
     expect(withAnswer("KE")).toEqual(["3 KE Amerika ADVISER", "4 KE Grace DELEGATE"]);
   });
 
-  it("loses nobody through stray quotes", () => {
-    const lines = [
-      "Country,Name,Function",
-      'ZM,"Ada,Head',
-      'ZM,"Jay" Phiri,Adviser',
-      'KE,"Otieno, Ben",Head',
-      '",Eve,Adviser',
-      '",Urs,Adviser',
-    ];
-    expect(peopleOn(lines)).toEqual([
-      "2 ZM Ada HEAD",
-      '3 ZM "Jay" Phiri ADVISER',
-      "4 KE Otieno, Ben HEAD",
-      "5 ? Eve ADVISER",
-      "6 ? Urs ADVISER",
-    ]);
+  it.each([
+    ['ZM,"Ada,Head', "KE,Ben,Head"],
+    ['ZM,"Ada,Head', 'KE,"Otieno, Ben",Head'],
+    ['ZM,"Jay" Phiri,Adviser', "KE,Ben,Head"],
+    ['",Eve,Adviser', '",Urs,Adviser'],
+    ['ZM,",Adviser', 'KE,",Head'],
+    ['"ZM,Eve,Adviser', 'KE,Urs,Adviser"'],
+  ])("is refused with the line of a stray quote: %s, %s", (...lines) => {
+    expect(refusalOf(["Country,Name,Function", "", "KE,Bo,Adviser", ...lines])).toMatchObject({
+      character: "U+0022",
+      line: 4,
+      message: expect.stringMatching(/^In line 4, a cell begins with a quotation mark/),
+    });
+  });
+
+  it("is refused with the place of U+0000, and the way to save it", () => {
+    expect(refusalOf(["Country,Name", "ZM,A\0da"])).toMatchObject({
+      character: "U+0000",
+      line: 2,
+      message: expect.stringContaining("CSV UTF-8"),
+    });
   });
 
   it.each([
@@ -316,10 +329,15 @@ describe("a file with a list of delegates", () => {
     ["Notes", ['"late', "", 'screen 15"']],
     ["Notes,Phone", ['"late', "", 'screen 15"']],
     ["Notes,Phone", ['"late,1', ",2", 'screen 15",3']],
-    ["Notes", ['"late\nneeds a visa, a hotel"', '"Room 4, Block B, Ring Road, Nairobi\nKenya"', ""]],
-  ])("loses nobody through quotes in the columns %s: %j", (headings, notes) => {
+  ])("is refused if quotes in the columns %s join lines: %j", (headings, notes) => {
     const lines = ["Ada", "Bo", "Cy"].map((name, index) => `Kenya,${name},Delegate,${notes[index]}`);
-    expect(peopleOn([`Country,Name,Function,${headings}`, ...lines])).toEqual([
+    expect(refusalOf([`Country,Name,Function,${headings}`, ...lines])).toMatchObject({ character: "U+0022" });
+  });
+
+  it("can have notes with several lines and commas", () => {
+    const notes = ['"late\nneeds a visa, a hotel"', '"Room 4, Block B, Ring Road, Nairobi\nKenya"', ""];
+    const lines = ["Ada", "Bo", "Cy"].map((name, index) => `Kenya,${name},Delegate,${notes[index]}`);
+    expect(peopleOn(["Country,Name,Function,Notes", ...lines])).toEqual([
       "2 KE Ada DELEGATE",
       "3 KE Bo DELEGATE",
       "4 KE Cy DELEGATE",

@@ -98,25 +98,14 @@ describe("a list of delegates", () => {
     expect(outcome(...names.map((name) => line("KE", name)))).toEqual(names.map(() => "ADD"));
   });
 
-  it.each([
-    "#N/A",
-    "#¡REF!",
-    "-",
-    "???",
-    "0",
-    "TBC",
-    "(t.b.d.)",
-    "n/a",
-    "À confirmer",
-    "غير محدد",
-    "XXX",
-    "Ji?í",
-    "Juma Otieno\nGrace Wanjiru",
-  ])("reports %j only in the strict check, unless it is confirmed", (name) => {
-    expect(outcome(line("KE", name))).toEqual([expect.stringMatching(/^name: /)]);
-    expect(outcome(confirmed("KE", name))).toEqual(["ADD"]);
-    expect(lenient([], name)).toEqual(["ADD"]);
-  });
+  it.each(["#N/A", "#¡REF!", "-", "???", "0", "TBC", "(t.b.d.)", "n/a", "À confirmer", "غير محدد", "XXX", "Ji?í"])(
+    "reports %j only in the strict check, unless it is confirmed",
+    (name) => {
+      expect(outcome(line("KE", name))).toEqual([expect.stringMatching(/^name: /)]);
+      expect(outcome(confirmed("KE", name))).toEqual(["ADD"]);
+      expect(lenient([], name)).toEqual(["ADD"]);
+    },
+  );
 
   it.each(["zm", " ZMB", "zambia", "ZAMBIE"])("recognises %j as Zambia", (country) => {
     expect(planEnrolment([line(country, "X")], [zambia, kenya])[0]!.delegation).toBe(zambia);

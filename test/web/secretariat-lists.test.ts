@@ -83,14 +83,16 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     await context.close();
   });
 
-  it("reads lists in older encodings, and lets the user correct the encoding", async () => {
+  it("says how to save a list that is not UTF-8, and names the line of a stray quote", async () => {
     const { page, context } = await environment.visit("demo-secretariat", `/conference/${conferenceId}/list`);
-    const list = Buffer.from("sep=;\r\nPays;Nom;Fonction\r\nCôte d'Ivoire;José Núñez;Conseiller\r\n", "latin1");
-    await page.getByLabel("List (Excel or CSV)").setInputFiles(file("list.csv", list));
+    const list = "sep=;\r\nPays;Nom;Fonction\r\nCôte d'Ivoire;José Núñez;Conseiller\r\n";
+    const choose = (content) => page.getByLabel("List (Excel or CSV)").setInputFiles(file("list.csv", content));
+    await choose(Buffer.from(list, "latin1"));
+    await page.getByText("save it as a workbook (.xlsx) or as “CSV UTF-8”").waitFor();
+    await choose(list.replace("José", '"José'));
+    await page.getByText("In line 2, a cell begins with a quotation mark").waitFor();
+    await choose(list);
     await page.getByRole("cell", { name: "José Núñez" }).waitFor();
-    await expectValue(() => page.getByRole("radio", { name: "José Núñez" }).isChecked(), true);
-    await page.getByRole("radio", { name: "CÙte" }).click(); // Excel for Mac stored other letters in these bytes
-    await page.getByText("Which delegation is “CÙte d'Ivoire”?").waitFor();
     // Browsers ignore a corrected file with the same name, unless the input is empty.
     const chooser = page.waitForEvent("filechooser");
     await page.getByLabel("List (Excel or CSV)").click();

@@ -6,7 +6,10 @@ export const PROBLEMS = {
   DELEGATION_FULL: ["country", "A delegation has {detail} delegates at most."],
   NAME_INVALID: ["name", "{detail}"],
   NAME_PLACEHOLDER: ["name", "This is a placeholder. Write the name of the person, or remove the line."],
-  NAME_SEVERAL_LINES: ["name", "The name has several lines. Give each person a line of the list."],
+  NAME_SEVERAL_LINES: [
+    "name",
+    "The name has several lines. Remove the line break, or give each person a line of the list.",
+  ],
   NAME_QUESTION_MARK: [
     "name",
     "The name has a question mark. If letters were lost, save the list as a workbook or as “CSV UTF-8”.",

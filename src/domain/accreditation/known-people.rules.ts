@@ -44,6 +44,7 @@ export class KnownPeople {
     if (id?.holder) return this.identifyHolder(id.holder, name, line, check);
     const spelling = spellingOf(name);
     const [member = null, namesake] = this.find(this.candidates(this.members, line), spelling, check);
+    if (!member && name.includes("\n")) return { problem: problemOf("NAME_SEVERAL_LINES") };
     const unfit = member || check !== "STRICT" ? null : newNameProblem(name);
     if (unfit) return { problem: confirmable(problemOf(unfit)) };
     const repeated = this.repetition(spelling.exact, line, check) ?? (member && this.repetition(member, line, check));
@@ -64,6 +65,7 @@ export class KnownPeople {
     const person = member ?? former;
     if (!person) return { problem: problemOf("EXTERNAL_ID_TAKEN", holder.name) };
     for (const key of [person, ...departures, exactName(name)]) this.firstLines.set(key, line);
+    if (!member && name.includes("\n")) return { problem: problemOf("NAME_SEVERAL_LINES") };
     const unfit = check === "STRICT" && name !== person.name ? newNameProblem(name) : null;
     return unfit ? { member, problem: confirmable(problemOf(unfit)) } : { member, former };
   }

@@ -28,7 +28,6 @@ const PLACEHOLDERS = new Set(
 
 /** Returns why a text cannot be the name of one new person; null if it can. */
 export function newNameProblem(name: string): ProblemKind | null {
-  if (name.includes("\n")) return "NAME_SEVERAL_LINES";
   if (isPlaceholder(name)) return "NAME_PLACEHOLDER";
   return /[?\ufffd]/.test(name) ? "NAME_QUESTION_MARK" : null;
 }

@@ -1,22 +1,48 @@
+import Papa from "papaparse";
+import { type TextFault, textFault } from "../../../platform/kernel/text.js";
 import { contentOf } from "./list-terms.rules.js";
-import { LINES_ABOVE, MOST_LINES, type TableRow, TOO_LARGE } from "./table.rules.js";
-import type { ListProblem } from "./list-problem.rules.js";
+import { LINES_ABOVE, MOST_LINES, type TableRow } from "./table.rules.js";
 
 /** The separators that spreadsheets write, the most common first. */
 const SEPARATORS = [",", ";", "\t", "|"];
 /** How many characters are read with each separator to find the right one. */
 const SAMPLE_LENGTH = 20_000;
 
-/** Returns the lines with values of a CSV file, as spreadsheets save it or people type it. Returns a problem if there are too many. */
-export function readCsv(text: string): TableRow[] | ListProblem {
-  // Excel writes and understands a first line such as sep=; and does not show it.
-  const [, named, content] = /^\uFEFF*(?:"?sep=(.)"?[^\n\r]*(?:\r\n|\n|\r))?([^]*)$/i.exec(text)!;
-  const separator = named ?? separatorOf(content!.replace(/^[\s,;|]*[\r\n]/, "").slice(0, SAMPLE_LENGTH));
-  const rows = readRows(content!, separator, MOST_LINES + 1);
-  return rows.length > MOST_LINES ? TOO_LARGE : rows;
+interface CsvRow extends TableRow {
+  readonly hasStrayQuote: boolean;
 }
 
-/** Returns the separator with which the first lines have most known headings, then most further cells after their first. */
+/**
+ * Returns the lines with values of a CSV file, and stops at one more than a list may have. Throws `CsvRefused` for U+0000,
+ * and for a quote that could hide the people below it.
+ */
+export function readCsv(file: string): TableRow[] {
+  const fault = file.includes("\0") && textFault(file, Infinity);
+  if (fault) throw new CsvRefused(`${fault.sentence.en} Save the list as .xlsx or “CSV UTF-8”.`, fault);
+  // Excel writes and understands a first line such as sep=; and does not show it.
+  const [, named, text] = /^\uFEFF*(?:"?sep=([,;\t|])"?[^\n]*\n)?([^]*)$/i.exec(file.replace(/\r\n?/g, "\n"))!;
+  const separator = named ?? separatorOf(text!.replace(/^[\s,;|]*\n/, "").slice(0, SAMPLE_LENGTH));
+  const rows = readRows(text!, separator, MOST_LINES + 1);
+  const line = rows.find((row) => row.hasStrayQuote)?.number;
+  if (line === undefined) return rows;
+  const message = `In line ${line}, a cell begins with a quotation mark (") but does not end with one. Remove the mark, or save the list as .xlsx.`;
+  throw new CsvRefused(message, { character: "U+0022", line });
+}
+
+/** It is no domain error, because the process that reads workbooks loads this file, and should not load GraphQL. */
+export class CsvRefused extends Error {
+  constructor(
+    message: string,
+    readonly place: Pick<TextFault, "character" | "line" | "column">,
+  ) {
+    super(message);
+  }
+}
+
+/**
+ * Returns the separator with which the first lines have most known headings, then most further cells after their first. The
+ * library's own choice needs lines of equal length, which titles and countries above their people do not have.
+ */
 function separatorOf(text: string): string {
   const scores = SEPARATORS.map((separator) => {
     const rows = readRows(text, separator, LINES_ABOVE).map(({ cells }) => cells.filter(Boolean));
@@ -26,48 +52,33 @@ function separatorOf(text: string): string {
   return SEPARATORS[scores.indexOf(Math.max(...scores))]!;
 }
 
-/**
- * Returns the first `most` lines with values. A quote opens a cell only if its partner ends the cell. So a stray quote
- * cannot swallow the people below it, and neither can ditto marks, which are followed by the separator. Two quotes with a
- * line of the table between them are stray too.
- */
-function readRows(text: string, separator: string, most: number): TableRow[] {
-  const mark = `\\u${separator.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  const quoted = ` *"(?!${mark}[^"]*[\\r\\n])([^"]*(?:""[^"]*)*)" *`;
-  const [unquoted, ending] = [`([^${mark}\\r\\n]*)`, `(${mark}|\\r\\n?|\\n|$)`];
-  const cell = new RegExp(`(?:${quoted}|${unquoted})${ending}`, "y");
-  const plainCell = new RegExp(unquoted + ending, "y");
-  const rows: TableRow[] = [];
-  let cells: string[] = [];
-  let widest = 0;
-  for (let number = 1; rows.length < most;) {
-    plainCell.lastIndex = cell.lastIndex;
-    let [, inQuotes, plain, end]: (string | undefined)[] = cell.exec(text)!;
-    // The separators in a line of the table. A line that ends here shows them itself.
-    const usual = end === separator ? Math.max(widest, cells.length + 1) : cells.length || widest;
-    if (inQuotes !== undefined && hasLineWith(usual, separator, inQuotes)) {
-      inQuotes = undefined;
-      [, plain, end] = plainCell.exec(text)!;
-      cell.lastIndex = plainCell.lastIndex;
-    }
-    cells.push((inQuotes?.replaceAll('""', '"') ?? withoutStrayQuote(plain!)).trim());
-    if (end === separator) continue;
-    if (cells.some(Boolean)) rows.push({ number, cells });
-    if (end === "") break;
-    widest = Math.max(widest, cells.length - 1);
-    cells = [];
-    number += 1;
-  }
+/** Returns the first `most` lines with values. */
+function readRows(text: string, separator: string, most: number): CsvRow[] {
+  const rows: CsvRow[] = [];
+  let number = 0;
+  // People type a space after the separator, but the library sees a quote only at the very start of a cell.
+  const tight = text.replace(new RegExp(`(?<=[${separator}]) +(?="[^"]|""(?:[${separator}\n]|$))`, "g"), "");
+  Papa.parse<string[]>(tight, {
+    delimiter: separator,
+    newline: "\n",
+    step({ data, errors }, parser) {
+      number += 1;
+      const width = data.length > 1 ? data.length : (rows.at(-1)?.cells.length ?? 1);
+      const hasStrayQuote = errors.length > 0 || data.some((cell, index) => hasLine(cell, index, width, separator));
+      const cells = data.map((cell) => cell.trim());
+      if (hasStrayQuote || cells.some(Boolean)) rows.push({ number, cells, hasStrayQuote });
+      if (rows.length === most) parser.abort();
+    },
+  });
   return rows;
 }
 
-/** Whether a line of a cell, after its first, has at least `count` separators. */
-function hasLineWith(count: number, separator: string, cell: string): boolean {
-  const [, ...lines] = cell.split(/[\r\n]+/);
-  return count > 0 && lines.some((line) => line.split(separator, count + 1).length > count);
-}
-
-function withoutStrayQuote(cell: string): string {
-  const isAlone = cell.includes('"') && cell.indexOf('"') === cell.lastIndexOf('"');
-  return isAlone ? cell.trim().replace(/^"(?=.)|(?<=.)"$/, "") : cell;
+/**
+ * Whether a cell contains a line of the table. Two ditto marks or stray quotes in one column are valid CSV, but their cell then
+ * has the rest of one line and the start of another.
+ */
+function hasLine(cell: string, index: number, width: number, separator: string): boolean {
+  const end = cell.indexOf("\n");
+  if (end < 0 || width === 1) return false;
+  return cell.split(separator).length >= width && cell.slice(end).split(separator).length > index;
 }

@@ -56,8 +56,7 @@ export function readDelegateList<Delegation extends Nameable>(
 }
 
 function tableOfCsv(text: string, search: DelegationSearch<Nameable>): ReturnType<typeof chooseSheets> {
-  const rows = readCsv(text);
-  const table = isListProblem(rows) ? rows : findTable(rows, search.isValue);
+  const table = findTable(readCsv(text), search.isValue);
   return isListProblem(table) ? table : { sheets: [], tables: [{ ...table, sheet: null }] };
 }
 

@@ -8,6 +8,7 @@ import { refuseInput } from "../../refusals.js";
 import { requireSecretariat } from "../delegation-access.js";
 import { delegationsOf } from "../delegation-rosters.js";
 import { MOST_ROWS } from "../enrolment.rules.js";
+import { CsvRefused } from "./csv.rules.js";
 import type { ReadDelegateListInput } from "./delegate-list.inputs.js";
 import { type ListAnswers, readDelegateList } from "./delegate-list.rules.js";
 import { DelegateList } from "./delegate-list.types.js";
@@ -30,7 +31,7 @@ export class DelegateListService {
     const [field, answers] = [workbook == null ? "file" : "workbook", answersIn(input)];
     const reading =
       workbook == null
-        ? readDelegateList(file!, delegations, answers)
+        ? readCsvList(file!, delegations, answers)
         : await readInProcess({ workbook, delegations, answers });
     if (isListProblem(reading)) return refuseList("VALUE_INVALID", field, reading);
     if ("reason" in reading) return refuseInput(reading.reason, field, reading.detail ?? REASONS[reading.reason]);
@@ -42,6 +43,15 @@ export class DelegateListService {
     return new DelegateList(reading);
   }
 }
+
+const readCsvList: typeof readDelegateList = (file, delegations, answers) => {
+  try {
+    return readDelegateList(file, delegations, answers);
+  } catch (error) {
+    if (!(error instanceof CsvRefused)) throw error;
+    return refuse(new InvalidInput("VALUE_INVALID", "file", error.message, error.place));
+  }
+};
 
 function refuseList(reason: ErrorReason, field: string, problem: ListProblem): never {
   return refuse(Object.assign(new InvalidInput(reason, field, problem.message), { problem }));

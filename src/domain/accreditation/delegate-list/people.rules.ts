@@ -220,10 +220,8 @@ function nameIn(row: TableRow, columns: readonly ListColumn[]): string {
     (one) => cellsWith(one, columns, row)[0],
   );
   const parts = first && last ? [first, last] : [first ?? name, last ?? (first ? name : undefined)];
-  const whole = parts.filter(Boolean).join(" ");
-  // A name that only wraps is joined. Several whole names keep their lines, which the enrolment reports.
-  const wholeNames = whole.split("\n").filter((line) => /[ \p{sc=Han}\p{sc=Hangul}]/u.test(line));
-  return wholeNames.length > 1 ? whole : oneLine(whole);
+  // A line break stays, because it can separate two people. The enrolment refuses such a name.
+  return parts.filter(Boolean).join(" ");
 }
 
 function contactIn(row: TableRow, columns: readonly ListColumn[]): Pick<ListedPerson, "email" | "language"> {

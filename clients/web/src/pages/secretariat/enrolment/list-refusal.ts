@@ -7,6 +7,8 @@ type Refusal = {
   readonly code: string;
   readonly reason: string;
   readonly message: string;
+  readonly character?: string | null;
+  readonly line?: number | null;
   readonly listProblem?: {
     readonly kind: string;
     readonly numbers: readonly number[];
@@ -17,6 +19,7 @@ type Refusal = {
 /** Returns why a file could not be read as a list of delegates. */
 export function listRefusal(refusal: Refusal, times: ConferenceTimes): string {
   const { code, reason, message, listProblem } = refusal;
+  if (refusal.character === "U+0022") return t("list.strayQuote", { line: refusal.line! });
   const key = `listProblem.${listProblem?.kind}`;
   if (listProblem && isKey(key)) {
     const [first = 0, second = 0] = listProblem.numbers;
