@@ -55,7 +55,7 @@ describeInBrowser("the API reference in a browser", () => {
     await expectAccessible(page, "a mutation");
 
     await page.keyboard.type("/viewer.facilitatedRoundTables");
-    await expectText(page.locator("#results li").first(), "core field");
+    await expectText(page.locator("#results li").first(), /^Viewer\.facilitatedRoundTables/);
     await page.keyboard.press("ArrowDown");
     await page.keyboard.press("Enter");
     await expectText(page.locator("dt:focus"), "facilitatedRoundTables");
