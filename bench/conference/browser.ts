@@ -18,7 +18,11 @@ const NOTE_DRAWING = `{
 const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
 const SLOW_CPU = { rate: 4 };
 
-/** Measures in Chromium how soon a slow phone shows an open ballot, and the chair's page each of its votes. */
+/**
+ * Measures in Chromium how soon a slow phone shows an open ballot, and the chair's page each of its votes. A vote
+ * counts until the frame that shows its number on the chair's page has been painted. The link is opened five times, and
+ * counts until the choices of the ballot are there.
+ */
 export async function measureBrowser(venue: Venue): Promise<void> {
   const executablePath = chromiumPath();
   if (!existsSync(executablePath)) throw new Error(`There is no Chromium at ${executablePath}. Set CHROMIUM.`);

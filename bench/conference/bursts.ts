@@ -10,7 +10,12 @@ interface Burst {
   end?(): Promise<unknown>;
 }
 
-/** Measures the votes of the second region during bursts in other rooms. */
+/**
+ * Measures the votes of the second region during bursts in other rooms. Each burst runs six times, and the first vote
+ * leaves at another moment each time. The votes of all rounds count together; failed requests are those of the worst
+ * round. `addedWait` sums how much longer than a quiet vote each vote of a round takes. Compare commits by it too: a
+ * shorter burst meets fewer votes, which raises their median.
+ */
 export async function measureBursts(venue: Venue): Promise<void> {
   const { bursts } = venue.plan;
   const [region, voting] = (await venue.regions()) as [Room, Room];
@@ -29,7 +34,10 @@ export async function measureBursts(venue: Venue): Promise<void> {
   });
 }
 
-/** The same during requests to join. It has one round, because an address may ask only so often in a minute. */
+/**
+ * The same during requests to join. It has one round, because an address may ask only so often in a minute. The phones
+ * do not poll.
+ */
 export async function measureJoinRequests(venue: Venue): Promise<void> {
   const [, voting] = await venue.regions();
   const desk = await Joining.open(venue, await venue.room("joinable"));

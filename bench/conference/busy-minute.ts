@@ -16,7 +16,13 @@ const POLLING = 1 / 6;
 
 const KINDS: readonly TapKind[] = ["vote", "support", "idea", "comment"];
 
-/** Measures lone taps in the largest room while the others do nothing. */
+/**
+ * Measures lone taps in the largest room while the others do nothing. It plays its share of the minute twice, one tap
+ * after another and at least 120 ms apart. Then the chair follows a live query, with votes half a second apart.
+ *
+ * To count the serial round trips of a tap, run the part `quiet` with `--short --nodes 1 --delays 50`, and divide by
+ * 100 ms.
+ */
 export async function measureQuietRoom(venue: Venue): Promise<void> {
   const taps = new Taps(venue, (await venue.regions())[0]!);
   await playQuietly(venue, taps);
@@ -31,6 +37,10 @@ export async function measureQuietRoom(venue: Venue): Promise<void> {
   }
 }
 
+/**
+ * All rooms play the minute, at random moments that are the same in each run. Their ballots take 15 seconds each and
+ * overlap. After a ballot, every phone follows the translations again and sends a read mark.
+ */
 export async function measureBusyMinute(venue: Venue): Promise<void> {
   const { cost, delays } = await playBusyMinute(venue, await venue.regions(), "busy");
   venue.measurements.push({

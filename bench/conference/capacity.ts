@@ -2,7 +2,11 @@ import { busyFigures, playBusyMinute } from "./busy-minute.js";
 import { fillRooms, Room } from "./room.js";
 import type { Venue } from "./venue.js";
 
-/** More and more conferences arrive, one after the other. After each step, all play the busy minute at the same time. */
+/**
+ * More and more conferences arrive, one after the other. After each step, all play the busy minute at the same time.
+ * `ANALYZE` runs before each minute. A tap whose event has not reached the chair 20 seconds after its response fails
+ * the run.
+ */
 export async function measureCapacity(venue: Venue): Promise<void> {
   const { cluster, plan, seatings } = venue;
   const arrived: Room[][] = [];

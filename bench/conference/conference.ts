@@ -15,6 +15,15 @@ import { measureSignIns } from "./sign-ins.js";
 import { measureSplit } from "./split.js";
 import { type Measurement, Venue } from "./venue.js";
 
+/**
+ * Each setup has a new database and new nodes. A proxy in its own process delays the traffic to PostgreSQL with timers,
+ * which are exact to about a millisecond, and late on a busy machine. It counts a round trip whenever a connection
+ * sends after an answer. A device stays on one node. It fetches no files of the web app, repeats no request, and does
+ * not load the seats again after an admission. `page.ts` has the requests of the pages; change it with the web app.
+ *
+ * Before the arrival, chairs and hall screens are there, and each breakout has 12 ideas. Its CPU time and round trips
+ * include the second after the last check-in.
+ */
 export const conference: Scenario = {
   name: "conference",
   group: "conference",

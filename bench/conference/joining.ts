@@ -7,7 +7,10 @@ import type { Room, WithId } from "./room.js";
 import { withRunningBallot } from "./running-ballot.js";
 import type { Venue } from "./venue.js";
 
-/** Admits people of new countries, and undoes it. The rules do not allow this during a ballot. */
+/**
+ * Admits people of new countries, and undoes it. The rules do not allow this during a ballot. Here and for latecomers,
+ * the round trips of the transaction are those of the longest one that the proxy sees meanwhile.
+ */
 export async function measureAdmissions(venue: Venue): Promise<void> {
   const { cluster } = venue;
   const desk = await Joining.open(venue, await venue.room("joinable"));

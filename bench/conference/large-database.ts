@@ -9,7 +9,10 @@ import { median, sum } from "../statistics.js";
 import { type Cluster, secondsOf } from "./cluster.js";
 import type { Venue } from "./venue.js";
 
-/** Measures work that reads much, after copies of all rows have made the database large. No other part can follow it. */
+/**
+ * Measures work that reads much, after copies of all rows have made the database large. No other part can follow it.
+ * Searches and documents count as the median of five, after one that warms up; the commands run once.
+ */
 export async function measureLargeDatabase(venue: Venue): Promise<void> {
   const { cluster, plan } = venue;
   const { chair, place } = (await venue.regions())[0]!;

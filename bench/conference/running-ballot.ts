@@ -19,7 +19,11 @@ export interface RunningBallot {
   figuresOf(rounds: readonly VotesBeside[]): Record<string, number>;
 }
 
-/** Keeps a ballot open during `use`. Throws if a vote is lost or doubled. */
+/**
+ * Keeps a ballot open during `use`. Throws if a vote is lost or doubled. The votes come from a process of their own.
+ * One is due every 100 ms and counts from that time, so a stalled server cannot reduce the number of slow votes.
+ * Delegations take turns and change their votes, which keeps one ballot going.
+ */
 export async function withRunningBallot(
   venue: Venue,
   room: Room,

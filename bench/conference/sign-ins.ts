@@ -3,7 +3,10 @@ import { secondsOf } from "./cluster.js";
 import { type VotesBeside, withRunningBallot } from "./running-ballot.js";
 import type { Venue } from "./venue.js";
 
-/** People of one region sign in at once, in turn without and with votes in another. */
+/**
+ * People of one region sign in at once, in turn without and with votes in another. There are three such rounds, over
+ * new connections.
+ */
 export async function measureSignIns(venue: Venue): Promise<void> {
   const { cluster, plan } = venue;
   const [arriving, voting] = await venue.regions();

@@ -10,7 +10,20 @@ const AGENDA = "query ($id: ID!) { roundTable(id: $id) { agendaItems { id } } }"
 /** The ideas stay open during all busy minutes. */
 const STEPS = { ideaMinutes: 30, priorityMinutes: 5, textMinutes: 10 };
 
-/** The phones arrive at a plenary, move to their regions, work there with and without the wall, come back and endorse. */
+/**
+ * The phones arrive at a plenary, move to their regions, work there with and without the wall, come back and endorse.
+ *
+ * The part `arrival` runs first, so the server is warm when the phones arrive at the plenary. The regions exist, but
+ * the split creates their round tables. After the events of a move, a phone sends the web app's queries at random
+ * moments within two seconds (`moving.ts`). It then ends its subscriptions and loads the other round table over the
+ * same socket. The plenary's chair and hall load their page again; those of the regions arrive after the split, and are
+ * not counted in a move. A failed request or subscription, or a phone at the wrong round table, fails the run. After
+ * the return, five texts are endorsed together by recorded votes (`endorsing.ts`).
+ *
+ * The split has a plan, whose ideas stay open. Beside each of its busy minutes, a delegation in every region proposes
+ * an amendment, all others support it, and the chair agrees it. An open wall follows the web app's query for each card,
+ * and asks for its messages every five seconds (`wall.ts`).
+ */
 export async function measureSplit(venue: Venue): Promise<void> {
   const { cluster, plan, seatings } = venue;
   await venue.regions();

@@ -8,6 +8,9 @@ import { type Table, TABLES } from "./tables.js";
 /** The pages that have figures from bench/results. */
 export const PAGES = ["README.md", "docs/reference/performance.md", "docs/operating/scaling.md"];
 
+/** Generated text that is not a table, by the name in its marker. */
+const PARAGRAPHS: Readonly<Record<string, () => string>> = { headline, machine };
+
 export function writePages(): void {
   for (const path of PAGES.map((page) => join(packageRoot(), page)))
     writeFileSync(path, withFigures(readFileSync(path, "utf8")));
@@ -17,8 +20,9 @@ export function writePages(): void {
 export function withFigures(page: string): string {
   return page.replaceAll(/<!-- bench: ([\w-]+) -->.*?<!-- \/bench -->/gs, (_, name: string) => {
     const table = TABLES[name];
-    if (!table && name !== "headline") throw new Error(`bench/figures/tables.ts has no table "${name}".`);
-    return `<!-- bench: ${name} -->\n\n${table ? markdownOf(table) : headline()}\n\n<!-- /bench -->`;
+    const text = table ? markdownOf(table) : PARAGRAPHS[name]?.();
+    if (!text) throw new Error(`bench/figures/tables.ts has no table "${name}".`);
+    return `<!-- bench: ${name} -->\n\n${text}\n\n<!-- /bench -->`;
   });
 }
 
@@ -30,9 +34,14 @@ function markdownOf(table: Table): string {
     fields.map((field) => (rows.some((row) => typeof row[field] === "number") ? "---:" : "---")),
     ...rows.map((row) => fields.map((field) => format(row[field]))),
   ];
-  const { at, machine } = readResults(table.scenario);
-  const source = `\`npm run bench -- ${table.scenario}\`, ${at.slice(0, 10)}: ${machineOf(table.scenario)}, ${machine.memoryGiB} GiB, Node ${machine.node}.`;
+  const source = `\`npm run bench -- ${table.scenario}\`, ${readResults(table.scenario).at.slice(0, 10)}.`;
   return [...lines.map((cells) => `| ${cells.join(" | ")} |`), "", source].join("\n");
+}
+
+/** A contract test checks that all results come from one kind of machine. */
+function machine(): string {
+  const { memoryGiB, node } = readResults("conference").machine;
+  return `All figures come from a machine with ${machineOf("conference")}, ${memoryGiB} GiB and Node ${node}.`;
 }
 
 function headline(): string {

@@ -124,7 +124,7 @@ export const TABLES: Readonly<Record<string, Table>> = {
   },
   "fan-out": {
     scenario: "fan-out",
-    where: ({ sockets, server }) => sockets === 1_000 || server === "Rotunda",
+    where: ({ sockets, eventsPerTick, server }) => (sockets === 1_000 && eventsPerTick === 1) || server === "Rotunda",
     columns: {
       sockets: "subscribers",
       eventsPerTick: "events at once",
@@ -136,6 +136,8 @@ export const TABLES: Readonly<Record<string, Table>> = {
   memory: { scenario: "memory", columns: { server: "server", kibibytes: "memory, KiB" } },
   texts: {
     scenario: "texts",
+    // The other rows are single queries of the web app.
+    where: ({ step }) => /^(propose|adopt) |^DelegateText$/.test(String(step)),
     columns: {
       step: "step or query",
       "small, ms": "30 paragraphs, 20 amendments, ms",

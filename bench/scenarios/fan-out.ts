@@ -142,6 +142,11 @@ function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
   return { "Deliveries; CPU time in µs for each": rows };
 }
 
+/**
+ * A tick sends 1 or 16 events; the next starts when all have arrived. A sample has at least 40 ticks. The receiver
+ * (`sink.ts`) uses plain sockets, because a client library would cost more than the server. The cost of the runner's
+ * commands is subtracted. The plain loops pad their messages to Rotunda's size; "corked" sends a tick in one write.
+ */
 export const fanOut: Scenario = {
   name: "fan-out",
   group: "live",

@@ -226,6 +226,10 @@ async function subscribeToOtherTopics(
 
 const cpuBetween = (before: CpuTime, after: CpuTime): number => after.user + after.system - before.user - before.system;
 
+/**
+ * A server with a small event log and one with a larger log take turns of ten ticks. PostgreSQL's CPU time comes from
+ * `/proc`, without checkpoints and autovacuum.
+ */
 export const growth: Scenario = {
   name: "growth",
   group: "live",

@@ -12,6 +12,10 @@ import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
 import { median, medianRows, ratio } from "../statistics.js";
 
+/**
+ * Each round measures a step 20 times as usual, and then 20 times with the hostile client; the medians count. The
+ * floods come from the programs of the soak tests, at the same address as the delegates.
+ */
 export const hostile: Scenario = {
   name: "hostile",
   group: "requests",

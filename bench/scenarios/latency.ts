@@ -110,6 +110,10 @@ function tablesOf(rounds: readonly Round[]): Outcome["tables"] {
   return { "Milliseconds until the first and the last socket has an event": rows };
 }
 
+/**
+ * Events leave at fixed times. The delay counts from the sending (for Rotunda: after the commit), and also from the
+ * planned time, so that a server cannot hide that it sends late.
+ */
 export const latency: Scenario = {
   name: "latency",
   group: "live",

@@ -65,6 +65,7 @@ function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
   return { "Resident memory for each idle subscriber": rows };
 }
 
+/** Resident memory after two garbage collections, for 3,000 more idle subscribers. */
 export const memory: Scenario = {
   name: "memory",
   group: "live",

@@ -161,6 +161,10 @@ function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
   return { [`Requests, ${CONCURRENCY} at a time; times in ms for each`]: rows };
 }
 
+/**
+ * Three HTTP servers use Rotunda's schema, services and demo data. 2,000 votes warm each server up. Opening and
+ * cancelling ballots is not counted.
+ */
 export const requests: Scenario = {
   name: "requests",
   group: "requests",

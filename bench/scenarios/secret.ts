@@ -155,6 +155,7 @@ function tablesOf(results: readonly BallotResult[], limit: { seals: number; open
   };
 }
 
+/** A quarter of the plenary votes one after the other, the rest at once. Then the ballot is closed. */
 export const secret: Scenario = {
   name: "secret",
   group: "votes",

@@ -37,6 +37,10 @@ interface Cost extends Cpu {
   readonly refusals: number;
 }
 
+/**
+ * Phones in four languages follow a text of 40 paragraphs with 10 open amendments. The minute runs twice on one server:
+ * with `liveRecommendation`, and then with the requests of the baseline.
+ */
 export const drafting: Scenario = {
   name: "drafting",
   group: "sitting",

@@ -52,6 +52,13 @@ interface Translation {
   readonly locale: string;
 }
 
+/**
+ * The breakout runs on two new servers, after a short one that warms them up. On one, everybody uses English, no engine
+ * is set, and nobody follows translations. On the other, the phones write in four languages, and every device loads and
+ * follows the translations as the web app does. The engine of the tests answers after 200 ms; it runs in the runner, so
+ * its CPU time does not count. A run fails unless the engine gets one request for each wording and other language, and
+ * each device all its translations.
+ */
 export const languages: Scenario = {
   name: "languages",
   group: "sitting",

@@ -9,6 +9,13 @@ import { EXAMPLE_FIELDS, WITH_SEATS } from "./example-selection.js";
 import { type LiveRequest, numberIn, Room } from "./sitting-room.js";
 import { cpuOf, type Environment, withSittingServer } from "./sitting-server.js";
 
+/**
+ * The room of `plenary-vote`, whose phones take turns between the web app's events and the example app's selection, to
+ * which the quorum and the names of all seats in four languages are added. Both ways, each phone queries its own vote,
+ * and chair and hall stay on events. A first round is not counted. Delays use the example's selection unchanged, and
+ * run from sending the nth vote until each phone has a turnout of n. Ten accounts hold the costly selections, of about
+ * 2,500 rows each.
+ */
 export const liveRoundTable: Scenario = {
   name: "live-round-table",
   group: "sitting",
@@ -16,6 +23,10 @@ export const liveRoundTable: Scenario = {
   run,
 };
 
+/**
+ * The plenary and the selection of `live-round-table`. The phones take turns between `liveRoundTable` without patches
+ * and `liveMyRoundTable` with `myVotes`.
+ */
 export const myRoundTable: Scenario = {
   name: "my-round-table",
   group: "sitting",

@@ -204,6 +204,12 @@ function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
   return { "CPU time, and the delay from a vote's commit to the facilitator, in ms": rows };
 }
 
+/**
+ * Here and in `comments`, the runner replays the documents, read marks and pings of phones in four languages, the
+ * facilitator and the hall screen, without a browser. The baseline sends Rotunda's message to every socket after each
+ * write, and has no opening, close or announcement. CPU time includes background jobs, metrics and the backends of
+ * PostgreSQL. Both servers keep running between rounds. Bytes are all that the phones read from their connections.
+ */
 export const plenaryVote: Scenario = {
   name: "plenary-vote",
   group: "sitting",

@@ -121,6 +121,11 @@ function summaryOf({ delays, stalledClient, crash, stopped, before }: StalledRes
   return parts.join("; ");
 }
 
+/**
+ * 100 clients keep reading. Rotunda disconnects the stalled one, which resumes from its cursor. "In use" is the memory
+ * of JavaScript objects and buffers; resident memory also has pages that allocators keep. Each event has its own text,
+ * because shared strings would hide growth.
+ */
 export const stalled: Scenario = {
   name: "stalled",
   group: "live",

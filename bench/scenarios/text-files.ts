@@ -9,6 +9,11 @@ import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
 import { median, medianRows, ratio } from "../statistics.js";
 
+/**
+ * The files are generated, with 3,400 characters on a page; one page shows what starting the process costs. A file past
+ * a limit is sent again and again while 20 delegations vote in turn, and the median vote is compared with that of the
+ * ballot before.
+ */
 export const textFiles: Scenario = {
   name: "text-files",
   group: "requests",

@@ -158,6 +158,11 @@ class TextBenchmark {
   }
 }
 
+/**
+ * The first round warms the server up. One client sends one request at a time and measures until it has parsed the
+ * answer. Queries are those of the web app, and the median of five counts. Two amendments change different words of
+ * every third paragraph. Adopting is opening a ballot, one vote, closing and declaring.
+ */
 export const texts: Scenario = {
   name: "texts",
   group: "requests",

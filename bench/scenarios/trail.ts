@@ -141,6 +141,7 @@ function tablesOf(results: readonly VotingResult[], verified: Row): Outcome["tab
   };
 }
 
+/** 64 round tables vote with and without the sequencer. Then the verifier checks all trails. */
 export const trail: Scenario = {
   name: "trail",
   group: "votes",

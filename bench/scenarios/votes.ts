@@ -271,6 +271,10 @@ async function verify(
   return votes.length / commits.rows[0]!.commits;
 }
 
+/**
+ * pgbench writes a vote, its record and two events in one statement. "Service layer" calls `VotingService.cast`; HTTP
+ * uses at most 256 connections. `commit_delay` simulates a slower flush.
+ */
 export const votes: Scenario = {
   name: "votes",
   group: "votes",

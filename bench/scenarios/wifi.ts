@@ -154,6 +154,13 @@ async function cpuOfAll(nodes: readonly Child[]): Promise<number> {
   return usages.reduce((sum, { user, system }) => sum + (user + system) / 1_000, 0);
 }
 
+/**
+ * Devices use the session and the stores of the SDK, through a proxy that gives each connection to the next node. For
+ * five seconds, the proxy cuts them off without telling the nodes. A ballot opens, 95 delegations vote, and a third of
+ * the access tokens expire. Then all waiting connections arrive at once, and 95 more delegations vote. A device is
+ * current when its three subscriptions run and it has the ballot. CPU time counts until every device shows 190 votes. A
+ * refusal or a sign-out fails the run.
+ */
 export const wifi: Scenario = {
   name: "wifi",
   group: "sitting",
