@@ -1,8 +1,11 @@
 /**
- * Builds the offline playground into dist/clients/playground, or into the directory given as the first argument. It consists of
- * GraphiQL and its workers from @graphql-yoga/render-graphiql, the modules of this folder and the example operations. The server
- * needs nothing else at run time, so the package stays a devDependency. Each file name contains a hash of the content, and all files
- * are compressed here.
+ * Builds the offline playground into dist/clients/playground, or into the directory given as the first argument. It
+ * consists of GraphiQL and its workers from @graphql-yoga/render-graphiql, the modules of this folder and the example
+ * operations. The server needs nothing else at run time, so the package stays a devDependency. Each file name contains
+ * a hash of the content, and all files are compressed here.
+ *
+ * The page holds an access token, so it loads no code from other servers, and its policy allows no inline scripts. An
+ * update of the package may require changes to our modules.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";

@@ -1,6 +1,9 @@
 /**
- * Builds the API reference into dist/clients/reference. All its pages are rendered here, into one module. In the browser,
- * reference.js shows the page that the address names after `#`, and searches.
+ * Builds the API reference into dist/clients/reference. All its pages are rendered here, into one module. In the
+ * browser, reference.js shows the page that the address names after `#`, and searches.
+ *
+ * It uses no generator, which the first start of every clone would have to install: SpectaQL 3.0.9 needs 384 packages,
+ * and Magidoc 6.4.5 installs some outside of our lock file. Of the Markdown in descriptions, only `code` is rendered.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

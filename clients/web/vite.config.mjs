@@ -47,7 +47,7 @@ const server = {
   },
 };
 
-/** Preact replaces React, which would add 58 KB to each page: docs/decisions/0024-preact.md. */
+/** Preact replaces React, which would add 58 KB to each page: docs/decisions/0016-web-app.md. */
 const PREACT = {
   "react-dom/client": "preact/compat/client",
   "react-dom": "preact/compat",

@@ -1,4 +1,10 @@
-/** `rotunda backup` and `rotunda restore`. A backup is an archive of pg_dump or, on a laptop without it, a row copy. */
+/**
+ * `rotunda backup` and `rotunda restore`. A backup is an archive of pg_dump or, on a laptop without it, a row copy.
+ *
+ * The keys go to another folder, because whoever found them in the file could sign tokens. Base backups need a
+ * superuser, and programs such as pgBackRest exist for them. The restore pipes SQL through psql, because pg_restore 17
+ * sends a setting that older servers reject.
+ */
 import { createReadStream, createWriteStream, existsSync, mkdirSync, openSync, readdirSync } from "node:fs";
 import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -29,7 +29,7 @@ interface Follower {
 /**
  * Serves the subscriptions to notices of this node. Notices have no events, so it compares the table with what each client knows.
  * Cheap statements find the people with new or read notices, or with an outdated name or withdrawn words in one. Less often it
- * reads all lists, which also finds the notices that people may no longer see (docs/decisions/0037-notices.md).
+ * reads all lists, which also finds the notices that people may no longer see.
  */
 export class NoticeFeed {
   private readonly followers = new Set<Follower>();

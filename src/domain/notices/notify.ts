@@ -1,6 +1,6 @@
 /**
- * Writes notices in the transaction of their cause. They are rows and nothing else: no event, no counter and no lock on a person
- * (docs/decisions/0037-notices.md). Call these functions after the subject of the notice is written.
+ * Writes notices in the transaction of their cause. They are rows and nothing else: no event, no counter and no lock on a person.
+ * Call these functions after the subject of the notice is written.
  */
 import type { EntityManager } from "typeorm";
 import type { Amendment } from "../recommendation/amendments/amendment.entity.js";

@@ -14,8 +14,12 @@ interface Mention {
 }
 
 /**
- * Counts the people for each word, most frequent first. `answers`: the words of each person. The usual spellings of a word
- * count together. This is not left to the database, where `lower()` and the order depend on the locale.
+ * Counts the people for each word, most frequent first. `answers`: the words of each person. The usual spellings of a
+ * word count together. This is not left to the database, where `lower()` and the order depend on the locale.
+ *
+ * It ignores capitals, punctuation, spaces, missing accents and the usual variants of Arabic spelling, but tells ñ from
+ * n, "pêche" from "péché", "1.5" from "15", and "C" from "C++". The spelling that is shown reveals nobody: of those
+ * that two people share, it has most accents; if no two agree, it is the accented word in lower case.
  */
 export function countWords(answers: readonly (readonly string[])[]): StoredPollResult[] {
   const mentions = answers.flatMap((words, person) =>

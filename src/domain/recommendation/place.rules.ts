@@ -1,8 +1,10 @@
 /**
  * The sort key of a paragraph among the paragraphs of the same kind: a list of numbers, compared one by one. [1] comes
  * before [1, 5], and [1, 5] before [2]. A place is created between two neighbours and never changes when other
- * paragraphs are added or removed. Therefore amendments give the same text in whatever order they are adopted
- * (docs/decisions/0010-amendments.md).
+ * paragraphs are added or removed. Therefore amendments give the same text in whatever order they are adopted.
+ *
+ * An addition keeps its place when the paragraph before it moves. After a revision by the sponsor, it follows the nearest
+ * earlier paragraph that still exists.
  */
 export type Place = readonly number[];
 

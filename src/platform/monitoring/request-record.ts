@@ -22,8 +22,13 @@ export interface RequestObserver {
 }
 
 /**
- * Everything that the log, the metrics and the traces learn about an HTTP request or an operation over WebSocket. It must not
- * get a field for the account, the client's address, the path or a size: docs/decisions/0034-request-log.md says why.
+ * Everything that the log, the metrics and the traces learn about an HTTP request or an operation over WebSocket. It
+ * must not get a field for the account, the client's address, the path or a size, which could show who voted what.
+ *
+ * Its id is the server's own, so that it matches nothing in the log of a proxy. A client's trace can name the person,
+ * so confidential and unvalidated requests start a new one. Statements have no spans, because their text would name the
+ * mutation. `pino-http` and automatic instrumentation record paths, addresses and documents, and see neither WebSocket
+ * operations nor domain errors.
  */
 export class RequestRecord {
   readonly id = randomUUID();

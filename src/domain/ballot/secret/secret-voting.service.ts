@@ -56,7 +56,13 @@ interface AcceptedPaper {
   readonly paper: Paper;
 }
 
-/** Casts secret votes. One transaction marks the delegation and stores a sealed paper. Nothing links the two. */
+/**
+ * Casts secret votes. One transaction marks the delegation and stores a sealed paper. Nothing links the two.
+ *
+ * Secret votes have their own mutation, so that a client for open ballots cannot send a readable choice. All papers are
+ * in one table, because one for each ballot would need DDL and leave the same bytes in the WAL. HPKE comes from a
+ * library, because our own, faster combination of its algorithms would need a security review.
+ */
 export class SecretVotingService {
   private readonly queue: BatchQueue<Paper, StoredPaper>;
 
