@@ -1,4 +1,4 @@
-import type { GraphQLSchema } from "graphql";
+import type { GraphQLResolveInfo, GraphQLSchema } from "graphql";
 import type { EventDeclaration } from "../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../event-log/transactions.js";
 import type { IdentityProvider } from "../platform/auth/identity-provider.js";
@@ -15,7 +15,7 @@ import type { ConferenceChangeHook } from "./conference/conference.service.js";
 import type { TextMoveHook } from "./forwarding/move.service.js";
 import type { AccessCodeService } from "./identity/access-code.service.js";
 import type { ApiTokenService } from "./identity/api-token.service.js";
-import type { SignInService } from "./identity/sign-in.service.js";
+import type { SignedIn, SignInService } from "./identity/sign-in.service.js";
 import type { ProgrammeService } from "./programme/programme.service.js";
 import type { AgendaItemHook } from "./round-table/agenda.service.js";
 import type { SittingEndHook } from "./round-table/sitting.service.js";
@@ -42,10 +42,20 @@ export interface ModuleDeclarations {
    * is empty, because a repeat does no work, and the report could quote names and texts.
    */
   readonly resultFields?: Readonly<Record<string, Derive>>;
+  /** For repeated requests: the successes with tokens, by type. They sign in again before any other field is found. */
+  readonly resultSignIns?: Readonly<Record<string, SignInAgain>>;
 }
 
-/** Runs after the stored fields were found. Returns null if the object is gone, or if the viewer may not read it now. */
-export type Derive = (context: Context, input: never) => unknown;
+/** Gets the stored fields as `found`. Returns null if the object is gone, or if the viewer may not read it now. */
+export type Derive = (context: Context, input: never, found: never) => unknown;
+
+/** `ids` has the ids of the stored fields. Returns null for a success without tokens. */
+export type SignInAgain = (
+  context: Context,
+  input: never,
+  ids: never,
+  info: GraphQLResolveInfo,
+) => Promise<SignedIn | null>;
 
 /** What later modules do in the transaction of an earlier one, which may not import them. The last module runs first. */
 export interface Hooks {

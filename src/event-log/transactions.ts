@@ -126,8 +126,9 @@ export class Transaction extends EntityManager {
 
 /** The account for which a transaction runs. */
 interface Actor {
-  readonly accountId: string;
-  /** Stores the idempotency key of the request in the transaction, and throws instead of working if it is used. */
+  /** Null if neither the events nor the audit trail may name the account. */
+  readonly accountId: string | null;
+  /** Stores the idempotency key of the request in the transaction, and throws if it is used. */
   readonly keyClaim?: { runOnce<T>(tx: Transaction, work: () => Promise<T>): Promise<T> } | undefined;
 }
 

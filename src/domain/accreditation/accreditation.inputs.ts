@@ -1,5 +1,4 @@
 import { Field, ID, InputType } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { CredentialsRuling } from "../conference/delegations/credential-decision.entity.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { Credentials } from "../conference/delegations/delegation.entity.js";
@@ -57,7 +56,7 @@ export class DismissCredentialsOfficerInput {
 @InputType({
   description: "Input for adding a person to a delegation. Give either `participationId` or `name`.",
 })
-export class AddDelegateInput extends RetryableInput {
+export class AddDelegateInput {
   @Field(() => ID, { description: "The delegation." })
   delegationId!: string;
 

@@ -1,6 +1,6 @@
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId, requireIdempotencyKey, requireOneOf, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireOneOf, requireText } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -8,7 +8,6 @@ import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
 import { insertPerson } from "../conference/write-participations.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
@@ -49,14 +48,9 @@ export class DelegateService {
   /** Adds a participant of the conference, or a new person by name, who can sign in after the secretariat issues a code. */
   async add(viewer: Viewer, input: AddDelegateInput): Promise<Delegate> {
     const delegationId = requireId(input.delegationId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const person = readPerson(input);
     return this.transactions.run(viewer, async (tx) => {
       const access = await lockDelegation(tx, viewer, delegationId, ADD_DELEGATES);
-      const id = uuidv7();
-      const keyedInput = { delegationId, ...person, function: input.function };
-      const earlier = await claimIdempotencyKey(tx, viewer, "addDelegate", key, keyedInput, id);
-      if (earlier) return tx.findOneByOrFail(Delegate, { id: earlier });
       if (!mayChangePeople(access.actor, access.own))
         refuseViewer(ADD_DELEGATES.reason, ADD_DELEGATES.message, [access.delegation]);
       requireOneOf(person);
@@ -65,6 +59,7 @@ export class DelegateService {
       requireRoom("QUOTA_REACHED", await tx.countBy(Delegate, { delegationId }), QUOTAS.delegatesEverAdded, message);
       await requireRoomForDelegates(tx, access.delegation.conferenceId, 1);
       const { id: participationId, accountId, conferenceId } = await participationFor(tx, access, person);
+      const id = uuidv7();
       await tx.insert(Delegate, { id, delegationId, participationId, conferenceId, function: input.function });
       // The person may already be subscribed to a round table, for example as an observer, and now has another role there.
       const topicIds = [conferenceId, ...access.roundTableIds];

@@ -1,8 +1,7 @@
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireText } from "../../platform/graphql/input.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import type { ExtendBallotInput } from "./ballot-schedule.inputs.js";
@@ -103,11 +102,9 @@ export class BallotClosingService {
   /** Schedules the close of a ballot later by some seconds or, if no close is scheduled, that many seconds from now. */
   async extend(viewer: Viewer, input: ExtendBallotInput): Promise<Ballot> {
     const { seconds } = input;
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const action = "Extending a ballot";
     return withLockedBallotAsChair(this.transactions, viewer, input.ballotId, action, async (tx, { ballot }) => {
       const { id } = ballot;
-      if (await claimIdempotencyKey(tx, viewer, "extendBallot", key, { ballotId: id, seconds }, id)) return;
       if (seconds < 1 || seconds > MOST_SECONDS_ADDED)
         refuseInput("VALUE_OUT_OF_RANGE", "seconds", `seconds must be between 1 and ${MOST_SECONDS_ADDED}.`);
       requireAcceptingVotes(ballot);

@@ -1,5 +1,4 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "The input of lockBallot." })
 export class LockBallotInput {
@@ -20,7 +19,7 @@ export class StopCountdownInput {
 }
 
 @InputType({ description: "The input of extendBallot." })
-export class ExtendBallotInput extends RetryableInput {
+export class ExtendBallotInput {
   @Field(() => ID, { description: "The ballot. It must be OPEN." })
   ballotId!: string;
 

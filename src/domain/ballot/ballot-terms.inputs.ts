@@ -1,10 +1,9 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { BallotMode, Majority, TallyVisibility } from "./ballot.enums.js";
 
 /** How delegations decide, whatever the ballot is on. */
 @InputType()
-export abstract class BallotTermsInput extends RetryableInput {
+export abstract class BallotTermsInput {
   @Field(() => BallotMode, { nullable: true, description: "How delegations vote." })
   mode?: BallotMode | null;
 

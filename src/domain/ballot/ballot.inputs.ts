@@ -1,6 +1,6 @@
 import { Field, ID, InputType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
+import { KEY_DESCRIPTION } from "../../platform/graphql/mutation.js";
 import { BallotMode, VoteChoice } from "./ballot.enums.js";
 import { BallotTermsInput } from "./ballot-terms.inputs.js";
 
@@ -45,7 +45,10 @@ export class OpenBallotInput extends BallotTermsInput {
 }
 
 @InputType()
-export abstract class VoteInput extends RetryableInput {
+export abstract class VoteInput {
+  @Field(() => String, { nullable: true, description: KEY_DESCRIPTION })
+  idempotencyKey?: string | null;
+
   @Field(() => ID, { description: "The ballot." })
   ballotId!: string;
 

@@ -29,12 +29,17 @@ export function withLockedBallot(
 ): Promise<Ballot> {
   const id = requireId(ballotId);
   return transactions.run(viewer, async (tx) => {
-    const seen = await tx.findOneBy(Ballot, { id });
-    if (!seen) return refuse(new NotFound());
-    const access = await lockRoundTable(tx, viewer, seen.roundTableId, "write");
-    await work(tx, { ...access, ballot: await lockBallotRow(tx, seen) });
+    await work(tx, await lockBallotFor(tx, viewer, id));
     return tx.findOneByOrFail(Ballot, { id });
   });
+}
+
+/** Like `lockBallot()`, for a viewer. Throws `NotFound` if the viewer is not admitted. */
+export async function lockBallotFor(tx: Transaction, viewer: Viewer, id: string): Promise<LockedBallot> {
+  const seen = await tx.findOneBy(Ballot, { id });
+  if (!seen) return refuse(new NotFound());
+  const access = await lockRoundTable(tx, viewer, seen.roundTableId, "write");
+  return { ...access, ballot: await lockBallotRow(tx, seen) };
 }
 
 /**

@@ -88,6 +88,10 @@ export const ballotModule: DomainModule = {
       return maySeeProposals(await viewerRoleIn(context, ballot!.roundTableId));
     }),
   },
+  resultFields: {
+    "OpenBallotSuccess.warnings": (_, __, { ballot }: { ballot: Ballot }) => ballot.warnings,
+    "OpenMotionSuccess.warnings": (_, __, { motion }: { motion: Motion }) => motion.ballot.warnings,
+  },
   create({ transactions, keys, keyStore, isDurable, isUnencrypted, log }) {
     const sealing = new SealingService(transactions, keyStore, log, isDurable, isUnencrypted);
     const opening = new BallotOpeningService(transactions, sealing);

@@ -1,5 +1,4 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for showing an idea or a topic. With neither, nothing is shown." })
 export class ShowInBreakoutInput {
@@ -14,7 +13,7 @@ export class ShowInBreakoutInput {
 }
 
 @InputType({ description: "Input for setting the timer of a breakout." })
-export class SetBreakoutTimerInput extends RetryableInput {
+export class SetBreakoutTimerInput {
   @Field(() => ID, { description: "The breakout. It must be open." })
   breakoutId!: string;
 
@@ -23,7 +22,7 @@ export class SetBreakoutTimerInput extends RetryableInput {
 }
 
 @InputType({ description: "Input for extending the timer of a breakout." })
-export class ExtendBreakoutTimerInput extends RetryableInput {
+export class ExtendBreakoutTimerInput {
   @Field(() => ID, { description: "The breakout. It must have a timer." })
   breakoutId!: string;
 

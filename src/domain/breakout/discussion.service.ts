@@ -1,9 +1,8 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { requireId } from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState } from "../refusals.js";
@@ -39,11 +38,11 @@ export class DiscussionService {
   }
 
   setTimer(viewer: Viewer, input: SetBreakoutTimerInput): Promise<Breakout> {
-    return this.changeTimer(viewer, "setBreakoutTimer", input);
+    return this.changeTimer(viewer, input, { isExtension: false });
   }
 
   extendTimer(viewer: Viewer, input: ExtendBreakoutTimerInput): Promise<Breakout> {
-    return this.changeTimer(viewer, "extendBreakoutTimer", input);
+    return this.changeTimer(viewer, input, { isExtension: true });
   }
 
   /** Safe to repeat. */
@@ -58,16 +57,13 @@ export class DiscussionService {
 
   private changeTimer(
     viewer: Viewer,
-    mutation: "setBreakoutTimer" | "extendBreakoutTimer",
     input: SetBreakoutTimerInput | ExtendBreakoutTimerInput,
+    { isExtension }: { readonly isExtension: boolean },
   ): Promise<Breakout> {
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const { seconds } = input;
-    const isExtension = mutation === "extendBreakoutTimer";
     return this.transactions.run(viewer, async (tx) => {
       const { breakout, admission } = await lockBreakout(tx, viewer, input.breakoutId);
       const { id } = breakout;
-      if (await claimIdempotencyKey(tx, viewer, mutation, key, { breakoutId: id, seconds }, id)) return breakout;
       requireChair(admission, "Setting the timer");
       if (seconds < 1 || seconds > MAX_SECONDS)
         refuseInput("VALUE_OUT_OF_RANGE", "seconds", `seconds must be between 1 and ${MAX_SECONDS}.`);

@@ -1,9 +1,8 @@
 import { Field, ID, InputType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for creating a topic." })
-export class CreateIdeaTopicInput extends RetryableInput {
+export class CreateIdeaTopicInput {
   @Field(() => ID, { description: "The breakout." })
   breakoutId!: string;
 

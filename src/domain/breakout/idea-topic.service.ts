@@ -1,10 +1,9 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, requireRoom } from "../refusals.js";
@@ -37,20 +36,16 @@ export class IdeaTopicService {
   constructor(private readonly transactions: Transactions) {}
 
   create(viewer: Viewer, input: CreateIdeaTopicInput): Promise<IdeaTopic> {
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const naming = { title: requireText("title", input.title, MAX_TITLE_LENGTH), locale: input.locale };
     const wanted = (input.ideaIds ?? []).map(requireId);
     return this.transactions.run(viewer, async (tx) => {
       const access = await lockBreakout(tx, viewer, input.breakoutId);
       const { breakout } = access;
       const { id: breakoutId, roundTableId } = breakout;
-      const id = uuidv7();
-      const values = { breakoutId, ...naming, wanted, from: input.fromTopicId ?? null };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "createIdeaTopic", key, values, id);
-      if (earlierId) return tx.findOneByOrFail(IdeaTopic, { id: earlierId });
       await requireRoomForTopic(tx, access);
       const fromId = await placeOf(tx, breakout, input.fromTopicId);
 
+      const id = uuidv7();
       await tx.insert(IdeaTopic, { id, roundTableId, breakoutId, ...naming });
       return fillNewTopic(tx, breakout, id, wanted, fromId);
     });

@@ -1,10 +1,9 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { IdeaKind } from "./idea.entity.js";
 
 @InputType({ description: "Input for posting an idea." })
-export class PostIdeaInput extends RetryableInput {
+export class PostIdeaInput {
   @Field(() => ID, { description: "The breakout. It must be open." })
   breakoutId!: string;
 

@@ -1,7 +1,7 @@
 import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -47,16 +47,13 @@ export class IdeaService {
     this.newIdeas = new RoomQueue(transactions, { subject: Breakout, prepare: prepareIdeas });
   }
 
-  /** Returns the earlier idea if this is a retry with the same idempotency key. */
   post(viewer: Viewer, input: PostIdeaInput): Promise<PostedIdea> {
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const wording = requireWording(input);
     const forId = input.delegationId == null ? null : requireId(input.delegationId);
     const answerPartId = input.answerPartId == null ? null : requireId(input.answerPartId);
     const breakoutId = requireId(input.breakoutId);
-    const values = { breakoutId, ...wording, forId, answerPartId };
     const namesHidden = input.namesHidden ?? null;
-    return this.newIdeas.run(viewer, breakoutId, { viewer, key, values, wording, forId, answerPartId, namesHidden });
+    return this.newIdeas.run(viewer, breakoutId, { wording, forId, answerPartId, namesHidden });
   }
 
   /** The idea keeps its topic and its support, and its supporters are told. Safe to repeat. */

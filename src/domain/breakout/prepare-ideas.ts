@@ -1,11 +1,8 @@
 import type { Transaction } from "../../event-log/transactions.js";
 import { AnswerPart, BureauAnswer } from "../../extensions/consultation/bureau-answer.entity.js";
 import { inOneRoundTrip } from "../../platform/database/prepared-statements.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { findAllIn, rowBy } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import { refuse } from "../../platform/kernel/refusal.js";
-import { type KeyedRequest, readKeys } from "../identity/idempotency.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { requireNotOver } from "../round-table/access.js";
@@ -13,14 +10,13 @@ import { lockRates } from "../round-table/limit-rate.js";
 import type { Recorder, RoomBatch } from "../round-table/room-queue.js";
 import type { Breakout } from "./breakout.entity.js";
 import { IdeaPostedEvent } from "./breakout.events.js";
-import { shownIdeaById } from "./breakout.loaders.js";
 import { memberDelegationOf } from "./breakout.policy.js";
 import { IdeaAuthors } from "./idea-authors.js";
 import type { Idea } from "./idea.entity.js";
 import { insertIdeas, insertWordings, type NewIdea, type NewWording, type Wording } from "./insert-ideas.js";
 import { keysOf, lockBreakoutRow, requireOpenBreakout } from "./lock-breakout.js";
 
-export interface SentIdea extends KeyedRequest {
+export interface SentIdea {
   readonly wording: Wording;
   readonly forId: string | null;
   readonly answerPartId: string | null;
@@ -29,7 +25,7 @@ export interface SentIdea extends KeyedRequest {
 
 export interface PostedIdea {
   readonly id: string;
-  /** The ideas of the whole batch by id. The new ones are added when they are written. */
+  /** The ideas of the whole batch by id. They are added when they are written. */
   readonly batch: ReadonlyMap<string, Idea>;
 }
 
@@ -46,20 +42,16 @@ export async function prepareIdeas(
 ): Promise<Recorder<SentIdea, PostedIdea>> {
   const items = requests.map(({ item }) => item);
   const authorIds = requests.flatMap(({ item, admission }) => item.forId ?? memberDelegationOf(admission) ?? []);
-  const [breakout, keys, authors, rates] = await inOneRoundTrip([
+  const [breakout, authors, rates] = await inOneRoundTrip([
     lockBreakoutRow(tx, breakoutId),
-    readKeys(tx, "postIdea", items),
     IdeaAuthors.read(tx, { id: breakoutId, roundTableId: roundTable.id }, authorIds),
     lockRates(tx, requests, "ideas", RATES.ideas),
   ]);
-  const batch = await findAllIn(tx, shownIdeaById, keys.resultIds);
+  const batch = new Map<string, Idea>();
   const partOwners = await ownersOfAnswerParts(tx, items);
   const accepted = new Map<string, Accepted>();
   return {
     decide({ accountId, admission, item }) {
-      const earlierId = keys.findResult(item);
-      if (earlierId && !batch.has(earlierId) && !accepted.has(earlierId)) refuse(new NotFound()); // withdrawn since
-      if (earlierId) return { id: earlierId, batch };
       const { forId, answerPartId } = item;
       const ownId = memberDelegationOf(admission);
       const delegationId = authors.requireAuthor(admission, forId ?? ownId);
@@ -74,7 +66,6 @@ export async function prepareIdeas(
 
       const id = uuidv7();
       authors.count(delegationId);
-      keys.claim(item, id);
       accepted.set(id, {
         accountId,
         idea: { id, delegationId, isEnteredByStaff, answerPartId },
@@ -83,12 +74,7 @@ export async function prepareIdeas(
       return { id, batch };
     },
     async write() {
-      if (accepted.size === 0) return;
-      const [, , ideas] = await inOneRoundTrip([
-        keys.write(),
-        rates.write(),
-        store(tx, breakout, [...accepted.values()]),
-      ]);
+      const [, ideas] = await inOneRoundTrip([rates.write(), store(tx, breakout, [...accepted.values()])]);
       for (const idea of ideas) batch.set(idea.id, idea);
     },
   };

@@ -1,9 +1,8 @@
 import { Field, ID, InputType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for creating a row of the table of all regions." })
-export class CreatePriorityRowInput extends RetryableInput {
+export class CreatePriorityRowInput {
   @Field(() => ID, { description: "The plenary." })
   roundTableId!: string;
 

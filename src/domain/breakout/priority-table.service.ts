@@ -2,13 +2,12 @@ import { type FindOptionsWhere, In, IsNull, Not } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { Theme } from "../../extensions/consultation/theme.entity.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { findIn, loadsIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Consultation } from "../../extensions/consultation/consultation.entity.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
@@ -29,16 +28,11 @@ export class PriorityTableService {
 
   createRow(viewer: Viewer, input: CreatePriorityRowInput): Promise<string> {
     const plenaryId = requireId(input.roundTableId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const topicIds = (input.topicIds ?? []).map(requireId);
     const titleFromId = input.titleFromId == null ? null : requireId(input.titleFromId);
     return this.transactions.run(viewer, async (tx) => {
       const access = await lockRoundTable(tx, viewer, plenaryId, "write");
-      const id = uuidv7();
-      const values = [plenaryId, input.title ?? null, input.locale ?? null, input.themeId ?? null, topicIds];
-      if (titleFromId) values.push(titleFromId);
       const tableId = await tableOfTopics(tx, plenaryId, { id: In(topicIds.slice(0, 1)) });
-      if (await claimIdempotencyKey(tx, viewer, "createPriorityRow", key, values, id)) return tableId;
       requireArranging(access);
       const heading = titleFromId
         ? await copyHeading(tx, plenaryId, { ...input, topicIds, titleFromId })
@@ -46,7 +40,9 @@ export class PriorityTableService {
       if (titleFromId) await removeReplacedRows(tx, tableId, topicIds);
       const count = await countArrangedRows(tx, tableId);
       requireRoom("QUOTA_REACHED", count, QUOTAS.priorityRows, "The secretariat can arrange {quota} rows.");
-      await addRow(tx, { id, roundTableId: plenaryId, ...heading }, topicIds, { hidesTitle: titleFromId !== null });
+      await addRow(tx, { id: uuidv7(), roundTableId: plenaryId, ...heading }, topicIds, {
+        hidesTitle: titleFromId !== null,
+      });
       return tableId;
     });
   }

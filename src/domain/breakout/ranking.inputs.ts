@@ -1,8 +1,7 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for asking for priorities." })
-export class OpenRankingInput extends RetryableInput {
+export class OpenRankingInput {
   @Field(() => ID, {
     description: "The breakout. It must be open and have at least two topics, after `includesIdeas`.",
   })

@@ -1,9 +1,8 @@
 import { In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { requireId } from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { NoticeKind } from "../notices/notice.entity.js";
 import { notifyDelegations } from "../notices/notify-about-corrections.js";
@@ -42,16 +41,11 @@ export class RankingService {
   }
 
   open(viewer: Viewer, input: OpenRankingInput): Promise<Ranking> {
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const priorityCount = input.priorityCount ?? DEFAULT_PRIORITIES;
     const { includesIdeas } = input;
     return this.transactions.run(viewer, async (tx) => {
       const { breakout, admission } = await lockBreakout(tx, viewer, input.breakoutId);
       const breakoutId = breakout.id;
-      const id = uuidv7();
-      const values = { breakoutId, priorityCount, ...(includesIdeas && { includesIdeas }) };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "openRanking", key, values, id);
-      if (earlierId) return tx.findOneByOrFail(Ranking, { id: earlierId });
       requireChair(admission, "Asking for priorities");
       if (priorityCount < 1 || priorityCount > MAX_PRIORITIES)
         refuseInput("VALUE_OUT_OF_RANGE", "priorityCount", `Delegations can name 1 to ${MAX_PRIORITIES} priorities.`);
@@ -66,6 +60,7 @@ export class RankingService {
       await limitRate(tx, admission, "ideas", RATES.ideas);
 
       await makeTopics(tx, breakout, ideaIds);
+      const id = uuidv7();
       await openRankingOf(tx, breakout, priorityCount, id);
       return tx.findOneByOrFail(Ranking, { id });
     });

@@ -1,10 +1,9 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { CommentAudience } from "./comment.entity.js";
 
 @InputType({ description: "Input for posting a comment." })
-export class PostCommentInput extends RetryableInput {
+export class PostCommentInput {
   @Field(() => ID, { description: "The recommendation to comment on." })
   recommendationId!: string;
 
@@ -49,7 +48,7 @@ export class PostCommentInput extends RetryableInput {
 }
 
 @InputType({ description: "Input for editing a comment." })
-export class EditCommentInput extends RetryableInput {
+export class EditCommentInput {
   @Field(() => ID, { description: "The comment to edit." })
   commentId!: string;
 

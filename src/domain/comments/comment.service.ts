@@ -3,12 +3,11 @@ import { type AuditRow, auditRowOf, toAuditRow } from "../../event-log/audit-row
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { columnsOf, inOneRoundTrip, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import type { Written } from "../../platform/database/written.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { claimIdempotencyKey, readKeys } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { NoticeKind } from "../notices/notice.entity.js";
 import { notifyDelegations } from "../notices/notify-about-corrections.js";
@@ -41,29 +40,19 @@ export class CommentService {
     private readonly rate: number,
   ) {}
 
-  /** Posts a comment or a reply. Returns the earlier comment if this is a retry with the same idempotency key. */
+  /** Posts a comment or a reply. */
   async post(viewer: Viewer, input: PostCommentInput): Promise<Comment> {
     const recommendationId = requireId(input.recommendationId);
     const parentId = input.parentId ? requireId(input.parentId) : null;
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const body = requireText("body", input.body, MAX_BODY_LENGTH);
     const audience = input.audience ?? CommentAudience.BODY;
     const locale = input.locale ?? null;
     const anchor = readAnchor(input);
-    // Absent values add no key, so that a node of the previous release recognises a retry.
-    const values = { recommendationId, parentId, body, audience, ...anchor, ...(locale && { locale }) };
-    const request = { viewer, key, values };
     return this.transactions.run(viewer, async (tx) => {
       const recommendation = await findIn(tx, shownRecommendationById, recommendationId);
       if (!recommendation) return refuse(new NotFound());
       const { roundTable, admission } = await lockRoundTable(tx, viewer, recommendation.roundTableId);
-      const [, keys] = await inOneRoundTrip([
-        lockCommentsOf(tx, recommendationId),
-        readKeys(tx, "postComment", [request]),
-      ]);
-
-      const earlierId = keys.findResult(request);
-      if (earlierId) return tx.findOneByOrFail(Comment, { id: earlierId });
+      await lockCommentsOf(tx, recommendationId);
       if (!mayComment(admission)) refuseViewer("OBSERVERS_EXCLUDED", "Observers cannot post comments.");
       requireNotOver(roundTable);
       const parent = parentId ? await tx.findOneBy(Comment, { id: parentId, recommendationId }) : null;
@@ -71,13 +60,10 @@ export class CommentService {
       const quoteLocale = anchor && (await checkAnchor(tx, recommendationId, anchor, locale));
       const mentions = await readMentions(tx, roundTable.id, body);
 
-      const id = uuidv7();
-      keys.claim(request, id);
-      const [, , { comment, auditRow }] = await inOneRoundTrip([
-        keys.write(),
+      const [, { comment, auditRow }] = await inOneRoundTrip([
         limitRate(tx, admission, "comments", this.rate),
         insertComment(tx, {
-          id,
+          id: uuidv7(),
           roundTableId: roundTable.id,
           recommendationId,
           parentId: parent && (parent.parentId ?? parent.id),
@@ -100,12 +86,9 @@ export class CommentService {
   /** Adds a new wording, and tells the delegations that support the comment. Sending the current wording again changes nothing. */
   async edit(viewer: Viewer, input: EditCommentInput): Promise<Comment> {
     const id = requireId(input.commentId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const body = requireText("body", input.body, MAX_BODY_LENGTH);
     return this.transactions.run(viewer, async (tx) => {
       const { comment, roundTable, admission } = await lockComment(tx, viewer, id);
-      const values = { id, body, locale: input.locale ?? null };
-      if (await claimIdempotencyKey(tx, viewer, "editComment", key, values, id)) return comment;
       if (!mayEditComment(admission, comment)) refuseViewer("OWN_COMMENTS_ONLY");
       requireNotOver(roundTable);
       requireNotWithdrawn(comment);

@@ -25,7 +25,8 @@ export class AdministrationService {
     if (!viewer.isAdmin) return refuse(new NotFound());
     const id = requireId(conferenceId);
     if (starterSecret != null) requireSecret("starterSecret", starterSecret);
-    return this.transactions.run(viewer, async (tx) => {
+    // Without the idempotency key of `viewer`, which belongs to the transaction that has created the conference.
+    return this.transactions.run({ accountId: viewer.accountId }, async (tx) => {
       const [code]: { id: string; accountId: string }[] = await tx.query(
         `SELECT c.id, a.id AS "accountId" ${codeOfImport("$2")}`,
         [viewer.accountId, id],

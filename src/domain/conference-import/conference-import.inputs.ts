@@ -1,8 +1,7 @@
 import { Field, InputType } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for importing a conference file." })
-export class ImportConferenceInput extends RetryableInput {
+export class ImportConferenceInput {
   @Field(() => String, { description: "The text of a conference file: JSON in the format rotunda-conference/1." })
   file!: string;
 

@@ -1,11 +1,9 @@
 import type { Transactions } from "../../event-log/transactions.js";
 import { DataRejected } from "../../platform/database/batch-insert.js";
-import { requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { Series } from "../conference/series.entity.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
 import { type ConferenceFile, readConferenceFile } from "./file/conference-file.rules.js";
@@ -51,26 +49,14 @@ export class ConferenceImportService {
   /** Imports a file in one transaction. */
   async import(viewer: Viewer, input: ImportConferenceInput): Promise<ImportResult> {
     requireAdmin(viewer);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const file = readValid(input.file);
     const { asPracticeCopy } = input;
     return this.transactions
       .run(viewer, async (tx) => {
         const conferenceId = uuidv7();
-        const earlier = await claimIdempotencyKey(
-          tx,
-          viewer,
-          "importConference",
-          key,
-          { file: input.file, ...(asPracticeCopy && { asPracticeCopy }) },
-          conferenceId,
-        );
         const expiresAt = accessCodeExpiry(file, Date.now());
-        const loaded = earlier
-          ? null
-          : await this.loader.loadInto(tx, file, { conferenceId, expiresAt, asPracticeCopy });
-        const conference = await tx.findOneByOrFail(Conference, { id: earlier ?? conferenceId });
-        return { conference, access: loaded?.access ?? [] };
+        const { access } = await this.loader.loadInto(tx, file, { conferenceId, expiresAt, asPracticeCopy });
+        return { conference: await tx.findOneByOrFail(Conference, { id: conferenceId }), access };
       })
       .catch((error: unknown) => {
         if (error instanceof ConferenceExists) return refuse(new EditionExists(error.series, error.number));

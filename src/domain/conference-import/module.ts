@@ -1,4 +1,7 @@
+import { reachable } from "../../platform/graphql/node.js";
+import { conferenceById } from "../conference/conference.loaders.js";
 import type { DomainModule } from "../domain-module.js";
+import { viewerOf } from "../identity/viewer.policy.js";
 import { AdministrationResolver } from "./administration.resolver.js";
 import { AdministrationService } from "./administration.service.js";
 import { ConferenceImportResolver } from "./conference-import.fields.js";
@@ -13,6 +16,9 @@ import { SetUpFileResolver } from "./writing/set-up-file.fields.js";
 
 /** A file is imported completely or not at all. */
 export const conferenceImportModule: DomainModule = {
+  // An administrator takes no part in a conference that they have created.
+  resultTypes: { Conference: reachable(conferenceById, (context) => Promise.resolve(viewerOf(context).isAdmin)) },
+  resultFields: { "ImportConferenceSuccess.access": () => [], "ImportConferenceSuccess.preview": () => null },
   create: ({ transactions, codes, keys, hooks }) => ({
     resolvers: [
       new AdministrationResolver(new AdministrationService(transactions, keys)),

@@ -1,6 +1,5 @@
 import { Field, ID, InputType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 export const MAX_CHANGES = 100;
 /** Of one text, with those that were not issued. */
@@ -26,7 +25,7 @@ export class CorrigendumChangeInput {
 }
 
 @InputType({ description: "The input of proposeCorrigendum." })
-export class ProposeCorrigendumInput extends RetryableInput {
+export class ProposeCorrigendumInput {
   @Field(() => ID, {
     description: `The recommendation. It must be ADOPTED, ENDORSED or FORWARDED. It can have ${MAX_CORRIGENDA} corrigenda, with those that were not issued.`,
   })

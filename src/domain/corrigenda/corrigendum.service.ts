@@ -1,13 +1,12 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
-import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { isAdopted } from "../recommendation/recommendation.rules.js";
@@ -47,11 +46,9 @@ export class CorrigendumService {
       const { row: text, admission } = await lockRow(tx, viewer, Recommendation, recommendationId);
       requireChair(admission, "Proposing a corrigendum");
       const reason = requireText("reason", input.reason, 500);
-      const [id, key] = [uuidv7(), requireIdempotencyKey(input.idempotencyKey)];
-      const earlierId = await claimIdempotencyKey(tx, viewer, "proposeCorrigendum", key, asJson(input), id);
-      if (earlierId) return read(tx, earlierId);
       await requireCorrectable(tx, text, locale);
       const shown = await readShownText(tx, text);
+      const id = uuidv7();
       await insertProposal(tx, {
         id,
         recommendationId,

@@ -1,8 +1,7 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for agreeing an amendment." })
-export class AgreeAmendmentInput extends RetryableInput {
+export class AgreeAmendmentInput {
   @Field(() => ID, { description: "The amendment. See `Amendment.canBeAgreed`." })
   amendmentId!: string;
 

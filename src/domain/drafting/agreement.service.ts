@@ -1,7 +1,7 @@
 import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { requireId } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { adoptByConsensus } from "../ballot/adopt-by-consensus.js";
@@ -10,7 +10,6 @@ import { BallotState } from "../ballot/ballot.enums.js";
 import { withLockedBallotAsChair } from "../ballot/lock-ballot.js";
 import { annulAlone } from "../ballot/procedure/annulment.service.js";
 import { Annulment } from "../ballot/procedure/procedure.entity.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Stance } from "../recommendation/amendments/positions/position.enums.js";
@@ -31,25 +30,21 @@ export class AgreementService {
 
   agree(viewer: Viewer, input: AgreeAmendmentInput): Promise<{ amendment: Amendment; ballot: Ballot }> {
     const amendmentId = requireId(input.amendmentId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const { recommendationId } = (await tx.findOneBy(Amendment, { id: amendmentId })) ?? refuse(new NotFound());
       // The exclusive lock waits for the positions that are being written, and makes later ones wait.
       const { row: recommendation, ...access } = await lockRow(tx, viewer, Recommendation, recommendationId, "write");
+      requireChair(access.admission, "Agreeing an amendment");
+      requireOpen(access.roundTable);
+      const wordingHash = await requireAgreeable(tx, recommendationId, amendmentId, input.wordingHash);
+      requireSeenVersion(recommendation, input.expectedVersion);
       const ballotId = uuidv7();
-      const earlierId = await claimIdempotencyKey(tx, viewer, "agreeAmendment", key, { amendmentId }, ballotId);
-      if (!earlierId) {
-        requireChair(access.admission, "Agreeing an amendment");
-        requireOpen(access.roundTable);
-        const wordingHash = await requireAgreeable(tx, recommendationId, amendmentId, input.wordingHash);
-        requireSeenVersion(recommendation, input.expectedVersion);
-        await adoptByConsensus(tx, access, recommendation, { ballotId, amendmentId });
-        await tx.insert(Agreement, { ballotId, wordingHash });
-        await tx.audit(AGREEMENT_ROWS, { ballot_id: ballotId });
-      }
+      await adoptByConsensus(tx, access, recommendation, { ballotId, amendmentId });
+      await tx.insert(Agreement, { ballotId, wordingHash });
+      await tx.audit(AGREEMENT_ROWS, { ballot_id: ballotId });
       return {
         amendment: await tx.findOneByOrFail(Amendment, { id: amendmentId }),
-        ballot: await tx.findOneByOrFail(Ballot, { id: earlierId ?? ballotId }),
+        ballot: await tx.findOneByOrFail(Ballot, { id: ballotId }),
       };
     });
   }

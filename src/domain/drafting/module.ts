@@ -16,11 +16,13 @@ import { AmendmentCorrectionResolver } from "./corrections/amendment-correction.
 import { AmendmentCorrectionService } from "./corrections/amendment-correction.service.js";
 import { EditorialCorrection } from "./corrections/editorial-correction.entity.js";
 import * as correctionEvents from "./corrections/editorial-correction.events.js";
+import type { CorrectTextInput } from "./corrections/editorial-correction.inputs.js";
 import { EditorialCorrectionResolver } from "./corrections/editorial-correction.resolver.js";
 import { EditorialCorrectionService } from "./corrections/editorial-correction.service.js";
 import { DraftingGroup } from "./groups/drafting-group.entity.js";
 import * as groupEvents from "./groups/drafting-group.events.js";
 import { DraftingGroupResolver, RecommendationGroupsResolver } from "./groups/drafting-group.fields.js";
+import { groupByRoundTable } from "./groups/drafting-group.loaders.js";
 import { DraftingGroupMutations } from "./groups/drafting-group.mutations.js";
 import { DraftingGroupService } from "./groups/drafting-group.service.js";
 import { AgreedParagraph, ParagraphFocus } from "./paragraphs.entity.js";
@@ -39,7 +41,12 @@ export const draftingModule: DomainModule = {
       if (await tx.existsBy(ParagraphFocus, { roundTableId, recommendationId })) await endFocusAt(tx, roundTableId);
     },
   },
+  resultTypes: { DraftingGroup: reachable(groupByRoundTable, isAdmitted) },
   resultFields: {
+    "CorrectTextSuccess.correction": (context, { recommendationId, expectedVersion }: CorrectTextInput) =>
+      context.reader.read((tx) =>
+        tx.findOneBy(EditorialCorrection, { recommendationId, version: expectedVersion + 1 }),
+      ),
     "UndoAgreementSuccess.amendment": async (context, { ballotId }: { ballotId: string }) => {
       const ballot = await context.load(ballotById, requireId(ballotId));
       return ballot && reachable(shownAmendmentById, isAdmitted)(context, ballot.amendmentId!);

@@ -1,9 +1,8 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for forwarding a recommendation to the plenary." })
-export class ForwardRecommendationInput extends RetryableInput {
+export class ForwardRecommendationInput {
   @Field(() => ID, { description: "The recommendation. A round table other than the plenary must have adopted it." })
   recommendationId!: string;
 
@@ -41,7 +40,7 @@ export class MergeAlternativeInput {
 }
 
 @InputType({ description: "Input for merging recommendations of the plenary." })
-export class MergeRecommendationsInput extends RetryableInput {
+export class MergeRecommendationsInput {
   @Field(() => ID, { description: "The agenda item of the plenary for the new recommendation." })
   agendaItemId!: string;
 

@@ -1,12 +1,11 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { requireId } from "../../platform/graphql/input.js";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
@@ -37,21 +36,12 @@ export class ForwardingService {
     const id = requireId(input.recommendationId);
     const itemId = input.agendaItemId == null ? null : requireId(input.agendaItemId);
     const { unlessAnnulmentProposed } = input;
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const found = await tx.findOneBy(Recommendation, { id });
       const isAdmitted = found && (await findAdmission(tx, viewer, found.roundTableId));
       if (!isAdmitted) return refuse(new NotFound());
       const plenaryId = await findPlenaryId(tx, found.roundTableId);
       const { roundTable, admission } = await lockWithPlenary(tx, viewer, found.roundTableId, plenaryId);
-      const copyId = uuidv7();
-      const idempotentInput = {
-        recommendationId: id,
-        agendaItemId: itemId,
-        ...(unlessAnnulmentProposed && { unlessAnnulmentProposed }),
-      };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "forwardRecommendation", key, idempotentInput, copyId);
-      if (earlierId) return readForwardResult(tx, viewer, id, earlierId);
       requireChair(admission, "Forwarding a recommendation");
       if (roundTable.kind === RoundTableKind.PLENARY || !plenaryId)
         return refuseState(
@@ -73,8 +63,13 @@ export class ForwardingService {
       const plenary = await tx.findOneByOrFail(RoundTable, { id: plenaryId });
       requireNotOver(plenary);
       const item = await findAgendaItem(tx, plenaryId, itemId);
+      const copyId = uuidv7();
       await forwardText(tx, recommendation, { plenary, item, by: admission.participationId }, copyId);
-      return readForwardResult(tx, viewer, id, copyId);
+      return {
+        recommendation: await tx.findOneByOrFail(Recommendation, { id }),
+        forwarded:
+          (await findAdmission(tx, viewer, plenaryId)) && (await tx.findOneByOrFail(Recommendation, { id: copyId })),
+      };
     });
   }
 }
@@ -147,15 +142,4 @@ async function findAgendaItem(tx: EntityManager, plenaryId: string, itemId: stri
   if (!item) return refuse(new NotFound());
   requireItemNotOver(item);
   return item;
-}
-
-async function readForwardResult(
-  tx: EntityManager,
-  viewer: Viewer,
-  id: string,
-  copyId: string,
-): Promise<ForwardResult> {
-  const copy = await tx.findOneByOrFail(Recommendation, { id: copyId });
-  const admission = await findAdmission(tx, viewer, copy.roundTableId);
-  return { recommendation: await tx.findOneByOrFail(Recommendation, { id }), forwarded: admission && copy };
 }

@@ -1,11 +1,10 @@
 import { type EntityManager, In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { languageTag, type Locale, type Translations } from "../../platform/graphql/locale.js";
 import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { paragraphName } from "../recommendation/paragraph-name.rules.js";
@@ -55,19 +54,6 @@ export class MergeService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
       const title = requireText("title", input.title, MAX_TITLE_LENGTH);
-      const key = requireIdempotencyKey(input.idempotencyKey);
-      const id = uuidv7();
-      const idempotentInput = {
-        agendaItemId,
-        recommendationIds: ids,
-        expectedVersions: input.expectedVersions ?? null,
-        title,
-        paragraphIds: chosen,
-        locale: input.locale ?? null,
-        ...(alternatives && { alternatives }),
-      };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "mergeRecommendations", key, idempotentInput, id);
-      if (earlierId) return tx.findOneByOrFail(Recommendation, { id: earlierId });
       requireChair(admission, "Merging recommendations");
       requireSeveral(ids);
       if (roundTable.kind !== RoundTableKind.PLENARY)
@@ -82,7 +68,7 @@ export class MergeService {
       // The wording of a drafting group does not come back to a merged text, so it would be lost.
       if (alternatives) for (const one of recommendations) await requireNotWithGroup(tx, one);
       return writeMerge(tx, recommendations, {
-        id,
+        id: uuidv7(),
         roundTable,
         agendaItemId,
         title,

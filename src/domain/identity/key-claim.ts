@@ -1,5 +1,6 @@
 import type { Transaction } from "../../event-log/transactions.js";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import { sqlState, UNIQUE_VIOLATION } from "../../platform/database/errors.js";
+import { inOneRoundTrip, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { IdempotencyConflict } from "../../platform/graphql/domain-errors.js";
 import type { Outcome } from "../../platform/kernel/batch-queue.js";
 import { Refusal } from "../../platform/kernel/refusal.js";
@@ -16,12 +17,18 @@ export class KeyClaim {
     readonly resultOf: (value: unknown) => StoredResult,
   ) {}
 
-  /** Runs `work` and stores the key with its result. Refuses with `IdempotencyConflict` if the key is used. */
+  /**
+   * Runs `work` and stores the key with its result. Refuses with `IdempotencyConflict` if the key is used. The claim
+   * travels with the first statement of `work`. If it fails, PostgreSQL executes no further one in this transaction.
+   */
   async runOnce<Value>(tx: Transaction, work: () => Promise<Value>): Promise<Value> {
     if (this.isCommitted) throw new Error("A mutation with an idempotency key must have only one transaction.");
-    const outcome = (await runEachOnce(tx, [{ keyClaim: this }], async () => [{ value: await work() }]))[0]!;
-    if ("error" in outcome) throw outcome.error;
-    return outcome.value;
+    const claim = queryPrepared(tx, "claim_key", CLAIM, [[this.keyHash]]).catch((error: unknown) => {
+      throw sqlState(error) === UNIQUE_VIOLATION ? new Refusal(new IdempotencyConflict()) : error;
+    });
+    const [, value] = await inOneRoundTrip([claim, Promise.try(work)]);
+    await storeResults(tx, [{ keyClaim: this }], [{ value }]);
+    return value;
   }
 }
 
@@ -41,7 +48,7 @@ export async function runEachOnce<Request extends Claiming, Value>(
 ): Promise<Outcome<Value>[]> {
   const keyHashes = requests.flatMap(({ keyClaim }) => keyClaim?.keyHash ?? []);
   if (keyHashes.length === 0) return work(requests);
-  const inserted = await queryPrepared<{ key_hash: string }>(tx, "claim_keys", CLAIM, [keyHashes]);
+  const inserted = await queryPrepared<{ key_hash: string }>(tx, "claim_keys", CLAIM_FREE, [keyHashes]);
   const free = new Set(inserted.map((row) => row.key_hash));
   // Of several requests with the same key, only the first gets it.
   const fresh = requests.filter(({ keyClaim }) => !keyClaim || free.delete(keyClaim.keyHash));
@@ -52,11 +59,14 @@ export async function runEachOnce<Request extends Claiming, Value>(
   );
 }
 
-// In one order, so that the batches of two servers cannot block each other.
+// In one order, so that the batches of two servers cannot block each other. A key must outlast a form of the web app,
+// which can send it for a week and the rest of a sign-in (`clients/web/src/api/drafts.ts`).
 const CLAIM = `
   INSERT INTO used_key (key_hash, request_hash, result, expires_at)
-  SELECT key_hash, '', '{}', date_trunc('hour', now()) + interval '25 hours' FROM unnest($1::text[]) key_hash ORDER BY 1
-  ON CONFLICT DO NOTHING RETURNING key_hash`;
+  SELECT key_hash, '', '{}', date_trunc('hour', now()) + interval '8 days 1 hour'
+  FROM unnest($1::text[]) key_hash ORDER BY 1`;
+
+const CLAIM_FREE = `${CLAIM} ON CONFLICT DO NOTHING RETURNING key_hash`;
 
 const STORE = `
   UPDATE used_key SET request_hash = $2::jsonb -> key_hash ->> 'requestHash', result = $2::jsonb -> key_hash -> 'result'

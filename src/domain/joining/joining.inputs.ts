@@ -1,13 +1,12 @@
 import { Field, ID, InputType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { DelegateFunction } from "../conference/delegations/delegate.enums.js";
 import { DecisionMethod } from "./joining.enums.js";
 
 export const CODE = "The joining code: its six letters, or the last part of its link. Case and spaces do not matter.";
 
 @InputType({ description: "Input for starting a round table." })
-export class StartRoundTableInput extends RetryableInput {
+export class StartRoundTableInput {
   @Field(() => String, { description: "The title, up to 300 characters." })
   title!: string;
 
@@ -57,7 +56,7 @@ export class RemoveStarterSecretInput {
 }
 
 @InputType({ description: "Input for closing joining." })
-export class CloseJoiningInput extends RetryableInput {
+export class CloseJoiningInput {
   @Field(() => ID, { description: "The conference." })
   conferenceId!: string;
 }

@@ -165,7 +165,7 @@ export class JoiningMutations {
   @mutation(CloseJoining, `Stops new requests. Those that wait can still be admitted. ${FOR_SECRETARIAT}`)
   async closeJoining(@input(CloseJoiningInput) input: CloseJoiningInput, @currentViewer viewer: Viewer) {
     return this.structure.change(viewer, [Conference, input.conferenceId], async (change) => {
-      await closeJoining(change, input);
+      await closeJoining(change);
       return CloseJoining.success({ conference: change.conference });
     });
   }

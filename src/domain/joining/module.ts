@@ -3,6 +3,8 @@ import { AdministrationService } from "../conference-import/administration.servi
 import { ConferenceLoader } from "../conference-import/conference-loader.service.js";
 import { manages } from "../conference/conference.policy.js";
 import type { DomainModule } from "../domain-module.js";
+import { viewerOf } from "../identity/viewer.policy.js";
+import { ViewerObject } from "../identity/viewer.types.js";
 import { StructureService } from "../structure/structure.service.js";
 import { AskingService } from "./asking.service.js";
 import { JoinAdmission } from "./join-admission.entity.js";
@@ -16,6 +18,7 @@ import {
   OwnJoinRequestResolver,
   StartedMeetingResolver,
 } from "./joining.fields.js";
+import type { StartRoundTableInput } from "./joining.inputs.js";
 import { joinRequestById } from "./joining.loaders.js";
 import { JoiningMutations } from "./joining.mutations.js";
 import { StartRoundTableService } from "./start-round-table.service.js";
@@ -29,6 +32,18 @@ export const joiningModule: DomainModule = {
   entities: [Joining, JoinRequest, JoinAdmission],
   events: [joiningEvents],
   nodes: { join_request: reachable(joinRequestById, manages) },
+  resultFields: {
+    "StartRoundTableSuccess.accessCode": () => null,
+    "StartRoundTableSuccess.viewer": (context) => new ViewerObject(viewerOf(context)),
+  },
+  resultSignIns: {
+    async StartRoundTableSuccess(context, input: StartRoundTableInput, ids: { conference: string }) {
+      const starting = context.services.get(StartRoundTableService);
+      const signedIn = await starting.signInAsChair(viewerOf(context), ids.conference, input, context.clientAddress);
+      context.signInAs(signedIn.viewer);
+      return signedIn;
+    },
+  },
   create({ database, transactions, keys, codes, signIns, hooks, publicOrigin, isMeeting }) {
     const asking = new AskingService(database, keys);
     const loader = new ConferenceLoader(transactions, codes, hooks);
@@ -45,6 +60,7 @@ export const joiningModule: DomainModule = {
         new OwnJoinRequestResolver(asking),
         new StartedMeetingResolver(starters),
       ],
+      services: [starting],
       jobs: [{ name: "deleteJoinRequests", interval: 60_000, run: deleteExpired }],
     };
   },

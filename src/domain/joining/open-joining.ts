@@ -1,16 +1,11 @@
 import type { EntityManager } from "typeorm";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { expiryOrDefault } from "../conference/access-codes.service.js";
-import {
-  claimKey,
-  publishToAll,
-  requireConferenceNotClosed,
-  type StructureChange,
-} from "../structure/structure-change.js";
+import { publishToAll, requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
 import { JoinRequest } from "./join-request.entity.js";
 import { Joining } from "./joining.entity.js";
 import { JoiningClosedEvent, JoiningOpenedEvent } from "./joining.events.js";
-import type { CloseJoiningInput, OpenJoiningInput } from "./joining.inputs.js";
+import type { OpenJoiningInput } from "./joining.inputs.js";
 import { joiningOf } from "./joining.loaders.js";
 import { type JoiningCode, newJoiningCode } from "./joining.rules.js";
 import { lockJoining } from "./lock-requests.js";
@@ -19,7 +14,6 @@ import { lockJoining } from "./lock-requests.js";
 export async function openJoining(change: StructureChange, input: OpenJoiningInput): Promise<void> {
   const { tx } = change;
   const conferenceId = change.conference.id;
-  if (await claimKey(change, "openJoining", input, conferenceId)) return;
   requireConferenceNotClosed(change);
   await lockJoining(tx, conferenceId);
   const earlier = await findIn(tx, joiningOf, conferenceId);
@@ -31,9 +25,8 @@ export async function openJoining(change: StructureChange, input: OpenJoiningInp
 }
 
 /** Stops new requests. Those that wait can still be admitted. */
-export async function closeJoining(change: StructureChange, input: CloseJoiningInput): Promise<void> {
+export async function closeJoining(change: StructureChange): Promise<void> {
   const conferenceId = change.conference.id;
-  if (await claimKey(change, "closeJoining", input, conferenceId)) return;
   const { affected } = await change.tx.update(Joining, { conferenceId, isOpen: true }, { isOpen: false });
   if (affected) publishToAll(change, JoiningClosedEvent, {});
 }

@@ -1,8 +1,6 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireDistinct, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { requireDistinct } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import { refuse } from "../../platform/kernel/refusal.js";
 import type { AdministrationService } from "../conference-import/administration.service.js";
 import type { ConferenceLoader } from "../conference-import/conference-loader.service.js";
 import type { ConferenceFile } from "../conference-import/file/format.rules.js";
@@ -11,12 +9,11 @@ import type { RuleSet } from "../conference/checks/rule-set-format.rules.js";
 import { GENERIC_RULE_SET, ROUND_TABLE_RULES_CODE } from "../conference/checks/shipped-rule-sets.rules.js";
 import { Conference } from "../conference/conference.entity.js";
 import { LENGTHS, MOST } from "../conference/structure.rules.js";
-import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
 import type { SignedIn, SignInService } from "../identity/sign-in.service.js";
 import { requireSecret } from "../identity/starter-secrets.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
-import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
+import { RoundTable } from "../round-table/round-table.entity.js";
 import { fileOfNewConference } from "../structure/create-conference.service.js";
 import { requireCountry, requireLength, requireLine } from "../structure/require-values.js";
 import { DecisionMethod } from "./joining.enums.js";
@@ -28,8 +25,7 @@ import type { StarterService } from "./starter.service.js";
 export interface StartedRoundTable {
   readonly conference: Conference;
   readonly roundTable: RoundTable;
-  /** Null if an earlier request with the same idempotency key has started the round table. */
-  readonly accessCode: string | null;
+  readonly accessCode: string;
   /** A sign-in of the chair. */
   readonly signedIn: SignedIn;
 }
@@ -48,18 +44,27 @@ export class StartRoundTableService {
     const { starterSecret } = input;
     const viewer = await this.starters.requireAdministrator(caller, starterSecret);
     if (starterSecret != null) requireSecret("starterSecret", starterSecret);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const started = await this.transactions.run(viewer, async (tx) => {
-      const newId = uuidv7();
-      const earlierId = await claimIdempotencyKey(tx, viewer, "startRoundTable", key, asJson(input), newId);
-      const accessCode = earlierId ? null : await this.create(tx, newId, input);
-      const conferenceId = earlierId ?? newId;
-      const conference = (await tx.findOneBy(Conference, { id: conferenceId })) ?? refuse(new NotFound());
-      const plenary = await tx.findOneBy(RoundTable, { conferenceId, kind: RoundTableKind.PLENARY });
-      return { conference, roundTable: plenary ?? refuse(new NotFound()), accessCode };
+      const conferenceId = uuidv7();
+      const accessCode = await this.create(tx, conferenceId, input);
+      return {
+        conference: await tx.findOneByOrFail(Conference, { id: conferenceId }),
+        roundTable: await tx.findOneByOrFail(RoundTable, { conferenceId }),
+        accessCode,
+      };
     });
-    const oneTimeCode = await this.administration.continueAsSecretariat(viewer, started.conference.id, starterSecret);
-    return { ...started, signedIn: await this.signIns.signIn(oneTimeCode, address) };
+    return { ...started, signedIn: await this.signInAsChair(viewer, started.conference.id, input, address) };
+  }
+
+  async signInAsChair(
+    caller: Viewer,
+    conferenceId: string,
+    { starterSecret }: StartRoundTableInput,
+    address: string,
+  ): Promise<SignedIn> {
+    const viewer = await this.starters.requireAdministrator(caller, starterSecret);
+    const oneTimeCode = await this.administration.continueAsSecretariat(viewer, conferenceId, starterSecret);
+    return this.signIns.signIn(oneTimeCode, address);
   }
 
   /** Returns the access code of the chair. */

@@ -1,9 +1,8 @@
 import { Field, ID, InputType } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
 
 @InputType({ description: "Input for making an announcement." })
-export class MakeAnnouncementInput extends RetryableInput {
+export class MakeAnnouncementInput {
   @Field(() => ID, { description: "The conference." })
   conferenceId!: string;
 

@@ -1,14 +1,13 @@
 import { IsNull, Not } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { requireId } from "../../platform/graphql/input.js";
 import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { ConferenceState } from "../conference/conference.entity.js";
 import { holdStructure, lockConference, requireSecretariat } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
@@ -26,7 +25,6 @@ const MAX_LENGTH = 500;
 export class AnnouncementService {
   constructor(private readonly transactions: Transactions) {}
 
-  /** Returns the earlier announcement if this is a retry with the same idempotency key. */
   make(viewer: Viewer, input: MakeAnnouncementInput): Promise<Announcement> {
     return this.transactions.run(viewer, async (tx) => {
       const roundTableId = input.roundTableId == null ? null : requireId(input.roundTableId);
@@ -36,16 +34,10 @@ export class AnnouncementService {
       if (input.endsWithSplit)
         await holdStructure(tx, await requireSecretariat(tx, viewer, input.conferenceId, action), "write");
       const { id: conferenceId, state } = await lockConference(tx, viewer, input.conferenceId, action);
-      const key = requireIdempotencyKey(input.idempotencyKey);
       const texts = requireTranslations("texts", input.texts, MAX_LENGTH);
       const originalLocale = input.texts[0]?.locale;
       if (!originalLocale) return refuseInput("VALUE_MISSING", "texts", "Send the text in at least one language.");
-
-      const id = uuidv7();
       const { endsWithSplit } = input;
-      const values = { conferenceId, roundTableId, originalLocale, texts, ...(endsWithSplit && { endsWithSplit }) };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "makeAnnouncement", key, values, id);
-      if (earlierId) return tx.findOneByOrFail(Announcement, { id: earlierId });
       if (state === ConferenceState.CLOSED)
         refuseState("CONFERENCE_STATE", state, "The conference is CLOSED.", [{ id: conferenceId }]);
       if (endsWithSplit && !(await tx.existsBy(RoundTable, { conferenceId, splitItemId: Not(IsNull()) })))
@@ -58,7 +50,15 @@ export class AnnouncementService {
         message,
       );
 
-      await tx.insert(Announcement, { id, ...values });
+      const id = uuidv7();
+      await tx.insert(Announcement, {
+        id,
+        conferenceId,
+        roundTableId,
+        originalLocale,
+        texts,
+        ...(endsWithSplit && { endsWithSplit }),
+      });
       const announcement = await tx.findOneByOrFail(Announcement, { id });
       await notifyAboutAnnouncement(tx, announcement, viewer.accountId);
       const { ar = null, en = null, fr = null, es = null } = texts;

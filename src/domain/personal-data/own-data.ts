@@ -56,7 +56,6 @@ export const SECTIONS: readonly Section[] = [
     ["accessCodes", "access_code.account_id", "created_at, expires_at, revoked_at, issuer, subject, email"],
     ["signIns", "sign_in_session.account_id", "created_at, expires_at, ended_at, end_reason"],
     ["calendars", "calendar_feed.account_id", "locale"],
-    ["retryableRequests", "client_mutation.account_id", "deed AS mutation, created_at"],
     ["accessCodesIssued", "access_code.created_by", "created_at"],
     ["apiTokensCreated", "api_token.creator_id", "name, created_at, expires_at, revoked_at"],
     ["webhooksCreated", "webhook.creator_id", "id, created_at"],

@@ -1,9 +1,8 @@
 import { Field, ID, InputType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for asking a question." })
-export class AskQuestionInput extends RetryableInput {
+export class AskQuestionInput {
   @Field(() => ID, { description: "The presentation. Its list of questions must be open." })
   presentationId!: string;
 

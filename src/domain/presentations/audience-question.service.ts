@@ -1,11 +1,10 @@
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { ErrorReason } from "../error-reason.enums.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer } from "../refusals.js";
 import { lockRoundTable, lockRow, requireNotOver } from "../round-table/access.js";
@@ -52,29 +51,19 @@ export class AudienceQuestionService {
    */
   async ask(viewer: Viewer, input: AskQuestionInput): Promise<AudienceQuestion> {
     const presentationId = requireId(input.presentationId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const text = requireText("text", input.text, 500);
     const { isNamed } = input;
     const locale = input.locale ?? null;
     return this.transactions.run(
-      isNamed ? viewer : null,
+      { accountId: isNamed ? viewer.accountId : null, keyClaim: viewer.keyClaim },
       async (tx) => {
         const presentation = await tx.findOneBy(Presentation, { id: presentationId });
         if (!presentation) return refuse(new NotFound());
         const { roundTable, admission } = await lockRoundTable(tx, viewer, presentation.roundTableId);
-        const id = uuidv7();
-        const earlierId = await claimIdempotencyKey(
-          tx,
-          viewer,
-          "askQuestion",
-          key,
-          { presentationId, text, isNamed, ...(locale && { locale }) },
-          id,
-        );
-        if (earlierId) return tx.findOneByOrFail(AudienceQuestion, { id: earlierId });
         requireNotOver(roundTable);
         await requireMayAsk(tx, admission, presentationId);
 
+        const id = uuidv7();
         const { participationId: authorId } = admission;
         const state = OPEN;
         const row = { id, presentationId, roundTableId: roundTable.id, authorId, isNamed, text, locale, state };
@@ -84,7 +73,6 @@ export class AudienceQuestionService {
         publishQuestion(tx, row, AudienceQuestionAskedEvent);
         return tx.findOneByOrFail(AudienceQuestion, { id });
       },
-      "request",
     );
   }
 

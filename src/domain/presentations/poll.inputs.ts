@@ -1,10 +1,9 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { PollKind } from "./poll.entity.js";
 
 @InputType({ description: "Input for preparing a poll." })
-export class PreparePollInput extends RetryableInput {
+export class PreparePollInput {
   @Field(() => ID, { description: "The presentation." })
   presentationId!: string;
 

@@ -1,11 +1,10 @@
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { ErrorReason } from "../error-reason.enums.js";
-import { claimIdempotencyKey, loadEarlierResult } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
@@ -26,7 +25,6 @@ export class PollService {
 
   async prepare(viewer: Viewer, input: PreparePollInput): Promise<Poll> {
     const presentationId = requireId(input.presentationId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const question = requireText("question", input.question, 300);
     const { kind } = input;
     return this.transactions.run(viewer, async (tx) => {
@@ -34,21 +32,21 @@ export class PollService {
       requireMayRun(admission, await tx.findBy(PresentationSpeaker, { presentationId }));
       const options = requireOptions(input);
       const allowsSeveral = kind === PollKind.CHOICE && input.allowsSeveral === true;
+      requireNotOver(roundTable);
+      if ((await tx.countBy(Poll, { presentationId })) >= MAX_POLLS)
+        refuseState("TOO_MANY_POLLS", "FULL", `A presentation has at most ${MAX_POLLS} polls.`);
       const id = uuidv7();
-      const content = {
+      await tx.insert(Poll, {
+        id,
         presentationId,
+        roundTableId: roundTable.id,
         kind,
         question,
         options,
         allowsSeveral,
-        ...(input.locale && { locale: input.locale }),
-      };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "preparePoll", key, content, id);
-      if (earlierId) return loadEarlierResult(tx, Poll, earlierId);
-      requireNotOver(roundTable);
-      if ((await tx.countBy(Poll, { presentationId })) >= MAX_POLLS)
-        refuseState("TOO_MANY_POLLS", "FULL", `A presentation has at most ${MAX_POLLS} polls.`);
-      await tx.insert(Poll, { ...content, id, roundTableId: roundTable.id, state: PREPARED });
+        locale: input.locale ?? null,
+        state: PREPARED,
+      });
       await tellPresenters(tx, presentationId);
       return tx.findOneByOrFail(Poll, { id });
     });

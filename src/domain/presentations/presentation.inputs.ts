@@ -1,6 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { PresentationForm } from "./presentation.entity.js";
 
 @InputType({ description: "A translation of the abstract of a presentation." })
@@ -28,7 +27,7 @@ export class PresentationSpeakerInput {
 }
 
 @InputType({ description: "Input for making an agenda item a presentation, or for changing the presentation." })
-export class SetPresentationInput extends RetryableInput {
+export class SetPresentationInput {
   @Field(() => ID, { description: "The agenda item." })
   agendaItemId!: string;
 

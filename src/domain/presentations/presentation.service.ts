@@ -1,12 +1,11 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
-import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { languageTag, type Translations } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Participation } from "../conference/participation.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput } from "../refusals.js";
 import { lockRow, requireChair, requireNotOver } from "../round-table/access.js";
@@ -30,7 +29,6 @@ export class PresentationService {
   /** Sets form, abstract and speakers. Creates the presentation if the agenda item is none yet. */
   async set(viewer: Viewer, input: SetPresentationInput): Promise<Presentation> {
     const agendaItemId = requireId(input.agendaItemId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const { form, expectedVersion } = input;
     const content = { form, ...requireAbstract(input) };
     const speakers = requireSpeakers(input.speakers);
@@ -39,9 +37,6 @@ export class PresentationService {
       requireChair(admission, "Setting a presentation");
       const current = await tx.findOneBy(Presentation, { agendaItemId });
       const id = current?.id ?? uuidv7();
-      const request = { agendaItemId, ...content, speakers: speakers.map((one) => ({ ...one })), expectedVersion };
-      if (await claimIdempotencyKey(tx, viewer, "setPresentation", key, request, id))
-        return tx.findOneByOrFail(Presentation, { agendaItemId });
       requireNotOver(roundTable);
       const version = current?.version ?? 0;
       if (version !== expectedVersion) refuse(new StaleVersion(version), [{ id }]);

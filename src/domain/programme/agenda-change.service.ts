@@ -2,12 +2,11 @@ import { isDeepStrictEqual } from "node:util";
 import { type EntityManager, In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
-import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { MOST } from "../conference/structure.rules.js";
-import { asJson, claimIdempotencyKey, findEarlierResult, loadEarlierResult } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, requireRoom } from "../refusals.js";
 import {
@@ -56,12 +55,9 @@ export class AgendaChangeService {
 
   addItem(viewer: Viewer, input: AddAgendaItemInput): Promise<AgendaItem> {
     const roundTableId = requireId(input.roundTableId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const agenda = await lockAgenda(tx, viewer, roundTableId);
       const item = toItem(roundTableId, input, null);
-      const earlierId = await claimIdempotencyKey(tx, viewer, "addAgendaItem", key, asJson(input), item.id);
-      if (earlierId) return loadEarlierResult(tx, AgendaItem, earlierId);
       requireNotOver(agenda.roundTable);
       requireRoomForItem(agenda);
       await saveAgenda(tx, agenda, withItemAt(agenda.items, item, input.position));
@@ -98,13 +94,10 @@ export class AgendaChangeService {
 
   removeItem(viewer: Viewer, input: RemoveAgendaItemInput): Promise<RoundTable> {
     const id = requireId(input.agendaItemId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
-      const seen = await tx.findOneBy(AgendaItem, { id });
-      const roundTableId = seen?.roundTableId ?? (await findEarlierResult(tx, viewer, "removeAgendaItem", key, { id }));
-      const agenda = await lockAgenda(tx, viewer, roundTableId ?? refuse(new NotFound()));
+      const { roundTableId } = (await tx.findOneBy(AgendaItem, { id })) ?? refuse(new NotFound());
+      const agenda = await lockAgenda(tx, viewer, roundTableId);
       const { roundTable, items } = agenda;
-      if (await claimIdempotencyKey(tx, viewer, "removeAgendaItem", key, { id }, roundTable.id)) return roundTable;
       requireNotOver(roundTable);
       const others = items.filter((one) => one.id !== id);
       return others.length < items.length ? saveAgenda(tx, agenda, others) : refuse(new NotFound());

@@ -1,6 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
 import { AgendaItemKind } from "../round-table/agenda-item.entity.js";
 import { MOST } from "../conference/structure.rules.js";
@@ -140,7 +139,7 @@ const MINUTES = "The planned duration in minutes, from 1 to 1440.";
 const SITTING = "The sitting of the round table for which the item is planned.";
 
 @InputType({ description: "Input for adding an item to the agenda of a round table." })
-export class AddAgendaItemInput extends RetryableInput {
+export class AddAgendaItemInput {
   @Field(() => ID, { description: "The round table. It must not be CLOSED or CANCELLED." })
   roundTableId!: string;
 
@@ -194,7 +193,7 @@ export class ChangeAgendaItemInput {
 }
 
 @InputType({ description: "Input for removing an agenda item." })
-export class RemoveAgendaItemInput extends RetryableInput {
+export class RemoveAgendaItemInput {
   @Field(() => ID, { description: "The item. It must be PENDING, and nothing may belong to it, such as a text." })
   agendaItemId!: string;
 }

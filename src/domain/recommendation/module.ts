@@ -35,7 +35,7 @@ import {
   VersionParagraphsResolver,
 } from "./paragraph.fields.js";
 import { shownProposalById } from "./proposal.loaders.js";
-import { ProposalService } from "./proposal.service.js";
+import { ProposalService, readNewText } from "./proposal.service.js";
 import { ReadingResolver } from "./reading/reading.fields.js";
 import { ConferenceRecommendationsResolver } from "./recommendation-list.fields.js";
 import { RecommendationText, RecommendationVersion } from "./recommendation-version.entity.js";
@@ -54,6 +54,7 @@ import { ReferenceResolver } from "./reference.resolver.js";
 import { ReferenceService } from "./reference.service.js";
 import { Sponsorship } from "./sponsorship.entity.js";
 import { SponsorshipService } from "./sponsorship.service.js";
+import type { NewRecommendationInput } from "./text.inputs.js";
 import { AuthorshipResolver } from "./writing/authorship.resolver.js";
 import { PrivateDraft, PrivateDraftVersion } from "./writing/private-draft.entity.js";
 import { PrivateDraftResolver } from "./writing/private-draft.fields.js";
@@ -114,7 +115,11 @@ export const recommendationModule: DomainModule = {
     recommendation: reachable(shownRecommendationById, isAdmitted),
     recommendation_version: reachable(versionById, mayReadTextOf),
   },
-  resultFields: { "ReviseRecommendationSuccess.notes": () => [] },
+  resultFields: {
+    "DraftRecommendationSuccess.notes": (_, input: NewRecommendationInput) => readNewText(input).notes,
+    "ProposeRecommendationSuccess.notes": (_, input: NewRecommendationInput) => readNewText(input).notes,
+    "ReviseRecommendationSuccess.notes": () => [],
+  },
   create: ({ transactions, textQuota }) => ({
     resolvers: [
       new RecommendationMutations(

@@ -87,7 +87,7 @@ export function paragraphsHash(paragraphs: readonly ParagraphContent[]): string 
 }
 
 /** Leaves out the level of an ordinary paragraph, so that the hashes of texts without levels stay valid. */
-export function hashedContent({ kind, level, text }: ParagraphContent): Readonly<Record<string, string>> {
+function hashedContent({ kind, level, text }: ParagraphContent): Readonly<Record<string, string>> {
   return level === ParagraphLevel.PARAGRAPH ? { kind, text } : { kind, level, text };
 }
 

@@ -1,14 +1,11 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import { refuse } from "../../platform/kernel/refusal.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
-import { claimIdempotencyKey, loadEarlierResult } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
@@ -18,16 +15,13 @@ import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { lockRow, requireItemNotOver, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { isChairsText, requireProposer, requireStaffWriter } from "./chairs-text.js";
-import { findRetriedText } from "./find-retried-text.js";
 import { insertText, type NewText } from "./insert-text.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
-import { hashedContent } from "./paragraphs.rules.js";
 import { RecommendationProposedEvent, RecommendationTakenUpEvent } from "./recommendation.events.js";
 import type { NewRecommendationInput, ProposeRecommendationInput } from "./text.inputs.js";
 import type { Note } from "./reading/read-text.rules.js";
 import { addSponsor, requireSponsors } from "./sponsorship.service.js";
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
-import { readCurrentText } from "./text-versions.js";
 import { changeState } from "./change-state.js";
 
 /** A new or revised recommendation, and what its author should check in the reading of its text. */
@@ -45,12 +39,12 @@ export class ProposalService {
 
   /** Proposes a new recommendation. The round table must be open. */
   propose(viewer: Viewer, input: ProposeRecommendationInput): Promise<SubmittedText> {
-    return this.create(viewer, input, "proposeRecommendation", RecommendationState.PROPOSED);
+    return this.create(viewer, input, RecommendationState.PROPOSED);
   }
 
   /** Creates a draft. Unlike `propose`, this also works before the round table opens or while it is suspended. */
   draft(viewer: Viewer, input: NewRecommendationInput): Promise<SubmittedText> {
-    return this.create(viewer, input, "draftRecommendation", RecommendationState.DRAFT);
+    return this.create(viewer, input, RecommendationState.DRAFT);
   }
 
   /** Proposes a draft of the viewer's delegation, also one that was imported with the conference file. */
@@ -102,11 +96,9 @@ export class ProposalService {
   private async create(
     viewer: Viewer,
     input: ProposeRecommendationInput,
-    mutation: "proposeRecommendation" | "draftRecommendation",
     state: RecommendationState.PROPOSED | RecommendationState.DRAFT,
   ): Promise<SubmittedText> {
     const agendaItemId = requireId(input.agendaItemId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const title = requireText("title", input.title, MAX_TITLE_LENGTH);
     const locale = input.locale ?? Locale.EN;
     const topicId = input.topicId == null ? null : requireId(input.topicId);
@@ -114,35 +106,10 @@ export class ProposalService {
     const isForChair = input.isChairsText === true;
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, ...access } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
-      // The names of these keys are part of the stored hash.
-      const values = {
-        agendaItemId,
-        title,
-        locale,
-        ...(topicId && { topicId }),
-        ...(onBehalfOfId && { onBehalfOfId }),
-        ...(isForChair && { isForChair }),
-      };
-      const acceptedId = await findRetriedText(tx, viewer, { mutation, key, values, input }, async (id) => {
-        await requireNotRemoved(tx, id);
-        return (await readCurrentText(tx, { id, currentVersion: 1 })).paragraphs;
-      });
-      let reading: ReturnType<typeof requireParagraphs>;
-      try {
-        // Checked only after locking: a viewer who is not admitted must always get `NotFound`.
-        reading = requireParagraphs(input, { locale });
-      } catch (error) {
-        // An earlier release may have read the text differently, and accepted it.
-        if (!acceptedId) throw error;
-        return { recommendation: await requireNotRemoved(tx, acceptedId), notes: [] };
-      }
-      const { paragraphs, notes } = reading;
-      const id = uuidv7();
-      const hashed = { ...values, wording: paragraphs.map(hashedContent) };
-      const earlierId = acceptedId ?? (await claimIdempotencyKey(tx, viewer, mutation, key, hashed, id));
-      if (earlierId) return { recommendation: await loadEarlierResult(tx, Recommendation, earlierId), notes };
+      // Checked only after locking: a viewer who is not admitted must always get `NotFound`.
+      const { paragraphs, notes } = readNewText(input);
       const author = await requireAuthor(tx, access.admission, isForChair, onBehalfOfId);
-      const text = { ...author, id, item, state, topicId, title, locale, paragraphs };
+      const text = { ...author, id: uuidv7(), item, state, topicId, title, locale, paragraphs };
       return { recommendation: await insertText(tx, access, this.textQuota, text), notes };
     });
   }
@@ -162,6 +129,10 @@ export class ProposalService {
       return tx.findOneByOrFail(Recommendation, { id });
     });
   }
+}
+
+export function readNewText(input: NewRecommendationInput): ReturnType<typeof requireParagraphs> {
+  return requireParagraphs(input, { locale: input.locale ?? Locale.EN });
 }
 
 /** Returns whose a new text is, if the viewer may write for them. */
@@ -196,8 +167,4 @@ async function actsForChair(tx: EntityManager, admission: Admission, text: Recom
 
 async function requireItemOpen(tx: EntityManager, agendaItemId: string): Promise<void> {
   requireItemNotOver(await tx.findOneByOrFail(AgendaItem, { id: agendaItemId }));
-}
-
-async function requireNotRemoved(tx: EntityManager, id: string): Promise<Recommendation> {
-  return (await tx.findOneBy(Recommendation, { id })) ?? refuse(new NotFound());
 }

@@ -1,6 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
 import { ReadingCorrectionInput } from "./reading/reading.types.js";
 import { ConflictResolutionInput } from "./concurrent-edit.errors.js";
@@ -27,7 +26,7 @@ class ParagraphInput {
 }
 
 @InputType()
-export abstract class NewRecommendationInput extends RetryableInput {
+export abstract class NewRecommendationInput {
   @Field(() => ID, { description: "The agenda item under which it is proposed." })
   agendaItemId!: string;
 

@@ -12,19 +12,23 @@ import {
 import type { Context } from "../../platform/graphql/context.js";
 import { DomainError, IdempotencyConflict, InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { requireIdempotencyKey } from "../../platform/graphql/input.js";
-import { KEY_DESCRIPTION, type RetryableInput, returnDomainErrors } from "../../platform/graphql/mutation.js";
+import { KEY_DESCRIPTION, returnDomainErrors } from "../../platform/graphql/mutation.js";
 import type { ModuleDeclarations } from "../domain-module.js";
 import { sentInput } from "../identity/sent-input.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { RepeatedSuccess, ResultFormat } from "./result-format.js";
 import { UsedKeyService } from "./used-key.service.js";
 
-type Mutation = GraphQLField<unknown, Context, { readonly input: RetryableInput & { readonly dryRun?: boolean } }>;
+type Mutation = GraphQLField<
+  unknown,
+  Context,
+  { readonly input: { readonly idempotencyKey?: string | null; readonly dryRun?: boolean } }
+>;
 
 /**
- * Gives each mutation an `idempotencyKey`, unless it has its own, or is marked with `@safeToRepeat` or `@notRepeatable`.
- * Throws if the result of such a mutation cannot be repeated. Call it before the policies are added, so that they also
- * guard a repeated request.
+ * Gives each mutation an `idempotencyKey`, unless it has its own, as votes do, or is marked with `@safeToRepeat` or
+ * `@notRepeatable`. Throws if the result of such a mutation cannot be repeated. Call it before the policies are added, so
+ * that they also guard a repeated request.
  */
 export function addIdempotencyKeys(schema: GraphQLSchema, modules: readonly ModuleDeclarations[]): void {
   for (const mutation of Object.values<Mutation>(schema.getMutationType()!.getFields())) {
@@ -81,7 +85,7 @@ function resolveOnce(mutation: Mutation, inputType: GraphQLInputObjectType, form
           throw new Error(`${mutation.name} has not stored its idempotency key. Pass the viewer to its transaction.`);
         // Any refusal can be that of a repeat, because some checks come before the transaction.
         const used = await usedKeys.find(keyClaim);
-        if (used?.requestHash === keyClaim.requestHash) return format.restore(context, used.result, input);
+        if (used?.requestHash === keyClaim.requestHash) return format.restore(context, used.result, input, info);
         if (used) return new IdempotencyConflict();
         if (!(result instanceof IdempotencyConflict)) return result;
         // The key is free again: it has just expired, or another request of the same batch had it and was refused.

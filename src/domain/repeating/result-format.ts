@@ -3,7 +3,9 @@ import {
   type GraphQLInputObjectType,
   type GraphQLNamedType,
   type GraphQLObjectType,
+  type GraphQLResolveInfo,
   isLeafType,
+  isNullableType,
   isObjectType,
 } from "graphql";
 import type { Context } from "../../platform/graphql/context.js";
@@ -11,11 +13,13 @@ import { resultGone } from "../../platform/graphql/domain-errors.js";
 import type { Find } from "../../platform/graphql/node.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import type { Derive, ModuleDeclarations } from "../domain-module.js";
+import type { Derive, ModuleDeclarations, SignInAgain } from "../domain-module.js";
 import type { StoredResult } from "../identity/used-key.entity.js";
 import { findNode } from "../nodes/node.service.js";
 
 type Fields = Readonly<Record<string, unknown>>;
+
+const TOKENS = ["accessToken", "accessTokenExpiresAt", "refreshToken"] as const;
 
 /** The success of a request that was executed before. */
 export class RepeatedSuccess {}
@@ -25,6 +29,7 @@ export class ResultFormat {
   /** The fields that are stored: objects with the function that finds them by id, numbers and flags with null. */
   private readonly stored = new Map<string, Find | null>();
   private readonly derived = new Map<string, Derive>();
+  private readonly signIn: SignInAgain | undefined;
 
   /** Throws if a field can be neither stored nor derived, such as a text or a secret. */
   constructor(
@@ -32,7 +37,9 @@ export class ResultFormat {
     input: GraphQLInputObjectType,
     modules: readonly ModuleDeclarations[],
   ) {
+    this.signIn = modules.map(({ resultSignIns }) => resultSignIns?.[success.name]).find(Boolean);
     for (const { name, type: wrapped } of Object.values(success.getFields())) {
+      if (this.signIn && TOKENS.some((token) => token === name)) continue;
       const type = getNamedType(wrapped);
       const find = finderOf(type, modules);
       const derive = modules.map(({ resultFields }) => resultFields?.[`${success.name}.${name}`]).find(Boolean);
@@ -63,8 +70,17 @@ export class ResultFormat {
   }
 
   /** Reads the objects as they are now. Lists leave out those that the viewer cannot read; any other gives `NotFound`. */
-  async restore(context: Context, result: StoredResult, input: object): Promise<RepeatedSuccess> {
+  async restore(
+    context: Context,
+    result: StoredResult,
+    input: object,
+    info: GraphQLResolveInfo,
+  ): Promise<RepeatedSuccess> {
     const fields: Record<string, unknown> = {};
+    if (this.signIn) {
+      const signedIn = await this.signIn(context, input as never, result as never, info);
+      for (const name of TOKENS) fields[name] = signedIn?.[name] ?? null;
+    }
     for (const [name, find] of this.stored) {
       const value = result[name];
       if (typeof value === "string") fields[name] = (await find!(context, value)) ?? refuse(resultGone());
@@ -72,8 +88,10 @@ export class ResultFormat {
         fields[name] = (await Promise.all(value.map((id: string) => find!(context, id)))).filter(Boolean);
       else fields[name] = value;
     }
-    for (const [name, derive] of this.derived)
-      fields[name] = (await derive(context, input as never)) ?? refuse(resultGone());
+    for (const [name, derive] of this.derived) {
+      fields[name] = (await derive(context, input as never, fields as never)) ?? null;
+      if (fields[name] === null && !isNullableType(this.success.getFields()[name]!.type)) refuse(resultGone());
+    }
     return Object.assign(new RepeatedSuccess(), fields);
   }
 }

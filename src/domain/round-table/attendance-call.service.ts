@@ -1,10 +1,9 @@
 import { type EntityManager, In } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
-import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { refuseInput, refuseState, requireRoom } from "../refusals.js";
@@ -37,17 +36,12 @@ export class AttendanceCallService {
   /** Records an attendance call. The presence of delegations without an entry does not change. */
   async call(viewer: Viewer, input: CallAttendanceInput): Promise<AttendanceCall> {
     const roundTableId = requireId(input.roundTableId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const requests = readEntries(input);
     const { clearsEarlyCheckIns } = input;
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission, regionIds } = requests.some(({ correctsAttendance }) => correctsAttendance)
         ? await lockWithRegions(tx, viewer, roundTableId)
         : { ...(await lockRoundTable(tx, viewer, roundTableId, "write")), regionIds: [] };
-      const id = uuidv7();
-      const keyedInput = { roundTableId, entries: requests, ...(clearsEarlyCheckIns && { clearsEarlyCheckIns }) };
-      const earlier = await claimIdempotencyKey(tx, viewer, "callAttendance", key, keyedInput, id);
-      if (earlier) return tx.findOneByOrFail(AttendanceCall, { id: earlier });
       requireChair(admission, "Calling attendance");
       requireNotOver(roundTable);
       if (clearsEarlyCheckIns) requireClearing(roundTable, requests);
@@ -59,7 +53,7 @@ export class AttendanceCallService {
         : entriesOf(tx, roundTableId, requests));
       const calledById = admission.participationId;
       if (regionIds.length > 0) await correctCopies(tx, regionIds, entries, calledById);
-      return recordAttendanceCall(tx, { id, roundTable, calledById, entries });
+      return recordAttendanceCall(tx, { id: uuidv7(), roundTable, calledById, entries });
     });
   }
 }

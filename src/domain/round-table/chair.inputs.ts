@@ -1,5 +1,4 @@
 import { Field, ID, InputType } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "The result of an attendance call for one delegation." })
 class AttendanceEntryInput {
@@ -42,7 +41,7 @@ export class HandOverChairInput {
 }
 
 @InputType({ description: "Input for recording an attendance call." })
-export class CallAttendanceInput extends RetryableInput {
+export class CallAttendanceInput {
   @Field(() => ID, { description: "The round table." })
   roundTableId!: string;
 

@@ -1,10 +1,9 @@
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { optionalId, requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { optionalId, requireId } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
@@ -53,20 +52,16 @@ export class FloorRequestService {
     const agendaItemId = requireId(input.agendaItemId);
     const [recommendationId, ballotId] = [optionalId(input.recommendationId), optionalId(input.ballotId)];
     const onBehalfOfId = optionalId(input.onBehalfOfId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const { kind } = input;
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, ...access } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
-      const id = uuidv7();
-      const keyedInput = { agendaItemId, kind, recommendationId, ballotId, ...(onBehalfOfId && { onBehalfOfId }) };
-      const earlier = await claimIdempotencyKey(tx, viewer, "requestFloor", key, keyedInput, id);
-      if (earlier) return tx.findOneByOrFail(Intervention, { id: earlier });
       const { roundTable, admission } = access;
       const { seat, isByStaff } = await requireRequester(tx, access, kind, onBehalfOfId);
       const { delegationId } = seat;
       await requireListOpenFor(tx, item, kind);
       await requireNoOpenRequest(tx, item.id, delegationId, kind);
       if (kind !== POINT_OF_ORDER) await requireRoomOnLists(tx, item.roundTableId, delegationId);
+      const id = uuidv7();
       if (isByStaff) await addEntry(tx, admission, SpokenEntryKind.FLOOR_REQUEST, { subjectId: id, delegationId });
       else await limitRate(tx, admission, "floorRequests", RATES.floorRequests);
       const subject = await subjectOf(tx, { roundTable, delegationId, item, kind, recommendationId, ballotId });

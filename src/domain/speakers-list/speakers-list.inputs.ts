@@ -1,5 +1,4 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { InterventionKind } from "./speakers-list.enums.js";
 
 @InputType({ description: "Input for opening a speakers' list." })
@@ -29,7 +28,7 @@ export class CloseSpeakersListInput {
 }
 
 @InputType({ description: "Input for requesting the floor." })
-export class RequestFloorInput extends RetryableInput {
+export class RequestFloorInput {
   @Field(() => ID, { description: "The agenda item to speak on." })
   agendaItemId!: string;
 

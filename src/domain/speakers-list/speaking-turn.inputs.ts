@@ -1,8 +1,7 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for calling a speaker." })
-export class CallSpeakerInput extends RetryableInput {
+export class CallSpeakerInput {
   @Field(() => ID, { description: "The agenda item. It must be UNDER_DISCUSSION." })
   agendaItemId!: string;
 
@@ -51,7 +50,7 @@ export class RestoreInterventionInput {
 }
 
 @InputType({ description: "Input for extending the time limit of an intervention." })
-export class ExtendTimeInput extends RetryableInput {
+export class ExtendTimeInput {
   @Field(() => ID, { description: "The intervention. It must have a time limit and must not have ended." })
   interventionId!: string;
 

@@ -164,12 +164,10 @@ export class SpeakingTurnMutations {
     "Extends the time limit of an intervention. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async extendTime(
-    @input(ExtendTimeInput) { interventionId, seconds, idempotencyKey }: ExtendTimeInput,
+    @input(ExtendTimeInput) { interventionId, seconds }: ExtendTimeInput,
     @currentViewer viewer: Viewer,
   ) {
-    return ExtendTime.success({
-      intervention: await this.turns.extend(viewer, interventionId, seconds, idempotencyKey),
-    });
+    return ExtendTime.success({ intervention: await this.turns.extend(viewer, interventionId, seconds) });
   }
 
   @mutation(

@@ -1,10 +1,9 @@
 import type { EntityManager } from "typeorm";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
 import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
@@ -53,16 +52,11 @@ export class SpeakingTurnService {
   async call(viewer: Viewer, input: CallSpeakerInput): Promise<Intervention> {
     const itemId = requireId(input.agendaItemId);
     const wantedId = input.interventionId == null ? null : requireId(input.interventionId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, itemId, "write");
       requireChair(admission, "Calling speakers");
       const presentSpeakers = await presentSpeakersOn(tx, item);
       const id = wantedId ?? presentSpeakers[0]?.id;
-      const keyedInput = { agendaItemId: itemId, interventionId: wantedId };
-      // If there is nobody to call, the mutation is refused below and the key stays unused.
-      const earlier = await claimIdempotencyKey(tx, viewer, "callSpeaker", key, keyedInput, id ?? itemId);
-      if (earlier) return tx.findOneByOrFail(Intervention, { id: earlier });
       if (!id) return refuse(await nobodyToCall(tx, itemId));
       const wanted = await tx.findOneBy(Intervention, { id, agendaItemId: itemId });
       if (!wanted) return refuse(new NotFound());
@@ -114,13 +108,11 @@ export class SpeakingTurnService {
   }
 
   /** Adds seconds to the time limit of an intervention that has not ended. Throws `InvalidState` if it has no limit. */
-  async extend(viewer: Viewer, interventionId: string, seconds: number, idempotencyKey?: string | null) {
-    const [id, key] = [requireId(interventionId), requireIdempotencyKey(idempotencyKey)];
+  async extend(viewer: Viewer, interventionId: string, seconds: number): Promise<Intervention> {
+    const id = requireId(interventionId);
     return this.transactions.run(viewer, async (tx) => {
       const { row: intervention, roundTable, admission } = await lockRow(tx, viewer, Intervention, id, "write");
       requireChair(admission, "Extending the time");
-      const keyedInput = { interventionId: id, seconds };
-      if (await claimIdempotencyKey(tx, viewer, "extendTime", key, keyedInput, id)) return intervention;
       if (seconds < 1 || seconds > MOST_SECONDS)
         refuseInput("VALUE_OUT_OF_RANGE", "seconds", `seconds must be 1 to ${MOST_SECONDS}.`);
       const { state, endedAt, secondsAllotted: before } = intervention;

@@ -1,6 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "The paragraph that a straw poll is about." })
 export class StrawPollParagraphInput {
@@ -30,7 +29,7 @@ export class StrawPollTranslationInput {
 }
 
 @InputType({ description: "Input for asking the room." })
-export class OpenStrawPollInput extends RetryableInput {
+export class OpenStrawPollInput {
   @Field(() => ID, {
     description: "The agenda item. It must not be CLOSED or DEFERRED, and the round table must be open.",
   })

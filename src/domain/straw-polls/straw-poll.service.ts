@@ -2,10 +2,9 @@ import { isDeepStrictEqual } from "node:util";
 import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { requireId } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { refuseInput, refuseState, requireRoom } from "../refusals.js";
@@ -48,15 +47,10 @@ export class StrawPollService {
   /** Closes the straw poll that is open, because the screens show one. */
   open(viewer: Viewer, input: OpenStrawPollInput): Promise<StrawPoll> {
     const agendaItemId = requireId(input.agendaItemId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
       const words = requireWords(input);
       const translations = requireTranslations(words, input.translations ?? []);
-      const id = uuidv7();
-      const values = { agendaItemId, ...words, paragraphId: input.paragraph?.paragraphId ?? null };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "openStrawPoll", key, values, id);
-      if (earlierId) return tx.findOneByOrFail(StrawPoll, { id: earlierId });
       requireChair(admission, "Asking the room");
       requireOpen(roundTable);
       requireItemNotOver(item);
@@ -64,6 +58,7 @@ export class StrawPollService {
       const subject = input.paragraph
         ? await findParagraph(tx, item, input.paragraph)
         : { versionId: null, paragraphId: null };
+      const id = uuidv7();
       const poll = await ask(tx, { id, roundTableId, agendaItemId, ...subject, ...words, replacesId: null });
       await storeTypedTranslations(tx, poll, translations, admission.participationId);
       return poll;

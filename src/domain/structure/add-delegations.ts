@@ -21,7 +21,7 @@ import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
 import type { AddDelegationsInput, NewDelegationInput } from "./delegations.inputs.js";
 import { nameOfDelegation, requireRegion, requireSeatable } from "./require-seatable.js";
 import { requireCountry, requireLength, requireLine, requireLines } from "./require-values.js";
-import { claimKey, publishToAll, requireConferenceNotClosed, type StructureChange } from "./structure-change.js";
+import { publishToAll, requireConferenceNotClosed, type StructureChange } from "./structure-change.js";
 import { DelegationsAddedEvent } from "./structure.events.js";
 import { requireNotSentByToken, requireTokenAdmitsNobody } from "./token-limits.js";
 
@@ -39,11 +39,9 @@ export async function addDelegations(
   requireLength("delegations", input.delegations, MOST.delegations);
   for (const [index, { roundTableIds }] of input.delegations.entries())
     requireNotSentByToken(change, { [`delegations.${index}.roundTableIds`]: roundTableIds });
-  const isRetry = await claimKey(change, "addDelegations", input, conferenceId);
   const existing = await tx.findBy(Delegation, { conferenceId, position: Not(CHAIR_POSITION) });
   const known = new Map(existing.map((delegation) => [identityOf(delegation), delegation]));
   const represented = input.delegations.map((one, index) => requireRepresented(one, `delegations.${index}`));
-  if (isRetry) return represented.flatMap((one) => known.get(identityOf(one)) ?? []);
   requireConferenceNotClosed(change);
   requireDistinct("delegations", represented.map(identityOf), "Name each country and organisation only once.");
   const regions = await tx.findBy(Region, { conferenceId });

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { type EntityManager, IsNull, Not } from "typeorm";
 import type { Locale } from "../../platform/graphql/locale.js";
-import { canonicalJson } from "../../platform/kernel/json.js";
+import { isSameJson } from "../../platform/kernel/json.js";
 import { Conclusions } from "../conclusions/conclusions.entity.js";
 import { CONFERENCE_CONTENT } from "../conference/conference.audit.js";
 import { Conference } from "../conference/conference.entity.js";
@@ -12,7 +12,6 @@ import { rulesOf } from "../conference/rule-set.rules.js";
 import { Series } from "../conference/series.entity.js";
 import { LENGTHS, SERIES_CODE } from "../conference/structure.rules.js";
 import { keepVenue } from "../documents/masthead/keep-venue.js";
-import { asJson } from "../identity/idempotency.js";
 import { renameItems } from "../programme/agenda-change.service.js";
 import { refuseInput } from "../refusals.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
@@ -21,13 +20,12 @@ import type { ChangeConferenceInput } from "./conference-details.inputs.js";
 import { moveDates } from "./move-dates.js";
 import { requireDetails } from "./require-details.js";
 import { requireCode, requireLine } from "./require-values.js";
-import { claimKey, publishToAll, type StructureChange } from "./structure-change.js";
+import { publishToAll, type StructureChange } from "./structure-change.js";
 import { ConferenceChangedEvent } from "./structure.events.js";
 import { requireNotSentByToken } from "./token-limits.js";
 
 const FOR_TOKENS: ReadonlySet<string> = new Set<keyof ChangeConferenceInput>([
   "conferenceId",
-  "idempotencyKey",
   "dryRun",
   "title",
   "titleTranslations",
@@ -41,13 +39,12 @@ export async function changeConference(change: StructureChange, input: ChangeCon
   const { id } = before;
   // The last day, for example, would prolong access codes.
   requireNotSentByToken(change, Object.fromEntries(Object.entries(input).filter(([name]) => !FOR_TOKENS.has(name))));
-  if (await claimKey(change, "changeConference", input, id)) return before;
   const details = requireDetails(input, before);
   await tx.auditChange(CONFERENCE_CONTENT, id);
   const hasNewCode = await changeSeriesCode(change, input.seriesCode, details.number);
   const hasNewSeriesTitle = await changeSeriesTitle(change, input.seriesTitle, details.title);
   const hasMoved = await moveDates(change, details, input.moveSittingsByDays ?? null);
-  const hasNewDetails = canonicalJson(asJson({ ...before, ...details })) !== canonicalJson(asJson(before));
+  const hasNewDetails = !isSameJson({ ...before, ...details }, before);
   if (!hasNewCode && !hasNewSeriesTitle && !hasMoved && !hasNewDetails) return before;
   if (details.title !== before.title || !isDeepStrictEqual(details.titleTranslations, before.titleTranslations)) {
     await keepPublishedTitle(change);

@@ -1,12 +1,11 @@
 import { In, Not } from "typeorm";
-import { canonicalJson } from "../../platform/kernel/json.js";
+import { isSameJson } from "../../platform/kernel/json.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
 import { CHAIR_POSITION, Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, organisationKey } from "../conference/structure.rules.js";
-import { asJson } from "../identity/idempotency.js";
 import { refuseInput } from "../refusals.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { checkedInAt, checkInDelegates } from "../round-table/set-presence.js";
@@ -17,13 +16,7 @@ import { keepRegions } from "./keep-regions.js";
 import { requireRegion } from "./require-seatable.js";
 import { roundTableDuringSplit } from "./round-table-during-split.js";
 import { requireLine } from "./require-values.js";
-import {
-  claimKey,
-  findOwn,
-  publishToAll,
-  requireConferenceNotClosed,
-  type StructureChange,
-} from "./structure-change.js";
+import { findOwn, publishToAll, requireConferenceNotClosed, type StructureChange } from "./structure-change.js";
 import { DelegationChangedEvent } from "./structure.events.js";
 
 /** Changes the region or the names of a delegation, and returns it as it is then. Names can be corrected after it has left. */
@@ -31,7 +24,6 @@ export async function changeDelegation(change: StructureChange, input: ChangeDel
   const { tx, conference } = change;
   const before = await findOwn(change, Delegation, input.delegationId, { position: Not(CHAIR_POSITION) });
   const { id, kind } = before;
-  if (await claimKey(change, "changeDelegation", input, id)) return before;
   const isMoved = input.regionId !== undefined && (input.regionId?.toLowerCase() ?? null) !== before.regionId;
   const regions = await tx.findBy(Region, { conferenceId: conference.id });
   const values = {
@@ -42,7 +34,7 @@ export async function changeDelegation(change: StructureChange, input: ChangeDel
       : before.regionId,
   };
   const delegation = { ...before, ...values };
-  if (canonicalJson(asJson(delegation)) === canonicalJson(asJson(before))) return before;
+  if (isSameJson(delegation, before)) return before;
   if (isMoved) {
     requireConferenceNotClosed(change);
     if (before.withdrawnAt)

@@ -3,7 +3,6 @@ import { languageTag, Locale, type Translations } from "../../platform/graphql/l
 import type { TranslationInput } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { canonicalJson } from "../../platform/kernel/json.js";
-import { loadEarlierResult } from "../identity/idempotency.js";
 import { CONFERENCE_CONTENT } from "../conference/conference.audit.js";
 import type { Conference } from "../conference/conference.entity.js";
 import { orderLanguage } from "../conference/delegations/delegation-order.rules.js";
@@ -18,7 +17,6 @@ import { regionCodeFor } from "./derive-codes.rules.js";
 import type { ChangeRegionInput, CreateRegionInput, RemoveRegionInput } from "./regions.inputs.js";
 import { requireCode, requireLine, requireLines } from "./require-values.js";
 import {
-  claimKey,
   deleteIfUnused,
   findOwn,
   publishToAll,
@@ -28,17 +26,13 @@ import {
 import { RegionChangedEvent, RegionCreatedEvent, RegionRemovedEvent } from "./structure.events.js";
 
 export async function createRegion(change: StructureChange, input: CreateRegionInput): Promise<Region> {
-  const id = uuidv7();
-  const earlierId = await claimKey(change, "createRegion", input, id);
-  if (earlierId) return loadEarlierResult(change.tx, Region, earlierId);
   requireConferenceNotClosed(change);
-  return addRegion(change, input, id);
+  return addRegion(change, input);
 }
 
 export async function addRegion(
   change: StructureChange,
   input: Pick<CreateRegionInput, "name" | "nameTranslations" | "code">,
-  id = uuidv7(),
 ): Promise<Region> {
   const { tx, conference } = change;
   const others = await tx.findBy(Region, { conferenceId: conference.id });
@@ -50,6 +44,7 @@ export async function addRegion(
       ? regionCodeFor(names["en"] ?? input.name, new Set(taken))
       : requireCode("code", input.code, REGION_CODE, taken);
   await tx.auditChange(CONFERENCE_CONTENT, conference.id);
+  const id = uuidv7();
   await tx.insert(Region, { id, conferenceId: conference.id, code, names });
   publishToAll(change, RegionCreatedEvent, { regionId: id });
   return tx.findOneByOrFail(Region, { id });
@@ -97,7 +92,6 @@ export function translationInputs(names: Translations): TranslationInput[] {
 
 export async function removeRegion(change: StructureChange, input: RemoveRegionInput): Promise<void> {
   const { tx, conference, roundTables } = change;
-  if (await claimKey(change, "removeRegion", input, conference.id)) return;
   const { id } = await findOwn(change, Region, input.regionId);
   requireConferenceNotClosed(change);
   await tx.auditChange(CONFERENCE_CONTENT, conference.id);

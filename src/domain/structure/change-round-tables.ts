@@ -2,12 +2,11 @@ import { type EntityManager, IsNull } from "typeorm";
 import { insertInBatches } from "../../platform/database/batch-insert.js";
 import { requireDistinct } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import { canonicalJson } from "../../platform/kernel/json.js";
+import { isSameJson } from "../../platform/kernel/json.js";
 import { Conference } from "../conference/conference.entity.js";
 import { Delegation, DelegationKind, TAKING_PART } from "../conference/delegations/delegation.entity.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, MOST, ROUND_TABLE_CODE } from "../conference/structure.rules.js";
-import { asJson, loadEarlierResult } from "../identity/idempotency.js";
 import { removeItems } from "../programme/remove-items.js";
 import { Sitting } from "../programme/sitting.entity.js";
 import { refuseInput, refuseState, requireRoom } from "../refusals.js";
@@ -31,7 +30,6 @@ import type {
   RemoveRoundTableInput,
 } from "./round-tables.inputs.js";
 import {
-  claimKey,
   deleteIfUnused,
   findOwn,
   publishToAll,
@@ -46,20 +44,18 @@ import {
 } from "./structure.events.js";
 
 export async function createRoundTable(change: StructureChange, input: CreateRoundTableInput): Promise<RoundTable> {
-  const id = uuidv7();
-  const earlierId = await claimKey(change, "createRoundTable", input, id);
-  if (earlierId) return loadEarlierResult(change.tx, RoundTable, earlierId);
   requireConferenceNotClosed(change);
-  const roundTable = await addRoundTable(change, input, id);
+  const roundTable = await addRoundTable(change, input);
   publishToAll(change, RoundTablesChangedEvent, {});
   return roundTable;
 }
 
-type NewRoundTable = Omit<CreateRoundTableInput, "conferenceId" | "idempotencyKey">;
+type NewRoundTable = Omit<CreateRoundTableInput, "conferenceId">;
 
 /** The caller tells the other round tables. */
-export async function addRoundTable(change: StructureChange, input: NewRoundTable, id = uuidv7()): Promise<RoundTable> {
+export async function addRoundTable(change: StructureChange, input: NewRoundTable): Promise<RoundTable> {
   const { tx, conference, roundTables } = change;
+  const id = uuidv7();
   const count = roundTables.length - change.groups.length;
   requireRoom("QUOTA_REACHED", count, MOST.roundTables, "A conference can have {quota} round tables.");
   const title = requireLine("title", input.title, LENGTHS.title);
@@ -144,7 +140,7 @@ export async function changeRoundTable(change: StructureChange, input: ChangeRou
     code: input.code == null ? before.code : requireCode("code", input.code, ROUND_TABLE_CODE, taken),
   };
   const roundTable = { ...before, ...values };
-  if (canonicalJson(asJson(roundTable)) === canonicalJson(asJson(before))) return before;
+  if (isSameJson(roundTable, before)) return before;
   if (values.code !== before.code && before.lastRecommendation > 0)
     refuseInput("SYMBOLS_FIXED", "code", `The code stays ${before.code}, because a text has it in its symbol.`);
   await tx.auditChange(ROUND_TABLE_CONTENT, id);
@@ -160,7 +156,6 @@ export async function changeRoundTable(change: StructureChange, input: ChangeRou
 /** Deletes a round table with its seats, agenda, sittings and appointments. Its topic stays in the audit trail. */
 export async function removeRoundTable(change: StructureChange, input: RemoveRoundTableInput): Promise<void> {
   const { tx, conference } = change;
-  if (await claimKey(change, "removeRoundTable", input, conference.id)) return;
   const roundTable = await findOwn(change, RoundTable, input.roundTableId);
   const { id, state } = roundTable;
   requireConferenceNotClosed(change);
@@ -187,7 +182,6 @@ async function deleteRoundTable(tx: EntityManager, roundTableId: string): Promis
 
 export async function changeSeats(change: StructureChange, input: ChangeSeatsInput): Promise<RoundTable> {
   const roundTable = await findOwn(change, RoundTable, input.roundTableId);
-  if (await claimKey(change, "changeSeats", input, roundTable.id)) return roundTable;
   requireConferenceNotClosed(change);
   const requestsIn = async (field: "seatDelegationIds" | "unseatDelegationIds"): Promise<SeatRequest[]> =>
     (await requireDelegations(change, field, input[field])).map((delegation) => ({

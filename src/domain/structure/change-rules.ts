@@ -27,7 +27,7 @@ import { addRoundTableConsequences, requireBallotsDeclared } from "./affected-ro
 import { mergeRules } from "./merge-rules.js";
 import { requireLength } from "./require-values.js";
 import type { ChangeRulesInput } from "./rules.inputs.js";
-import { claimKey, publishToAll, requireConferenceNotClosed, type StructureChange } from "./structure-change.js";
+import { publishToAll, requireConferenceNotClosed, type StructureChange } from "./structure-change.js";
 import { RulesChangedEvent } from "./structure.events.js";
 
 /** Gives the conference another version of its rules, and returns it. */
@@ -35,7 +35,6 @@ export async function changeRules(change: StructureChange, input: ChangeRulesInp
   const { tx, conference, roundTables } = change;
   const { id, seriesId } = conference;
   const before = await tx.findOneByOrFail(RuleSet, { id: conference.ruleSetId });
-  if (await claimKey(change, "changeRules", input, id)) return before;
   requireConferenceNotClosed(change);
   requireLists(input);
   const base = input.basedOn == null ? await readWrittenRuleSet(tx, before.id) : requireShipped(input.basedOn);

@@ -22,7 +22,7 @@ import { endAccess, endFunctions } from "./end-access.js";
 import { notifySecondPeople } from "./notify-second-people.js";
 import { requireLength, requireLine } from "./require-values.js";
 import type { AddStaffInput, ChangeStaffInput, RemoveStaffInput } from "./staff.inputs.js";
-import { claimKey, findOwn, publishToAll, type StructureChange } from "./structure-change.js";
+import { findOwn, publishToAll, type StructureChange } from "./structure-change.js";
 import { StaffAddedEvent, StaffChangedEvent, StaffRemovedEvent } from "./structure.events.js";
 
 /** Adds a person who belongs to no delegation. They can sign in after the secretariat has issued a code. */
@@ -30,9 +30,6 @@ export async function addStaff(change: StructureChange, input: AddStaffInput): P
   const { tx, viewer, conference, roundTables } = change;
   const { isSecretariat, isCredentialsOfficer, appointments } = input;
   const desks = input.translatedRoundTableIds ?? [];
-  const id = uuidv7();
-  const earlierId = await claimKey(change, "addStaff", input, id);
-  if (earlierId) return findOwn(change, Participation, earlierId);
   const displayName = requireLine("name", input.name, LENGTHS.name);
   if (!isSecretariat && !isCredentialsOfficer && appointments.length === 0 && desks.length === 0)
     refuseInput(
@@ -42,6 +39,7 @@ export async function addStaff(change: StructureChange, input: AddStaffInput): P
     );
   if (appointments.length > 0) requireLength("appointments", appointments, QUOTAS.appointmentsOfPerson);
   await requireRoomForStaff(change);
+  const id = uuidv7();
   const row = { id, accountId: uuidv7(), displayName, isSecretariat, isCredentialsOfficer };
   await insertPeople(tx, conference.id, [{ path: [], row }]);
   const requireRoundTable = (field: string, given: string): string =>

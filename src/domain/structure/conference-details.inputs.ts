@@ -1,6 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { Day } from "../../platform/graphql/scalars.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
 import { DRY_RUN } from "./consequences.types.js";
@@ -8,7 +7,7 @@ import { DRY_RUN } from "./consequences.types.js";
 const SERIES = "The code with which the symbols of texts begin: 2 to 12 letters and digits, starting with a letter.";
 
 @InputType()
-abstract class ConferenceDetailsInput extends RetryableInput {
+abstract class ConferenceDetailsInput {
   @Field(() => [TranslationInput], { nullable: true, description: "All translations of the title." })
   titleTranslations?: TranslationInput[] | null;
 
@@ -129,7 +128,7 @@ export class ChangeConferenceInput extends ConferenceDetailsInput {
 }
 
 @InputType({ description: "Input for reopening a conference." })
-export class ReopenConferenceInput extends RetryableInput {
+export class ReopenConferenceInput {
   @Field(() => ID, { description: "The conference. It must be CLOSED." })
   conferenceId!: string;
 

@@ -3,7 +3,6 @@ import { Ctx, Info, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { IdempotencyConflict, InvalidInput, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
-import { selectedFields } from "../../platform/graphql/selected-fields.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -85,10 +84,7 @@ export class ConferenceDetailsMutations {
     @Info() info: GraphQLResolveInfo,
   ) {
     const created = await this.conferences.create(viewer, input);
-    // An administrator who only hands the code over must not appear in the audit trail as the secretariat.
-    const signedIn = selectedFields(info, "CreateConferenceSuccess").some((name) => name in TOKENS)
-      ? await this.conferences.signInAsSecretariat(viewer, created.conference.id, context.clientAddress)
-      : null;
+    const signedIn = await this.conferences.signInIfAsked(context, created.conference.id, info);
     const { accessToken = null, accessTokenExpiresAt = null, refreshToken = null } = signedIn ?? {};
     return CreateConference.success({ ...created, accessToken, accessTokenExpiresAt, refreshToken });
   }

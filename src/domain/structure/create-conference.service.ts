@@ -1,10 +1,11 @@
+import type { GraphQLResolveInfo } from "graphql";
 import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireIdempotencyKey } from "../../platform/graphql/input.js";
+import type { Context } from "../../platform/graphql/context.js";
 import { languageTag, Locale } from "../../platform/graphql/locale.js";
+import { selectedFields } from "../../platform/graphql/selected-fields.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import { Refusal, refuse } from "../../platform/kernel/refusal.js";
+import { Refusal } from "../../platform/kernel/refusal.js";
 import type { AdministrationService } from "../conference-import/administration.service.js";
 import type { ConferenceLoader } from "../conference-import/conference-loader.service.js";
 import { type ConferenceFile, FORMAT } from "../conference-import/file/format.rules.js";
@@ -16,9 +17,8 @@ import { Conference } from "../conference/conference.entity.js";
 import { lockSeriesCodes } from "../conference/lock-series-codes.js";
 import { Series } from "../conference/series.entity.js";
 import { LENGTHS, SERIES_CODE } from "../conference/structure.rules.js";
-import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
 import type { SignedIn, SignInService } from "../identity/sign-in.service.js";
-import type { Viewer } from "../identity/viewer.policy.js";
+import { type Viewer, viewerOf } from "../identity/viewer.policy.js";
 import { refuseInput, refuseViewer } from "../refusals.js";
 import type { CreateConferenceInput } from "./conference-details.inputs.js";
 import { seriesCodeFor } from "./derive-codes.rules.js";
@@ -27,8 +27,7 @@ import { requireCode, requireLine } from "./require-values.js";
 
 export interface CreatedConference {
   readonly conference: Conference;
-  /** Null if an earlier request with the same idempotency key has created the conference. */
-  readonly accessCode: string | null;
+  readonly accessCode: string;
 }
 
 /** Creates a conference with nothing but its secretariat, in the same way as the import of such a file. */
@@ -43,14 +42,8 @@ export class CreateConferenceService {
   create(viewer: Viewer, input: CreateConferenceInput): Promise<CreatedConference> {
     if (!viewer.isAdmin)
       refuseViewer("ADMINISTRATOR_ONLY", "Only an administrator of the server may create conferences.");
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const id = uuidv7();
-      const earlierId = await claimIdempotencyKey(tx, viewer, "createConference", key, asJson(input), id);
-      if (earlierId) {
-        const conference = (await tx.findOneBy(Conference, { id: earlierId })) ?? refuse(new NotFound());
-        return { conference, accessCode: null };
-      }
       const file = await fileOfNewConference(tx, input);
       const options = { conferenceId: id, expiresAt: accessCodeExpiry(file, Date.now()) };
       const { access } = await this.loader.loadInto(tx, file, options).catch((error: unknown) => {
@@ -62,10 +55,16 @@ export class CreateConferenceService {
     });
   }
 
-  /** Returns null if the first access code was replaced or has expired: a late retry must still report its success. */
-  async signInAsSecretariat(viewer: Viewer, conferenceId: string, address: string): Promise<SignedIn | null> {
+  /**
+   * Signs in as the secretariat if the client selects a token: an administrator who only hands the code over must not
+   * appear in the audit trail as the secretariat. Returns null if the first access code was replaced or has expired,
+   * because a late retry must still report its success.
+   */
+  async signInIfAsked(context: Context, conferenceId: string, info: GraphQLResolveInfo): Promise<SignedIn | null> {
+    if (!selectedFields(info, "CreateConferenceSuccess").some((name) => name.includes("Token"))) return null;
     try {
-      return await this.signIns.signIn(await this.administration.continueAsSecretariat(viewer, conferenceId), address);
+      const oneTimeCode = await this.administration.continueAsSecretariat(viewerOf(context), conferenceId);
+      return await this.signIns.signIn(oneTimeCode, context.clientAddress);
     } catch (error) {
       if (error instanceof Refusal) return null;
       throw error;

@@ -1,5 +1,4 @@
 import { Field, ID, InputType } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
 import { DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { DRY_RUN } from "./consequences.types.js";
@@ -43,7 +42,7 @@ export class NewDelegationInput {
 }
 
 @InputType({ description: "Input for adding delegations to a conference. Either all are added or none." })
-export class AddDelegationsInput extends RetryableInput {
+export class AddDelegationsInput {
   @Field(() => ID, { description: "The conference. It can have 400 delegations, with those that have left." })
   conferenceId!: string;
 
@@ -58,7 +57,7 @@ export class AddDelegationsInput extends RetryableInput {
 }
 
 @InputType({ description: "Input for changing a delegation. A field that is omitted keeps its value." })
-export class ChangeDelegationInput extends RetryableInput {
+export class ChangeDelegationInput {
   @Field(() => ID, { description: "The delegation. Its country never changes." })
   delegationId!: string;
 
@@ -86,7 +85,7 @@ export class ChangeDelegationInput extends RetryableInput {
 }
 
 @InputType({ description: "Input for withdrawing a delegation from a conference." })
-export class WithdrawDelegationInput extends RetryableInput {
+export class WithdrawDelegationInput {
   @Field(() => ID, { description: "The delegation." })
   delegationId!: string;
 

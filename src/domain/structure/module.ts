@@ -19,7 +19,20 @@ import { StructureService } from "./structure.service.js";
 export const structureModule: DomainModule = {
   events: [structureEvents],
   hooks: { onConferenceChange: publishConferenceChange, onAppointment: notifySecondPeople },
-  resultFields: { "RemoveStaffSuccess.consequences": () => new Consequences() },
+  resultFields: {
+    "AddDelegationsSuccess.consequences": () => new Consequences(),
+    "ChangeConferenceSuccess.consequences": () => new Consequences(),
+    "ChangeDelegationSuccess.consequences": () => new Consequences(),
+    "ChangeRulesSuccess.consequences": () => new Consequences(),
+    "ChangeSeatsSuccess.consequences": () => new Consequences(),
+    "RemoveStaffSuccess.consequences": () => new Consequences(),
+    "WithdrawDelegationSuccess.consequences": () => new Consequences(),
+    "CreateConferenceSuccess.accessCode": () => null,
+  },
+  resultSignIns: {
+    CreateConferenceSuccess: (context, _, ids: { conference: string }, info) =>
+      context.services.get(CreateConferenceService).signInIfAsked(context, ids.conference, info),
+  },
   create({ transactions, keys, codes, signIns, hooks }) {
     const structure = new StructureService(transactions, codes, hooks);
     const conferences = new CreateConferenceService(
@@ -40,6 +53,7 @@ export const structureModule: DomainModule = {
         new ConferenceReopeningResolver(),
         new RoundTableReopeningResolver(),
       ],
+      services: [conferences],
     };
   },
 };

@@ -1,11 +1,10 @@
 import { Field, ID, InputType } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
 
 const CODE = "2 to 40 letters, digits and underscores, starting with a letter.";
 
 @InputType({ description: "Input for creating a region." })
-export class CreateRegionInput extends RetryableInput {
+export class CreateRegionInput {
   @Field(() => ID, { description: "The conference. It can have 50 regions." })
   conferenceId!: string;
 
@@ -39,7 +38,7 @@ export class ChangeRegionInput {
 }
 
 @InputType({ description: "Input for removing a region." })
-export class RemoveRegionInput extends RetryableInput {
+export class RemoveRegionInput {
   @Field(() => ID, { description: "The region. No delegation, round table or closed consultation may belong to it." })
   regionId!: string;
 }

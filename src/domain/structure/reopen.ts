@@ -11,13 +11,7 @@ import { regionsClosedWithConference } from "./closed-with-conference.js";
 import type { ReopenConferenceInput } from "./conference-details.inputs.js";
 import { endWithFormerSeats } from "./end-with-seats.js";
 import type { ReopenRoundTableInput } from "./round-tables.inputs.js";
-import {
-  claimKey,
-  findOwn,
-  publishToAll,
-  requireConferenceNotClosed,
-  type StructureChange,
-} from "./structure-change.js";
+import { findOwn, publishToAll, requireConferenceNotClosed, type StructureChange } from "./structure-change.js";
 import { ConferenceReopenedEvent, RoundTableReopenedEvent, RoundTablesChangedEvent } from "./structure.events.js";
 
 /** Puts a closed conference in session again. Of its round tables, only the regions that ended with it come back. */
@@ -25,7 +19,6 @@ export async function reopenConference(change: StructureChange, input: ReopenCon
   const { tx, conference } = change;
   const { id } = conference;
   const reason = requireText("reason", input.reason, REASON_LENGTH);
-  if (await claimKey(change, "reopenConference", input, id)) return conference;
   if (conference.state !== ConferenceState.CLOSED)
     refuseState("CONFERENCE_STATE", conference, `The conference is ${conference.state}; it must be CLOSED.`);
   await requireUnpublished(change);
@@ -56,7 +49,6 @@ export async function reopenRoundTable(change: StructureChange, input: ReopenRou
   const roundTable = await findOwn(change, RoundTable, input.roundTableId);
   const { id } = roundTable;
   const reason = requireText("reason", input.reason, REASON_LENGTH);
-  if (await claimKey(change, "reopenRoundTable", input, id)) return roundTable;
   const state = REOPENED_STATES[roundTable.state];
   if (!state) {
     const message = `The round table is ${roundTable.state}. It must be CLOSED or CANCELLED for this.`;

@@ -1,5 +1,4 @@
 import { Field, ID, InputType } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
 import { RoundTableKind } from "../round-table/round-table.enums.js";
 import { DRY_RUN } from "./consequences.types.js";
@@ -7,7 +6,7 @@ import { DRY_RUN } from "./consequences.types.js";
 const CODE = "The code in the symbols of its texts: 2 to 6 letters.";
 
 @InputType({ description: "Input for creating a round table." })
-export class CreateRoundTableInput extends RetryableInput {
+export class CreateRoundTableInput {
   @Field(() => ID, {
     description: "The conference. It can have 60 round tables besides the drafting groups of chairs.",
   })
@@ -61,7 +60,7 @@ export class ChangeRoundTableInput {
 }
 
 @InputType({ description: "Input for removing a round table." })
-export class RemoveRoundTableInput extends RetryableInput {
+export class RemoveRoundTableInput {
   @Field(() => ID, {
     description:
       "The round table. It must be SCHEDULED or CANCELLED, and never have had a text, a check-in or a hall screen.",
@@ -70,7 +69,7 @@ export class RemoveRoundTableInput extends RetryableInput {
 }
 
 @InputType({ description: "Input for reopening a round table." })
-export class ReopenRoundTableInput extends RetryableInput {
+export class ReopenRoundTableInput {
   @Field(() => ID, {
     description: "The round table. It must be CLOSED or CANCELLED, and its conference must not be CLOSED.",
   })
@@ -88,7 +87,7 @@ export class ReopenRoundTableInput extends RetryableInput {
 }
 
 @InputType({ description: "Input for giving delegations a seat at a round table, and for ending the seats of others." })
-export class ChangeSeatsInput extends RetryableInput {
+export class ChangeSeatsInput {
   @Field(() => ID, { description: "The round table. It can also be a drafting group that still has its text." })
   roundTableId!: string;
 

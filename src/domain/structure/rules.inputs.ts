@@ -1,6 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { BallotMode, TallyVisibility } from "../ballot/ballot.enums.js";
 import { DelegateFunction } from "../conference/delegations/delegate.enums.js";
 import {
@@ -165,7 +164,7 @@ export class RuleCitationInput {
   description:
     "Input for changing the rules of a conference. The fields are those of `RuleSet`. At every level, a field that is omitted keeps its value.",
 })
-export class ChangeRulesInput extends RetryableInput {
+export class ChangeRulesInput {
   @Field(() => ID, { description: "The conference. None of its round tables may have an undeclared ballot." })
   conferenceId!: string;
 

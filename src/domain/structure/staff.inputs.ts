@@ -1,5 +1,4 @@
 import { Field, ID, InputType } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { AppointmentRole } from "../round-table/appointment.entity.js";
 import { DRY_RUN } from "./consequences.types.js";
 
@@ -13,7 +12,7 @@ export class StaffAppointmentInput {
 }
 
 @InputType({ description: "Input for adding a person to the staff. The person needs at least one function." })
-export class AddStaffInput extends RetryableInput {
+export class AddStaffInput {
   @Field(() => ID, { description: "The conference. Its staff can have 500 people, with those who have left." })
   conferenceId!: string;
 

@@ -3,14 +3,12 @@ import type { EventClass, Payload } from "../../event-log/declared-event.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import { FOREIGN_KEY_VIOLATION, sqlState } from "../../platform/database/errors.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
-import type { RetryableInput } from "../../platform/graphql/mutation.js";
+import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { type Conference, ConferenceState } from "../conference/conference.entity.js";
 import type { Participation } from "../conference/participation.entity.js";
 import type { Hooks } from "../domain-module.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
-import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
@@ -55,23 +53,6 @@ export async function findOwn<Row extends { id: string; conferenceId: string }>(
 ): Promise<Row> {
   const own = { ...where, id: requireId(id), conferenceId: conference.id } as FindOptionsWhere<Row>;
   return (await tx.findOneBy(type, own)) ?? refuse(new NotFound());
-}
-
-/** Returns the id of the first result if the request is a retry, and otherwise null. See `claimIdempotencyKey()`. */
-export function claimKey(
-  { tx, viewer }: StructureChange,
-  mutation: string,
-  input: RetryableInput,
-  resultId: string,
-): Promise<string | null> {
-  return claimIdempotencyKey(
-    tx,
-    viewer,
-    mutation,
-    requireIdempotencyKey(input.idempotencyKey),
-    asJson(input),
-    resultId,
-  );
 }
 
 /**

@@ -42,7 +42,7 @@ export class StructureService {
     private readonly hooks: Hooks,
   ) {}
 
-  /** `work` must find its subject with `findOwn()`, because a retry can name one that was removed. */
+  /** `work` must find its subject with `findOwn()`, because it can be removed during the wait for the locks. */
   change<Result>(
     viewer: Viewer,
     subject: Subject,

@@ -12,7 +12,6 @@ import { endAccess, endFunctions } from "./end-access.js";
 import { endWithDelegations } from "./end-with-seats.js";
 import { keepRegions } from "./keep-regions.js";
 import {
-  claimKey,
   deleteIfUnused,
   findOwn,
   publishToAll,
@@ -29,7 +28,6 @@ export async function withdrawDelegation(
 ): Promise<Delegation | null> {
   const { tx } = change;
   const id = requireId(input.delegationId);
-  if (await claimKey(change, "withdrawDelegation", input, id)) return tx.findOneBy(Delegation, { id });
   const delegation = await findOwn(change, Delegation, id, { position: Not(CHAIR_POSITION) });
   if (delegation.withdrawnAt) return delegation;
   requireConferenceNotClosed(change);

@@ -1,5 +1,4 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
 import { ConsultationQuestionKind, PublishedFigures } from "./consultation.entity.js";
 import { MAX_QUESTIONS } from "../../domain/conference/checks/consultation.rules.js";
@@ -35,7 +34,7 @@ export class ConsultationQuestionInput {
 }
 
 @InputType({ description: "Input for preparing a consultation." })
-export class PrepareConsultationInput extends RetryableInput {
+export class PrepareConsultationInput {
   @Field(() => ID, { description: "The conference." })
   conferenceId!: string;
 

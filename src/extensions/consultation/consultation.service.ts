@@ -2,14 +2,12 @@ import type { EntityManager } from "typeorm";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { InvalidInput, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
 import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import type { Json } from "../../platform/kernel/json.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { lockConference } from "../../domain/conference/lock-conference.js";
 import { ErrorReason } from "../../domain/error-reason.enums.js";
-import { claimIdempotencyKey, loadEarlierResult } from "../../domain/identity/idempotency.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../../domain/refusals.js";
 import { Consultation, ConsultationQuestion, ConsultationState, PublishedFigures } from "./consultation.entity.js";
@@ -43,7 +41,6 @@ export class ConsultationService {
   /** Creates a consultation, or replaces the content of a prepared one. */
   async prepare(viewer: Viewer, input: PrepareConsultationInput): Promise<Consultation> {
     const changedId = input.consultationId == null ? null : requireId(input.consultationId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const title = requireText("title", input.title, 300);
     const titleTranslations = requireTranslations("titleTranslations", input.titleTranslations, 300);
     const { closesAt, expectedVersion } = input;
@@ -51,10 +48,6 @@ export class ConsultationService {
       const { id: conferenceId } = await lockConference(tx, viewer, input.conferenceId, "Preparing a consultation");
       const questions = requireQuestions(input.questions);
       const id = changedId ?? uuidv7();
-      const content = { conferenceId, changedId, expectedVersion, title, titleTranslations, questions, closesAt };
-      const request = JSON.parse(JSON.stringify(content)) as Json;
-      const earlierId = await claimIdempotencyKey(tx, viewer, "prepareConsultation", key, request, id);
-      if (earlierId) return loadEarlierResult(tx, Consultation, earlierId);
       await requireClosingTime(tx, closesAt);
       if (changedId === null) await requireNotTooMany(tx, conferenceId);
       const current = changedId === null ? 0 : await versionOfPrepared(tx, viewer, changedId, conferenceId);

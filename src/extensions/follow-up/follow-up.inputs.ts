@@ -1,5 +1,4 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { Day } from "../../platform/graphql/scalars.js";
 import { ReportAudience, ReportedStatus } from "./action.entity.js";
 
@@ -8,7 +7,7 @@ const AGENCY = { nullable: true, description: "The national agency that does it,
 const DUE_ON = { nullable: true, description: "When it should be done." };
 
 @InputType({ description: "Input for planning an action." })
-export class PlanActionInput extends RetryableInput {
+export class PlanActionInput {
   @Field(() => ID, { description: "The published conclusion that the action implements: `Conclusion.id`." })
   conclusionId!: string;
 
@@ -44,7 +43,7 @@ export class ChangeActionInput {
 }
 
 @InputType({ description: "Input for reporting progress on an action." })
-export class ReportProgressInput extends RetryableInput {
+export class ReportProgressInput {
   @Field(() => ID, { description: "The action." })
   actionId!: string;
 

@@ -2,11 +2,10 @@ import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
 import { InvalidState, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { joinKey } from "../../platform/graphql/context.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { ErrorReason } from "../../domain/error-reason.enums.js";
-import { claimIdempotencyKey } from "../../domain/identity/idempotency.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
 import { QUOTAS } from "../../domain/quotas.rules.js";
 import { conclusionsOf } from "../../domain/conclusions/conclusions.loaders.js";
@@ -33,10 +32,9 @@ interface ActionContent {
 export class FollowUpService {
   constructor(private readonly transactions: Transactions) {}
 
-  /** Adds an action of the viewer's country. Returns the earlier action if this is a retry with the same idempotency key. */
+  /** Adds an action of the viewer's country. */
   plan(viewer: Viewer, input: PlanActionInput): Promise<Action> {
     const recommendationId = requireId(input.conclusionId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const values = requireValues(input);
     return this.transactions.run(viewer, async (tx) => {
       const own = await findViewer(tx, viewer);
@@ -50,14 +48,12 @@ export class FollowUpService {
       const countryCode = requireCountry(own);
       // So that colleagues cannot exceed the maximum together.
       await tx.query("SELECT FROM delegation WHERE id = $1 FOR NO KEY UPDATE", [own.delegation_id]);
-      const id = uuidv7();
-      const earlierId = await claimIdempotencyKey(tx, viewer, "planAction", key, { recommendationId, ...values }, id);
-      if (earlierId) return tx.findOneByOrFail(Action, { id: earlierId });
       if ((await tx.countBy(Action, { recommendationId, countryCode })) >= MAXIMUM_ACTIONS)
         refuse(
           tooMany(ErrorReason.TOO_MANY_ACTIONS, `Your country has ${MAXIMUM_ACTIONS} actions for this conclusion`),
         );
       await requireRoomInSeries(tx, own.series_id, countryCode);
+      const id = uuidv7();
       await tx.insert(Action, { ...values, id, recommendationId, countryCode });
       return tx.findOneByOrFail(Action, { id });
     });
@@ -77,21 +73,17 @@ export class FollowUpService {
     });
   }
 
-  /** Adds a progress report. A retry with the same idempotency key adds none. */
+  /** Adds a progress report. */
   report(viewer: Viewer, { actionId, status, audience, ...input }: ReportProgressInput): Promise<Action> {
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const text = optionalText("text", input.text, 5_000);
     return this.transactions.run(viewer, async (tx) => {
       const { id } = await lockAction(tx, viewer, actionId);
-      const values = { status, text, audience };
-      if (!(await claimIdempotencyKey(tx, viewer, "reportProgress", key, { id, ...values }, id))) {
-        const number = 1 + (await tx.countBy(ProgressReport, { actionId: id }));
-        if (number > MAXIMUM_REPORTS)
-          refuse(tooMany(ErrorReason.TOO_MANY_REPORTS, `This action has ${MAXIMUM_REPORTS} progress reports`));
-        const { region_id: regionId } = await findViewer(tx, viewer);
-        await tx.insert(ProgressReport, { ...values, actionId: id, number, regionId });
-        await tx.update(Action, { id }, { status: ActionStatus[status], audience, regionId });
-      }
+      const number = 1 + (await tx.countBy(ProgressReport, { actionId: id }));
+      if (number > MAXIMUM_REPORTS)
+        refuse(tooMany(ErrorReason.TOO_MANY_REPORTS, `This action has ${MAXIMUM_REPORTS} progress reports`));
+      const { region_id: regionId } = await findViewer(tx, viewer);
+      await tx.insert(ProgressReport, { actionId: id, number, status, text, audience, regionId });
+      await tx.update(Action, { id }, { status: ActionStatus[status], audience, regionId });
       return tx.findOneByOrFail(Action, { id });
     });
   }

@@ -17,10 +17,6 @@ export class Mail {
   @PrimaryColumn({ type: "text" })
   kind!: MailKind;
 
-  /** The same for all mails that one mutation has queued. */
-  @Column({ type: "uuid" })
-  requestId!: string;
-
   @Column({ type: "timestamptz", default: () => "clock_timestamp()" })
   queuedAt!: Date;
 

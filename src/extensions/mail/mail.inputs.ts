@@ -1,6 +1,5 @@
 import { Field, ID, InputType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { RecipientStatus } from "./mail.enums.js";
 
 export const MAXIMUM_NAMED_PEOPLE = 500;
@@ -23,7 +22,7 @@ export class SetContactInput {
 }
 
 @InputType({ description: "Input for inviting people by e-mail. Send either `participationIds` or `status`." })
-export class SendInvitationsInput extends RetryableInput {
+export class SendInvitationsInput {
   @Field(() => ID, { description: "The conference." })
   conferenceId!: string;
 
@@ -44,7 +43,7 @@ export class SendInvitationsInput extends RetryableInput {
 }
 
 @InputType({ description: "Input for reminding the invited people." })
-export class SendRemindersInput extends RetryableInput {
+export class SendRemindersInput {
   @Field(() => ID, { description: "The conference." })
   conferenceId!: string;
 }

@@ -1,20 +1,11 @@
-import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import type { Keys } from "../../platform/auth/keys.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import {
-  requireDistinct,
-  requireId,
-  requireIdempotencyKey,
-  requireOneOf,
-  requireText,
-} from "../../platform/graphql/input.js";
+import { requireDistinct, requireId, requireOneOf, requireText } from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
-import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Participation } from "../../domain/conference/participation.entity.js";
 import type { AccessCodeService } from "../../domain/identity/access-code.service.js";
-import { claimIdempotencyKey } from "../../domain/identity/idempotency.js";
 import { AccessCodeRejected } from "../../domain/identity/identity.errors.js";
 import { lockLinkOwner } from "../../domain/identity/mail-links.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
@@ -79,7 +70,6 @@ export class MailService {
   /** Returns the number of queued invitations. */
   async invite(viewer: Viewer, input: SendInvitationsInput): Promise<number> {
     const conferenceId = requireId(input.conferenceId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const ids = input.participationIds?.map(requireId) ?? null;
     const status = input.status ?? null;
     return this.transactions.run(viewer, async (tx) => {
@@ -88,14 +78,10 @@ export class MailService {
       const note =
         input.note == null ? null : input.note.trim() && requireText("note", input.note, MAXIMUM_NOTE_LENGTH);
       this.requireOn();
-      const requestId = uuidv7();
-      const keyed = { conferenceId, ids, status, ...(note !== null && { note }) };
-      const earlier = await claimIdempotencyKey(tx, viewer, "sendInvitations", key, keyed, requestId);
-      if (earlier) return countQueued(tx, conferenceId, earlier);
       const invitees = await lockInvitees(tx, conferenceId, ids, status);
       const inviteeIds = invitees.map(({ id }) => id);
       await grantAccess(tx, conferenceId, inviteeIds);
-      await queueMails(tx, MailKind.INVITATION, inviteeIds, requestId, note);
+      await queueMails(tx, MailKind.INVITATION, inviteeIds, note);
       for (const { accountId } of invitees) tx.publish(InvitationQueuedEvent, conferenceId, { accountId });
       return invitees.length;
     });
@@ -107,18 +93,14 @@ export class MailService {
    */
   async remind(viewer: Viewer, input: SendRemindersInput): Promise<number> {
     const conferenceId = requireId(input.conferenceId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       await lockContacts(tx, conferenceId);
       this.requireOn();
-      const requestId = uuidv7();
-      const earlier = await claimIdempotencyKey(tx, viewer, "sendReminders", key, { conferenceId }, requestId);
-      if (earlier) return countQueued(tx, conferenceId, earlier);
       const people: { id: string }[] = await tx.query(`SELECT id FROM ${DUE_FOR_REMINDER} d WHERE conference_id = $1`, [
         conferenceId,
       ]);
       const ids = people.map(({ id }) => id);
-      await queueMails(tx, MailKind.REMINDER, ids, requestId);
+      await queueMails(tx, MailKind.REMINDER, ids);
       if (ids.length > 0) tx.publish(RemindersQueuedEvent, conferenceId, { people: ids.length });
       return ids.length;
     });
@@ -144,7 +126,7 @@ export class MailService {
         const message = `A person can get ${MAXIMUM_LINKS_PER_DAY} links in 24 hours. Use the newest mail, or ask the secretariat.`;
         refuseState("QUOTA_REACHED", "FULL", message);
       }
-      await queueMails(tx, MailKind.NEW_LINK, [participationId], uuidv7());
+      await queueMails(tx, MailKind.NEW_LINK, [participationId]);
     });
   }
 
@@ -196,14 +178,4 @@ async function lockInvitees(
     );
   }
   return invitees;
-}
-
-/** Counts the mails of an earlier request that no newer mail has replaced. */
-async function countQueued(tx: EntityManager, conferenceId: string, requestId: string): Promise<number> {
-  const [row]: { count: number }[] = await tx.query(
-    `SELECT count(*)::int FROM mail m JOIN participation p ON p.id = m.participation_id
-     WHERE p.conference_id = $1 AND m.request_id = $2`,
-    [conferenceId, requestId],
-  );
-  return row!.count;
 }

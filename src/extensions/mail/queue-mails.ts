@@ -11,17 +11,16 @@ export async function queueMails(
   tx: EntityManager,
   kind: MailKind,
   participationIds: readonly string[],
-  requestId: string,
   note: string | null = null,
 ): Promise<void> {
   // Somebody waits for a new link, so it goes before thousands of reminders.
   const dueAt = kind === MailKind.NEW_LINK ? "'epoch'" : "now()";
   await tx.query(
-    `INSERT INTO mail (participation_id, kind, request_id, note, next_attempt_at) SELECT unnest($1::uuid[]), $2, $3, $4, ${dueAt}
-     ON CONFLICT (participation_id, kind) DO UPDATE SET request_id = $3, queued_at = clock_timestamp(), state = 'PENDING',
-       note = CASE WHEN mail.state = 'DELIVERED' THEN $4 ELSE coalesce($4, mail.note) END,
+    `INSERT INTO mail (participation_id, kind, note, next_attempt_at) SELECT unnest($1::uuid[]), $2, $3, ${dueAt}
+     ON CONFLICT (participation_id, kind) DO UPDATE SET queued_at = clock_timestamp(), state = 'PENDING',
+       note = CASE WHEN mail.state = 'DELIVERED' THEN $3 ELSE coalesce($3, mail.note) END,
        attempt_count = 0, next_attempt_at = ${dueAt}, last_attempt_at = NULL, failure = NULL, reply = NULL`,
-    [participationIds, kind, requestId, note],
+    [participationIds, kind, note],
   );
 }
 

@@ -18,19 +18,26 @@ export const webhooksModule: DomainModule<ExtensionDependencies> = {
   entities: [Webhook, WebhookDelivery],
   events: [webhookEvents],
   resultTypes: {
+    Webhook: reachable(webhookById, manages),
     WebhookDelivery: reachable(deliveryById, async (context, { webhookId }) =>
       manages(context, await context.load(webhookById, webhookId)),
     ),
   },
+  resultFields: {
+    "CreateWebhookSuccess.secret": (context, _, { webhook }: { webhook: Webhook }) =>
+      context.services.get(WebhookService).secretOf(webhook.id),
+  },
   create(dependencies) {
     declareEventTypes(CHANGES);
     const { transactions, keys, webhookDestinations } = dependencies;
+    const webhooks = new WebhookService(transactions, keys, webhookDestinations);
     return {
       resolvers: [
-        new WebhookMutations(new WebhookService(transactions, keys, webhookDestinations)),
+        new WebhookMutations(webhooks),
         new ConferenceWebhooksResolver(webhookDestinations !== null),
         new WebhookResolver(),
       ],
+      services: [webhooks],
       jobs: jobsOf(dependencies),
     };
   },

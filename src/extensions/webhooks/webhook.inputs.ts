@@ -1,9 +1,8 @@
 import { Field, ID, InputType } from "type-graphql";
-import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { WebhookEventType } from "./webhook.enums.js";
 
 @InputType({ description: "Input for creating a webhook." })
-export class CreateWebhookInput extends RetryableInput {
+export class CreateWebhookInput {
   @Field(() => ID, { description: "The conference. The webhook receives events of all its round tables." })
   conferenceId!: string;
 

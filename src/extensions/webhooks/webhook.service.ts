@@ -4,14 +4,13 @@ import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import type { Keys } from "../../platform/auth/keys.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../../domain/conference/conference.entity.js";
 import { mayManage } from "../../domain/conference/conference.policy.js";
 import { holdOwnStructure, lockConference } from "../../domain/conference/lock-conference.js";
 import { Participation } from "../../domain/conference/participation.entity.js";
-import { claimIdempotencyKey } from "../../domain/identity/idempotency.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../../domain/refusals.js";
 import type { Destinations } from "./destinations.js";
@@ -42,25 +41,17 @@ export class WebhookService {
       const { id: conferenceId } = await lockConference(tx, viewer, input.conferenceId, "Creating a webhook");
       const url = requireUrl(input.url, this.requireEnabled());
       const values = { conferenceId, url, eventTypes: requireEventTypes(input.eventTypes) };
+      await requireBelowMaximum(tx, conferenceId);
       const id = uuidv7();
-      const key = requireIdempotencyKey(input.idempotencyKey);
-      const earlierId = await claimIdempotencyKey(tx, viewer, "createWebhook", key, values, id);
-      if (!earlierId) {
-        await requireBelowMaximum(tx, conferenceId);
-        const positions = await newestPositions(tx, conferenceId);
-        await tx.insert(Webhook, {
-          id,
-          conferenceId,
-          url,
-          eventTypes: values.eventTypes,
-          creatorId: viewer.accountId,
-          positions,
-        });
-        await record(tx, WebhookCreatedEvent, { id, ...values });
-      }
-      const webhook = (await tx.findOneBy(Webhook, { id: earlierId ?? id })) ?? refuse(new NotFound());
-      return { webhook, secret: secretOf(this.keys, webhook.id) };
+      const positions = await newestPositions(tx, conferenceId);
+      await tx.insert(Webhook, { id, ...values, creatorId: viewer.accountId, positions });
+      await record(tx, WebhookCreatedEvent, { id, ...values });
+      return { webhook: await tx.findOneByOrFail(Webhook, { id }), secret: this.secretOf(id) };
     });
+  }
+
+  secretOf(webhookId: string): string {
+    return secretOf(this.keys, webhookId);
   }
 
   /** Deletes a webhook with its deliveries, also while webhooks are switched off. Returns its conference. */

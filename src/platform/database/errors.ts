@@ -6,6 +6,7 @@ export function sqlState(error: unknown): string | undefined {
 }
 
 export const FOREIGN_KEY_VIOLATION = "23503";
+export const UNIQUE_VIOLATION = "23505";
 
 // Connection lost, too many connections, serialisation failure, deadlock, lock and statement timeouts, shutdown.
 const TEMPORARY_CODES =

@@ -1,5 +1,5 @@
 import type { GraphQLScalarType } from "graphql";
-import { Arg, type ClassType, createUnionType, Extensions, Field, InputType, Mutation } from "type-graphql";
+import { Arg, type ClassType, createUnionType, Extensions, Field, Mutation } from "type-graphql";
 import { Refusal } from "../kernel/refusal.js";
 import { NotEntitled, NotFound, successType } from "./domain-errors.js";
 import { guard, signedIn } from "./policy.js";
@@ -96,10 +96,3 @@ export function input(type: ClassType): ParameterDecorator {
 
 export const KEY_DESCRIPTION =
   "Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing.";
-
-/** The input of a mutation whose service stores the key itself, and for good. Other inputs get this field at the start. */
-@InputType()
-export abstract class RetryableInput {
-  @Field(() => String, { nullable: true, description: KEY_DESCRIPTION })
-  idempotencyKey?: string | null;
-}

@@ -13,3 +13,9 @@ export function canonicalJson(value: Json | undefined): string {
     .sort();
   return `{${entries.map((key) => `${JSON.stringify(key)}:${canonicalJson(record[key])}`).join(",")}}`;
 }
+
+/** Whether two objects give the same JSON, in whatever order their keys are. */
+export function isSameJson(one: object, other: object): boolean {
+  const textOf = (value: object): string => canonicalJson(JSON.parse(JSON.stringify(value)) as Json);
+  return textOf(one) === textOf(other);
+}

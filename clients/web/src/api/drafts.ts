@@ -20,6 +20,7 @@ const OWNER_KEY = "rotunda.draft-owner";
 const PREFIX = "rotunda.draft.";
 /** Earlier versions of the web app stored all drafts of a person together, under keys that begin with this. */
 const OLD_PREFIX = "rotunda.drafts";
+/** The server keeps an idempotency key for 8 days, which must cover this and the 12 hours of a sign-in. */
 const WEEK = 7 * 24 * 60 * 60 * 1000;
 
 /**
@@ -29,7 +30,7 @@ const WEEK = 7 * 24 * 60 * 60 * 1000;
  */
 export class Drafts {
   private owner: string | null;
-  private drafts: ReadonlyMap<string, Draft>;
+  private drafts: ReadonlyMap<string, Entry>;
   private readonly listeners = new Set<() => void>();
 
   constructor(
@@ -78,7 +79,7 @@ export class Drafts {
 
   /** Shows the drafts of the person who has signed in. */
   open(accountId: string): void {
-    if (this.owner === accountId) return;
+    if (this.owner === accountId) return this.show(new Map([...this.drafts].filter(([, entry]) => !hasEnded(entry))));
     this.owner = accountId;
     this.tab.removeItem(OWNER_KEY);
     tryToStore(this.tab, OWNER_KEY, accountId);
@@ -113,22 +114,24 @@ export class Drafts {
   }
 
   /** Returns the stored drafts of the owner, and removes the drafts of everybody that have ended. */
-  private read(): ReadonlyMap<string, Draft> {
-    const drafts = new Map<string, Draft>();
+  private read(): ReadonlyMap<string, Entry> {
+    const drafts = new Map<string, Entry>();
     for (const key of keysIn(this.lasting)) {
       if (!key.startsWith(PREFIX)) continue;
       const entry = parse(this.lasting.getItem(key));
-      if (!entry || Date.now() - entry.writtenAt > WEEK) this.lasting.removeItem(key);
+      if (!entry || hasEnded(entry)) this.lasting.removeItem(key);
       else if (key.startsWith(this.ownPrefix)) drafts.set(key.slice(this.ownPrefix.length), entry);
     }
     return drafts;
   }
 
-  private show(drafts: ReadonlyMap<string, Draft>): void {
+  private show(drafts: ReadonlyMap<string, Entry>): void {
     this.drafts = drafts;
     for (const listener of this.listeners) listener();
   }
 }
+
+const hasEnded = ({ writtenAt }: Entry): boolean => Date.now() - writtenAt > WEEK;
 
 const keysIn = (storage: Storage): string[] =>
   Array.from({ length: storage.length }, (_, place) => storage.key(place)!);

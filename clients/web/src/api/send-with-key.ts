@@ -19,10 +19,7 @@ export async function sendWithKey<Data, Variables extends AnyVariables>(
   const attempt = (newest = { document, text, key: isRetry ? newest!.key : idempotencyKey(), retryUntil: 0 });
   const input = { idempotencyKey: attempt.key, ...(variables?.["input"] as object) };
   const sent = "takesNoKey" in document ? variables : { ...variables, input };
-  let result = await urql.mutation(document, sent, { isInSitting }).toPromise();
-  // During an upgrade, a server of 0.4.0 refuses the key of most mutations, before it executes anything.
-  if (result.error?.message.includes('"idempotencyKey" is not defined'))
-    result = await urql.mutation(document, variables, { isInSitting }).toPromise();
+  const result = await urql.mutation(document, sent, { isInSitting }).toPromise();
   if (!result.data) attempt.retryUntil = Date.now() + RETRY_TIME;
   return result;
 }

@@ -37,7 +37,6 @@ export class MotionMutations {
     "Puts a motion to the vote: to take no action on a text, or a separate vote on paragraphs. All further steps use the mutations of ballots, with the id of `Motion.ballot`. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async openMotion(@input(OpenMotionInput) input: OpenMotionInput, @currentViewer viewer: Viewer) {
-    const { ballot, warnings } = await this.opening.openMotion(viewer, input);
-    return OpenMotion.success({ motion: new Motion(ballot), warnings });
+    return OpenMotion.success(await this.opening.openMotion(viewer, input));
   }
 }

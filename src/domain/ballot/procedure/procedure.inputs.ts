@@ -1,5 +1,4 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../../platform/graphql/mutation.js";
 import { VoteChoice } from "../ballot.enums.js";
 
 @InputType({ description: "The input of objectToConsensus." })
@@ -19,7 +18,7 @@ export class ObjectToConsensusInput {
 }
 
 @InputType({ description: "The input of callNextDelegation." })
-export class CallNextDelegationInput extends RetryableInput {
+export class CallNextDelegationInput {
   @Field(() => ID, { description: "The ballot. Its mode must be ROLL_CALL." })
   ballotId!: string;
 
@@ -48,7 +47,7 @@ export class AdmitToBallotInput {
 }
 
 @InputType({ description: "The input of proposeReadIn." })
-export class ProposeReadInInput extends RetryableInput {
+export class ProposeReadInInput {
   @Field(() => ID, { description: "The ballot. It must accept votes, in mode RECORDED or ROLL_CALL." })
   ballotId!: string;
 

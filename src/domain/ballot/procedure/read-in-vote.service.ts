@@ -1,14 +1,14 @@
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
-import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
+import { requireId } from "../../../platform/graphql/input.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
-import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { QUOTAS } from "../../quotas.rules.js";
 import { refuseState, refuseViewer, requireRoom } from "../../refusals.js";
+import { requireChair } from "../../round-table/access.js";
 import { presidingOfficerOf } from "../../round-table/chair.service.js";
 import { requireOpen } from "../../round-table/access.js";
 import { checkInDelegate } from "../../round-table/presence.service.js";
@@ -18,6 +18,7 @@ import { SecondPersonNeeded } from "../../round-table/second-person.errors.js";
 import { BallotMode, VoteSource } from "../ballot.enums.js";
 import { ReadIn } from "./procedure.entity.js";
 import {
+  lockBallotFor,
   type LockedBallot,
   requireAcceptingVotes,
   requireBeforeClose,
@@ -49,45 +50,36 @@ export class ReadInVoteService {
   /** Enters a vote that waits for confirmation. A delegation can have only one such vote at a time. */
   async propose(viewer: Viewer, input: ProposeReadInInput): Promise<ReadIn> {
     const delegateId = requireId(input.delegateId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
-    let proposed!: ReadIn;
-    await withLockedBallotAsChair(
-      this.transactions,
-      viewer,
-      input.ballotId,
-      "Recording a read-in vote",
-      async (tx, locked) => {
-        const id = uuidv7();
-        const claim = { ballotId: locked.ballot.id, delegateId, choice: input.choice };
-        const earlier = await claimIdempotencyKey(tx, viewer, "proposeReadIn", key, claim, id);
-        if (earlier) return void (proposed = await tx.findOneByOrFail(ReadIn, { id: earlier }));
-        const delegate = await requireReadInDelegate(tx, locked, delegateId);
-        const pendingVote = await tx.findOne(ReadIn, { where: wherePending(locked.ballot.id, delegate.delegation_id) });
-        if (pendingVote)
-          refuseState(
-            "VOTE_WAITS_FOR_CONFIRMATION",
-            "PENDING",
-            "A vote of this delegation is waiting for confirmation. Confirm or reject it first.",
-            [pendingVote],
-          );
-        const count = await tx.countBy(ReadIn, { ballotId: locked.ballot.id });
-        requireRoom("QUOTA_REACHED", count, QUOTAS.readIns, "A ballot can have {quota} read-in votes.");
-        // Without a working device, the delegate could not check in either.
-        await checkInDelegate(tx, { id: delegate.seat_id, delegateId });
-        await tx.insert(ReadIn, {
-          id,
-          ballotId: locked.ballot.id,
-          delegationId: delegate.delegation_id,
-          delegateId,
-          choice: input.choice,
-          proposedById: locked.admission.participationId,
-        });
-        const details = { delegationId: delegate.delegation_id, readInId: id };
-        publishBallotEvent(tx, ReadInProposedEvent, locked.ballot, { ballotId: locked.ballot.id, ...details });
-        proposed = await tx.findOneByOrFail(ReadIn, { id });
-      },
-    );
-    return proposed;
+    const ballotId = requireId(input.ballotId);
+    return this.transactions.run(viewer, async (tx) => {
+      const locked = await lockBallotFor(tx, viewer, ballotId);
+      requireChair(locked.admission, "Recording a read-in vote");
+      const delegate = await requireReadInDelegate(tx, locked, delegateId);
+      const pendingVote = await tx.findOne(ReadIn, { where: wherePending(locked.ballot.id, delegate.delegation_id) });
+      if (pendingVote)
+        refuseState(
+          "VOTE_WAITS_FOR_CONFIRMATION",
+          "PENDING",
+          "A vote of this delegation is waiting for confirmation. Confirm or reject it first.",
+          [pendingVote],
+        );
+      const count = await tx.countBy(ReadIn, { ballotId: locked.ballot.id });
+      requireRoom("QUOTA_REACHED", count, QUOTAS.readIns, "A ballot can have {quota} read-in votes.");
+      // Without a working device, the delegate could not check in either.
+      await checkInDelegate(tx, { id: delegate.seat_id, delegateId });
+      const id = uuidv7();
+      await tx.insert(ReadIn, {
+        id,
+        ballotId: locked.ballot.id,
+        delegationId: delegate.delegation_id,
+        delegateId,
+        choice: input.choice,
+        proposedById: locked.admission.participationId,
+      });
+      const details = { delegationId: delegate.delegation_id, readInId: id };
+      publishBallotEvent(tx, ReadInProposedEvent, locked.ballot, { ballotId: locked.ballot.id, ...details });
+      return tx.findOneByOrFail(ReadIn, { id });
+    });
   }
 
   /**

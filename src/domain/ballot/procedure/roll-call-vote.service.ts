@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
-import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
+import { requireId } from "../../../platform/graphql/input.js";
 import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { refuseState, refuseViewer } from "../../refusals.js";
@@ -11,7 +11,6 @@ import { BallotMode } from "../ballot.enums.js";
 import { countBallot } from "../ballot-counts.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
 import { ENTITLED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
-import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
 import { BallotCall } from "./procedure.entity.js";
@@ -26,7 +25,6 @@ export interface DelegationCall {
   readonly lastCall?: number | null;
   /** The delegation to call. By default the next one. */
   readonly delegationId?: string | null;
-  readonly idempotencyKey?: string | null;
 }
 
 /**
@@ -43,15 +41,12 @@ export class RollCallVoteService {
   async callNext(viewer: Viewer, ballotId: string, request: DelegationCall = {}): Promise<Ballot> {
     const { lastCall = null } = request;
     const delegationId = request.delegationId == null ? null : requireId(request.delegationId);
-    const key = requireIdempotencyKey(request.idempotencyKey);
     return withLockedBallotAsChair(
       this.transactions,
       viewer,
       ballotId,
       "Calling a delegation",
       async (tx, { ballot, admission }) => {
-        const keyedInput = { ballotId: ballot.id, lastCall, delegationId };
-        if (await claimIdempotencyKey(tx, viewer, "callNextDelegation", key, keyedInput, ballot.id)) return;
         requireRollCall(ballot);
         requireAcceptingVotes(ballot);
         await requireBeforeClose(tx, ballot);

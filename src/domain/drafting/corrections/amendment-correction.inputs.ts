@@ -1,5 +1,4 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../../platform/graphql/mutation.js";
 
 @InputType({ description: "The corrected words of one change of an amendment." })
 export class CorrectedWordingInput {
@@ -11,7 +10,7 @@ export class CorrectedWordingInput {
 }
 
 @InputType({ description: "Input for correcting an amendment. Send `wordings`, another proposer, or both." })
-export class CorrectAmendmentInput extends RetryableInput {
+export class CorrectAmendmentInput {
   @Field(() => ID, { description: "The amendment. See `Amendment.canBeCorrected`." })
   amendmentId!: string;
 

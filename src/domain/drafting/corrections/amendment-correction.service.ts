@@ -1,11 +1,10 @@
 import { In } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { StaleVersion } from "../../../platform/graphql/domain-errors.js";
-import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../../platform/graphql/input.js";
+import { requireDistinct, requireId, requireText } from "../../../platform/graphql/input.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { Ballot } from "../../ballot/ballot.entity.js";
-import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { RATES } from "../../quotas.rules.js";
 import { requireAmendable } from "../../recommendation/amendments/amendment-checks.js";
@@ -36,7 +35,6 @@ export class AmendmentCorrectionService {
   /** Returns the amendment that replaces the corrected one. */
   correct(viewer: Viewer, input: CorrectAmendmentInput): Promise<Amendment> {
     const amendmentId = requireId(input.amendmentId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const locked = await lockAmendment(tx, viewer, amendmentId);
       const { access, recommendation, amendment } = locked;
@@ -45,10 +43,6 @@ export class AmendmentCorrectionService {
         onBehalfOfId: input.onBehalfOfId == null ? null : requireId(input.onBehalfOfId),
         isChairsProposal: input.isChairsProposal === true,
       };
-      const id = uuidv7();
-      const claim = { amendmentId, version: input.expectedVersion, texts: [...texts], ...named };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "correctAmendment", key, claim, id);
-      if (earlierId) return tx.findOneByOrFail(Amendment, { id: earlierId });
       const all = await tx.findBy(Amendment, { recommendationId: recommendation.id });
       const proposer = await requireNewProposer(tx, locked, all, named);
       requireOpen(access.roundTable);
@@ -61,7 +55,7 @@ export class AmendmentCorrectionService {
         refuse(new StaleVersion(recommendation.currentVersion));
       requireKnownChanges(amendment, texts);
       await limitRate(tx, access.admission, "drafting", RATES.drafting);
-      return replaceAmendment(tx, locked, { id, proposer, texts });
+      return replaceAmendment(tx, locked, { id: uuidv7(), proposer, texts });
     });
   }
 }

@@ -1,11 +1,10 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../../platform/graphql/mutation.js";
 import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 
 @InputType({
   description: "Input for an editorial correction. Send `title`, or `paragraphId` with `text`, `level` or both.",
 })
-export class CorrectTextInput extends RetryableInput {
+export class CorrectTextInput {
   @Field(() => ID, { description: "The recommendation. It must be PROPOSED or UNDER_CONSIDERATION." })
   recommendationId!: string;
 

@@ -1,10 +1,8 @@
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { StaleVersion } from "../../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
+import { requireId } from "../../../platform/graphql/input.js";
 import { languageTag } from "../../../platform/graphql/locale.js";
-import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
-import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../../quotas.rules.js";
 import { requireAmendable } from "../../recommendation/amendments/amendment-checks.js";
@@ -39,14 +37,9 @@ export class EditorialCorrectionService {
 
   correct(viewer: Viewer, input: CorrectTextInput): Promise<CorrectedText> {
     const recommendationId = requireId(input.recommendationId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const { row: text, roundTable, admission } = await lockRow(tx, viewer, Recommendation, recommendationId);
       const requested = requireRequest(input);
-      const claim = { recommendationId, version: input.expectedVersion, ...requested };
-      // A retry has the same `expectedVersion`, which finds the correction.
-      const isRetry = await claimIdempotencyKey(tx, viewer, "correctText", key, claim, uuidv7());
-      if (isRetry) return readResult(tx, recommendationId, input.expectedVersion + 1);
       requireStaffWriter(admission, "An editorial correction");
       requireNotOver(roundTable);
       await requireAmendable(tx, text);

@@ -21,6 +21,11 @@ export class DraftingGroup {
   @PrimaryColumn({ type: "uuid" })
   roundTableId!: string;
 
+  /** What an idempotency key stores of the group. */
+  get id(): string {
+    return this.roundTableId;
+  }
+
   @ForeignKey(() => Recommendation)
   @Column({ type: "uuid" })
   originId!: string;

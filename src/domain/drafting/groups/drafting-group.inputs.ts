@@ -1,8 +1,7 @@
 import { Field, ID, InputType } from "type-graphql";
-import { RetryableInput } from "../../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for forming a drafting group." })
-export class FormDraftingGroupInput extends RetryableInput {
+export class FormDraftingGroupInput {
   @Field(() => ID, { description: "A proposed text without a decision. No ballot on it may be open." })
   recommendationId!: string;
 
@@ -18,7 +17,7 @@ export class FormDraftingGroupInput extends RetryableInput {
 }
 
 @InputType({ description: "Input for giving a text back from a drafting group." })
-export class ReturnFromDraftingGroupInput extends RetryableInput {
+export class ReturnFromDraftingGroupInput {
   @Field(() => ID, { description: "The text that the group has taken, or the group's copy." })
   recommendationId!: string;
 }

@@ -1,11 +1,10 @@
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
-import { requireDistinct, requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
+import { requireDistinct, requireId } from "../../../platform/graphql/input.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { Ballot } from "../../ballot/ballot.entity.js";
 import { BallotState } from "../../ballot/ballot.enums.js";
-import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { NoticeKind } from "../../notices/notice.entity.js";
 import { notifyDraftingGroup } from "../../notices/notify.js";
@@ -35,21 +34,10 @@ export class DraftingGroupService {
 
   form(viewer: Viewer, input: FormDraftingGroupInput): Promise<DraftingGroup> {
     const originId = requireId(input.recommendationId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const { row: origin, ...locked } = await access.lockRow(tx, viewer, Recommendation, originId, "write");
       const { roundTable, admission } = locked;
       const members = requireMembers(input);
-      const groupId = uuidv7();
-      const earlierId = await claimIdempotencyKey(
-        tx,
-        viewer,
-        "formDraftingGroup",
-        key,
-        { originId, ...members },
-        groupId,
-      );
-      if (earlierId) return tx.findOneByOrFail(DraftingGroup, { roundTableId: earlierId });
       access.requireChair(admission, "Forming a drafting group");
       access.requireOpen(roundTable);
       await requireAmendable(tx, origin);
@@ -57,6 +45,7 @@ export class DraftingGroupService {
       if (await tx.existsBy(DraftingGroup, { roundTableId: roundTable.id }))
         refuseState("TEXT_OF_GROUP", origin, "A drafting group cannot form another one.");
 
+      const groupId = uuidv7();
       const place = await createGroupTable(tx, roundTable, { id: groupId, text: origin, ...members });
       const copyId = uuidv7();
       const admitted: { account_id: string }[] = await tx.query(admissionsOf("t.id = $1"), [groupId]);
@@ -76,12 +65,9 @@ export class DraftingGroupService {
   /** Safe to repeat. */
   giveBack(viewer: Viewer, input: ReturnFromDraftingGroupInput): Promise<DraftingGroup> {
     const id = requireId(input.recommendationId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const { group, origin, admission } = await lockGroup(tx, viewer, id);
       const { roundTableId: groupId, copyId } = group;
-      const earlierId = await claimIdempotencyKey(tx, viewer, "returnFromDraftingGroup", key, { id }, groupId);
-      if (earlierId) return tx.findOneByOrFail(DraftingGroup, { roundTableId: earlierId });
       access.requireChair(admission, "Giving a text back");
       if (group.returnedAt) return group;
       const isOver = await tx.existsBy(RoundTable, { id: origin.roundTableId, state: RoundTableState.CLOSED });

@@ -1,5 +1,4 @@
 import { optionalId, requireId, requireText } from "../../../platform/graphql/input.js";
-import type { Json } from "../../../platform/kernel/json.js";
 import { refuseInput } from "../../refusals.js";
 import { ParagraphKind, type ParagraphLevel } from "../paragraph.enums.js";
 import { MAX_PARAGRAPHS, MAX_TEXT_LENGTH } from "../paragraphs.rules.js";
@@ -53,19 +52,6 @@ export function requireAmendment(input: ProposeAmendmentInput): RequestedAmendme
   if (changes.length > 1 && changes.reduce((sum, { text }) => sum + (text?.length ?? 0), 0) > MAX_TEXT_LENGTH)
     refuseInput("VALUE_TOO_LONG", "changes", `The changes have more than ${MAX_TEXT_LENGTH} characters together.`);
   return { parentId, parentChangeId, changes };
-}
-
-/** Returns the values that are hashed with the idempotency key. A retry must have the same values. */
-export function idempotentInput(
-  recommendationId: string,
-  version: number,
-  requested: RequestedAmendment,
-): Record<string, Json> {
-  const { parentId, parentChangeId, changes } = requested;
-  // A retry may reach a node of another release, which hashes one change in the same way.
-  const [first, ...further] = changes.map(({ levels, ...rest }) => ({ ...rest, ...(levels && { levels }) }));
-  const more = { ...(parentChangeId && { parentChangeId }), ...(further.length > 0 && { further }) };
-  return { recommendationId, version, parentId, ...first, ...more };
 }
 
 function changesIn(input: ProposeAmendmentInput): readonly AmendmentChangeInput[] {

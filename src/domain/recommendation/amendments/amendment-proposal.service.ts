@@ -1,12 +1,11 @@
 import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
-import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
+import { requireId } from "../../../platform/graphql/input.js";
 import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { Conference } from "../../conference/conference.entity.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
-import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { RATES } from "../../quotas.rules.js";
 import { refuseInput } from "../../refusals.js";
@@ -16,7 +15,7 @@ import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { addAmendment } from "./add-amendment.js";
 import { requireAmendable } from "./amendment-checks.js";
-import { idempotentInput, requireAmendment } from "./amendment-input.js";
+import { requireAmendment } from "./amendment-input.js";
 import { Amendment } from "./amendment.entity.js";
 import type { ProposeAmendmentInput } from "./propose-amendment.inputs.js";
 import { requireAmendmentProposer } from "./proposer.js";
@@ -27,23 +26,14 @@ export class AmendmentProposalService {
   /** Proposes an amendment. The round table must be open. */
   async propose(viewer: Viewer, input: ProposeAmendmentInput): Promise<Amendment> {
     const recommendationId = requireId(input.recommendationId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const { row: recommendation, ...access } = await lockRow(tx, viewer, Recommendation, recommendationId);
       const { roundTable, admission } = access;
       if (input.parentId != null) await requireParentExists(tx, recommendationId, requireId(input.parentId));
       // Checked only after locking: a viewer who is not admitted must always get `NotFound`.
       const requested = requireAmendment(input);
-      const id = uuidv7();
       const onBehalfOfId = input.onBehalfOfId == null ? null : requireId(input.onBehalfOfId);
       const isChairsProposal = input.isChairsProposal === true;
-      const hashedInput = {
-        ...idempotentInput(recommendationId, input.expectedVersion, requested),
-        ...(onBehalfOfId && { onBehalfOfId }),
-        ...(isChairsProposal && { isChairsProposal }),
-      };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "proposeAmendment", key, hashedInput, id);
-      if (earlierId) return tx.findOneByOrFail(Amendment, { id: earlierId });
       const proposer = await requireAmendmentProposer(tx, access, { onBehalfOfId, isChairsProposal });
       requireOpen(roundTable);
       await requireAmendable(tx, recommendation);
@@ -52,7 +42,7 @@ export class AmendmentProposalService {
       await limitRate(tx, admission, "drafting", RATES.drafting);
       if (requested.parentId !== null) await requireSubAmendments(tx, roundTable);
       return addAmendment(tx, recommendation, {
-        id,
+        id: uuidv7(),
         requested,
         proposer,
         submittedById: admission.participationId,

@@ -1,5 +1,4 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { RetryableInput } from "../../../platform/graphql/mutation.js";
 import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { AmendmentKind } from "./amendment.enums.js";
 
@@ -43,7 +42,7 @@ export class AmendmentChangeInput {
 }
 
 @InputType({ description: "Input for proposing an amendment." })
-export class ProposeAmendmentInput extends RetryableInput {
+export class ProposeAmendmentInput {
   @Field(() => ID, { description: "The recommendation to amend." })
   recommendationId!: string;
 

@@ -1,11 +1,10 @@
 import { type EntityManager, Not } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../../platform/graphql/input.js";
+import { requireId, requireText } from "../../../platform/graphql/input.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { Conference } from "../../conference/conference.entity.js";
-import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../../quotas.rules.js";
 import { refuseInput, refuseViewer, requireRoom } from "../../refusals.js";
@@ -34,7 +33,6 @@ export class OwnLanguageService {
 
   propose(viewer: Viewer, input: ProposeInOwnLanguageInput): Promise<Proposal> {
     const recommendationId = requireId(input.recommendationId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
       const {
         row: recommendation,
@@ -42,10 +40,6 @@ export class OwnLanguageService {
         admission,
       } = await lockRow(tx, viewer, Recommendation, recommendationId);
       const requested = requireProposal(input);
-      const id = uuidv7();
-      const hashed = { recommendationId, version: input.expectedVersion, ...requested };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "proposeInOwnLanguage", key, hashed, id);
-      if (earlierId) return tx.findOneByOrFail(Proposal, { id: earlierId });
       const { delegationId } = await requireActingDelegation(tx, admission, null, "propose amendments");
       requireOpen(roundTable);
       await requireAmendable(tx, recommendation);
@@ -64,6 +58,7 @@ export class OwnLanguageService {
       await requireRoomForProposal(tx, recommendationId, delegationId);
       await requireRoomForAmendment(tx, recommendation, delegationId, { columns: requested, changes: [] });
 
+      const id = uuidv7();
       await tx.insert(Proposal, {
         ...requested,
         ...start,

@@ -1,10 +1,9 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../../platform/graphql/locale.js";
-import { RetryableInput } from "../../../platform/graphql/mutation.js";
 import { ParagraphKind } from "../paragraph.enums.js";
 
 @InputType({ description: "Input for proposing a change in another language than that of the text." })
-export class ProposeInOwnLanguageInput extends RetryableInput {
+export class ProposeInOwnLanguageInput {
   @Field(() => ID, { description: "The recommendation to amend." })
   recommendationId!: string;
 

@@ -1,11 +1,10 @@
 import { type EntityManager, IsNull, LessThanOrEqual } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
 import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
-import { requireId, requireIdempotencyKey, requireText } from "../../../platform/graphql/input.js";
+import { requireId, requireText } from "../../../platform/graphql/input.js";
 import { Locale } from "../../../platform/graphql/locale.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
-import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../../quotas.rules.js";
 import { refuseState, refuseViewer, requireRoom } from "../../refusals.js";
@@ -14,9 +13,8 @@ import { type Admission, maySpeakForDelegation } from "../../round-table/admissi
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { requireStaffWriter } from "../chairs-text.js";
-import { findRetriedText } from "../find-retried-text.js";
 import { insertText, requireTopic } from "../insert-text.js";
-import { hashedContent, type ParagraphContent } from "../paragraphs.rules.js";
+import type { ParagraphContent } from "../paragraphs.rules.js";
 import { Recommendation, RecommendationState } from "../recommendation.entity.js";
 import { MAX_TITLE_LENGTH, requireParagraphs, type TextInput } from "../text-input.js";
 import { isSameWording, type Wording } from "./merge-edits.rules.js";
@@ -36,25 +34,13 @@ export class PrivateDraftService {
 
   async create(viewer: Viewer, input: inputs.CreatePrivateDraftInput): Promise<PrivateDraft> {
     const agendaItemId = requireId(input.agendaItemId);
-    const key = requireIdempotencyKey(input.idempotencyKey);
     const title = requireText("title", input.title, MAX_TITLE_LENGTH);
     const locale = input.locale ?? Locale.EN;
     const topicId = input.topicId == null ? null : requireId(input.topicId);
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
       const delegationId = requireOwner(admission, input.isChairsText === true);
-      const id = uuidv7();
-      const draft = { roundTableId: roundTable.id, agendaItemId, delegationId, topicId, locale, title };
-      const request = { mutation: "createPrivateDraft", key, values: draft, input };
-      const acceptedId = await findRetriedText(tx, viewer, request, async (draftId) => {
-        requireNotEnded(await tx.findOneByOrFail(PrivateDraft, { id: draftId }));
-        return (await tx.findOneBy(PrivateDraftVersion, { draftId, number: 1 }))?.paragraphs;
-      });
-      if (acceptedId) return requireNotEnded(await tx.findOneByOrFail(PrivateDraft, { id: acceptedId }));
       const paragraphs = readDraftText(input, locale, []);
-      const values = { ...draft, wording: paragraphs.map(hashedContent) };
-      const earlierId = await claimIdempotencyKey(tx, viewer, "createPrivateDraft", key, values, id);
-      if (earlierId) return requireNotEnded(await tx.findOneByOrFail(PrivateDraft, { id: earlierId }));
       requireNotOver(roundTable);
       requireItemNotOver(item);
       await requireTopic(tx, roundTable.id, topicId);
@@ -63,6 +49,8 @@ export class PrivateDraftService {
       requireRoom("TOO_MANY_PRIVATE_DRAFTS", await tx.countBy(PrivateDraft, own), QUOTAS.privateDrafts, message);
       await limitRate(tx, admission, "drafting", RATES.drafting);
 
+      const id = uuidv7();
+      const draft = { roundTableId: roundTable.id, agendaItemId, delegationId, topicId, locale, title };
       await tx.insert(PrivateDraft, { ...draft, id, version: 1 });
       return saveVersion(tx, id, 1, { title, paragraphs }, admission);
     });
