@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
@@ -61,7 +61,7 @@ const AddDelegate = mutationResult(
   "addDelegate",
   "The person is in the delegation.",
   { delegate: [Delegate, "The delegate."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 
 const EnrolDelegates = mutationResult(

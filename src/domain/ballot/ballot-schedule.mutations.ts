@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { BallotClosingService } from "./ballot-closing.service.js";
@@ -25,7 +25,7 @@ const ExtendBallot = mutationResult(
   "extendBallot",
   "The scheduled close of the ballot has changed.",
   { ballot: [Ballot, "The ballot in its current state."] },
-  [InvalidInput, InvalidState, BallotClosed, IdempotencyConflict],
+  [InvalidInput, InvalidState, BallotClosed],
 );
 
 /** Mutations that change when a ballot closes automatically. */

@@ -46,7 +46,6 @@ const OpenBallot = mutationResult(
     errors.RuleSetForbids,
     errors.ModeNotAvailable,
     TooFewSponsors,
-    IdempotencyConflict,
   ],
 );
 

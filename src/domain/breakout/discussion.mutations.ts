@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Breakout } from "./breakout.entity.js";
@@ -22,14 +22,14 @@ const SetBreakoutTimer = mutationResult(
   "setBreakoutTimer",
   "The timer is set.",
   { breakout: [Breakout, "The breakout."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 
 const ExtendBreakoutTimer = mutationResult(
   "extendBreakoutTimer",
   "The timer ends later.",
   { breakout: [Breakout, "The breakout."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 
 const StopBreakoutTimer = mutationResult(

@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Breakout } from "./breakout.entity.js";
@@ -19,7 +19,7 @@ const CreateIdeaTopic = mutationResult(
   "createIdeaTopic",
   "The topic was created.",
   { topic: [IdeaTopic, "The topic."] },
-  [IdempotencyConflict, InvalidInput, InvalidState],
+  [InvalidInput, InvalidState],
 );
 
 const CreateTopicFromIdea = mutationResult(

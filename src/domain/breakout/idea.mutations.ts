@@ -1,6 +1,6 @@
 import { Ctx, ID, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { IdeaSupportService } from "./idea-support.service.js";
@@ -9,7 +9,6 @@ import { EditIdeaInput, PostIdeaInput, SupportIdeaInput, WithdrawIdeaInput } fro
 import type { IdeaService } from "./idea.service.js";
 
 const PostIdea = mutationResult("postIdea", "The idea was posted.", { idea: [Idea, "The idea."] }, [
-  IdempotencyConflict,
   InvalidInput,
   InvalidState,
 ]);

@@ -1,6 +1,6 @@
 import { Ctx, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
@@ -19,7 +19,7 @@ const CreatePriorityRow = mutationResult(
   "createPriorityRow",
   "The row was created.",
   { priorityTable: [PriorityTable, "The table."] },
-  [IdempotencyConflict, InvalidInput, InvalidState],
+  [InvalidInput, InvalidState],
 );
 
 const RenamePriorityRow = mutationResult(

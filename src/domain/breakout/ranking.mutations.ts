@@ -1,6 +1,6 @@
 import { Ctx, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { PriorityReport } from "./priority-report.entity.js";
@@ -13,7 +13,7 @@ const OpenRanking = mutationResult(
   "openRanking",
   "Delegations can name their priorities.",
   { ranking: [Ranking, "The ranking."] },
-  [IdempotencyConflict, InvalidInput, InvalidState],
+  [InvalidInput, InvalidState],
 );
 
 const NamePriorities = mutationResult(

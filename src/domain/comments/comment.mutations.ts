@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Comment } from "./comment.entity.js";
@@ -9,13 +9,11 @@ import type { CommentService } from "./comment.service.js";
 const PostComment = mutationResult("postComment", "The comment was posted.", { comment: [Comment, "The comment."] }, [
   InvalidInput,
   InvalidState,
-  IdempotencyConflict,
 ]);
 
 const EditComment = mutationResult("editComment", "The comment was edited.", { comment: [Comment, "The comment."] }, [
   InvalidInput,
   InvalidState,
-  IdempotencyConflict,
 ]);
 
 const WithdrawComment = mutationResult(

@@ -1,5 +1,5 @@
 import { Field, ID, ObjectType, Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, NotEntitled } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, NotEntitled } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Conference } from "../conference/conference.entity.js";
@@ -60,7 +60,7 @@ const ImportConference = mutationResult(
       "nullable",
     ],
   },
-  { only: [NotEntitled, ConferenceFileRejected, EditionExists, InvalidInput, IdempotencyConflict] },
+  { only: [NotEntitled, ConferenceFileRejected, EditionExists, InvalidInput] },
 );
 
 @Resolver()

@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { SecondPersonNeeded } from "../round-table/second-person.errors.js";
@@ -11,7 +11,7 @@ const ProposeCorrigendum = mutationResult(
   "proposeCorrigendum",
   "The corrigendum was proposed.",
   { corrigendum: [Corrigendum, "The corrigendum."] },
-  [IdempotencyConflict, InvalidInput, InvalidState, StaleVersion],
+  [InvalidInput, InvalidState, StaleVersion],
 );
 
 const ConfirmCorrigendum = mutationResult(

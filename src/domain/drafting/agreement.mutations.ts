@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { BallotAlreadyOpen, RuleSetForbids } from "../ballot/ballot.errors.js";
@@ -16,7 +16,6 @@ const AgreeAmendment = mutationResult(
   [
     AgendaItemNotUnderDiscussion,
     BallotAlreadyOpen,
-    IdempotencyConflict,
     InvalidInput,
     InvalidState,
     QuorumNotMet,

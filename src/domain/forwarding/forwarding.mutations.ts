@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
@@ -19,7 +19,7 @@ const ForwardRecommendation = mutationResult(
       "nullable",
     ],
   },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 
 const MoveRecommendation = mutationResult(
@@ -33,7 +33,7 @@ const MergeRecommendations = mutationResult(
   "mergeRecommendations",
   "The recommendations were merged.",
   { recommendation: [Recommendation, "The new recommendation. Its `origins` are the merged recommendations."] },
-  [InvalidInput, InvalidState, StaleVersion, IdempotencyConflict],
+  [InvalidInput, InvalidState, StaleVersion],
 );
 
 /** Mutations that forward recommendations to the plenary, merge them there, and move them to another agenda item. */

@@ -1,6 +1,6 @@
 import { type ClassType, Ctx, Extensions, Int, Mutation, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult, notRepeatable, returnDomainErrors } from "../../platform/graphql/mutation.js";
 import { anyone, guard } from "../../platform/graphql/policy.js";
 import { Conference } from "../conference/conference.entity.js";
@@ -53,7 +53,7 @@ const StartRoundTable = mutationResult(
       "nullable",
     ],
   },
-  [InvalidInput, IdempotencyConflict],
+  [InvalidInput],
 );
 
 const RemoveStarterSecret = mutationResult("removeStarterSecret", "The secret no longer works.", {

@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Announcement } from "./announcement.entity.js";
@@ -10,7 +10,7 @@ const MakeAnnouncement = mutationResult(
   "makeAnnouncement",
   "The announcement was made.",
   { announcement: [Announcement, "The announcement."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 
 const WithdrawAnnouncement = mutationResult("withdrawAnnouncement", "The announcement was withdrawn.", {

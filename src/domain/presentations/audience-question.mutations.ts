@@ -1,5 +1,5 @@
 import { type ClassType, Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult, safeToRepeat } from "../../platform/graphql/mutation.js";
 import { confidential } from "../../platform/monitoring/operation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -16,11 +16,7 @@ import type { AudienceQuestionService } from "./audience-question.service.js";
 const questionResult = (name: string, description: string, errors: readonly ClassType[] = [InvalidState]) =>
   mutationResult(name, description, { question: [AudienceQuestion, "The question."] }, errors);
 
-const AskQuestion = questionResult("askQuestion", "The question is on the list.", [
-  InvalidInput,
-  InvalidState,
-  IdempotencyConflict,
-]);
+const AskQuestion = questionResult("askQuestion", "The question is on the list.", [InvalidInput, InvalidState]);
 
 const SupportQuestion = questionResult("supportQuestion", "The viewer supports the question.");
 

@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { confidential } from "../../platform/monitoring/operation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -23,7 +23,7 @@ const PreparePoll = mutationResult(
   "preparePoll",
   "The poll is prepared. Only the people who may run it see it until it is opened.",
   { poll: [Poll, "The poll."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 
 const DeletePoll = mutationResult(

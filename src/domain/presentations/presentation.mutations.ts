@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Presentation } from "./presentation.entity.js";
@@ -15,7 +15,7 @@ const SetPresentation = mutationResult(
   "setPresentation",
   "The presentation was saved.",
   { presentation: [Presentation, "The presentation."] },
-  [InvalidInput, InvalidState, StaleVersion, IdempotencyConflict],
+  [InvalidInput, InvalidState, StaleVersion],
 );
 
 const RemoveSlides = mutationResult("removeSlides", "The presentation has no slides in this language.", {

@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -40,7 +40,7 @@ const AddAgendaItem = mutationResult(
   "addAgendaItem",
   "The item is on the agenda.",
   { agendaItem: [AgendaItem, "The new item."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 
 const ChangeAgendaItem = mutationResult(
@@ -54,7 +54,7 @@ const RemoveAgendaItem = mutationResult(
   "removeAgendaItem",
   "The item was removed.",
   { roundTable: [RoundTable, "The round table with its new agenda."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 
 const FOR_CHAIRS = "Only the facilitator, a vice-chair or the secretariat may do this.";

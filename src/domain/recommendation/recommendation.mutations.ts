@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../round-table/round-table.errors.js";
@@ -32,7 +32,7 @@ const ProposeRecommendation = mutationResult(
   "proposeRecommendation",
   "The recommendation was proposed to the round table.",
   SUBMITTED_TEXT,
-  [InvalidInput, InvalidState, RoundTableNotOpen, IdempotencyConflict],
+  [InvalidInput, InvalidState, RoundTableNotOpen],
 );
 
 const ReviseRecommendation = mutationResult(
@@ -52,7 +52,6 @@ const WithdrawRecommendation = mutationResult(
 const DraftRecommendation = mutationResult("draftRecommendation", "The draft was created.", SUBMITTED_TEXT, [
   InvalidInput,
   InvalidState,
-  IdempotencyConflict,
 ]);
 
 const ProposeDraft = mutationResult(

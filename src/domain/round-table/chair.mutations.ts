@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { CallAttendanceInput, HandOverChairInput, TakeChairInput } from "./chair.inputs.js";
@@ -26,7 +26,7 @@ const CallAttendance = mutationResult(
   "callAttendance",
   "The attendance call and the presence of the delegations were recorded.",
   { attendanceCall: [AttendanceCall, "The attendance call."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 
 /** Taking and handing over the chair, and attendance calls. */

@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
@@ -38,7 +38,6 @@ const RequestFloor = mutationResult(
     NotPresent,
     SpeakersListClosed,
     PointOfOrderPending,
-    IdempotencyConflict,
   ],
 );
 

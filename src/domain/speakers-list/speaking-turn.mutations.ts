@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItemNotUnderDiscussion, FloorTaken, RoundTableNotOpen } from "../round-table/round-table.errors.js";
@@ -22,15 +22,7 @@ const CallSpeaker = mutationResult(
   "callSpeaker",
   "The delegation was called.",
   { intervention: [Intervention, "The intervention, in its new state."] },
-  [
-    InvalidInput,
-    InvalidState,
-    RoundTableNotOpen,
-    AgendaItemNotUnderDiscussion,
-    FloorTaken,
-    PointOfOrderPending,
-    IdempotencyConflict,
-  ],
+  [InvalidInput, InvalidState, RoundTableNotOpen, AgendaItemNotUnderDiscussion, FloorTaken, PointOfOrderPending],
 );
 
 const StartSpeaking = mutationResult(
@@ -79,7 +71,7 @@ const ExtendTime = mutationResult(
   "extendTime",
   "The time limit was extended.",
   { intervention: [Intervention, "The intervention, in its new state."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 
 const RuleOnPointOfOrder = mutationResult(

@@ -1,6 +1,6 @@
 import { Ctx, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../round-table/round-table.errors.js";
@@ -19,7 +19,7 @@ const OpenStrawPoll = mutationResult(
   "openStrawPoll",
   "Delegations can answer.",
   { strawPoll: [StrawPoll, "The straw poll."] },
-  [IdempotencyConflict, InvalidInput, InvalidState, RoundTableNotOpen, StaleVersion],
+  [InvalidInput, InvalidState, RoundTableNotOpen, StaleVersion],
 );
 
 const AnswerStrawPoll = mutationResult(

@@ -1,7 +1,7 @@
 import type { GraphQLResolveInfo } from "graphql";
 import { Ctx, Info, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { IdempotencyConflict, InvalidInput, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
@@ -41,7 +41,7 @@ const CreateConference = mutationResult(
     ],
     ...TOKENS,
   },
-  { only: [NotFound, NotEntitled, InvalidInput, IdempotencyConflict] },
+  { only: [NotFound, NotEntitled, InvalidInput] },
 );
 
 const ChangeConference = mutationResult(

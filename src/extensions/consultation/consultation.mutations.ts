@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../domain/identity/viewer.policy.js";
 import { Consultation } from "./consultation.entity.js";
@@ -18,7 +18,7 @@ const PrepareConsultation = mutationResult(
   "prepareConsultation",
   "The consultation is prepared. Only the secretariat sees it until it is opened.",
   { consultation: [Consultation, "The consultation."] },
-  [InvalidInput, InvalidState, StaleVersion, IdempotencyConflict],
+  [InvalidInput, InvalidState, StaleVersion],
 );
 
 const OpenConsultation = mutationResult(

@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../domain/identity/viewer.policy.js";
 import { Action } from "./action.entity.js";
@@ -10,18 +10,13 @@ const WHO =
   "Only the head and the alternates of a member delegation may do this, also after the conference. `Conference.mayReportProgress` shows who.";
 const ACTION = { action: [Action, "The action."] } as const;
 
-const PlanAction = mutationResult("planAction", "The action is planned.", ACTION, [
-  InvalidInput,
-  InvalidState,
-  IdempotencyConflict,
-]);
+const PlanAction = mutationResult("planAction", "The action is planned.", ACTION, [InvalidInput, InvalidState]);
 
 const ChangeAction = mutationResult("changeAction", "The action is changed.", ACTION, [InvalidInput, StaleVersion]);
 
 const ReportProgress = mutationResult("reportProgress", "The progress is reported.", ACTION, [
   InvalidInput,
   InvalidState,
-  IdempotencyConflict,
 ]);
 
 @Resolver()

@@ -1,5 +1,5 @@
 import { type ClassType, Extensions, Int, Mutation, Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult, notRepeatable, returnDomainErrors } from "../../platform/graphql/mutation.js";
 import { anyone, guard } from "../../platform/graphql/policy.js";
 import { AccessCodeRejected } from "../../domain/identity/identity.errors.js";
@@ -18,13 +18,13 @@ const SendInvitations = mutationResult(
   "sendInvitations",
   "The invitations are queued.",
   { queuedCount: [Int, "The number of people who get one."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 const SendReminders = mutationResult(
   "sendReminders",
   "The reminders are queued.",
   { queuedCount: [Int, "The number of people who get one."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 const RequestMailLink = mutationResult(
   "requestMailLink",

@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Conference } from "../../domain/conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../../domain/identity/viewer.policy.js";
@@ -14,7 +14,7 @@ const CreateWebhook = mutationResult(
     webhook: [Webhook, "The new webhook."],
     secret: [String, "The secret with which the receiver verifies signatures. No query returns it."],
   },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 const DeleteWebhook = mutationResult("deleteWebhook", "The webhook was deleted.", {
   conference: [Conference, "The conference that had the webhook."],

@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { AgendaItemNotUnderDiscussion, QuorumNotMet, RoundTableNotOpen } from "../../round-table/round-table.errors.js";
@@ -24,7 +24,6 @@ const OpenMotion = mutationResult(
     QuorumNotMet,
     RuleSetForbids,
     ModeNotAvailable,
-    IdempotencyConflict,
   ],
 );
 

@@ -1,10 +1,5 @@
 import { Resolver } from "type-graphql";
-import {
-  IdempotencyConflict,
-  InvalidInput,
-  InvalidState,
-  StaleVersion,
-} from "../../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { NotPresent, RoundTableNotOpen } from "../../round-table/round-table.errors.js";
@@ -41,7 +36,7 @@ const CallNextDelegation = mutationResult(
   "callNextDelegation",
   "The next delegation is called. If only absent delegations were left, they are marked and nobody is called.",
   { ballot: [Ballot, "The ballot in its current state."] },
-  [StaleVersion, InvalidInput, InvalidState, errors.BallotClosed, IdempotencyConflict],
+  [StaleVersion, InvalidInput, InvalidState, errors.BallotClosed],
 );
 
 const AdmitToBallot = mutationResult(
@@ -64,7 +59,6 @@ const ProposeReadIn = mutationResult(
     errors.AlreadyVoted,
     errors.VotesNotTaken,
     errors.NotCalled,
-    IdempotencyConflict,
   ],
 );
 

@@ -1,11 +1,6 @@
 import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
-import {
-  IdempotencyConflict,
-  InvalidInput,
-  InvalidState,
-  StaleVersion,
-} from "../../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { allBallotsOf } from "../../ballot/ballot.loaders.js";
@@ -26,7 +21,7 @@ const CorrectAmendment = mutationResult(
   "correctAmendment",
   "The amendment is withdrawn, and a new one replaces it.",
   { amendment: [Amendment, "The new amendment."] },
-  [InvalidInput, InvalidState, StaleVersion, RoundTableNotOpen, IdempotencyConflict],
+  [InvalidInput, InvalidState, StaleVersion, RoundTableNotOpen],
 );
 
 @Resolver(() => Amendment)

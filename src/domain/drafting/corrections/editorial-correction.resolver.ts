@@ -1,11 +1,6 @@
 import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
-import {
-  IdempotencyConflict,
-  InvalidInput,
-  InvalidState,
-  StaleVersion,
-} from "../../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { lightList } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
@@ -21,7 +16,7 @@ const CorrectText = mutationResult(
   "correctText",
   "The recommendation has a new version with the correction.",
   { recommendation: [Recommendation, "The recommendation."], correction: [EditorialCorrection, "The correction."] },
-  [InvalidInput, InvalidState, StaleVersion, IdempotencyConflict],
+  [InvalidInput, InvalidState, StaleVersion],
 );
 
 const UndoTextCorrection = mutationResult(

@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../../round-table/round-table.errors.js";
@@ -11,14 +11,14 @@ const FormDraftingGroup = mutationResult(
   "formDraftingGroup",
   "The group has a SCHEDULED round table with one agenda item and a copy of the text.",
   { draftingGroup: [DraftingGroup, "The group."] },
-  [IdempotencyConflict, InvalidInput, InvalidState, RoundTableNotOpen],
+  [InvalidInput, InvalidState, RoundTableNotOpen],
 );
 
 const ReturnFromDraftingGroup = mutationResult(
   "returnFromDraftingGroup",
   "The round table has the text again, and the group is closed.",
   { draftingGroup: [DraftingGroup, "The group."] },
-  [IdempotencyConflict, InvalidInput, InvalidState],
+  [InvalidInput, InvalidState],
 );
 
 @Resolver()

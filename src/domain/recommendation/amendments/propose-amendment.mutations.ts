@@ -1,10 +1,5 @@
 import { Resolver } from "type-graphql";
-import {
-  IdempotencyConflict,
-  InvalidInput,
-  InvalidState,
-  StaleVersion,
-} from "../../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../../round-table/round-table.errors.js";
@@ -16,7 +11,7 @@ const ProposeAmendment = mutationResult(
   "proposeAmendment",
   "The amendment was proposed. Next, the chair rules whether it is in order.",
   { amendment: [Amendment, "The amendment."] },
-  [InvalidInput, InvalidState, StaleVersion, RoundTableNotOpen, IdempotencyConflict],
+  [InvalidInput, InvalidState, StaleVersion, RoundTableNotOpen],
 );
 
 @Resolver()

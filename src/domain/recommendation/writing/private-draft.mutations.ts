@@ -1,11 +1,6 @@
 import { GraphQLID } from "graphql";
 import { Resolver } from "type-graphql";
-import {
-  IdempotencyConflict,
-  InvalidInput,
-  InvalidState,
-  StaleVersion,
-} from "../../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../../round-table/round-table.errors.js";
@@ -24,7 +19,7 @@ const CreatePrivateDraft = mutationResult(
   "createPrivateDraft",
   "The private draft was created.",
   { draft: [PrivateDraft, "The draft."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
+  [InvalidInput, InvalidState],
 );
 
 const RevisePrivateDraft = mutationResult(
