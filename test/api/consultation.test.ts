@@ -200,14 +200,12 @@ describe("a consultation", () => {
     });
   });
 
-  it("writes nothing about answers to events, idempotency keys or the log", async () => {
+  it("writes nothing about answers to events or the log", async () => {
     const id = await openConsultation(secretariat, conference.id);
     const count = async (): Promise<object[]> =>
-      server.sql(
-        `SELECT (SELECT count(*) FROM live_event WHERE topic_id = ANY($1)) AS events,
-                (SELECT count(*) FROM client_mutation m JOIN participation USING (account_id) WHERE conference_id = $2) AS keys`,
-        [[conference.id, ...conference.roundTableIds.values()], conference.id],
-      );
+      server.sql("SELECT count(*) FROM live_event WHERE topic_id = ANY($1)", [
+        [conference.id, ...conference.roundTableIds.values()],
+      ]);
     const before = await count();
     const logged = server.logged.length;
     await submitAnswer(head, id, "A word that only we know.");

@@ -33,7 +33,6 @@ const nodeOf = async (client: Client, id: string): Promise<unknown> =>
 async function storedAbout({ id }: TestConference): Promise<unknown> {
   return server.sql(
     `SELECT (SELECT json_agg(t ORDER BY topic_id) FROM live_topic t WHERE scope_id = $1) AS topics,
-            (SELECT count(*) FROM client_mutation JOIN participation USING (account_id) WHERE conference_id = $1) AS keys,
             (SELECT count(*) FROM rate_counter JOIN round_table t ON t.id = round_table_id WHERE conference_id = $1) AS counters`,
     [id],
   );

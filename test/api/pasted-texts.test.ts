@@ -35,27 +35,6 @@ describe("pasted texts", () => {
     (await client.send(READ, { ...variables })).data.readText;
 
   it.each([
-    ["proposeRecommendation", "recommendation"],
-    ["draftRecommendation", "recommendation"],
-    ["createPrivateDraft", "draft"],
-  ])("%s returns the first result for a key of release 0.3.0, which read the text otherwise", async (name, field) => {
-    const send = (input: object): Promise<any> =>
-      head.mutate(
-        name,
-        { agendaItemId: roundTable.agendaItemId, title: "A", idempotencyKey: name, ...input },
-        `${field} { id }`,
-      );
-    const text = "1. Urges:\n(a) 12 boats;\nOn land\n(b) a desk.";
-    // With this correction, the paragraphs and their hash are those of that release.
-    const first = await send({ text, corrections: [{ line: 3, level: "UNNUMBERED" }] });
-    expect(await send({ text })).toMatchObject({ code: "IDEMPOTENCY_CONFLICT" });
-    await server.sql("UPDATE client_mutation SET sent_hash = NULL WHERE result_id = $1", [first[field].id]);
-    expect(await send({ text })).toEqual(first);
-    for (const other of [{ text: text.replace("12", "13") }, { text: `${text}\n2. Ends.` }, { text, title: "B" }])
-      expect(await send(other)).toMatchObject({ code: "IDEMPOTENCY_CONFLICT" });
-  });
-
-  it.each([
     [
       "word-single-breaks",
       ["P The Meeting,", "P Recalling its work,", "1. Urges members to act;", "2. Decides to meet."],

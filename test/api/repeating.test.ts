@@ -173,11 +173,11 @@ describe("an idempotency key", () => {
     expect(await send("deleteCalendar", { conferenceId: conference.id }, "viewer { id }")).toHaveProperty("viewer");
   });
 
-  it("is kept for a day, and then deleted", async () => {
+  it("is kept for eight days, and then deleted", async () => {
     await head.mutate("checkIn", withKey());
     const age = (hours: number) =>
       server.sql(`UPDATE used_key SET expires_at = expires_at - interval '${hours} hours'`);
-    await age(23.9);
+    await age(8 * 24 - 0.1);
     expect(await server.sql("SELECT FROM used_key WHERE expires_at > now()")).not.toEqual([]);
     await age(1.1);
     await eventually(async () => (await server.sql("SELECT FROM used_key")).length === 0);

@@ -208,7 +208,7 @@ describe("a batch of postIdea", () => {
       const from = server.logged.length;
       const results = await together(...clients.map((client) => post(client, "Slow", { idempotencyKey: "slow" })));
       expect(bodiesOf(results)).toEqual(clients.map(() => "Slow"));
-      const own = /"statement":.*(idea|client_mutation|rate_counter|live_append)/;
+      const own = /"statement":.*(idea|(INTO|UPDATE) used_key|rate_counter|live_append)/;
       return server.logged.slice(from).filter((line) => own.test(line)).length;
     };
     expect(await statementsOf(heads.slice(2))).toBe(await statementsOf(heads.slice(0, 2)));

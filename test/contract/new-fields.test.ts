@@ -3,9 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { buildSchema, getNamedType, type GraphQLSchema, isInputObjectType } from "graphql";
 import { packageRoot } from "../../src/platform/package-root.js";
-import { publishedSchema } from "../support/published-schema.js";
 
 const root = packageRoot();
 const sources = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" })
@@ -60,42 +58,4 @@ describe("a function that lists its columns by hand", () => {
     expect(declarations.length).toBeGreaterThan(10);
     expect(declarations.filter(({ missing }) => missing.length > 0)).toEqual([]);
   });
-});
-
-/**
- * The service of a `RetryableInput` chooses the values that it gives to `claimIdempotencyKey()`. A field that is not among them
- * is lost when a request differs only in it: it is answered as a repeat. Add the field to the values, only if it is sent, so that
- * stored keys still match. Then list it here, as "PostCommentInput.name". A new mutation does not extend `RetryableInput`.
- */
-const ADDED_TO_THE_VALUES = [
-  "AttendanceEntryInput.correctsAttendance",
-  "CallAttendanceInput.clearsEarlyCheckIns",
-  "CreatePriorityRowInput.titleFromId",
-  "ForwardRecommendationInput.unlessAnnulmentProposed",
-  "MakeAnnouncementInput.endsWithSplit",
-  "MergeAlternativeInput.insteadOfId",
-  "MergeAlternativeInput.paragraphId",
-  "MergeRecommendationsInput.alternatives",
-  "OpenRankingInput.includesIdeas",
-  "ReopenRoundTableInput.restoreSittingIds",
-  "SendInvitationsInput.note",
-];
-
-it("each field that a RetryableInput has gained since 0.5.0 is listed as added to the values of its key", () => {
-  const classes = sources.flatMap(({ text }) => [...text.matchAll(/class (\w+) extends (\w+)/g)]);
-  const heirsOf = (parent: string): string[] =>
-    classes.flatMap(([, name, extended]) => (extended === parent ? [name!, ...heirsOf(name!)] : []));
-  const fieldsIn = (schema: GraphQLSchema, name: string): string[] => {
-    const type = schema.getType(name);
-    return Object.values(isInputObjectType(type) ? type.getFields() : {}).flatMap((field) => [
-      `${name}.${field.name}`,
-      ...fieldsIn(schema, getNamedType(field.type).name),
-    ]);
-  };
-  const text = readFileSync(join(root, "releases/0.5.0/schema.graphql"), "utf8");
-  const [released, current] = [buildSchema(text, { assumeValid: true, noLocation: true }), publishedSchema].map(
-    (schema) => new Set(heirsOf("RetryableInput").flatMap((name) => fieldsIn(schema, name))),
-  );
-  expect(current).toContain("PostCommentInput.body");
-  expect([...current!].filter((field) => !released!.has(field)).sort()).toEqual(ADDED_TO_THE_VALUES.toSorted());
 });

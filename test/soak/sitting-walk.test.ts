@@ -63,9 +63,7 @@ it.each([
       if (walk.random.maybe(0.02))
         [chosen, walk.draftId] = [walk.random.pick<any>(page.roundTable.agendaItems).id, null];
     }
-    // A draft that has been proposed no longer exists, so a late repeat cannot return it.
-    const refused = (await walk.repeater?.repeatAll()) ?? [];
-    expect(refused.filter((refusal) => refusal !== "createPrivateDraft: DRAFT_ENDED")).toEqual([]);
+    expect((await walk.repeater?.repeatAll()) ?? []).toEqual([]);
     // Another seed need not reach them.
     if (!process.env.TEST_SEED) expect(missing()).toEqual([]);
   },

@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import { readFileText } from "../../src/domain/conference-import/file/read-file-text.rules.js";
 import { joinText } from "../../src/domain/recommendation/paragraphs.rules.js";
-import { isReadingOf } from "../../src/domain/recommendation/reading/is-reading-of.rules.js";
 import { readTranslation } from "../../src/domain/recommendation/reading/read-paragraphs.rules.js";
 import { type ReadingOptions, readText, readWording } from "../../src/domain/recommendation/reading/read-text.rules.js";
 import { RESOLUTIONS, typed, wrap } from "./resolutions.example.js";
@@ -124,21 +123,6 @@ it("keeps true hyphens", () => {
 it("joins a wrapped title to the number of its heading", () => {
   const text = `${input("pdf-true-hyphen")}I\nThe training of pilots, harbour officers, boat builders and coastal guards,\nand its cost\n2. Ends.`;
   expect(labels(text)).toBe("P P 1. I. 2.");
-});
-
-it("knows the words of a text in the paragraphs of another reader", () => {
-  const text = "1. Urges age-\nappropriate rules by\n2\n2030;\n2. Ends\nhere.";
-  const first = "Urges ageappropriate rules by 2030;";
-  expect(isReadingOf([first, "2", "Ends here."], text, [])).toBe(true);
-  expect(
-    isReadingOf(
-      [first],
-      text,
-      [3, 5].map((line) => ({ line, isOmitted: true })),
-    ),
-  ).toBe(true);
-  expect(isReadingOf([first, "2"], text, [])).toBe(false);
-  expect(isReadingOf(["Ends here.", "2", first], text, [])).toBe(false);
 });
 
 describe("footnotes", () => {

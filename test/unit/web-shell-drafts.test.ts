@@ -149,6 +149,16 @@ describe("drafts", () => {
     expect(browser.entries.size).toBe(0);
   });
 
+  it("end after a week in an open tab too, when the person signs in again", () => {
+    jest.useFakeTimers({ now: new Date("2026-11-02") });
+    const drafts = openTabOf("amina");
+    drafts.write("comment 1", "We agree");
+    jest.setSystemTime(new Date("2026-11-10"));
+    drafts.write("comment 2", "We object");
+    drafts.open("amina");
+    expect(drafts.names()).toBe("comment 2");
+  });
+
   it("of earlier versions and damaged ones are removed", () => {
     browser.entries.set("rotunda.drafts.amina", "{}").set("rotunda.draft.amina.comment 1", "{not json");
     const own = new Map([["rotunda.drafts", '{"owner":"amina"}']]);
