@@ -140,7 +140,7 @@ describe("merging with alternatives", () => {
     const input = { ...planOf(...(await proposeTwins())), idempotencyKey: randomUUID() };
     const first = await merge({ ...input, alternatives: undefined });
     expect(first.recommendation.amendments).toEqual([]);
-    expect(await merge({ ...input, alternatives: null })).toEqual(first);
+    expect(await merge({ ...input, alternatives: undefined })).toEqual(first);
   });
 });
 

@@ -173,6 +173,16 @@ describe("an idempotency key", () => {
     expect(await send("deleteCalendar", { conferenceId: conference.id }, "viewer { id }")).toHaveProperty("viewer");
   });
 
+  it("gives one comment to many copies at once, also if the key was first refused", async () => {
+    const input = withKey({ recommendationId: roundTable.recommendationId, body: "Only once." });
+    expect((await head.mutate("postComment", { ...input, parentId: randomUUID() })).code).toBe("NOT_FOUND");
+    const results = await Promise.all(
+      Array.from({ length: 8 }, () => head.mutate("postComment", input, "comment { id }")),
+    );
+    const comments = await server.sql("SELECT id FROM comment WHERE body = 'Only once.'");
+    expect(results.map(({ comment }) => [comment])).toEqual(Array(8).fill(comments));
+  });
+
   it("is kept for eight days, and then deleted", async () => {
     await head.mutate("checkIn", withKey());
     const age = (hours: number) =>

@@ -5,7 +5,6 @@ import { buildConference } from "../support/conference.js";
 import { openBallot, type OpenRoundTable, openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
 
-// What docs/api/repeating.md says under "A key that is used again".
 const server = useServer();
 let roundTable: OpenRoundTable;
 let head: Client;
@@ -34,24 +33,25 @@ async function postComment() {
 it.each([
   ["editComment", "resolveComment"],
   ["resolveComment", "editComment"],
-])("executes %s and then %s with one key, and refuses it for others of their groups", async (...names) => {
+])("refuses the key of %s for %s and any other request", async (first, second) => {
   const send = withOneKey();
   const { commentId, read } = await postComment();
   const inputs = { editComment: { commentId, body: "Second." }, resolveComment: { commentId } };
-  for (const name of names) expect(await send(name, inputs[name])).toBe("SUCCESS");
+  expect(await send(first, inputs[first])).toBe("SUCCESS");
+  const before = await read();
+  expect(await send(second, inputs[second])).toBe("IDEMPOTENCY_CONFLICT");
   const { recommendationId } = roundTable;
   expect(await send("editComment", { commentId, body: "Third." })).toBe("IDEMPOTENCY_CONFLICT");
   expect(await send("postComment", { recommendationId, body: "Second." })).toBe("IDEMPOTENCY_CONFLICT");
   expect(await send("resolveComment", { commentId: (await postComment()).commentId })).toBe("IDEMPOTENCY_CONFLICT");
   expect(await send("reopenComment", { commentId })).toBe("IDEMPOTENCY_CONFLICT");
-  expect(await read()).toEqual({ body: "Second.", resolvedAt: expect.any(String) });
+  expect(await read()).toEqual(before);
 });
 
 it("compares the key of a vote only with the person's votes in the same ballot", async () => {
   const send = withOneKey();
   const [before, after] = [await postComment(), await postComment()];
   expect(await send("editComment", { commentId: before.commentId, body: "Second." })).toBe("SUCCESS");
-  expect(await send("resolveComment", { commentId: before.commentId })).toBe("SUCCESS");
   const ballotId = await openBallot(roundTable);
   expect(await send("castVote", { ballotId, choice: "FOR" })).toBe("SUCCESS");
   expect(await send("castVote", { ballotId, choice: "AGAINST" })).toBe("IDEMPOTENCY_CONFLICT");
@@ -66,5 +66,4 @@ it("compares the key of a vote only with the person's votes in the same ballot",
   const sendAfterVote = withOneKey();
   expect(await sendAfterVote("castVote", { ballotId: await openBallot(roundTable), choice: "FOR" })).toBe("SUCCESS");
   expect(await sendAfterVote("editComment", { commentId: after.commentId, body: "Second." })).toBe("SUCCESS");
-  expect(await sendAfterVote("resolveComment", { commentId: after.commentId })).toBe("SUCCESS");
 });
