@@ -59,6 +59,25 @@ motionEvents.declareBallotEvents([ballotEvents, procedureEvents, secretEvents]);
 /**
  * A delegation has at most one vote in a ballot. No stored data links a secret vote to its delegation. Clients see the
  * ballot on a motion only if they ask for it. README.md describes the way of a vote.
+ *
+ * - The first objection ends a consensus, because collecting them would show who objects while others can still decide.
+ *   A vote may follow, so the rules have a majority for it. Stored ballots that took votes with the majority
+ *   `CONSENSUS` are counted by their original rule.
+ * - A roll call starts at a delegation that is drawn by lot. Absent ones keep their turn, because waiting would delay
+ *   everybody and removal would punish a short absence. Leaving does not end a turn, because it may be a lost
+ *   connection.
+ * - Stopping a countdown keeps final votes final. Otherwise the chair could see how the vote stands and then let it
+ *   change.
+ * - The outlook says only whether the result is certain, because a prediction that changes on a public screen causes an
+ *   incident. Votes that may change or are hidden count as unknown, and the quorum is measured only at the close.
+ * - Hashes bind a ballot to the exact text. Only people who may see the votes see the proof and its hash, because
+ *   others could try votes until it matches.
+ * - The language gate does not apply to amendments, which are proposed in the original language.
+ * - An annulment deletes nothing, and is refused if other work depends on the decision.
+ *
+ * A motion is a row of `ballot`, because tables of its own would double the modes, the proof, the recount and the
+ * annulment. It has one round, and `subjectHash` covers its kind and paragraphs. Amendments that would lapse with those
+ * are decided first, so an annulment has only to bring back the text.
  */
 export const ballotModule: DomainModule = {
   entities: [

@@ -58,7 +58,17 @@ import { RankingService } from "./ranking.service.js";
 import { ReportableRankingResolver } from "./reportable.fields.js";
 import { AgendaItemUnreadResolver, UnreadIdeasResolver } from "./unread-ideas.fields.js";
 
-/** With hidden names, only staff learn who posted an idea. Other regions learn only the report. No event has the words of an idea. */
+/**
+ * With hidden names, only staff learn who posted an idea. Other regions learn only the report. No event has the words
+ * of an idea.
+ *
+ * All changes of one breakout lock its row. People group the ideas, because similar words find few paraphrases and none
+ * across languages. The plenary reads copies that have no field back to the breakout, so no policy has to hide the
+ * ideas.
+ *
+ * A closed ranking is never reopened, because the difference between two results would show a late answer. The audit
+ * trail proves the delegation of an idea and the titles of a report, so both are corrected with new rows.
+ */
 export const breakoutModule: DomainModule = {
   entities: [
     Breakout,

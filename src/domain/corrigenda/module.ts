@@ -23,6 +23,9 @@ import { LateTranslation } from "./late-translation.entity.js";
  * goes back to a region.
  *
  * No erasure reaches a corrigendum, because an adopted text stays in the record.
+ *
+ * A checked language that a corrigendum outdates stays in print, with a warning: it may have been voted on, and the
+ * correction may concern only a spelling.
  */
 export const corrigendaModule: DomainModule = {
   entities: [CorrigendumProposal, CorrigendumOutcome, LateTranslation],

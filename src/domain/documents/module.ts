@@ -35,6 +35,11 @@ import {
 /**
  * A file is read through the GraphQL schema as the viewer, so it shows nothing that the API hides. An emblem is stored
  * only after it was decoded and written again.
+ *
+ * SQL for each file would repeat every policy. The types of the queries are not generated, so tests download every kind
+ * in every format. A process renders the files, because a thread in native code cannot be stopped, and its crash would
+ * end the server. Typst lays out Arabic without a browser; it receives texts as data, never as markup. The cache is
+ * keyed by the hash of the content, so it needs no invalidation and no access rules.
  */
 export const documentsModule: DomainModule = {
   entities: [SummaryNote, Emblem, FormerVenue],

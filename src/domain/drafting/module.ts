@@ -31,7 +31,21 @@ import { AgreedParagraphsResolver, ParagraphFocusResolver, RoundTableFocusResolv
 import { ParagraphsMutations } from "./paragraphs.mutations.js";
 import { endFocusAt, ParagraphsService } from "./paragraphs.service.js";
 
-/** An opposed amendment is never agreed. An agreement is a ballot like any other. A correction rewrites nothing. */
+/**
+ * An opposed amendment is never agreed. An agreement is a ballot like any other. A correction rewrites nothing.
+ *
+ * - As a ballot, an agreement needs no second kind of proof. It takes the exclusive lock of the round table and
+ *   positions the shared one, so no opposition slips past it.
+ * - A position and an agreed paragraph count only while the hash of their wording matches. So no change of a text has
+ *   to clear them, and an undo brings them back.
+ * - A corrected amendment is withdrawn and proposed anew in one transaction, because positions must not count for words
+ *   that nobody saw. Corrections therefore use up numbers and quotas.
+ * - An editorial correction is a new version, and so is its undoing. It is refused if it would end an amendment or make
+ *   a part of it, because that would be the delegation's change in the chair's name.
+ * - Rulings and revisions are possible again if all ballots were agreements that have been undone.
+ * - A drafting group works on a copy whose paragraphs keep their ids. Moving the text would separate its ballots from
+ *   their round table.
+ */
 export const draftingModule: DomainModule = {
   entities: [Agreement, AgreedParagraph, ParagraphFocus, DraftingGroup, EditorialCorrection],
   events: [paragraphsEvents, groupEvents, correctionEvents],

@@ -27,7 +27,19 @@ import { StarterService } from "./starter.service.js";
 const DELETE_EXPIRED =
   "DELETE FROM join_request WHERE id IN (SELECT id FROM join_request WHERE expires_at <= now() FOR UPDATE SKIP LOCKED)";
 
-/** The joining code only lets people ask. Only the secretariat admits them, and only it can give a request to an existing person. */
+/**
+ * The joining code only lets people ask. Only the secretariat admits them, and only it can give a request to an
+ * existing person.
+ *
+ * Everybody in the hall sees the code. If it gave access, or let people pick a name, anybody could vote for a country
+ * that is late. Six letters are too few for unlimited guesses, so these are limited for each address. The link adds ten
+ * letters and is always looked up, so a guesser cannot keep the hall from scanning.
+ *
+ * The secret of a request becomes the access code, so whatever ends or lists codes covers it. The device that starts a
+ * meeting has a secret too, because behind a proxy every request has the laptop's address. Requests have no events,
+ * because anybody could fill the audit trail with them. Somebody with the code can still fill the waiting list until
+ * the code is replaced.
+ */
 export const joiningModule: DomainModule = {
   entities: [Joining, JoinRequest, JoinAdmission],
   events: [joiningEvents],

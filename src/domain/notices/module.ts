@@ -15,6 +15,14 @@ import { NoticeService } from "./notice.service.js";
 /**
  * A notice is a row and nothing else: no event, and no entry in the audit trail. Each read checks what its reader may
  * see now.
+ *
+ * A notice about a bilateral request must leave no trace when the request is gone, and events would leave one. So a
+ * notice holds only ids, a read mark has no time, and each node polls for its subscribers. Notices therefore have no
+ * cursor, and arrive up to a second late. Backups keep deleted ones.
+ *
+ * Nothing locks a person: writers only insert, and skip locked rows when they delete. Those that replace the notices of
+ * many people hold the lock of the conference. A person keeps the last 50 of each kind, so mentions cannot displace an
+ * announcement.
  */
 export const noticesModule: DomainModule = {
   entities: [Notice, Announcement],

@@ -35,7 +35,14 @@ import { QuestionListService } from "./question-list.service.js";
 import * as presentationEvents from "./presentation.events.js";
 import { SlidesService } from "./slides.service.js";
 
-/** Nobody learns who asked a question without a name, or who answered what in a poll. */
+/**
+ * Nobody learns who asked a question without a name, or who answered what in a poll.
+ *
+ * A running total would reveal the newest answer, so results exist only after the close, which deletes the single
+ * answers. Only the number of answers decides whether results are withheld, because hiding those that look dangerous
+ * would itself reveal them. Live counts name no person. The database stores the author of an unnamed question, who may
+ * withdraw it.
+ */
 export const presentationsModule: DomainModule = {
   entities: [
     Presentation,

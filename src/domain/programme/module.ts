@@ -22,7 +22,16 @@ import { cancelSittingsOf, ProgrammeService } from "./programme.service.js";
 import * as programmeEvents from "./programme.events.js";
 import { Sitting } from "./sitting.entity.js";
 
-/** People learn nothing about the sittings of round tables that do not admit them. */
+/**
+ * People learn nothing about the sittings of round tables that do not admit them.
+ *
+ * A change therefore publishes one event without values at each round table concerned, and none for the conference.
+ * Only the secretariat sees the programme's version.
+ *
+ * Clashes are checked under the lock of the conference. An exclusion constraint would need `btree_gist`, which not
+ * every operator may install, and would name only one clash. A program that writes to `sitting` can therefore create
+ * clashes; a dry run finds them.
+ */
 export const programmeModule: DomainModule = {
   entities: [Sitting, CalendarFeed],
   events: [programmeEvents],

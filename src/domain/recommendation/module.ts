@@ -81,6 +81,17 @@ import { ReplacedTitle } from "./replaced-title.entity.js";
 
 /**
  * A paragraph keeps its id through all versions of a text. Only the server reads pasted texts and numbers paragraphs.
+ *
+ * A text is a flat list. A paragraph belongs to the nearest earlier one on a higher level, and its number is never
+ * stored. References are not renumbered automatically, because that would change a text that nobody has voted on.
+ *
+ * The text must not depend on the order in which amendments are adopted. So each paragraph has a permanent place, and
+ * an amendment stores the phrases that it changes. An adoption moves these, and never compares the texts again, which
+ * could match other occurrences of a word. Replacing whole paragraphs would let the last amendment undo the others, and
+ * merging free text could create words that nobody proposed. Each language merges its own phrases.
+ *
+ * Splitting a paragraph is a replacement that inserts a blank line, so it merges with changes to both halves. An
+ * adoption stores the rows that it overwrites, because no comparison could restore them for an annulment.
  */
 export const recommendationModule: DomainModule = {
   entities: [

@@ -13,7 +13,12 @@ import { strawPollById } from "./straw-poll.loaders.js";
 import { StrawPollMutations } from "./straw-poll.mutations.js";
 import { closeStrawPollOf, StrawPollService } from "./straw-poll.service.js";
 
-/** Answers are public in the round table and decide nothing. */
+/**
+ * Answers are public in the round table and decide nothing.
+ *
+ * Nobody is counted for words that they did not see. So a corrected open poll gets a new id, and answers that are on
+ * their way are refused. A closed one takes only another spelling, and keeps the words that the room saw.
+ */
 export const strawPollsModule: DomainModule = {
   entities: [StrawPoll, StrawPollAnswer],
   events: [strawPollEvents],

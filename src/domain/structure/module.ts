@@ -15,7 +15,16 @@ import * as structureEvents from "./structure.events.js";
 import { ConferenceStructureResolver, RegionStructureResolver } from "./structure.fields.js";
 import { StructureService } from "./structure.service.js";
 
-/** What was decided before a change keeps its voters, numbers and rules. What was never used is removed; the rest ends. */
+/**
+ * What was decided before a change keeps its voters, numbers and rules. What was never used is removed; the rest ends.
+ *
+ * A seat has a beginning and an end, and a delegation that returns gets a new one. Seats cannot change between the
+ * opening of a ballot and its declaration, so the time of the opening selects those of the recount.
+ *
+ * A change locks the structure, then all round tables, then the conference, also in a dry run. Locking only those
+ * concerned is not enough: a new country renumbers the others, which locks their rows against votes anywhere. The audit
+ * trail keeps hashes of the structure and no names, because names may have to be corrected.
+ */
 export const structureModule: DomainModule = {
   events: [structureEvents],
   hooks: { onConferenceChange: publishConferenceChange, onAppointment: notifySecondPeople },

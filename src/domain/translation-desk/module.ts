@@ -15,6 +15,14 @@ import { TextTranslationService } from "./text-translation.service.js";
 /**
  * A translator is not admitted to the round table, and reads at the desk only what all its member delegations read. No words go
  * to an engine before the secretariat has agreed, and no machine's words become part of a text.
+ *
+ * The queue is computed from what lacks a translation. Only the machine has stored jobs, which are derived from the
+ * event log, so no mutation or reader waits for the engine. After a crash, its requests are repeated when their two
+ * minutes are over.
+ *
+ * A machine's answer with other figures is dropped, because readers would see it at once. Engines differ in their
+ * fields, so one setting adjusts the request, and there is no adapter for each service. Consent names the engine's
+ * address, so it does not carry over to another one.
  */
 export const translationDeskModule: DomainModule = {
   entities: [

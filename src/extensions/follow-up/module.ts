@@ -16,7 +16,13 @@ import { FollowUpMutations } from "./follow-up.mutations.js";
 import { mayReadAction } from "./follow-up.policy.js";
 import { FollowUpService } from "./follow-up.service.js";
 
-/** Lists and numbers contain only actions that the viewer may read. */
+/**
+ * Lists and numbers contain only actions that the viewer may read.
+ *
+ * From common totals, a viewer could infer the status of a hidden action, and leaving out small groups would leave most
+ * conclusions without numbers. So one SQL condition, `mayRead`, applies to lists, `node` and totals. Actions and
+ * reports have no events and are not in the audit trail.
+ */
 export const followUpModule: DomainModule = {
   entities: [Action, AgendaConclusion, ProgressReport],
   nodes: { action: reachable(actionById, mayReadAction) },

@@ -17,6 +17,11 @@ import { ATTEMPT_SECONDS } from "./queue-state.js";
 /**
  * The links of a person belong to one row of `access_code`. The secretariat cannot see whether a person has used a link
  * or asked for a new one. A fault of the sending account pauses the queue, and gives up no mail.
+ *
+ * Mails are scanned, forwarded and kept, so they carry a link that works once, and no access code. Reminders go to
+ * everybody, because otherwise returned mails and the mail server's log would show who has answered a consultation. No
+ * form takes an address, because anybody could then send mails to participants, or test who takes part. Providers limit
+ * an account, so the pause and the rate are in one row, and only the node with its lease sends.
  */
 export const mailModule: DomainModule<ExtensionDependencies> = {
   entities: [Mail, MailLink, MailQueue],

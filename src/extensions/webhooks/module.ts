@@ -13,7 +13,15 @@ import { WebhookMutations } from "./webhook.mutations.js";
 import { WebhookService } from "./webhook.service.js";
 import * as webhookEvents from "./webhook.events.js";
 
-/** A committed event has one delivery per webhook. No result is sent before it is announced. */
+/**
+ * A committed event has one delivery per webhook. No result is sent before it is announced.
+ *
+ * Each webhook has a position in the event log, so a crash loses nothing and mutations do no work. Payloads have named
+ * fields, because whole events or a GraphQL document would reveal results early. A request has a lease, because a row
+ * lock would occupy a connection while the receiver is slow. Hosts are resolved with `dns.Resolver`, because the usual
+ * lookup shares its threads with new database connections. A failing webhook is not switched off, because the server
+ * could not tell anybody.
+ */
 export const webhooksModule: DomainModule<ExtensionDependencies> = {
   entities: [Webhook, WebhookDelivery],
   events: [webhookEvents],
