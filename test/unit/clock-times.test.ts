@@ -24,6 +24,7 @@ it.each([
   ["2027-03-27T22:59Z", "Europe/Paris", "2027-03-27"],
   ["2027-03-28T22:00Z", "Europe/Paris", "2027-03-29"],
   ["2027-03-28T15:00Z", "JST", "2027-03-29"],
+  ["2027-03-28T03:59Z", "SystemV/AST4", "2027-03-27"],
 ])("finds the day of %s in %s", (time, zone, day) => {
   expect(dayOf(new Date(time), zone)).toBe(day);
 });

@@ -29,8 +29,11 @@ function inZone(time: Date, timeZone: string): Temporal.ZonedDateTime {
 /** Creating a format takes far longer than a calculation. */
 const ianaNames = new Map<string, string>();
 
-/** A conference can have a zone such as "JST", which `Intl` knows and `Temporal` does not. */
+/** A stored conference can have a zone that only `Intl` knows, such as "JST". "SystemV/EST5" has no other name. */
 function ianaName(timeZone: string): string {
-  const resolve = (): string => new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+  const resolve = (): string =>
+    new Intl.DateTimeFormat("en", { timeZone })
+      .resolvedOptions()
+      .timeZone.replace(/^SystemV\/\D+(\d+).*/, "Etc/GMT+$1");
   return ianaNames.getOrInsertComputed(timeZone.toLowerCase(), resolve);
 }
