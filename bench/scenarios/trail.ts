@@ -1,9 +1,9 @@
 import pg from "pg";
 import { begin, verifyDatabase } from "../../src/verification/trail/audit.js";
-import { BallotOpeningService } from "../../src/domain/ballot/ballot-opening.service.js";
+import { BallotOpeningService } from "../../src/domain/ballot/opening/ballot-opening.service.js";
 import { VoteChoice } from "../../src/domain/ballot/ballot.enums.js";
-import { VotingService } from "../../src/domain/ballot/voting.service.js";
-import { BallotClosingService } from "../../src/domain/ballot/ballot-closing.service.js";
+import { VotingService } from "../../src/domain/ballot/votes/voting.service.js";
+import { BallotClosingService } from "../../src/domain/ballot/decisions/ballot-closing.service.js";
 import { trailTerms } from "../../src/server/trail-terms.js";
 import type { Viewer } from "../../src/domain/identity/viewer.policy.js";
 import { SealingService } from "../../src/domain/ballot/secret/sealing.service.js";

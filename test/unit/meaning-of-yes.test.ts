@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { meaningOfYes } from "../../src/domain/ballot/meaning-of-yes.rules.js";
+import { meaningOfYes } from "../../src/domain/ballot/opening/meaning-of-yes.rules.js";
 
 it.each([
   ["RECORDED", /^Yes sets the text aside/],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { callingOrder } from "../../src/domain/ballot/calling-order.rules.js";
+import { callingOrder } from "../../src/domain/ballot/opening/calling-order.rules.js";
 import { nextToCall } from "../../src/domain/ballot/procedure/roll-call-vote.rules.js";
 import fc from "../support/fast-check.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { isDefaultQuestion } from "../../clients/web/src/pages/facilitator/ballot/use-question.js";
-import { questionOnAmendment, questionOnText } from "../../src/domain/ballot/question.rules.js";
+import { questionOnAmendment, questionOnText } from "../../src/domain/ballot/opening/question.rules.js";
 
 describe("the default question of a ballot", () => {
   it("names the title in each language, also in English if the text is in another one", () => {

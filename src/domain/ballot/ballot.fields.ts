@@ -30,8 +30,8 @@ import { nameOf } from "./ballot-terms.js";
 import { allowsAnotherRound } from "./rounds.js";
 import { TallyObject, TurnoutObject } from "./ballot.types.js";
 import { BallotMode, BallotState, Outcome } from "./ballot.enums.js";
-import { Decision } from "./decision.entity.js";
-import { Vote } from "./vote.entity.js";
+import { Decision } from "./decisions/decision.entity.js";
+import { Vote } from "./votes/vote.entity.js";
 
 /** The result differs between delegations, so it must not be shared by several subscribers. */
 const ofOwnDelegation: Policy<Ballot> = {

@@ -6,8 +6,8 @@ import { admissionOf } from "../round-table/admission.policy.js";
 import { byDelegation } from "../conference/delegations/delegation.loaders.js";
 import { type BallotCounts, countBallots } from "./ballot-counts.js";
 import { Ballot } from "./ballot.entity.js";
-import { Decision } from "./decision.entity.js";
-import { Vote } from "./vote.entity.js";
+import { Decision } from "./decisions/decision.entity.js";
+import { Vote } from "./votes/vote.entity.js";
 
 export const ballotById = rowBy(Ballot, "id");
 

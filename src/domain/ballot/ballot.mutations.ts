@@ -9,8 +9,8 @@ import {
   QuorumNotMet,
   RoundTableNotOpen,
 } from "../round-table/round-table.errors.js";
-import type { BallotClosingService } from "./ballot-closing.service.js";
-import type { BallotOpeningService } from "./ballot-opening.service.js";
+import type { BallotClosingService } from "./decisions/ballot-closing.service.js";
+import type { BallotOpeningService } from "./opening/ballot-opening.service.js";
 import { Ballot } from "./ballot.entity.js";
 import * as errors from "./ballot.errors.js";
 import {
@@ -22,8 +22,8 @@ import {
   OpenBallotInput,
 } from "./ballot.inputs.js";
 import { withVote } from "./ballot.loaders.js";
-import type { VoteReceipt } from "./record-votes.js";
-import type { VotingService } from "./voting.service.js";
+import type { VoteReceipt } from "./votes/record-votes.js";
+import type { VotingService } from "./votes/voting.service.js";
 
 const OpenBallot = mutationResult(
   "openBallot",

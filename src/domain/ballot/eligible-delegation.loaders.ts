@@ -11,7 +11,7 @@ import type { Ballot } from "./ballot.entity.js";
 import type { Tally } from "./majority.rules.js";
 import { rollsOf } from "./proof.js";
 import type { RollLine } from "./proof.rules.js";
-import { BallotEligibility } from "./vote.entity.js";
+import { BallotEligibility } from "./votes/vote.entity.js";
 
 /** The eligible delegations of each ballot. The order does not reveal who voted first. */
 export const eligibleDelegationsOf = rowsBy(BallotEligibility, "ballotId", {

@@ -8,7 +8,7 @@ import { delegationById } from "../conference/delegations/delegation.loaders.js"
 import { Ballot } from "./ballot.entity.js";
 import { ballotById, voteByDelegation } from "./ballot.loaders.js";
 import { maySeeHasVoted, maySeeVotes, roleForVotesIn } from "./ballot.policy.js";
-import { type BallotEligibility, Vote } from "./vote.entity.js";
+import { type BallotEligibility, Vote } from "./votes/vote.entity.js";
 
 @ObjectType({ description: "A delegation that may vote in a ballot." })
 @guard(inherited)

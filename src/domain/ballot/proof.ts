@@ -6,7 +6,7 @@ import type { Ballot } from "./ballot.entity.js";
 import { BallotMode } from "./ballot.enums.js";
 import { nameOf } from "./ballot-terms.js";
 import { DecisionProofObject } from "./proof.types.js";
-import type { Decision } from "./decision.entity.js";
+import type { Decision } from "./decisions/decision.entity.js";
 import type { Tally } from "./majority.rules.js";
 import { describeQuorumRule, formulaOf } from "./proof-formulas.rules.js";
 import { hashOf, type RollLine } from "./proof.rules.js";

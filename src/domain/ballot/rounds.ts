@@ -2,7 +2,7 @@ import type { EntityManager } from "typeorm";
 import type { RoundsRule } from "../conference/rule-set.rules.js";
 import { Ballot } from "./ballot.entity.js";
 import { BallotMode, BallotState, Outcome } from "./ballot.enums.js";
-import { Decision } from "./decision.entity.js";
+import { Decision } from "./decisions/decision.entity.js";
 
 /** The last ballot that did not adopt a question, with its decision. */
 interface PreviousRound {

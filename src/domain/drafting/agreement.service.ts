@@ -4,7 +4,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { adoptByConsensus } from "../ballot/adopt-by-consensus.js";
+import { adoptByConsensus } from "../ballot/decisions/adopt-by-consensus.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { BallotState } from "../ballot/ballot.enums.js";
 import { withLockedBallotAsChair } from "../ballot/lock-ballot.js";

@@ -3,7 +3,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { BallotState } from "../ballot/ballot.enums.js";
-import { BallotEligibility } from "../ballot/vote.entity.js";
+import { BallotEligibility } from "../ballot/votes/vote.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
 import { sponsorsOf } from "../recommendation/sponsorship.service.js";

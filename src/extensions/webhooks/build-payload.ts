@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Payload } from "../../event-log/declared-event.js";
 import { Ballot } from "../../domain/ballot/ballot.entity.js";
-import { Decision } from "../../domain/ballot/decision.entity.js";
+import { Decision } from "../../domain/ballot/decisions/decision.entity.js";
 import { tallyOf } from "../../domain/ballot/proof.js";
 import { RoundTable } from "../../domain/round-table/round-table.entity.js";
 import { type Change, CHANGES } from "./changes.js";

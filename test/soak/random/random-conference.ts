@@ -3,9 +3,9 @@ import { DelegateService } from "../../../src/domain/accreditation/delegate.serv
 import { AmendmentService } from "../../../src/domain/recommendation/amendments/amendment.service.js";
 import { AmendmentProposalService } from "../../../src/domain/recommendation/amendments/amendment-proposal.service.js";
 import { AnnulmentService } from "../../../src/domain/ballot/procedure/annulment.service.js";
-import { BallotOpeningService } from "../../../src/domain/ballot/ballot-opening.service.js";
-import { VotingService } from "../../../src/domain/ballot/voting.service.js";
-import { BallotClosingService } from "../../../src/domain/ballot/ballot-closing.service.js";
+import { BallotOpeningService } from "../../../src/domain/ballot/opening/ballot-opening.service.js";
+import { VotingService } from "../../../src/domain/ballot/votes/voting.service.js";
+import { BallotClosingService } from "../../../src/domain/ballot/decisions/ballot-closing.service.js";
 import { ConsensusService } from "../../../src/domain/ballot/procedure/consensus.service.js";
 import { VoteIntentionService } from "../../../src/domain/ballot/procedure/vote-intention.service.js";
 import { ReadInVoteService } from "../../../src/domain/ballot/procedure/read-in-vote.service.js";

@@ -2,7 +2,7 @@ import type { Translations } from "../../../platform/graphql/locale.js";
 import { paragraphNumbers } from "../../recommendation/numbering.rules.js";
 import { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { parentIndexes, type Structured } from "../../recommendation/structure.rules.js";
-import type { Question } from "../question.rules.js";
+import type { Question } from "../opening/question.rules.js";
 
 type Language = "ar" | "en" | "es" | "fr";
 type Row = Structured & { readonly id: string; readonly text: string };

@@ -3,7 +3,7 @@ import { InvalidInput, InvalidState } from "../../../platform/graphql/domain-err
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { AgendaItemNotUnderDiscussion, QuorumNotMet, RoundTableNotOpen } from "../../round-table/round-table.errors.js";
-import type { BallotOpeningService } from "../ballot-opening.service.js";
+import type { BallotOpeningService } from "../opening/ballot-opening.service.js";
 import { BallotAlreadyOpen, ModeNotAvailable, RuleSetForbids } from "../ballot.errors.js";
 import { Motion } from "../motion.types.js";
 import { OpenMotionInput } from "./motion.inputs.js";

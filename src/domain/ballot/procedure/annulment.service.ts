@@ -15,7 +15,7 @@ import { BallotState } from "../ballot.enums.js";
 import { notifyAboutAnnulment } from "./notify-about-annulment.js";
 import { Annulment } from "./procedure.entity.js";
 import { type LockedBallot, withLockedBallotAsChair } from "../lock-ballot.js";
-import { reopenSubject } from "../ballot-subject.js";
+import { reopenSubject } from "../opening/ballot-subject.js";
 import { AnnulmentProposedEvent, AnnulmentWithdrawnEvent, BallotAnnulledEvent } from "./procedure.events.js";
 import { publishBallotEvent } from "../publish-ballot-event.js";
 import { RESULT_CONTENT } from "../ballot.audit.js";

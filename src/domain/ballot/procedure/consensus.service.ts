@@ -14,7 +14,7 @@ import type { Ballot } from "../ballot.entity.js";
 import { BallotMode } from "../ballot.enums.js";
 import { requireAcceptingVotes, requireBeforeClose, withLockedBallot } from "../lock-ballot.js";
 import { ConsensusObjection } from "./procedure.entity.js";
-import { closeBallot } from "../close-ballot.js";
+import { closeBallot } from "../decisions/close-ballot.js";
 import { ConsensusObjectedEvent } from "./procedure.events.js";
 import { otherDelegation, requireNamedVoter, requireVoterOf } from "./voter-checks.js";
 import { publishBallotEvent } from "../publish-ballot-event.js";

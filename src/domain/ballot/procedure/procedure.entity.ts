@@ -8,7 +8,7 @@ import { Delegate } from "../../conference/delegations/delegate.entity.js";
 import { Ballot } from "../ballot.entity.js";
 import { VoteChoice } from "../ballot.enums.js";
 import { AnnullingOffice } from "./procedure.enums.js";
-import { BallotEligibility } from "../vote.entity.js";
+import { BallotEligibility } from "../votes/vote.entity.js";
 
 const CHOICES = "choice IN ('FOR', 'AGAINST', 'ABSTAIN')";
 

@@ -14,7 +14,7 @@ import { Ballot } from "../ballot.entity.js";
 import { BallotMode } from "../ballot.enums.js";
 import { ballotById } from "../ballot.loaders.js";
 import { maySeeProposals, maySeeVotes, visibleTo } from "../ballot.policy.js";
-import { Decision } from "../decision.entity.js";
+import { Decision } from "../decisions/decision.entity.js";
 import type { BallotCall } from "./procedure.entity.js";
 import { Annulment, ConsensusObjection, ReadIn, VoteIntention } from "./procedure.entity.js";
 import { ConsensusReservation } from "./reservation.entity.js";

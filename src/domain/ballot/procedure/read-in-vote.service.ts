@@ -25,8 +25,8 @@ import {
   withLockedBallotAsChair,
 } from "../lock-ballot.js";
 import { countBallot } from "../ballot-counts.js";
-import { addToCounts, insertVotes, publishVote } from "../record-votes.js";
-import { Vote } from "../vote.entity.js";
+import { addToCounts, insertVotes, publishVote } from "../votes/record-votes.js";
+import { Vote } from "../votes/vote.entity.js";
 import { ReadInProposedEvent, ReadInRejectedEvent } from "./procedure.events.js";
 import type { ProposeReadInInput } from "./procedure.inputs.js";
 import { isEligible } from "./voter-checks.js";

@@ -14,7 +14,7 @@ import {
 import { RESERVATION_ROWS } from "../ballot.audit.js";
 import type { Ballot } from "../ballot.entity.js";
 import { BallotMode, BallotState, Outcome, VoteChoice } from "../ballot.enums.js";
-import { Decision } from "../decision.entity.js";
+import { Decision } from "../decisions/decision.entity.js";
 import type { LockedBallot } from "../lock-ballot.js";
 import { publishBallotEvent } from "../publish-ballot-event.js";
 import { VoteIntentionRecordedEvent } from "./procedure.events.js";

@@ -3,7 +3,7 @@ import { Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeor
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Delegate } from "../../conference/delegations/delegate.entity.js";
-import { BallotEligibility } from "../vote.entity.js";
+import { BallotEligibility } from "../votes/vote.entity.js";
 
 /** Append-only. Of the rows of a delegation, the one with the highest number counts. */
 @ObjectType({

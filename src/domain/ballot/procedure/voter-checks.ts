@@ -6,7 +6,7 @@ import { type Admission, maySpeakForDelegation } from "../../round-table/admissi
 import { type DelegateAtSeat, requireSpeakingDelegate } from "../../spoken-entries/speaking-delegate.js";
 import type { Ballot } from "../ballot.entity.js";
 import type { LockedBallot } from "../lock-ballot.js";
-import { requireMayVote } from "../voting-checks.js";
+import { requireMayVote } from "../votes/voting-checks.js";
 
 /** Returns the seat of a person who may vote for an eligible delegation. Throws `NotEntitled` for everyone else. */
 export async function requireVoterOf(

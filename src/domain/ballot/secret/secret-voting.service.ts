@@ -16,10 +16,10 @@ import {
   readVoterStatuses,
   type Voter,
   type VoterStatus,
-} from "../voter-status.js";
+} from "../eligibility/voter-status.js";
 import { countBallot } from "../ballot-counts.js";
 import { coarseTurnout } from "../turnout.rules.js";
-import { requireMayVote, requireMayVoteNow } from "../voting-checks.js";
+import { requireMayVote, requireMayVoteNow } from "../votes/voting-checks.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { TurnoutChangedEvent } from "./secret.events.js";
 import type { CastSecretVoteInput } from "./secret.inputs.js";

@@ -33,7 +33,7 @@ import { bodyName, delegationName, type TimedSentence } from "./sentence-parts.j
 import { sponsorSentences } from "./sponsor-sentences.js";
 import { speechesOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
-import { meaningOfYes } from "../../ballot/meaning-of-yes.rules.js";
+import { meaningOfYes } from "../../ballot/opening/meaning-of-yes.rules.js";
 import { resultOf } from "../../ballot/motion.rules.js";
 import { Motion } from "../../ballot/motion.types.js";
 import { consensusRemarks, enteredAnswers, enteredVotes, speechSentence } from "./spoken-sentences.js";

@@ -3,7 +3,7 @@ import { anyOf, queryPrepared } from "../../../platform/database/prepared-statem
 import { groupByKey } from "../../../platform/graphql/context.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { rowsBy } from "../../../platform/graphql/row-loaders.js";
-import { Vote } from "../../ballot/vote.entity.js";
+import { Vote } from "../../ballot/votes/vote.entity.js";
 import { byDelegation } from "../../conference/delegations/delegation.loaders.js";
 import { Sponsorship } from "../../recommendation/sponsorship.entity.js";
 import { Appointment } from "../../round-table/appointment.entity.js";

@@ -1,4 +1,4 @@
-import type { Translations } from "../../platform/graphql/locale.js";
+import type { Translations } from "../../../platform/graphql/locale.js";
 
 /** The question of a ballot, with its translations. Only `question` is part of the proof. */
 export interface Question {

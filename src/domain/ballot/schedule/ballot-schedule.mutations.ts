@@ -1,11 +1,11 @@
 import { Resolver } from "type-graphql";
-import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
-import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
-import type { BallotClosingService } from "./ballot-closing.service.js";
+import { InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
+import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
+import type { BallotClosingService } from "../decisions/ballot-closing.service.js";
 import { ExtendBallotInput, LockBallotInput, StopCountdownInput } from "./ballot-schedule.inputs.js";
-import { Ballot } from "./ballot.entity.js";
-import { BallotClosed } from "./ballot.errors.js";
+import { Ballot } from "../ballot.entity.js";
+import { BallotClosed } from "../ballot.errors.js";
 
 const LockBallot = mutationResult(
   "lockBallot",

@@ -1,36 +1,36 @@
 import { createHash } from "node:crypto";
 import type { EntityManager } from "typeorm";
-import type { Transaction } from "../../event-log/transactions.js";
-import type { Locale } from "../../platform/graphql/locale.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { canonicalJson } from "../../platform/kernel/json.js";
-import { refuse } from "../../platform/kernel/refusal.js";
-import { unsettledAmendments } from "../recommendation/amendments/settle-amendments.js";
-import { Amendment } from "../recommendation/amendments/amendment.entity.js";
-import { amendmentSymbol } from "../recommendation/amendments/amendment.rules.js";
-import { changesOf, wordingOf } from "../recommendation/amendments/change.rules.js";
-import * as vote from "../recommendation/amendments/amendment-vote.js";
-import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
-import { textsHash } from "../recommendation/paragraphs.rules.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import type { Locale } from "../../../platform/graphql/locale.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import { canonicalJson } from "../../../platform/kernel/json.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
+import { unsettledAmendments } from "../../recommendation/amendments/settle-amendments.js";
+import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
+import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules.js";
+import { changesOf, wordingOf } from "../../recommendation/amendments/change.rules.js";
+import * as vote from "../../recommendation/amendments/amendment-vote.js";
+import { Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
+import { textsHash } from "../../recommendation/paragraphs.rules.js";
 import {
   Conformity,
   RecommendationText,
   RecommendationVersion,
-} from "../recommendation/recommendation-version.entity.js";
-import { requireSponsors } from "../recommendation/sponsorship.service.js";
-import { refuseState } from "../refusals.js";
-import { returnToAgenda } from "../round-table/agenda.service.js";
-import { requireNotOver } from "../round-table/access.js";
-import type { RoundTable } from "../round-table/round-table.entity.js";
-import type { Ballot } from "./ballot.entity.js";
-import { LanguageGateClosed } from "./ballot.errors.js";
-import { BallotMode, Outcome } from "./ballot.enums.js";
-import { Decision } from "./decision.entity.js";
+} from "../../recommendation/recommendation-version.entity.js";
+import { requireSponsors } from "../../recommendation/sponsorship.service.js";
+import { refuseState } from "../../refusals.js";
+import { returnToAgenda } from "../../round-table/agenda.service.js";
+import { requireNotOver } from "../../round-table/access.js";
+import type { RoundTable } from "../../round-table/round-table.entity.js";
+import type { Ballot } from "../ballot.entity.js";
+import { LanguageGateClosed } from "../ballot.errors.js";
+import { BallotMode, Outcome } from "../ballot.enums.js";
+import { Decision } from "../decisions/decision.entity.js";
 import { type Question, questionOnAmendment, questionOnText } from "./question.rules.js";
-import { reopenMotion, settleMotion } from "./settle-motion.js";
+import { reopenMotion, settleMotion } from "../motions/settle-motion.js";
 import { hasOperativeParagraph } from "./operative.rules.js";
-import { readCurrentText } from "../recommendation/text-versions.js";
-import { changeState } from "../recommendation/change-state.js";
+import { readCurrentText } from "../../recommendation/text-versions.js";
+import { changeState } from "../../recommendation/change-state.js";
 
 /** What a ballot is about: the text or amendment as it was at the opening, with its hashes and the default question. */
 export interface BallotSubject extends Question {

@@ -1,8 +1,8 @@
 import type { EntityManager } from "typeorm";
-import { ENTITLED_DELEGATION } from "../conference/delegations/delegation.policy.js";
-import { refuseState } from "../refusals.js";
-import { PRESENT_SEAT } from "../round-table/quorum-status.js";
-import type { RoundTable } from "../round-table/round-table.entity.js";
+import { ENTITLED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
+import { refuseState } from "../../refusals.js";
+import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
+import type { RoundTable } from "../../round-table/round-table.entity.js";
 
 export interface SeatedMember {
   readonly id: string;

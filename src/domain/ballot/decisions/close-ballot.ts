@@ -1,22 +1,22 @@
 import type { EntityManager } from "typeorm";
-import type { Transaction } from "../../event-log/transactions.js";
-import { RuleSet } from "../conference/rule-set.entity.js";
-import { majorityNamed, type MajorityRule, type Rules } from "../conference/rule-set.rules.js";
-import { PRESENT_SEAT } from "../round-table/quorum-status.js";
-import type { Ballot } from "./ballot.entity.js";
-import { BallotClosedEvent } from "./ballot.events.js";
-import { isLive } from "./ballot.policy.js";
-import { BallotMode } from "./ballot.enums.js";
-import { nameOf } from "./ballot-terms.js";
-import { countBallot, OF_QUORUM_BASE, TOOK_PART } from "./ballot-counts.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { RuleSet } from "../../conference/rule-set.entity.js";
+import { majorityNamed, type MajorityRule, type Rules } from "../../conference/rule-set.rules.js";
+import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
+import type { Ballot } from "../ballot.entity.js";
+import { BallotClosedEvent } from "../ballot.events.js";
+import { isLive } from "../ballot.policy.js";
+import { BallotMode } from "../ballot.enums.js";
+import { nameOf } from "../ballot-terms.js";
+import { countBallot, OF_QUORUM_BASE, TOOK_PART } from "../ballot-counts.js";
 import { decide, type DecisionInput, type Verdict, withoutCounts } from "./decision.rules.js";
 import { Decision } from "./decision.entity.js";
-import { proofOf, rollOf } from "./proof.js";
-import { hashOf } from "./proof.rules.js";
-import { DECISION_ROWS, auditEnd } from "./ballot.audit.js";
-import type { SealingService, SecretCount } from "./secret/sealing.service.js";
-import { settleSubject } from "./ballot-subject.js";
-import { publishBallotEvent } from "./publish-ballot-event.js";
+import { proofOf, rollOf } from "../proof.js";
+import { hashOf } from "../proof.rules.js";
+import { DECISION_ROWS, auditEnd } from "../ballot.audit.js";
+import type { SealingService, SecretCount } from "../secret/sealing.service.js";
+import { settleSubject } from "../opening/ballot-subject.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
 
 /**
  * Closes a locked ballot, counts it, and writes the decision with its proof.

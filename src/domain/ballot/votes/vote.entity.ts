@@ -1,13 +1,13 @@
 import { Field, ID, ObjectType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
-import { guard, inherited } from "../../platform/graphql/policy.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { derivedId } from "../../platform/kernel/ids.js";
-import { Delegate } from "../conference/delegations/delegate.entity.js";
-import { Delegation } from "../conference/delegations/delegation.entity.js";
-import { Participation } from "../conference/participation.entity.js";
-import { Ballot } from "./ballot.entity.js";
-import { VoteChoice, VoteSource } from "./ballot.enums.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { derivedId } from "../../../platform/kernel/ids.js";
+import { Delegate } from "../../conference/delegations/delegate.entity.js";
+import { Delegation } from "../../conference/delegations/delegation.entity.js";
+import { Participation } from "../../conference/participation.entity.js";
+import { Ballot } from "../ballot.entity.js";
+import { VoteChoice, VoteSource } from "../ballot.enums.js";
 
 /** A delegation that may vote on a ballot. The list is frozen at the opening; only late admissions add rows. */
 @Entity("ballot_eligibility")

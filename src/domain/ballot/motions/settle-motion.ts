@@ -1,29 +1,29 @@
 import type { EntityManager } from "typeorm";
-import type { Transaction } from "../../event-log/transactions.js";
-import { adaptAmendmentsToRevision } from "../recommendation/amendments/settle-amendments.js";
-import type { Paragraph } from "../recommendation/paragraphs.rules.js";
-import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
-import { RecommendationRevisedEvent } from "../recommendation/recommendation.events.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { adaptAmendmentsToRevision } from "../../recommendation/amendments/settle-amendments.js";
+import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
+import { Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
+import { RecommendationRevisedEvent } from "../../recommendation/recommendation.events.js";
 import {
   type CurrentText,
   type MergedTranslation,
   readCurrentText,
   replaceText,
   type TextChange,
-} from "../recommendation/text-versions.js";
-import { refuseState } from "../refusals.js";
-import { returnToAgenda } from "../round-table/agenda.service.js";
-import type { Ballot } from "./ballot.entity.js";
-import type { Outcome } from "./ballot.enums.js";
-import { isLive } from "./ballot.policy.js";
-import { Decision } from "./decision.entity.js";
-import { hasOperativeParagraph } from "./operative.rules.js";
-import { MotionResult } from "./motions/motion.enums.js";
-import { RecommendationStateChangedEvent } from "./motion.events.js";
-import { divide, resultOf } from "./motion.rules.js";
-import { lapseProposals } from "../recommendation/end-proposals.js";
-import { changeState } from "../recommendation/change-state.js";
-import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
+} from "../../recommendation/text-versions.js";
+import { refuseState } from "../../refusals.js";
+import { returnToAgenda } from "../../round-table/agenda.service.js";
+import type { Ballot } from "../ballot.entity.js";
+import type { Outcome } from "../ballot.enums.js";
+import { isLive } from "../ballot.policy.js";
+import { Decision } from "../decisions/decision.entity.js";
+import { hasOperativeParagraph } from "../opening/operative.rules.js";
+import { MotionResult } from "./motion.enums.js";
+import { RecommendationStateChangedEvent } from "../motion.events.js";
+import { divide, resultOf } from "../motion.rules.js";
+import { lapseProposals } from "../../recommendation/end-proposals.js";
+import { changeState } from "../../recommendation/change-state.js";
+import { ProposalLapseCause } from "../../recommendation/proposals/proposal.enums.js";
 
 const { DEFERRED, NOT_ADOPTED, UNDER_CONSIDERATION } = RecommendationState;
 

@@ -1,13 +1,13 @@
-import { refuse } from "../../platform/kernel/refusal.js";
-import type { Rules } from "../conference/rule-set.rules.js";
-import { refuseViewer } from "../refusals.js";
-import { requireOpenState } from "../round-table/access.js";
-import { NotPresent } from "../round-table/round-table.errors.js";
-import type { Ballot } from "./ballot.entity.js";
-import { mayCast } from "./ballot.policy.js";
-import { BallotClosed, NotCalled, VotesNotTaken } from "./ballot.errors.js";
-import { BallotMode } from "./ballot.enums.js";
-import type { VoterStatus } from "./voter-status.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
+import type { Rules } from "../../conference/rule-set.rules.js";
+import { refuseViewer } from "../../refusals.js";
+import { requireOpenState } from "../../round-table/access.js";
+import { NotPresent } from "../../round-table/round-table.errors.js";
+import type { Ballot } from "../ballot.entity.js";
+import { mayCast } from "../ballot.policy.js";
+import { BallotClosed, NotCalled, VotesNotTaken } from "../ballot.errors.js";
+import { BallotMode } from "../ballot.enums.js";
+import type { VoterStatus } from "../eligibility/voter-status.js";
 
 /** Throws `NotEntitled` unless the person may vote for a delegation at this round table. */
 export function requireMayVote({ admission }: Pick<VoterStatus, "admission">, rules: Pick<Rules, "mayCast">): void {

@@ -1,5 +1,5 @@
-import { ParagraphKind, ParagraphLevel } from "../recommendation/paragraph.enums.js";
-import type { Structured } from "../recommendation/structure.rules.js";
+import { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import type { Structured } from "../../recommendation/structure.rules.js";
 
 /** Returns whether a text says anything that can be adopted. Headings and annexes do not count. */
 export function hasOperativeParagraph(paragraphs: readonly Structured[]): boolean {

@@ -1,18 +1,18 @@
-import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId, requireText } from "../../platform/graphql/input.js";
-import { requireTranslations } from "../../platform/graphql/translations.js";
-import { uuidv7 } from "../../platform/kernel/ids.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { requireSeenVersion } from "../recommendation/require-seen-version.js";
-import { refuseInput } from "../refusals.js";
-import { lockRow, requireChair, requireOpen } from "../round-table/access.js";
-import type { OpenBallotInput } from "./ballot.inputs.js";
-import { Motion } from "./motion.types.js";
-import type { SealingService } from "./secret/sealing.service.js";
+import type { Transaction, Transactions } from "../../../event-log/transactions.js";
+import { requireId, requireText } from "../../../platform/graphql/input.js";
+import { requireTranslations } from "../../../platform/graphql/translations.js";
+import { uuidv7 } from "../../../platform/kernel/ids.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import { Recommendation } from "../../recommendation/recommendation.entity.js";
+import { requireSeenVersion } from "../../recommendation/require-seen-version.js";
+import { refuseInput } from "../../refusals.js";
+import { lockRow, requireChair, requireOpen } from "../../round-table/access.js";
+import type { OpenBallotInput } from "../ballot.inputs.js";
+import { Motion } from "../motion.types.js";
+import type { SealingService } from "../secret/sealing.service.js";
 import type { Question } from "./question.rules.js";
-import type { OpenMotionInput } from "./motions/motion.inputs.js";
-import { motionAsSubject, type MotionRequest, requireMotion } from "./motions/motion-subject.js";
+import type { OpenMotionInput } from "../motions/motion.inputs.js";
+import { motionAsSubject, type MotionRequest, requireMotion } from "../motions/motion-subject.js";
 import { createBallot, type OpenedBallot } from "./create-ballot.js";
 
 /** Opens ballots on texts, amendments and motions. */

@@ -1,6 +1,6 @@
-import type { Locale } from "../../platform/graphql/locale.js";
-import type { Ballot } from "./ballot.entity.js";
-import { BallotMode } from "./ballot.enums.js";
+import type { Locale } from "../../../platform/graphql/locale.js";
+import type { Ballot } from "../ballot.entity.js";
+import { BallotMode } from "../ballot.enums.js";
 
 type Asked = Pick<Ballot, "question" | "amendmentId" | "motionKind" | "mode">;
 

@@ -1,32 +1,32 @@
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
-import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireText } from "../../platform/graphql/input.js";
-import { RuleSet } from "../conference/rule-set.entity.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseInput, refuseState } from "../refusals.js";
-import type { ExtendBallotInput } from "./ballot-schedule.inputs.js";
-import type { Ballot } from "./ballot.entity.js";
+import { queryPrepared } from "../../../platform/database/prepared-statements.js";
+import type { Transaction, Transactions } from "../../../event-log/transactions.js";
+import { requireText } from "../../../platform/graphql/input.js";
+import { RuleSet } from "../../conference/rule-set.entity.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseInput, refuseState } from "../../refusals.js";
+import type { ExtendBallotInput } from "../schedule/ballot-schedule.inputs.js";
+import type { Ballot } from "../ballot.entity.js";
 import {
   BallotCancelledEvent,
   BallotExtendedEvent,
   BallotLockingEvent,
   CountdownStoppedEvent,
-} from "./ballot.events.js";
-import { BallotMode, BallotState } from "./ballot.enums.js";
+} from "../ballot.events.js";
+import { BallotMode, BallotState } from "../ballot.enums.js";
 import {
   isPastClose,
   lockBallot,
   requireAcceptingVotes,
   requireBeforeClose,
   withLockedBallotAsChair,
-} from "./lock-ballot.js";
+} from "../lock-ballot.js";
 import { closeBallot } from "./close-ballot.js";
 import { Decision } from "./decision.entity.js";
 import { declareDecision } from "./declare-decision.js";
-import type { SealingService } from "./secret/sealing.service.js";
-import { isSettled, releaseSubject } from "./ballot-subject.js";
-import { publishBallotEvent } from "./publish-ballot-event.js";
-import { auditEnd } from "./ballot.audit.js";
+import type { SealingService } from "../secret/sealing.service.js";
+import { isSettled, releaseSubject } from "../opening/ballot-subject.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
+import { auditEnd } from "../ballot.audit.js";
 
 /** Allowed length of a countdown. */
 const COUNTDOWN_SECONDS = { minimum: 3, maximum: 600 };

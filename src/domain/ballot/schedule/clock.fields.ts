@@ -1,8 +1,8 @@
 import { Ctx, Query, Resolver } from "type-graphql";
-import type { Reader } from "../../platform/database/database.js";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
-import type { Context } from "../../platform/graphql/context.js";
-import { guard, signedIn } from "../../platform/graphql/policy.js";
+import type { Reader } from "../../../platform/database/database.js";
+import { queryPrepared } from "../../../platform/database/prepared-statements.js";
+import type { Context } from "../../../platform/graphql/context.js";
+import { guard, signedIn } from "../../../platform/graphql/policy.js";
 
 @Resolver()
 export class ClockResolver {

@@ -1,14 +1,14 @@
 import { Arg, Ctx, FieldResolver, ID, Query, Resolver, Root } from "type-graphql";
-import type { Reader } from "../../platform/database/database.js";
-import { unmergedBatches } from "../../platform/database/merged-reads.js";
-import type { Context } from "../../platform/graphql/context.js";
-import { guard, signedIn } from "../../platform/graphql/policy.js";
-import { isUuid } from "../../platform/kernel/ids.js";
-import * as independent from "../../verification/recount/recount.js";
-import { participationIn } from "../conference/conference.loaders.js";
-import { mayManage } from "../conference/conference.policy.js";
-import { Ballot } from "./ballot.entity.js";
-import { ballotById } from "./ballot.loaders.js";
+import type { Reader } from "../../../platform/database/database.js";
+import { unmergedBatches } from "../../../platform/database/merged-reads.js";
+import type { Context } from "../../../platform/graphql/context.js";
+import { guard, signedIn } from "../../../platform/graphql/policy.js";
+import { isUuid } from "../../../platform/kernel/ids.js";
+import * as independent from "../../../verification/recount/recount.js";
+import { participationIn } from "../../conference/conference.loaders.js";
+import { mayManage } from "../../conference/conference.policy.js";
+import { Ballot } from "../ballot.entity.js";
+import { ballotById } from "../ballot.loaders.js";
 import { Decision } from "./decision.entity.js";
 import { BallotRecount, Recount } from "./recount.types.js";
 

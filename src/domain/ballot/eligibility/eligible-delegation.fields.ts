@@ -1,12 +1,12 @@
 import { Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
-import type { Context } from "../../platform/graphql/context.js";
-import { guard } from "../../platform/graphql/policy.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { canonicalJson } from "../../platform/kernel/json.js";
-import { majorityNamed, readRules } from "../conference/rule-set.rules.js";
-import { viewerRoleIn } from "../round-table/admission.policy.js";
-import { Ballot } from "./ballot.entity.js";
-import { nameOf } from "./ballot-terms.js";
+import type { Context } from "../../../platform/graphql/context.js";
+import { guard } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { canonicalJson } from "../../../platform/kernel/json.js";
+import { majorityNamed, readRules } from "../../conference/rule-set.rules.js";
+import { viewerRoleIn } from "../../round-table/admission.policy.js";
+import { Ballot } from "../ballot.entity.js";
+import { nameOf } from "../ballot-terms.js";
 import {
   areVotesChangeable,
   maySeeHasVoted,
@@ -14,12 +14,12 @@ import {
   maySeeTally,
   roleForVotesIn,
   visibleTo,
-} from "./ballot.policy.js";
-import { BallotMode, BallotState, Outlook } from "./ballot.enums.js";
-import { Decision } from "./decision.entity.js";
-import { outlookOf } from "./outlook.rules.js";
-import * as load from "./eligible-delegation.loaders.js";
-import { EligibleDelegation } from "./eligible-delegation.types.js";
+} from "../ballot.policy.js";
+import { BallotMode, BallotState, Outlook } from "../ballot.enums.js";
+import { Decision } from "../decisions/decision.entity.js";
+import { outlookOf } from "../votes/outlook.rules.js";
+import * as load from "../eligible-delegation.loaders.js";
+import { EligibleDelegation } from "../eligible-delegation.types.js";
 
 @Resolver(() => Ballot)
 export class EligibleDelegationsResolver {

@@ -1,6 +1,6 @@
 import { Field, Int, ObjectType, registerEnumType } from "type-graphql";
-import { guard, inherited } from "../../platform/graphql/policy.js";
-import { CHECKS } from "../../verification/recount/findings.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { CHECKS } from "../../../verification/recount/findings.js";
 
 /** An enum with the names of all checks. */
 export const RecountCheck = Object.fromEntries(Object.keys(CHECKS).map((name) => [name, name]));

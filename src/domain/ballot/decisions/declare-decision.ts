@@ -1,11 +1,11 @@
-import type { Transaction } from "../../event-log/transactions.js";
-import { settleSubject } from "./ballot-subject.js";
-import type { Ballot } from "./ballot.entity.js";
-import { DecisionDeclaredEvent } from "./ballot.events.js";
-import { isLive } from "./ballot.policy.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { settleSubject } from "../opening/ballot-subject.js";
+import type { Ballot } from "../ballot.entity.js";
+import { DecisionDeclaredEvent } from "../ballot.events.js";
+import { isLive } from "../ballot.policy.js";
 import { Decision } from "./decision.entity.js";
-import { publishBallotEvent } from "./publish-ballot-event.js";
-import { RESULT_CONTENT } from "./ballot.audit.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
+import { RESULT_CONTENT } from "../ballot.audit.js";
 
 /** Declares the decision of a locked, closed ballot, and applies it unless its close has done that. */
 export async function declareDecision(tx: Transaction, ballot: Ballot): Promise<void> {

@@ -1,6 +1,6 @@
-import type { MajorityRule } from "../conference/rule-set.rules.js";
-import { Outlook } from "./ballot.enums.js";
-import { isAdopted, type Tally } from "./majority.rules.js";
+import type { MajorityRule } from "../../conference/rule-set.rules.js";
+import { Outlook } from "../ballot.enums.js";
+import { isAdopted, type Tally } from "../majority.rules.js";
 
 /** What a viewer may know about an open ballot. */
 export interface VisibleBallot {

@@ -1,11 +1,11 @@
-import type { Transaction } from "../../event-log/transactions.js";
-import { refuse } from "../../platform/kernel/refusal.js";
-import type { Recommendation } from "../recommendation/recommendation.entity.js";
-import type { RoundTableAccess } from "../round-table/access.js";
-import { QuorumNotMet } from "../round-table/round-table.errors.js";
-import { BallotMode, Outcome } from "./ballot.enums.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
+import type { Recommendation } from "../../recommendation/recommendation.entity.js";
+import type { RoundTableAccess } from "../../round-table/access.js";
+import { QuorumNotMet } from "../../round-table/round-table.errors.js";
+import { BallotMode, Outcome } from "../ballot.enums.js";
 import { closeBallot } from "./close-ballot.js";
-import { createBallot } from "./create-ballot.js";
+import { createBallot } from "../opening/create-ballot.js";
 import { Decision } from "./decision.entity.js";
 import { declareDecision } from "./declare-decision.js";
 

@@ -1,7 +1,7 @@
-import { hasQuorum, requiredPresence } from "../conference/quorum.rules.js";
-import type { MajorityRule, QuorumRule } from "../conference/rule-set.rules.js";
-import { Outcome } from "./ballot.enums.js";
-import { baseOf, describeMajority, type Tally, type VoteCounts, votesNeeded } from "./majority.rules.js";
+import { hasQuorum, requiredPresence } from "../../conference/quorum.rules.js";
+import type { MajorityRule, QuorumRule } from "../../conference/rule-set.rules.js";
+import { Outcome } from "../ballot.enums.js";
+import { baseOf, describeMajority, type Tally, type VoteCounts, votesNeeded } from "../majority.rules.js";
 
 /** All values that a decision is based on. */
 export interface DecisionInput {

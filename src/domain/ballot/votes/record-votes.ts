@@ -1,13 +1,13 @@
 import type { EntityManager } from "typeorm";
-import { TIMESTAMP_FORMAT } from "../../event-log/audit-rows.js";
-import type { Transaction } from "../../event-log/transactions.js";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import type { Outcome } from "../../platform/kernel/batch-queue.js";
-import { Refusal } from "../../platform/kernel/refusal.js";
-import type { Ballot } from "./ballot.entity.js";
-import { type BallotMode, type VoteChoice, VoteSource } from "./ballot.enums.js";
-import { VoteCastEvent, VoteChangedEvent } from "./ballot.events.js";
+import { TIMESTAMP_FORMAT } from "../../../event-log/audit-rows.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { queryPrepared } from "../../../platform/database/prepared-statements.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import type { Outcome } from "../../../platform/kernel/batch-queue.js";
+import { Refusal } from "../../../platform/kernel/refusal.js";
+import type { Ballot } from "../ballot.entity.js";
+import { type BallotMode, type VoteChoice, VoteSource } from "../ballot.enums.js";
+import { VoteCastEvent, VoteChangedEvent } from "../ballot.events.js";
 import {
   type BallotForVoting,
   type DatedChoice,
@@ -15,12 +15,12 @@ import {
   readVoterStatuses,
   type Voter,
   type VoterStatus,
-} from "./voter-status.js";
-import { type BallotCounts, countBallot } from "./ballot-counts.js";
-import type { AfterVote } from "./ballot.loaders.js";
+} from "../eligibility/voter-status.js";
+import { type BallotCounts, countBallot } from "../ballot-counts.js";
+import type { AfterVote } from "../ballot.loaders.js";
 import { Vote } from "./vote.entity.js";
-import { voteAuditRow, type VoteNumber } from "./ballot.audit.js";
-import { publishBallotEvent } from "./publish-ballot-event.js";
+import { voteAuditRow, type VoteNumber } from "../ballot.audit.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
 
 /** The result of a recorded vote. */
 export interface VoteReceipt {

@@ -1,14 +1,14 @@
 import { Arg, Ctx, FieldResolver, Resolver, Root } from "type-graphql";
-import type { Context } from "../../platform/graphql/context.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { Amendment } from "../recommendation/amendments/amendment.entity.js";
-import { Recommendation } from "../recommendation/recommendation.entity.js";
+import type { Context } from "../../../platform/graphql/context.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
+import { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { isSettled } from "./ballot-subject.js";
-import { Ballot } from "./ballot.entity.js";
-import { BallotState } from "./ballot.enums.js";
-import { allBallotsOf, ballotsOf, decisionOf } from "./ballot.loaders.js";
-import { maySeeDecision, roleForVotesIn } from "./ballot.policy.js";
-import { Decision } from "./decision.entity.js";
+import { Ballot } from "../ballot.entity.js";
+import { BallotState } from "../ballot.enums.js";
+import { allBallotsOf, ballotsOf, decisionOf } from "../ballot.loaders.js";
+import { maySeeDecision, roleForVotesIn } from "../ballot.policy.js";
+import { Decision } from "../decisions/decision.entity.js";
 
 @Resolver(() => Recommendation)
 export class RecommendationBallotsResolver {

@@ -1,10 +1,10 @@
 import { Field, Int, ObjectType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, PrimaryColumn } from "typeorm";
-import { guard, inherited } from "../../platform/graphql/policy.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { Ballot } from "./ballot.entity.js";
-import type { Outcome } from "./ballot.enums.js";
-import { Majority } from "./ballot.enums.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { Ballot } from "../ballot.entity.js";
+import type { Outcome } from "../ballot.enums.js";
+import { Majority } from "../ballot.enums.js";
 
 @ObjectType({
   description: "The decision of a ballot, with all numbers that led to it. It is written once, when the ballot closes.",

@@ -1,9 +1,9 @@
 import { randomInt } from "node:crypto";
 import type { EntityManager } from "typeorm";
-import { refuseInput } from "../refusals.js";
-import type { Ballot } from "./ballot.entity.js";
-import { BallotMode } from "./ballot.enums.js";
-import { callingOrder } from "./calling-order.rules.js";
+import { refuseInput } from "../../refusals.js";
+import type { Ballot } from "../ballot.entity.js";
+import { BallotMode } from "../ballot.enums.js";
+import { callingOrder } from "../opening/calling-order.rules.js";
 import type { SeatedMember } from "./entitled-delegations.js";
 
 /**
