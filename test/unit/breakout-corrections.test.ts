@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { followingTitles } from "../../src/domain/breakout/row-titles.js";
+import { followingTitles } from "../../src/domain/breakout/priority-table/row-titles.js";
 import { isRespelling } from "../../src/domain/straw-polls/spelling.rules.js";
 
 describe("the correction of a closed straw poll", () => {

@@ -1,7 +1,7 @@
 import { expect, it } from "@jest/globals";
-import { findEqualRows } from "../../src/domain/breakout/equal-titles.rules.js";
-import type { ReportedTopic } from "../../src/domain/breakout/priority-report.entity.js";
-import type { PriorityRow } from "../../src/domain/breakout/priority-table.types.js";
+import { findEqualRows } from "../../src/domain/breakout/priority-table/equal-titles.rules.js";
+import type { ReportedTopic } from "../../src/domain/breakout/reports/priority-report.entity.js";
+import type { PriorityRow } from "../../src/domain/breakout/priority-table/priority-table.types.js";
 
 /** The row of one topic in a table of three regions. Its id is its title and its column. */
 function row(title: string, column: number, titleTranslations = {}): PriorityRow {

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { mostSupported } from "../../src/domain/breakout/most-supported.rules.js";
+import { mostSupported } from "../../src/domain/breakout/reports/most-supported.rules.js";
 
 /** "1a3": the first idea, of the delegation a, with a support of 3. */
 function choose(ideas: string, count: number, hidesNames = false): string {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { ideasToRank } from "../../clients/web/src/features/breakout/ideas-to-rank.js";
 import { orderBySimilarity } from "../../clients/web/src/parts/similarity.js";
-import { mostSupported } from "../../src/domain/breakout/most-supported.rules.js";
+import { mostSupported } from "../../src/domain/breakout/reports/most-supported.rules.js";
 import fc from "../support/fast-check.js";
 
 it("foresees which ideas the server makes topics of", async () => {

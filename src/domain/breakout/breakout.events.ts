@@ -12,9 +12,9 @@ import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table
 import { Breakout } from "./breakout.entity.js";
 import { breakoutById, rankingById, shownIdeaById, topicById } from "./breakout.loaders.js";
 import { maySeeNames } from "./breakout.policy.js";
-import { IdeaTopic } from "./idea-topic.entity.js";
-import { Idea } from "./idea.entity.js";
-import { Ranking } from "./ranking.entity.js";
+import { IdeaTopic } from "./topics/idea-topic.entity.js";
+import { Idea } from "./ideas/idea.entity.js";
+import { Ranking } from "./rankings/ranking.entity.js";
 
 @eventInterface("An event about a breakout, or about its ideas, topics or rankings.")
 abstract class BreakoutEvent<More extends Payload = NoPayload> extends RoundTableEvent<

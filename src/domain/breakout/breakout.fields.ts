@@ -13,12 +13,12 @@ import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
 import { Breakout } from "./breakout.entity.js";
 import * as load from "./breakout.loaders.js";
-import { IdeaTopic } from "./idea-topic.entity.js";
-import { Idea } from "./idea.entity.js";
+import { IdeaTopic } from "./topics/idea-topic.entity.js";
+import { Idea } from "./ideas/idea.entity.js";
 import { PlannedStep } from "./plan.enums.js";
 import { SplitPlan } from "./plan.types.js";
-import { PriorityReport } from "./priority-report.entity.js";
-import { Ranking } from "./ranking.entity.js";
+import { PriorityReport } from "./reports/priority-report.entity.js";
+import { Ranking } from "./rankings/ranking.entity.js";
 import { titleLocale } from "./title-locale.js";
 import { writtenTitle } from "./titles.js";
 

@@ -7,10 +7,10 @@ import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { presentDelegationIds } from "../round-table/quorum-status.js";
 import { Breakout } from "./breakout.entity.js";
 import { countedElsewhereIds } from "./counted-elsewhere.js";
-import { IdeaTopic } from "./idea-topic.entity.js";
-import { Idea, IdeaSupport, IdeaWording } from "./idea.entity.js";
-import { PriorityReport, ReportedTopic } from "./priority-report.entity.js";
-import { Ranking, RankingAnswer } from "./ranking.entity.js";
+import { IdeaTopic } from "./topics/idea-topic.entity.js";
+import { Idea, IdeaSupport, IdeaWording } from "./ideas/idea.entity.js";
+import { PriorityReport, ReportedTopic } from "./reports/priority-report.entity.js";
+import { Ranking, RankingAnswer } from "./rankings/ranking.entity.js";
 
 export const breakoutById = rowBy(Breakout, "id");
 export const breakoutOfItem = rowBy(Breakout, "agendaItemId");

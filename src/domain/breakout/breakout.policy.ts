@@ -3,7 +3,7 @@ import { DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { refuseViewer } from "../refusals.js";
 import { type Admission, admissionOf, viewerRoleIn, viewerRoleOf } from "../round-table/admission.policy.js";
 import { breakoutById } from "./breakout.loaders.js";
-import type { PriorityReport } from "./priority-report.entity.js";
+import type { PriorityReport } from "./reports/priority-report.entity.js";
 
 /** Whether the viewer may know which delegation has posted an idea or has answered a ranking. */
 export async function maySeeNames(context: Context, { breakoutId }: { readonly breakoutId: string }): Promise<boolean> {

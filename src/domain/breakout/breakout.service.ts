@@ -12,7 +12,7 @@ import { BreakoutChangedEvent, BreakoutClosedEvent, BreakoutOpenedEvent } from "
 import type { BreakoutSettingsInput, ChangeBreakoutInput, OpenBreakoutInput } from "./breakout.inputs.js";
 import { keysOf, lockBreakout, lockBreakoutRow } from "./lock-breakout.js";
 import { beginStep } from "./plan-steps.js";
-import { closeOpenRanking } from "./ranking.service.js";
+import { closeOpenRanking } from "./rankings/ranking.service.js";
 import { clearScreens } from "./screens.js";
 import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 

@@ -11,7 +11,7 @@ import { limitRate } from "../round-table/limit-rate.js";
 import { Breakout } from "./breakout.entity.js";
 import { shownIdeaById } from "./breakout.loaders.js";
 import type { ExtendBreakoutTimerInput, SetBreakoutTimerInput, ShowInBreakoutInput } from "./discussion.inputs.js";
-import { findTopic, requireNotRemoved } from "./idea-topic.service.js";
+import { findTopic, requireNotRemoved } from "./topics/idea-topic.service.js";
 import { lockBreakout, requireOpenBreakout } from "./lock-breakout.js";
 import { runTimer, show, type Shown, stopTimer } from "./screens.js";
 

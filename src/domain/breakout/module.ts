@@ -25,21 +25,21 @@ import { mayReadReport } from "./breakout.policy.js";
 import { BreakoutService, closeBreakoutsOf, pauseBreakoutOf, resumeBreakoutOf } from "./breakout.service.js";
 import { DiscussionMutations } from "./discussion.mutations.js";
 import { DiscussionService } from "./discussion.service.js";
-import { IdeaReadingMutations } from "./idea-reading.mutations.js";
-import { IdeaReadingService } from "./idea-reading.service.js";
-import { IdeaSupportService } from "./idea-support.service.js";
-import { IdeaTopic } from "./idea-topic.entity.js";
-import { IdeaTopicMutations } from "./idea-topic.mutations.js";
-import { IdeaTopicService } from "./idea-topic.service.js";
-import { Idea, IdeaSupport, IdeaWording } from "./idea.entity.js";
-import { IdeaResolver } from "./idea.fields.js";
-import { IdeaMutations } from "./idea.mutations.js";
-import { IdeaService } from "./idea.service.js";
-import { OwnIdeasResolver } from "./own-ideas.fields.js";
+import { IdeaReadingMutations } from "./ideas/idea-reading.mutations.js";
+import { IdeaReadingService } from "./ideas/idea-reading.service.js";
+import { IdeaSupportService } from "./ideas/idea-support.service.js";
+import { IdeaTopic } from "./topics/idea-topic.entity.js";
+import { IdeaTopicMutations } from "./topics/idea-topic.mutations.js";
+import { IdeaTopicService } from "./topics/idea-topic.service.js";
+import { Idea, IdeaSupport, IdeaWording } from "./ideas/idea.entity.js";
+import { IdeaResolver } from "./ideas/idea.fields.js";
+import { IdeaMutations } from "./ideas/idea.mutations.js";
+import { IdeaService } from "./ideas/idea.service.js";
+import { OwnIdeasResolver } from "./ideas/own-ideas.fields.js";
 import { PlanClockService } from "./plan-clock.service.js";
-import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.entity.js";
-import { PriorityReportService } from "./priority-report.service.js";
-import * as tableEvents from "./priority-table.events.js";
+import { ArrangedRow, PriorityReport, ReportedTopic } from "./reports/priority-report.entity.js";
+import { PriorityReportService } from "./reports/priority-report.service.js";
+import * as tableEvents from "./priority-table/priority-table.events.js";
 import {
   AgendaItemPrioritiesResolver,
   PriorityReportResolver,
@@ -47,16 +47,16 @@ import {
   PriorityTableResolver,
   ReportedTopicResolver,
   RoundTablePrioritiesResolver,
-} from "./priority-table.fields.js";
-import { loadTableWith } from "./priority-table.loaders.js";
-import { PriorityTableMutations } from "./priority-table.mutations.js";
-import { PriorityTableService } from "./priority-table.service.js";
-import { Ranking, RankingAnswer } from "./ranking.entity.js";
-import { RankedTopicResolver, RankingResolver } from "./ranking.fields.js";
-import { RankingMutations } from "./ranking.mutations.js";
-import { RankingService } from "./ranking.service.js";
-import { ReportableRankingResolver } from "./reportable.fields.js";
-import { AgendaItemUnreadResolver, UnreadIdeasResolver } from "./unread-ideas.fields.js";
+} from "./priority-table/priority-table.fields.js";
+import { loadTableWith } from "./priority-table/priority-table.loaders.js";
+import { PriorityTableMutations } from "./priority-table/priority-table.mutations.js";
+import { PriorityTableService } from "./priority-table/priority-table.service.js";
+import { Ranking, RankingAnswer } from "./rankings/ranking.entity.js";
+import { RankedTopicResolver, RankingResolver } from "./rankings/ranking.fields.js";
+import { RankingMutations } from "./rankings/ranking.mutations.js";
+import { RankingService } from "./rankings/ranking.service.js";
+import { ReportableRankingResolver } from "./reports/reportable.fields.js";
+import { AgendaItemUnreadResolver, UnreadIdeasResolver } from "./ideas/unread-ideas.fields.js";
 
 /**
  * With hidden names, only staff learn who posted an idea. Other regions learn only the report. No event has the words

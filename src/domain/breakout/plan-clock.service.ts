@@ -4,11 +4,11 @@ import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import { presentDelegationIds } from "../round-table/quorum-status.js";
 import { countedElsewhereIds } from "./counted-elsewhere.js";
-import { chooseIdeas, makeTopics } from "./ideas-as-topics.js";
-import { IdeaTopic } from "./idea-topic.entity.js";
+import { chooseIdeas, makeTopics } from "./topics/ideas-as-topics.js";
+import { IdeaTopic } from "./topics/idea-topic.entity.js";
 import { lockBreakoutRow } from "./lock-breakout.js";
 import { PlannedStep } from "./plan.enums.js";
-import { closeOpenRanking, DEFAULT_PRIORITIES, MIN_TOPICS, openRankingOf } from "./ranking.service.js";
+import { closeOpenRanking, DEFAULT_PRIORITIES, MIN_TOPICS, openRankingOf } from "./rankings/ranking.service.js";
 import { runTimer, stopTimer } from "./screens.js";
 
 /** What a region gets if it has nothing to rank yet. */

@@ -5,7 +5,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { Breakout } from "../breakout/breakout.entity.js";
-import { reportsTo } from "../breakout/priority-table.loaders.js";
+import { reportsTo } from "../breakout/priority-table/priority-table.loaders.js";
 import { commentCounts, publicCommentCounts } from "../comments/comment.loaders.js";
 import { Conference } from "../conference/conference.entity.js";
 import { participationIn } from "../conference/conference.loaders.js";

@@ -5,7 +5,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { BilateralRequest } from "../../extensions/bilaterals/bilateral-request.entity.js";
 import { Breakout } from "../breakout/breakout.entity.js";
-import { Idea } from "../breakout/idea.entity.js";
+import { Idea } from "../breakout/ideas/idea.entity.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Comment } from "../comments/comment.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";

@@ -5,7 +5,7 @@ import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { BilateralRequest } from "../../extensions/bilaterals/bilateral-request.entity.js";
 import { Breakout } from "../breakout/breakout.entity.js";
-import { Idea } from "../breakout/idea.entity.js";
+import { Idea } from "../breakout/ideas/idea.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { ViewerObject } from "../identity/viewer.types.js";

@@ -2,9 +2,9 @@ import type { Transaction, Transactions } from "../../event-log/transactions.js"
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { blankTopicsOf } from "../breakout/blank-topics.js";
-import { Idea } from "../breakout/idea.entity.js";
-import { idsOfIdea, withdrawIdea } from "../breakout/idea.service.js";
+import { blankTopicsOf } from "../breakout/topics/blank-topics.js";
+import { Idea } from "../breakout/ideas/idea.entity.js";
+import { idsOfIdea, withdrawIdea } from "../breakout/ideas/idea.service.js";
 import { lockBreakout } from "../breakout/lock-breakout.js";
 import { holdStructure, requireSecretariat } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";

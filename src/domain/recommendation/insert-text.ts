@@ -4,7 +4,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { uuidv4 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { IdeaTopic } from "../breakout/idea-topic.entity.js";
+import { IdeaTopic } from "../breakout/topics/idea-topic.entity.js";
 import { Conference } from "../conference/conference.entity.js";
 import { Series } from "../conference/series.entity.js";
 import { notifyEnteredForDelegation } from "../notices/notify.js";

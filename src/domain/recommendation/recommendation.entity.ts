@@ -4,7 +4,7 @@ import type { Translations } from "../../platform/graphql/locale.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { IdeaTopic } from "../breakout/idea-topic.entity.js";
+import { IdeaTopic } from "../breakout/topics/idea-topic.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";

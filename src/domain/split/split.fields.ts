@@ -3,7 +3,7 @@ import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { languageTag } from "../../platform/graphql/locale.js";
 import { guard, inherited, signedIn } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { loadRegionsThatMet } from "../breakout/regions-that-met.js";
+import { loadRegionsThatMet } from "../breakout/priority-table/regions-that-met.js";
 import { Conference } from "../conference/conference.entity.js";
 import { Region } from "../conference/region.entity.js";
 import { inAllLanguages, LocalizedName } from "../conference/region.fields.js";

@@ -16,7 +16,7 @@ import { endWithSeats } from "./end-with-seats.js";
 import { publishSeatSteps, stepsOfLeaving } from "./seat-steps.js";
 import type { StructureChange } from "./structure-change.js";
 import { requireTokenAdmitsNobody, requireTokenRemovesNoStaff } from "./token-limits.js";
-import { announceAfterSeating } from "../breakout/announce-counted.js";
+import { announceAfterSeating } from "../breakout/rankings/announce-counted.js";
 
 /** A seat that is to begin or to end. */
 export interface SeatRequest {

@@ -1,7 +1,7 @@
 import { type EntityManager, In } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { BilateralRequest } from "../../extensions/bilaterals/bilateral-request.entity.js";
-import { withdrawOpenPriorities } from "../breakout/ranking.service.js";
+import { withdrawOpenPriorities } from "../breakout/rankings/ranking.service.js";
 import { PositionTakenEvent } from "../recommendation/amendments/positions/position.events.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";

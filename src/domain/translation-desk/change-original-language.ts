@@ -1,7 +1,7 @@
 import type { Transaction } from "../../event-log/transactions.js";
 import { languageTag, type Locale } from "../../platform/graphql/locale.js";
 import { IdeaEditedEvent } from "../breakout/breakout.events.js";
-import { Idea } from "../breakout/idea.entity.js";
+import { Idea } from "../breakout/ideas/idea.entity.js";
 import { lockBreakoutRow } from "../breakout/lock-breakout.js";
 import { Comment } from "../comments/comment.entity.js";
 import { aboutComment, CommentEditedEvent } from "../comments/comment.events.js";

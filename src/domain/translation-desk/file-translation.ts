@@ -1,7 +1,7 @@
 import type { Transaction } from "../../event-log/transactions.js";
 import { requireText } from "../../platform/graphql/input.js";
 import { languageTag, type Locale } from "../../platform/graphql/locale.js";
-import { IdeaTopic } from "../breakout/idea-topic.entity.js";
+import { IdeaTopic } from "../breakout/topics/idea-topic.entity.js";
 import { lockBreakoutRow } from "../breakout/lock-breakout.js";
 import { fileLateTranslation } from "../corrigenda/file-late-translation.js";
 import { readShownText } from "../corrigenda/shown-text.loaders.js";

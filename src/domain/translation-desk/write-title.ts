@@ -3,7 +3,7 @@ import { requireText } from "../../platform/graphql/input.js";
 import type { Locale, Translations } from "../../platform/graphql/locale.js";
 import { Breakout } from "../breakout/breakout.entity.js";
 import { BreakoutChangedEvent, IdeaTopicRenamedEvent } from "../breakout/breakout.events.js";
-import { IdeaTopic } from "../breakout/idea-topic.entity.js";
+import { IdeaTopic } from "../breakout/topics/idea-topic.entity.js";
 import { keysOf } from "../breakout/lock-breakout.js";
 import { titleForEvent } from "../breakout/titles.js";
 import { LENGTHS } from "../conference/structure.rules.js";

@@ -2,8 +2,8 @@
 import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { ideasFromAnswer } from "../../domain/breakout/breakout.loaders.js";
-import { Idea } from "../../domain/breakout/idea.entity.js";
-import { PriorityRow } from "../../domain/breakout/priority-table.types.js";
+import { Idea } from "../../domain/breakout/ideas/idea.entity.js";
+import { PriorityRow } from "../../domain/breakout/priority-table/priority-table.types.js";
 import { viewerRoleIn } from "../../domain/round-table/admission.policy.js";
 import { AnswerPart } from "./bureau-answer.entity.js";
 import { answerById, consultationById, partById, themeById } from "./consultation.loaders.js";

@@ -1,5 +1,5 @@
 import { parse } from "graphql";
-import type { IdeaKind } from "../../breakout/idea.entity.js";
+import type { IdeaKind } from "../../breakout/ideas/idea.entity.js";
 import { DELEGATION, type Query, ROUND_TABLE, type RoundTableData, type WithDelegation } from "./query.js";
 import { type ListPage, PAGE_INFO, readAll } from "./read-all.js";
 import { type Translated, TRANSLATIONS } from "./translated-words.js";

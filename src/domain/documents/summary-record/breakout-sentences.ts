@@ -1,9 +1,9 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { textIn } from "../../../platform/graphql/locale.js";
 import * as load from "../../breakout/breakout.loaders.js";
-import { loadTableOfItem, loadTableOutsideSplits } from "../../breakout/priority-table.loaders.js";
-import type { PriorityTable } from "../../breakout/priority-table.types.js";
-import { withoutBlankTopics } from "../../breakout/ranking.rules.js";
+import { loadTableOfItem, loadTableOutsideSplits } from "../../breakout/priority-table/priority-table.loaders.js";
+import type { PriorityTable } from "../../breakout/priority-table/priority-table.types.js";
+import { withoutBlankTopics } from "../../breakout/rankings/ranking.rules.js";
 import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { type RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { agendaOf, copiesOfItem } from "../../round-table/round-table.loaders.js";

@@ -1,7 +1,7 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { textIn } from "../../../platform/graphql/locale.js";
 import { breakoutOfItem, currentReportOf } from "../../breakout/breakout.loaders.js";
-import { headingsOf } from "../../breakout/report-contents.js";
+import { headingsOf } from "../../breakout/reports/report-contents.js";
 import { RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { recommendationsOfItem } from "../../recommendation/recommendation.loaders.js";
 import type { AgendaItem } from "../../round-table/agenda-item.entity.js";

@@ -3,7 +3,7 @@ import type { Ballot } from "../../ballot/ballot.entity.js";
 import { BallotMode } from "../../ballot/ballot.enums.js";
 import { maySeeVotes } from "../../ballot/ballot.policy.js";
 import { objectionsOf, reservationsOf } from "../../ballot/procedure/procedure.loaders.js";
-import type { Ranking } from "../../breakout/ranking.entity.js";
+import type { Ranking } from "../../breakout/rankings/ranking.entity.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import type { Intervention } from "../../speakers-list/intervention.entity.js";
 import type { InterventionKind } from "../../speakers-list/speakers-list.enums.js";
