@@ -1,4 +1,4 @@
-import { COUNTRY_CODES } from "../../src/domain/conference/country-names.rules.js";
+import { COUNTRY_CODES } from "../../src/domain/conference/countries/country-names.rules.js";
 import { sum } from "../statistics.js";
 import type { Plan } from "./plan.js";
 

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { COUNTRY_CODES } from "../../src/domain/conference/country-names.rules.js";
+import { COUNTRY_CODES } from "../../src/domain/conference/countries/country-names.rules.js";
 import type { Device } from "../device.js";
 import { secondsOf } from "./cluster.js";
 import type { Place } from "./page.js";

@@ -5,7 +5,7 @@ import {
   valuesAt,
 } from "../../src/domain/conference-import/file/json-schema.rules.js";
 import { KEY_DESCRIPTIONS } from "../../src/domain/conference-import/file/key-descriptions.rules.js";
-import { LANGUAGES } from "../../src/domain/conference/country-names.rules.js";
+import { LANGUAGES } from "../../src/domain/conference/countries/country-names.rules.js";
 import { code, markdownTable, type Row } from "./markdown.js";
 
 /** The objects that have a table of their own. Others are listed in the table of the object around them. */

@@ -1,7 +1,7 @@
 import { readConfig } from "../../src/config.js";
 import { MOST_DELEGATES } from "../../src/domain/accreditation/enrolment.rules.js";
 import { MAXIMUM_MUSTS, MAXIMUM_REQUESTS } from "../../src/extensions/bilaterals/bilateral-request.service.js";
-import { MAXIMUM_VALID_TOKENS } from "../../src/domain/conference/api-tokens.service.js";
+import { MAXIMUM_VALID_TOKENS } from "../../src/domain/conference/access/api-tokens.service.js";
 import { MOST } from "../../src/domain/conference/structure.rules.js";
 import { MAX_CONSULTATIONS } from "../../src/domain/conference/checks/consultation.rules.js";
 import { MAX_CORRIGENDA } from "../../src/domain/corrigenda/corrigendum.inputs.js";

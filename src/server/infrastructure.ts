@@ -24,7 +24,7 @@ import { SteadyClient } from "../platform/database/steady-client.js";
 import { missingRights, requireCurrentTables, RightsMissing } from "./database-role/check-role.js";
 import { requireDatabaseServer } from "./require-database-server.js";
 import { openTransport } from "./transports.js";
-import { addTokenToConference } from "../domain/conference/add-api-tokens.js";
+import { addTokenToConference } from "../domain/conference/access/add-api-tokens.js";
 import { ApiTokenService } from "../domain/identity/api-token.service.js";
 import { deleteWebhooksOf } from "../extensions/webhooks/webhook.service.js";
 import { requireAllowedAfterTrail } from "../domain/audit-trail/closed-trail.policy.js";

@@ -3,7 +3,7 @@ import {
   majorityNamed,
   type MajorityRule,
   STANDARD_MAJORITIES,
-} from "../../src/domain/conference/rule-set.rules.js";
+} from "../../src/domain/conference/rule-sets/rule-set.rules.js";
 import fc from "./fast-check.js";
 
 /** Returns a standard majority. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { BallotMode, Majority, TallyVisibility } from "../../src/domain/ballot/ballot.enums.js";
 import { type RequestedTerms, resolveTerms } from "../../src/domain/ballot/ballot-terms.js";
-import type { BodyRules, QuestionKind } from "../../src/domain/conference/rule-set.rules.js";
+import type { BodyRules, QuestionKind } from "../../src/domain/conference/rule-sets/rule-set.rules.js";
 import { Refusal } from "../../src/platform/kernel/refusal.js";
 
 const { CONSENSUS, RECORDED, ROLL_CALL, SECRET } = BallotMode;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import { COUNTRY_CODES, countryName, LANGUAGES } from "../../src/domain/conference/country-names.rules.js";
-import { SUGGESTED_REGIONS } from "../../src/domain/conference/suggested-regions.rules.js";
+import { COUNTRY_CODES, countryName, LANGUAGES } from "../../src/domain/conference/countries/country-names.rules.js";
+import { SUGGESTED_REGIONS } from "../../src/domain/conference/regions/suggested-regions.rules.js";
 import { readCountryList } from "../../src/domain/conference-import/read-country-list.rules.js";
 import { readListByRegion } from "../../src/domain/conference-import/read-list-by-region.rules.js";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { COUNTRY_CODES, countryName, LANGUAGES } from "../../src/domain/conference/country-names.rules.js";
+import { COUNTRY_CODES, countryName, LANGUAGES } from "../../src/domain/conference/countries/country-names.rules.js";
 import { readCountryList } from "../../src/domain/conference-import/read-country-list.rules.js";
 
 /** Returns the code of each clear name, and each other one with a question mark and what it can mean. */

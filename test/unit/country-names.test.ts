@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import { COUNTRY_CODES, countryName } from "../../src/domain/conference/country-names.rules.js";
-import { findCountries } from "../../src/domain/conference/find-countries.rules.js";
+import { COUNTRY_CODES, countryName } from "../../src/domain/conference/countries/country-names.rules.js";
+import { findCountries } from "../../src/domain/conference/countries/find-countries.rules.js";
 
 const LANGUAGES = ["en", "fr", "es", "ar"];
 

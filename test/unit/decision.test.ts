@@ -2,8 +2,8 @@ import { describe, expect, it } from "@jest/globals";
 import { Outcome } from "../../src/domain/ballot/ballot.enums.js";
 import { decide, type DecisionInput } from "../../src/domain/ballot/decisions/decision.rules.js";
 import { isAdopted, type VoteCounts, votesNeeded } from "../../src/domain/ballot/majority.rules.js";
-import { hasQuorum, requiredPresence } from "../../src/domain/conference/quorum.rules.js";
-import type { MajorityRule } from "../../src/domain/conference/rule-set.rules.js";
+import { hasQuorum, requiredPresence } from "../../src/domain/conference/rule-sets/quorum.rules.js";
+import type { MajorityRule } from "../../src/domain/conference/rule-sets/rule-set.rules.js";
 import fc from "../support/fast-check.js";
 import { anyMajority, defined, standard } from "../support/majorities.js";
 

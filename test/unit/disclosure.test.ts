@@ -2,7 +2,7 @@ import { describe, expect, it } from "@jest/globals";
 import { Outcome } from "../../src/domain/ballot/ballot.enums.js";
 import { decide, type DecisionInput, withoutCounts } from "../../src/domain/ballot/decisions/decision.rules.js";
 import { coarseTurnout, TURNOUT_STEP } from "../../src/domain/ballot/turnout.rules.js";
-import { type DisclosureRule, QUORUM_MEASURES } from "../../src/domain/conference/rule-set.rules.js";
+import { type DisclosureRule, QUORUM_MEASURES } from "../../src/domain/conference/rule-sets/rule-set.rules.js";
 import {
   connectedWith,
   countDifferingVoters,

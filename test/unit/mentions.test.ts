@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
-import { COUNTRY_CODES, countryNames } from "../../src/domain/conference/country-names.rules.js";
-import { findCountries, otherNamesOf } from "../../src/domain/conference/find-countries.rules.js";
-import { nameReader } from "../../src/domain/conference/written-names.rules.js";
+import { COUNTRY_CODES, countryNames } from "../../src/domain/conference/countries/country-names.rules.js";
+import { findCountries, otherNamesOf } from "../../src/domain/conference/countries/find-countries.rules.js";
+import { nameReader } from "../../src/domain/conference/countries/written-names.rules.js";
 import { findMentions } from "../../src/domain/comments/mentions.rules.js";
 
 const seats = (codes: string) => [

@@ -2,7 +2,7 @@ import { describe, expect, it } from "@jest/globals";
 import { Outlook } from "../../src/domain/ballot/ballot.enums.js";
 import { isAdopted, type Tally, type VoteCounts } from "../../src/domain/ballot/majority.rules.js";
 import { outlookOf } from "../../src/domain/ballot/votes/outlook.rules.js";
-import type { MajorityRule } from "../../src/domain/conference/rule-set.rules.js";
+import type { MajorityRule } from "../../src/domain/conference/rule-sets/rule-set.rules.js";
 import fc from "../support/fast-check.js";
 import { anyMajority, defined, standard } from "../support/majorities.js";
 

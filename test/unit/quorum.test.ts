@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { countQuorum, isMet, type Quorum, quorumMessage } from "../../src/domain/conference/quorum.rules.js";
+import { countQuorum, isMet, type Quorum, quorumMessage } from "../../src/domain/conference/rule-sets/quorum.rules.js";
 import fc from "../support/fast-check.js";
 
 const HALF: Quorum = { numerator: 1, denominator: 2, strict: true };

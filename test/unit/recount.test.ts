@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { isAdopted, votesNeeded } from "../../src/domain/ballot/majority.rules.js";
-import { requiredPresence } from "../../src/domain/conference/quorum.rules.js";
-import { STANDARD_MAJORITIES } from "../../src/domain/conference/rule-set.rules.js";
+import { requiredPresence } from "../../src/domain/conference/rule-sets/quorum.rules.js";
+import { STANDARD_MAJORITIES } from "../../src/domain/conference/rule-sets/rule-set.rules.js";
 import { canonicalJson } from "../../src/platform/kernel/json.js";
 import { canonical, digest } from "../../src/verification/recount/canonical.js";
 import { adopts, definitionOf, fewestForQuorum, fewestThatAdopt } from "../../src/verification/recount/formulas.js";

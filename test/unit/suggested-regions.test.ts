@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "@jest/globals";
-import { SUGGESTED_REGIONS, suggestedRegionCode } from "../../src/domain/conference/suggested-regions.rules.js";
+import { SUGGESTED_REGIONS, suggestedRegionCode } from "../../src/domain/conference/regions/suggested-regions.rules.js";
 
 const demo = JSON.parse(readFileSync(new URL("../../data/demo/hncb-15.json", import.meta.url), "utf8"));
 

@@ -1,7 +1,7 @@
 import { expect, it } from "@jest/globals";
 import { matchingNames } from "../../clients/web/src/features/comments/matching-names.js";
-import { alpha3, countryNames } from "../../src/domain/conference/country-names.rules.js";
-import { otherNamesOf } from "../../src/domain/conference/find-countries.rules.js";
+import { alpha3, countryNames } from "../../src/domain/conference/countries/country-names.rules.js";
+import { otherNamesOf } from "../../src/domain/conference/countries/find-countries.rules.js";
 
 const delegations = ["CD", "CG", "CI", "MA", "MH", "US"].map((code) => ({
   shown: countryNames(code).en,

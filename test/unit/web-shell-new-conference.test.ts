@@ -23,7 +23,7 @@ import { withOffset } from "../../clients/web/src/parts/dates.js";
 import { emptyStart, regionalTemplate } from "../../clients/web/src/pages/secretariat/new-conference/template.js";
 import { readConferenceFile } from "../../src/domain/conference-import/file/conference-file.rules.js";
 import { readListByRegion } from "../../src/domain/conference-import/read-list-by-region.rules.js";
-import { SUGGESTED_REGIONS } from "../../src/domain/conference/suggested-regions.rules.js";
+import { SUGGESTED_REGIONS } from "../../src/domain/conference/regions/suggested-regions.rules.js";
 
 const data = (path: string): any => JSON.parse(readFileSync(new URL(`../../data/${path}`, import.meta.url), "utf8"));
 const STAFF = { secretariat: "Secretariat", credentialsOfficer: "Officer", facilitator: "Facilitator" };

@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
-import { countryName } from "../../src/domain/conference/country-names.rules.js";
-import { SUGGESTED_REGIONS } from "../../src/domain/conference/suggested-regions.rules.js";
+import { countryName } from "../../src/domain/conference/countries/country-names.rules.js";
+import { SUGGESTED_REGIONS } from "../../src/domain/conference/regions/suggested-regions.rules.js";
 import { expectText } from "./environment.js";
 
 export interface NewConference {

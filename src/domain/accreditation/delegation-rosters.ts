@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import { normalizeText, textProblem } from "../../platform/kernel/text.js";
-import { countryNames, type NamesByTag } from "../conference/country-names.rules.js";
+import { countryNames, type NamesByTag } from "../conference/countries/country-names.rules.js";
 import { CHAIR_POSITION } from "../conference/delegations/delegation.entity.js";
 import type { StoredContact } from "./enrolment-contacts.rules.js";
 import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolment-rows.rules.js";

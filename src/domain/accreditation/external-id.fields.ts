@@ -7,7 +7,7 @@ import { Conference } from "../conference/conference.entity.js";
 import { participationIn } from "../conference/conference.loaders.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
-import { secretariatOnly } from "../conference/region.fields.js";
+import { secretariatOnly } from "../conference/regions/region.fields.js";
 import { EXTERNAL_ID_LENGTH } from "./external-ids.rules.js";
 
 @Resolver(() => Participation)

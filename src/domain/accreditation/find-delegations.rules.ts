@@ -1,5 +1,5 @@
-import { countryNames } from "../conference/country-names.rules.js";
-import { findCountries, foldCountryName } from "../conference/find-countries.rules.js";
+import { countryNames } from "../conference/countries/country-names.rules.js";
+import { findCountries, foldCountryName } from "../conference/countries/find-countries.rules.js";
 
 /** What a list can call a delegation. */
 export interface Nameable {

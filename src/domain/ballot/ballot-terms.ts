@@ -1,5 +1,5 @@
 import { refuse } from "../../platform/kernel/refusal.js";
-import { type BodyRules, majorityFor, type QuestionKind } from "../conference/rule-set.rules.js";
+import { type BodyRules, majorityFor, type QuestionKind } from "../conference/rule-sets/rule-set.rules.js";
 import { refuseInput } from "../refusals.js";
 import type { Ballot } from "./ballot.entity.js";
 import { RuleSetForbids } from "./ballot.errors.js";

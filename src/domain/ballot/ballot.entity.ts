@@ -7,7 +7,7 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { Participation } from "../conference/participation.entity.js";
-import { RuleSet } from "../conference/rule-set.entity.js";
+import { RuleSet } from "../conference/rule-sets/rule-set.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { BallotMode, BallotState, Majority, TallyVisibility } from "./ballot.enums.js";

@@ -1,4 +1,4 @@
-import type { Rules } from "../conference/rule-set.rules.js";
+import type { Rules } from "../conference/rule-sets/rule-set.rules.js";
 import { DelegationKind } from "../conference/delegations/delegation.entity.js";
 import type { Context } from "../../platform/graphql/context.js";
 import type { Policy } from "../../platform/graphql/policy.js";

@@ -5,7 +5,7 @@ import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
 import { presentDelegationIds } from "../round-table/quorum-status.js";
 import { byDelegation } from "../conference/delegations/delegation.loaders.js";
-import type { StoredRules } from "../conference/rule-set.rules.js";
+import type { StoredRules } from "../conference/rule-sets/rule-set.rules.js";
 import { TALLY, TOOK_PART } from "./ballot-counts.js";
 import type { Ballot } from "./ballot.entity.js";
 import type { Tally } from "./majority.rules.js";

@@ -1,4 +1,4 @@
-import type { MajorityRule } from "../conference/rule-set.rules.js";
+import type { MajorityRule } from "../conference/rule-sets/rule-set.rules.js";
 
 /** Numbers of votes. */
 export type Tally = {

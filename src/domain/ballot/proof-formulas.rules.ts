@@ -1,4 +1,4 @@
-import type { MajorityRule, QuorumRule } from "../conference/rule-set.rules.js";
+import type { MajorityRule, QuorumRule } from "../conference/rule-sets/rule-set.rules.js";
 import { baseOf, type VoteCounts } from "./majority.rules.js";
 
 /**

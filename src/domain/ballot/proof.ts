@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { canonicalJson, type Json } from "../../platform/kernel/json.js";
-import type { RuleSet } from "../conference/rule-set.entity.js";
-import { majorityNamed } from "../conference/rule-set.rules.js";
+import type { RuleSet } from "../conference/rule-sets/rule-set.entity.js";
+import { majorityNamed } from "../conference/rule-sets/rule-set.rules.js";
 import type { Ballot } from "./ballot.entity.js";
 import { BallotMode } from "./ballot.enums.js";
 import { nameOf } from "./ballot-terms.js";

@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import type { RoundsRule } from "../conference/rule-set.rules.js";
+import type { RoundsRule } from "../conference/rule-sets/rule-set.rules.js";
 import { Ballot } from "./ballot.entity.js";
 import { BallotMode, BallotState, Outcome } from "./ballot.enums.js";
 import { Decision } from "./decisions/decision.entity.js";

@@ -2,7 +2,7 @@
 import type { EntityManager } from "typeorm";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import type { Locale } from "../../platform/graphql/locale.js";
-import type { NamedDelegation } from "../conference/written-names.rules.js";
+import type { NamedDelegation } from "../conference/countries/written-names.rules.js";
 import { refuseInput } from "../refusals.js";
 import type { PostCommentInput } from "./comment.inputs.js";
 import type { CommentMention } from "./comment.types.js";

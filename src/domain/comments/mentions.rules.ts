@@ -1,4 +1,4 @@
-import { type NamedDelegation, nameReader } from "../conference/written-names.rules.js";
+import { type NamedDelegation, nameReader } from "../conference/countries/written-names.rules.js";
 import type { CommentMention } from "./comment.types.js";
 
 /** Further names in a comment stay plain text. */

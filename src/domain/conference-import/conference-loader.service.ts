@@ -11,7 +11,7 @@ import { importParticipants, type Participant, type Person } from "./loading/imp
 import { importProgramme } from "./loading/import-programme.js";
 import { practiceCopyOf } from "./loading/practice-copy.rules.js";
 import { lockSeriesCodes } from "../conference/lock-series-codes.js";
-import { addTokensForAllConferences } from "../conference/add-api-tokens.js";
+import { addTokensForAllConferences } from "../conference/access/add-api-tokens.js";
 
 export { ConferenceExists } from "./loading/import-conference.js";
 import { readImportedContent } from "../audit-trail/read-imported-content.js";

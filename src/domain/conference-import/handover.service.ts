@@ -3,7 +3,7 @@ import type { Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { lockOwners } from "../conference/access-codes.service.js";
+import { lockOwners } from "../conference/access/access-codes.service.js";
 import { AccessCodesRevokedEvent } from "../conference/conference.events.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";

@@ -1,6 +1,6 @@
 import { hasLetter } from "./list-lines.rules.js";
 import { delegationFinder } from "../accreditation/find-delegations.rules.js";
-import { COUNTRY_CODES } from "../conference/country-names.rules.js";
+import { COUNTRY_CODES } from "../conference/countries/country-names.rules.js";
 
 /** The limits of a pasted list, in UTF-16 code units and in parts between separators. All countries together need less than a quarter. */
 export const MAX_LIST_LENGTH = 40_000;

@@ -1,6 +1,6 @@
-import { COUNTRY_CODES, countryNames, LANGUAGES } from "../conference/country-names.rules.js";
-import { foldCountryName, otherNamesOf } from "../conference/find-countries.rules.js";
-import { SUGGESTED_REGIONS } from "../conference/suggested-regions.rules.js";
+import { COUNTRY_CODES, countryNames, LANGUAGES } from "../conference/countries/country-names.rules.js";
+import { foldCountryName, otherNamesOf } from "../conference/countries/find-countries.rules.js";
+import { SUGGESTED_REGIONS } from "../conference/regions/suggested-regions.rules.js";
 
 /** What a heading of a pasted list stands for. */
 export interface NamedRegion {

@@ -5,7 +5,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Day } from "../../platform/graphql/scalars.js";
 import { Locale, type Translations } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { RuleSet } from "./rule-set.entity.js";
+import { RuleSet } from "./rule-sets/rule-set.entity.js";
 import { Series } from "./series.entity.js";
 
 export enum ConferenceState {

@@ -11,7 +11,7 @@ import { Conference } from "./conference.entity.js";
 import { conferenceById, delegatesWithout, participationIn, ruleSetById, seriesById } from "./conference.loaders.js";
 import { mayManage, mayRead } from "./conference.policy.js";
 import { Participation } from "./participation.entity.js";
-import { RuleSet } from "./rule-set.entity.js";
+import { RuleSet } from "./rule-sets/rule-set.entity.js";
 import { Series } from "./series.entity.js";
 
 const ConferenceConnection = connectionOf(Conference, "Conference");

@@ -5,8 +5,8 @@ import { VALID_CODE } from "../identity/open-sessions.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { Conference } from "./conference.entity.js";
 import { Participation } from "./participation.entity.js";
-import { Region } from "./region.entity.js";
-import { RuleSet } from "./rule-set.entity.js";
+import { Region } from "./regions/region.entity.js";
+import { RuleSet } from "./rule-sets/rule-set.entity.js";
 import { Series } from "./series.entity.js";
 
 export const conferenceById = rowBy(Conference, "id");

@@ -4,7 +4,7 @@ import { input, mutation, mutationResult, NEW_SECRET, notRepeatable } from "../.
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import type { IssuedCode } from "../identity/access-code.service.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
-import type { BadgeCode, ConferenceAccessCodeService } from "./access-codes.service.js";
+import type { BadgeCode, ConferenceAccessCodeService } from "./access/access-codes.service.js";
 import { Conference } from "./conference.entity.js";
 import {
   CloseConferenceInput,

@@ -1,7 +1,7 @@
 import { reachable } from "../../platform/graphql/node.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
 import type { DomainModule } from "../domain-module.js";
-import { ConferenceAccessCodeService } from "./access-codes.service.js";
+import { ConferenceAccessCodeService } from "./access/access-codes.service.js";
 import { Conference } from "./conference.entity.js";
 import { conferenceById, regionById } from "./conference.loaders.js";
 import { ConferenceMutations } from "./conference.mutations.js";
@@ -25,18 +25,18 @@ import { delegateById, delegationById } from "./delegations/delegation.loaders.j
 import { mayReadReasonsOf } from "./delegations/delegation.policy.js";
 import { VotingRightRecord } from "./delegations/voting-right-record.entity.js";
 import { Participation } from "./participation.entity.js";
-import { Region } from "./region.entity.js";
+import { Region } from "./regions/region.entity.js";
 import {
   CountryResolver,
   ParticipationResolver,
   RegionResolver,
   ViewerParticipationsResolver,
-} from "./region.fields.js";
-import { RuleSet } from "./rule-set.entity.js";
-import { RuleSetResolver } from "./rule-set.fields.js";
-import { ApiTokenResolver, ConferenceApiTokensResolver, ViewerApiTokenResolver } from "./api-tokens.fields.js";
-import { ApiTokenMutations } from "./api-tokens.mutations.js";
-import { ConferenceApiTokenService } from "./api-tokens.service.js";
+} from "./regions/region.fields.js";
+import { RuleSet } from "./rule-sets/rule-set.entity.js";
+import { RuleSetResolver } from "./rule-sets/rule-set.fields.js";
+import { ApiTokenResolver, ConferenceApiTokensResolver, ViewerApiTokenResolver } from "./access/api-tokens.fields.js";
+import { ApiTokenMutations } from "./access/api-tokens.mutations.js";
+import { ConferenceApiTokenService } from "./access/api-tokens.service.js";
 import * as conferenceEvents from "./conference.events.js";
 import { Series } from "./series.entity.js";
 

@@ -5,7 +5,7 @@ import { Ballot } from "../ballot/ballot.entity.js";
 import { BallotMode, BallotState } from "../ballot/ballot.enums.js";
 import { allBallotsOf } from "../ballot/ballot.loaders.js";
 import { conferenceById, ruleSetById } from "../conference/conference.loaders.js";
-import { rulesOf } from "../conference/rule-set.rules.js";
+import { rulesOf } from "../conference/rule-sets/rule-set.rules.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { amendmentById, amendmentsOf } from "../recommendation/amendments/amendment.loaders.js";
 import { Stance } from "../recommendation/amendments/positions/position.enums.js";

@@ -4,7 +4,7 @@ import type { Context } from "../../platform/graphql/context.js";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { Region } from "../conference/region.entity.js";
+import { Region } from "../conference/regions/region.entity.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { paragraphsOf, recommendationById, versionsOf } from "../recommendation/recommendation.loaders.js";

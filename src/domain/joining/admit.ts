@@ -3,7 +3,7 @@ import { requireId } from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { accessCodeExpiry } from "../conference-import/file/import-warnings.rules.js";
-import { lockOwners } from "../conference/access-codes.service.js";
+import { lockOwners } from "../conference/access/access-codes.service.js";
 import { AccessCodesReissuedEvent } from "../conference/conference.events.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { insertPeople, insertPerson } from "../conference/write-participations.js";

@@ -5,7 +5,7 @@ import { LOCKING_BATCHES } from "../../platform/database/connection-shares.js";
 import type { Database } from "../../platform/database/database.js";
 import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
 import { outcomeOf, refuse } from "../../platform/kernel/refusal.js";
-import { COUNTRY_CODES } from "../conference/country-names.rules.js";
+import { COUNTRY_CODES } from "../conference/countries/country-names.rules.js";
 import { LENGTHS } from "../conference/structure.rules.js";
 import { isSecret, requireSecret } from "../identity/starter-secrets.js";
 import { refuseInput } from "../refusals.js";

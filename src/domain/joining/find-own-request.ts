@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import { anyOf, queryPrepared } from "../../platform/database/prepared-statements.js";
-import type { NamesByTag } from "../conference/country-names.rules.js";
+import type { NamesByTag } from "../conference/countries/country-names.rules.js";
 import { VALID_CODE } from "../identity/open-sessions.js";
 import { admissionsOf } from "../round-table/admission.policy.js";
 import { ownRoundTableOf } from "../split/split.loaders.js";

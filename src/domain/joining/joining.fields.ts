@@ -8,7 +8,7 @@ import { areSimilar, spellingOf } from "../accreditation/person-names.rules.js";
 import { Conference } from "../conference/conference.entity.js";
 import { participationById, participationIn } from "../conference/conference.loaders.js";
 import { mayManage } from "../conference/conference.policy.js";
-import { Country } from "../conference/country.types.js";
+import { Country } from "../conference/countries/country.types.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { AskingService } from "./asking.service.js";

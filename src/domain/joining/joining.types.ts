@@ -1,7 +1,7 @@
 import { Field, ID, ObjectType } from "type-graphql";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { Country } from "../conference/country.types.js";
+import { Country } from "../conference/countries/country.types.js";
 import type { Translations } from "../../platform/graphql/locale.js";
 
 @ObjectType("Joining", { description: "How people without an access code can ask to join a conference." })

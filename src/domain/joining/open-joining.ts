@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import { findIn } from "../../platform/graphql/row-loaders.js";
-import { expiryOrDefault } from "../conference/access-codes.service.js";
+import { expiryOrDefault } from "../conference/access/access-codes.service.js";
 import { publishToAll, requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
 import { JoinRequest } from "./join-request.entity.js";
 import { Joining } from "./joining.entity.js";

@@ -3,7 +3,7 @@ import { findIn } from "../../platform/graphql/row-loaders.js";
 import type { Outcome } from "../../platform/kernel/batch-queue.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { outcomeOf, refuse } from "../../platform/kernel/refusal.js";
-import { COUNTRY_CODES, type NamesByTag } from "../conference/country-names.rules.js";
+import { COUNTRY_CODES, type NamesByTag } from "../conference/countries/country-names.rules.js";
 import { refuseInput, requireRoom } from "../refusals.js";
 import { findUsedSecrets, toOwnRequest } from "./find-own-request.js";
 import { JoiningRefused } from "./joining.errors.js";

@@ -7,7 +7,7 @@ import type { Delegate } from "../conference/delegations/delegate.entity.js";
 import { delegateByParticipation } from "../conference/delegations/delegation.loaders.js";
 import { mayReadReasonsOf } from "../conference/delegations/delegation.policy.js";
 import type { Participation } from "../conference/participation.entity.js";
-import type { RuleSet } from "../conference/rule-set.entity.js";
+import type { RuleSet } from "../conference/rule-sets/rule-set.entity.js";
 import type { Series } from "../conference/series.entity.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { isAdmitted, viewerRoleIn, type ViewerRole } from "../round-table/admission.policy.js";

@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
-import { type Attendance, countQuorum, type Quorum, type QuorumCount } from "../conference/quorum.rules.js";
+import { type Attendance, countQuorum, type Quorum, type QuorumCount } from "../conference/rule-sets/quorum.rules.js";
 import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
 
 /** SQL condition: a delegate is checked in at seat `s`, because that delegate's newest record has an odd number. */

@@ -1,8 +1,8 @@
 import { Field, Int, ObjectType } from "type-graphql";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { QuorumBasis } from "../conference/rule-set.enums.js";
-import { isMet, type QuorumCount, quorumMessage } from "../conference/quorum.rules.js";
+import { QuorumBasis } from "../conference/rule-sets/rule-set.enums.js";
+import { isMet, type QuorumCount, quorumMessage } from "../conference/rule-sets/quorum.rules.js";
 
 @ObjectType({ description: "Whether enough delegations are present for a decision under the rules of the conference." })
 @guard(inherited)

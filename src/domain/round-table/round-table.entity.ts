@@ -6,7 +6,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Conference } from "../conference/conference.entity.js";
 import { Participation } from "../conference/participation.entity.js";
-import { Region } from "../conference/region.entity.js";
+import { Region } from "../conference/regions/region.entity.js";
 import { RoundTableKind } from "./round-table.enums.js";
 
 export { RoundTableKind };

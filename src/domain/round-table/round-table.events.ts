@@ -5,7 +5,7 @@ import type { Transaction } from "../../event-log/transactions.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { participationById } from "../conference/conference.loaders.js";
 import { Participation } from "../conference/participation.entity.js";
-import { isMet, type QuorumCount } from "../conference/quorum.rules.js";
+import { isMet, type QuorumCount } from "../conference/rule-sets/quorum.rules.js";
 import { actorForEveryone, actorForNobody, actorForStaff } from "./actor.policy.js";
 import { AgendaItem } from "./agenda-item.entity.js";
 import { AttendanceCall } from "./attendance-call.entity.js";

@@ -11,7 +11,7 @@ import { Conference } from "../conference/conference.entity.js";
 import { conferenceById, participationById, regionById } from "../conference/conference.loaders.js";
 import { OPTIONAL_CONFERENCE } from "../conference/own-conference-ids.js";
 import { Participation } from "../conference/participation.entity.js";
-import { Region } from "../conference/region.entity.js";
+import { Region } from "../conference/regions/region.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { admissionOf, attributesAt, viewerRoleIn } from "./admission.policy.js";
 import { AdmissionObject } from "./admission.types.js";

@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
-import { readRules, type StoredRules } from "../conference/rule-set.rules.js";
+import { readRules, type StoredRules } from "../conference/rule-sets/rule-set.rules.js";
 import { queueOf, type QueuePosition, type WaitingIntervention } from "./speakers-list.rules.js";
 import type { SpeakingPolicy } from "./speakers-list.enums.js";
 

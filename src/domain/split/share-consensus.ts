@@ -1,7 +1,7 @@
 import { canonicalJson } from "../../platform/kernel/json.js";
 import { BallotMode } from "../ballot/ballot.enums.js";
 import { GENERIC_RULE_SET, ROUND_TABLE_RULES_CODE } from "../conference/checks/shipped-rule-sets.rules.js";
-import { readWrittenRuleSet } from "../conference/store-rule-set.js";
+import { readWrittenRuleSet } from "../conference/rule-sets/store-rule-set.js";
 import { RoundTableKind } from "../round-table/round-table.entity.js";
 import { changeRules } from "../structure/change-rules.js";
 import type { StructureChange } from "../structure/structure-change.js";

@@ -3,7 +3,7 @@ import type { Written } from "../../platform/database/written.js";
 import { requireDistinct, requireOneOf } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Conference } from "../conference/conference.entity.js";
-import { countryNames } from "../conference/country-names.rules.js";
+import { countryNames } from "../conference/countries/country-names.rules.js";
 import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
 import {
   CHAIR_POSITION,
@@ -12,8 +12,8 @@ import {
   DelegationKind,
 } from "../conference/delegations/delegation.entity.js";
 import { insertDelegations } from "../conference/delegations/insert-delegations.js";
-import { findCountries } from "../conference/find-countries.rules.js";
-import { Region } from "../conference/region.entity.js";
+import { findCountries } from "../conference/countries/find-countries.rules.js";
+import { Region } from "../conference/regions/region.entity.js";
 import { LENGTHS, MOST, organisationKey } from "../conference/structure.rules.js";
 import { refuseInput, requireRoom } from "../refusals.js";
 import { RoundTableKind } from "../round-table/round-table.enums.js";

@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import type { QuorumCount } from "../conference/quorum.rules.js";
+import type { QuorumCount } from "../conference/rule-sets/quorum.rules.js";
 import { refuseState } from "../refusals.js";
 import { type AdmissionRow, admissionsOf } from "../round-table/admission.policy.js";
 import { type QuorumStatus, quorumStatusesOf } from "../round-table/quorum-status.js";

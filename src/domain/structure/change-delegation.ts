@@ -4,7 +4,7 @@ import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
 import { CHAIR_POSITION, Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
-import { Region } from "../conference/region.entity.js";
+import { Region } from "../conference/regions/region.entity.js";
 import { LENGTHS, organisationKey } from "../conference/structure.rules.js";
 import { refuseInput } from "../refusals.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";

@@ -7,7 +7,7 @@ import { CONFERENCE_CONTENT } from "../conference/conference.audit.js";
 import type { Conference } from "../conference/conference.entity.js";
 import { orderLanguage } from "../conference/delegations/delegation-order.rules.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
-import { Region } from "../conference/region.entity.js";
+import { Region } from "../conference/regions/region.entity.js";
 import { LENGTHS, MOST, REGION_CODE } from "../conference/structure.rules.js";
 import { REASONS } from "../error-reason.enums.js";
 import { followSource, type Titles } from "../programme/followed-titles.js";

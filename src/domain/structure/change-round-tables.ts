@@ -5,7 +5,7 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { isSameJson } from "../../platform/kernel/json.js";
 import { Conference } from "../conference/conference.entity.js";
 import { Delegation, DelegationKind, TAKING_PART } from "../conference/delegations/delegation.entity.js";
-import { Region } from "../conference/region.entity.js";
+import { Region } from "../conference/regions/region.entity.js";
 import { LENGTHS, MOST, ROUND_TABLE_CODE } from "../conference/structure.rules.js";
 import { removeItems } from "../programme/remove-items.js";
 import { Sitting } from "../programme/sitting.entity.js";

@@ -15,9 +15,9 @@ import { SHIPPED_RULE_SETS } from "../conference/checks/shipped-rule-sets.rules.
 import { CONFERENCE_CONTENT } from "../conference/conference.audit.js";
 import { Conference } from "../conference/conference.entity.js";
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
-import { RuleSet } from "../conference/rule-set.entity.js";
-import type { DisclosureRule } from "../conference/rule-set.rules.js";
-import { readWrittenRuleSet, storeRuleSet } from "../conference/store-rule-set.js";
+import { RuleSet } from "../conference/rule-sets/rule-set.entity.js";
+import type { DisclosureRule } from "../conference/rule-sets/rule-set.rules.js";
+import { readWrittenRuleSet, storeRuleSet } from "../conference/rule-sets/store-rule-set.js";
 import { REASONS } from "../error-reason.enums.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { refuseInput, refuseValue, requireRoom } from "../refusals.js";

@@ -4,7 +4,7 @@ import type { Context } from "../../platform/graphql/context.js";
 import { InvalidInput, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Conference } from "../conference/conference.entity.js";
-import { RuleSet } from "../conference/rule-set.entity.js";
+import { RuleSet } from "../conference/rule-sets/rule-set.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { changeConference } from "./change-conference.js";
 import { changeRules } from "./change-rules.js";

@@ -1,7 +1,7 @@
 import { languageTag } from "../../platform/graphql/locale.js";
 import { canonicalJson } from "../../platform/kernel/json.js";
 import { BODY_KINDS, type BodyRules, type RuleSet } from "../conference/checks/rule-set-format.rules.js";
-import { DEFAULT_RULES, majorityFor, QUESTIONS } from "../conference/rule-set.rules.js";
+import { DEFAULT_RULES, majorityFor, QUESTIONS } from "../conference/rule-sets/rule-set.rules.js";
 import type { BodyRulesInput, ChangeRulesInput, QuorumRuleInput, RuleCitationInput } from "./rules.inputs.js";
 
 /** Returns the rules with the changes of the input, as a conference file would have them. The result is not checked. */

@@ -2,7 +2,7 @@ import { Resolver } from "type-graphql";
 import { InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Conference } from "../conference/conference.entity.js";
-import { Region } from "../conference/region.entity.js";
+import { Region } from "../conference/regions/region.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { changeRegion, createRegion, removeRegion } from "./change-regions.js";
 import { ChangeRegionInput, CreateRegionInput, RemoveRegionInput } from "./regions.inputs.js";

@@ -1,6 +1,6 @@
 import { requireDistinct } from "../../platform/graphql/input.js";
 import type { Conference } from "../conference/conference.entity.js";
-import { LANGUAGES } from "../conference/country-names.rules.js";
+import { LANGUAGES } from "../conference/countries/country-names.rules.js";
 import { isTimeZone, LENGTHS, MOST } from "../conference/structure.rules.js";
 import { refuseInput } from "../refusals.js";
 import type { ChangeConferenceInput } from "./conference-details.inputs.js";

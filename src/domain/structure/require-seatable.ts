@@ -1,5 +1,5 @@
 import { type Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
-import type { Region } from "../conference/region.entity.js";
+import type { Region } from "../conference/regions/region.entity.js";
 import { isFromOtherRegion } from "../conference/structure.rules.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";

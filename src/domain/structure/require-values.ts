@@ -2,7 +2,7 @@ import { requireText } from "../../platform/graphql/input.js";
 import type { Translations } from "../../platform/graphql/locale.js";
 import { requireTranslations, type TranslationInput } from "../../platform/graphql/translations.js";
 import { line } from "../conference/checks/plain-text.rules.js";
-import { COUNTRY_CODES } from "../conference/country-names.rules.js";
+import { COUNTRY_CODES } from "../conference/countries/country-names.rules.js";
 import type { CodeFormat } from "../conference/structure.rules.js";
 import { refuseInput, refuseValue } from "../refusals.js";
 import { VALUE } from "../conference/checks/value-sentences.rules.js";

@@ -10,7 +10,7 @@ import {
   QuorumMoment,
   RoundReason,
   VoteChangeLimit,
-} from "../conference/rule-set.enums.js";
+} from "../conference/rule-sets/rule-set.enums.js";
 import { RoundTableKind } from "../round-table/round-table.enums.js";
 import { SpeakingPolicy } from "../speakers-list/speakers-list.enums.js";
 import { DRY_RUN } from "./consequences.types.js";

@@ -1,8 +1,8 @@
 import type { Transaction } from "../../event-log/transactions.js";
 import { type Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { isAccredited } from "../conference/delegations/delegation.policy.js";
-import { type Attendance, countQuorum, type QuorumCount } from "../conference/quorum.rules.js";
-import { RuleSet } from "../conference/rule-set.entity.js";
+import { type Attendance, countQuorum, type QuorumCount } from "../conference/rule-sets/quorum.rules.js";
+import { RuleSet } from "../conference/rule-sets/rule-set.entity.js";
 import { presentDelegationsOf } from "../round-table/quorum-status.js";
 import { publishQuorumChange } from "../round-table/round-table.events.js";
 import type { QuorumBefore } from "./affected-round-tables.js";

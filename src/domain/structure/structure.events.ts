@@ -5,7 +5,7 @@ import { Conference } from "../conference/conference.entity.js";
 import { conferenceById, regionById } from "../conference/conference.loaders.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
-import { Region } from "../conference/region.entity.js";
+import { Region } from "../conference/regions/region.entity.js";
 import { actorForEveryone, actorForNobody, actorForStaff } from "../round-table/actor.policy.js";
 import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
 import { QuorumEvent, SittingEvent } from "../round-table/round-table.events.js";

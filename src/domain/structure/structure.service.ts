@@ -9,7 +9,7 @@ import { Conference } from "../conference/conference.entity.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
 import { holdStructure, lockConference } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
-import type { Region } from "../conference/region.entity.js";
+import type { Region } from "../conference/regions/region.entity.js";
 import type { Hooks } from "../domain-module.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";

@@ -3,7 +3,7 @@ import type { Context } from "../../platform/graphql/context.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
 import { regionById } from "../../domain/conference/conference.loaders.js";
-import { Region } from "../../domain/conference/region.entity.js";
+import { Region } from "../../domain/conference/regions/region.entity.js";
 import { Consultation } from "./consultation.entity.js";
 import * as load from "./consultation.loaders.js";
 import { type FigureAccess, figureAccess } from "./consultation.policy.js";

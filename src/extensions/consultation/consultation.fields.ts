@@ -8,7 +8,7 @@ import { regionById } from "../../domain/conference/conference.loaders.js";
 import { Delegation } from "../../domain/conference/delegations/delegation.entity.js";
 import { delegationById } from "../../domain/conference/delegations/delegation.loaders.js";
 import { delegateOf } from "../../domain/conference/delegations/delegation.policy.js";
-import { Region } from "../../domain/conference/region.entity.js";
+import { Region } from "../../domain/conference/regions/region.entity.js";
 import { admissionOf } from "../../domain/round-table/admission.policy.js";
 import { AgendaItem } from "../../domain/round-table/agenda-item.entity.js";
 import { agendaItemById } from "../../domain/round-table/round-table.loaders.js";

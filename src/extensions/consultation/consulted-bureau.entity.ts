@@ -1,6 +1,6 @@
 import { Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
 import { Delegation } from "../../domain/conference/delegations/delegation.entity.js";
-import { Region } from "../../domain/conference/region.entity.js";
+import { Region } from "../../domain/conference/regions/region.entity.js";
 import { Consultation } from "./consultation.entity.js";
 
 /** A bureau with its region at the close of a consultation. Only stored if delegations change afterwards. */

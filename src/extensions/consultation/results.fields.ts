@@ -1,7 +1,7 @@
 import { Arg, Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { regionById } from "../../domain/conference/conference.loaders.js";
-import { Region } from "../../domain/conference/region.entity.js";
+import { Region } from "../../domain/conference/regions/region.entity.js";
 import { Consultation, PublishedFigures } from "./consultation.entity.js";
 import * as load from "./consultation.loaders.js";
 import { type FigureAccess, figureAccess, visibleThemes } from "./consultation.policy.js";

@@ -3,7 +3,7 @@ import { connectionOf, loadPage, type Page, PageArgs } from "../../platform/grap
 import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { Conference } from "../../domain/conference/conference.entity.js";
 import { regionById } from "../../domain/conference/conference.loaders.js";
-import { Country, countryOf } from "../../domain/conference/country.types.js";
+import { Country, countryOf } from "../../domain/conference/countries/country.types.js";
 import { viewerOf } from "../../domain/identity/viewer.policy.js";
 import { Conclusion } from "../../domain/conclusions/conclusions.fields.js";
 import { conclusionsOf } from "../../domain/conclusions/conclusions.loaders.js";

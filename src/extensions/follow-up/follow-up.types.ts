@@ -3,7 +3,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
 import { Day } from "../../platform/graphql/scalars.js";
 import type { Conference } from "../../domain/conference/conference.entity.js";
-import { Region } from "../../domain/conference/region.entity.js";
+import { Region } from "../../domain/conference/regions/region.entity.js";
 
 @ObjectType({
   description:

@@ -1,4 +1,4 @@
-import { type NamedDelegation, nameReader } from "../../domain/conference/written-names.rules.js";
+import { type NamedDelegation, nameReader } from "../../domain/conference/countries/written-names.rules.js";
 import { placedWordsOf, type PlacedWord } from "../../platform/kernel/excerpt.js";
 import { otherFormsOf, withoutArabicParticles } from "./word-forms.rules.js";
 

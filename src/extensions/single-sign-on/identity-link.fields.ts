@@ -3,7 +3,7 @@ import type { Context } from "../../platform/graphql/context.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Conference } from "../../domain/conference/conference.entity.js";
 import { Participation } from "../../domain/conference/participation.entity.js";
-import { secretariatOnly } from "../../domain/conference/region.fields.js";
+import { secretariatOnly } from "../../domain/conference/regions/region.fields.js";
 import { linkOfAccount } from "./identity-link.loaders.js";
 
 @ObjectType({ description: "The identity at an OpenID Connect provider with which a participant can sign in." })

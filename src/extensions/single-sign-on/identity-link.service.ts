@@ -3,7 +3,7 @@ import type { Transaction, Transactions } from "../../event-log/transactions.js"
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { expiryOrDefault, lockOwners } from "../../domain/conference/access-codes.service.js";
+import { expiryOrDefault, lockOwners } from "../../domain/conference/access/access-codes.service.js";
 import { holdOwnStructure } from "../../domain/conference/lock-conference.js";
 import type { Participation } from "../../domain/conference/participation.entity.js";
 import type { AccessCodeService } from "../../domain/identity/access-code.service.js";

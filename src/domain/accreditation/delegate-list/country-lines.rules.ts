@@ -1,5 +1,5 @@
-import { COUNTRY_CODES, countryNames } from "../../conference/country-names.rules.js";
-import { findCountries, otherNamesOf } from "../../conference/find-countries.rules.js";
+import { COUNTRY_CODES, countryNames } from "../../conference/countries/country-names.rules.js";
+import { findCountries, otherNamesOf } from "../../conference/countries/find-countries.rules.js";
 import { delegationFinder, type FoundDelegations, type Nameable } from "../find-delegations.rules.js";
 import { cellsWith, type ListColumn } from "./columns.rules.js";
 import { agreedMeaning, foldTerm, functionOf } from "./list-terms.rules.js";

@@ -1,5 +1,5 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { foldCountryName } from "../../conference/find-countries.rules.js";
+import { foldCountryName } from "../../conference/countries/find-countries.rules.js";
 
 /** What a column of a list of delegates contains. */
 export type ColumnContent =

@@ -1,7 +1,7 @@
 import { queryPrepared } from "../../../platform/database/prepared-statements.js";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { requireText } from "../../../platform/graphql/input.js";
-import { RuleSet } from "../../conference/rule-set.entity.js";
+import { RuleSet } from "../../conference/rule-sets/rule-set.entity.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../../refusals.js";
 import type { ExtendBallotInput } from "../schedule/ballot-schedule.inputs.js";

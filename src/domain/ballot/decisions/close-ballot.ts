@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
-import { RuleSet } from "../../conference/rule-set.entity.js";
-import { majorityNamed, type MajorityRule, type Rules } from "../../conference/rule-set.rules.js";
+import { RuleSet } from "../../conference/rule-sets/rule-set.entity.js";
+import { majorityNamed, type MajorityRule, type Rules } from "../../conference/rule-sets/rule-set.rules.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
 import type { Ballot } from "../ballot.entity.js";
 import { BallotClosedEvent } from "../ballot.events.js";

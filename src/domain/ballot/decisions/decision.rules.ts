@@ -1,5 +1,5 @@
-import { hasQuorum, requiredPresence } from "../../conference/quorum.rules.js";
-import type { MajorityRule, QuorumRule } from "../../conference/rule-set.rules.js";
+import { hasQuorum, requiredPresence } from "../../conference/rule-sets/quorum.rules.js";
+import type { MajorityRule, QuorumRule } from "../../conference/rule-sets/rule-set.rules.js";
 import { Outcome } from "../ballot.enums.js";
 import { baseOf, describeMajority, type Tally, type VoteCounts, votesNeeded } from "../majority.rules.js";
 

@@ -3,7 +3,7 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { guard } from "../../../platform/graphql/policy.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { canonicalJson } from "../../../platform/kernel/json.js";
-import { majorityNamed, readRules } from "../../conference/rule-set.rules.js";
+import { majorityNamed, readRules } from "../../conference/rule-sets/rule-set.rules.js";
 import { viewerRoleIn } from "../../round-table/admission.policy.js";
 import { Ballot } from "../ballot.entity.js";
 import { nameOf } from "../ballot-terms.js";

@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { leaveReserve } from "../../../platform/database/connection-shares.js";
 import { columnsOf, queryPrepared, toEntity } from "../../../platform/database/prepared-statements.js";
-import { readRules, type Rules, type StoredRules } from "../../conference/rule-set.rules.js";
+import { readRules, type Rules, type StoredRules } from "../../conference/rule-sets/rule-set.rules.js";
 import { type Admission, type AdmissionRow, admissionsOf, toAdmission } from "../../round-table/admission.policy.js";
 import type { RoundTableState } from "../../round-table/round-table.entity.js";
 import { type BallotCounts, COUNTS_AFTER_LAST_VOTE } from "../ballot-counts.js";

@@ -4,7 +4,7 @@ import { requireId } from "../../../platform/graphql/input.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
-import { RuleSet } from "../../conference/rule-set.entity.js";
+import { RuleSet } from "../../conference/rule-sets/rule-set.entity.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { QUOTAS } from "../../quotas.rules.js";
 import { refuseState, refuseViewer, requireRoom } from "../../refusals.js";

@@ -9,7 +9,7 @@ import type { Ballot } from "../ballot.entity.js";
 import { RuleSetForbids } from "../ballot.errors.js";
 import { BallotMode } from "../ballot.enums.js";
 import { countBallot } from "../ballot-counts.js";
-import { RuleSet } from "../../conference/rule-set.entity.js";
+import { RuleSet } from "../../conference/rule-sets/rule-set.entity.js";
 import { ENTITLED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";

@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import { optionalId } from "../../../platform/graphql/input.js";
-import { RuleSet } from "../../conference/rule-set.entity.js";
+import { RuleSet } from "../../conference/rule-sets/rule-set.entity.js";
 import { refuseViewer } from "../../refusals.js";
 import { type Admission, maySpeakForDelegation } from "../../round-table/admission.policy.js";
 import { type DelegateAtSeat, requireSpeakingDelegate } from "../../spoken-entries/speaking-delegate.js";

@@ -1,5 +1,5 @@
 import type { Tally } from "../majority.rules.js";
-import type { DisclosureRule } from "../../conference/rule-set.rules.js";
+import type { DisclosureRule } from "../../conference/rule-sets/rule-set.rules.js";
 import { countCommon } from "../../forwarding/similarity.rules.js";
 
 /**

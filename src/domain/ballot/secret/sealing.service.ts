@@ -11,7 +11,7 @@ import type { Ballot } from "../ballot.entity.js";
 import { BallotSealFaulty } from "../ballot.errors.js";
 import { SealFault, VoteChoice } from "../ballot.enums.js";
 import type { Tally } from "../majority.rules.js";
-import { RuleSet } from "../../conference/rule-set.entity.js";
+import { RuleSet } from "../../conference/rule-sets/rule-set.entity.js";
 import { lockKey, ownerOf } from "./ballot-keys.js";
 import { countDifferingVoters, mayDisclose, MAX_DISCLOSED } from "./disclosure.rules.js";
 import { eligibleIds, lockDisclosure, voterIds, votersOfDisclosedBallots } from "./earlier-ballots.js";

@@ -1,4 +1,4 @@
-import type { MajorityRule } from "../../conference/rule-set.rules.js";
+import type { MajorityRule } from "../../conference/rule-sets/rule-set.rules.js";
 import { Outlook } from "../ballot.enums.js";
 import { isAdopted, type Tally } from "../majority.rules.js";
 

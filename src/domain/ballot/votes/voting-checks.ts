@@ -1,5 +1,5 @@
 import { refuse } from "../../../platform/kernel/refusal.js";
-import type { Rules } from "../../conference/rule-set.rules.js";
+import type { Rules } from "../../conference/rule-sets/rule-set.rules.js";
 import { refuseViewer } from "../../refusals.js";
 import { requireOpenState } from "../../round-table/access.js";
 import { NotPresent } from "../../round-table/round-table.errors.js";

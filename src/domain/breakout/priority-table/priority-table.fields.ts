@@ -2,7 +2,7 @@ import { Arg, Ctx, FieldResolver, ID, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { languageTag, Locale, textIn } from "../../../platform/graphql/locale.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
-import { Region } from "../../conference/region.entity.js";
+import { Region } from "../../conference/regions/region.entity.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { loadRegionOf } from "../../round-table/load-region.js";
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";

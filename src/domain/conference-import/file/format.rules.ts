@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { Loose } from "../../conference/checks/problem.rules.js";
-import { COUNTRY_CODES, LANGUAGES } from "../../conference/country-names.rules.js";
+import { COUNTRY_CODES, LANGUAGES } from "../../conference/countries/country-names.rules.js";
 import {
   type CodeFormat,
   isTimeZone,

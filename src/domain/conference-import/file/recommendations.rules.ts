@@ -2,7 +2,7 @@ import { MAX_AMENDED_CHARACTERS, proposedEdits } from "../../recommendation/amen
 import { MAX_PARAGRAPHS, splitText } from "../../recommendation/paragraphs.rules.js";
 import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
 import { structureSentence } from "../../recommendation/structure.rules.js";
-import { LANGUAGES } from "../../conference/country-names.rules.js";
+import { LANGUAGES } from "../../conference/countries/country-names.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { checkLanguages } from "./references.rules.js";
 import { isObserver, seatedIndexes } from "./seats.rules.js";

@@ -1,4 +1,4 @@
-import { LANGUAGES } from "../../conference/country-names.rules.js";
+import { LANGUAGES } from "../../conference/countries/country-names.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { checkUnique, type Findings, type Path, readableItems } from "../../conference/checks/problem.rules.js";
 import { CONFERENCE } from "./sentences/conference.rules.js";

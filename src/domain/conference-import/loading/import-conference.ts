@@ -3,9 +3,9 @@ import { insertInBatches, writePart } from "../../../platform/database/batch-ins
 import { Locale } from "../../../platform/graphql/locale.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { Conference, ConferenceState } from "../../conference/conference.entity.js";
-import { Region } from "../../conference/region.entity.js";
+import { Region } from "../../conference/regions/region.entity.js";
 import { Series } from "../../conference/series.entity.js";
-import { storeRuleSet } from "../../conference/store-rule-set.js";
+import { storeRuleSet } from "../../conference/rule-sets/store-rule-set.js";
 import type { ConferenceFile } from "../file/conference-file.rules.js";
 
 /** The stored conference of a file, for the functions that import the other parts. */

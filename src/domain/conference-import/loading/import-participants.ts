@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { insertInBatches, type SourcedRow } from "../../../platform/database/batch-insert.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
-import { countryNames } from "../../conference/country-names.rules.js";
+import { countryNames } from "../../conference/countries/country-names.rules.js";
 import { insertDelegations } from "../../conference/delegations/insert-delegations.js";
 import { insertPeople } from "../../conference/write-participations.js";
 import { Delegate, DelegateFunction } from "../../conference/delegations/delegate.entity.js";

@@ -1,4 +1,4 @@
-import { LANGUAGES } from "../../conference/country-names.rules.js";
+import { LANGUAGES } from "../../conference/countries/country-names.rules.js";
 import { orderLanguage } from "../../conference/delegations/delegation-order.rules.js";
 import { LENGTHS } from "../../conference/structure.rules.js";
 import type { ConferenceFile } from "../file/conference-file.rules.js";

@@ -1,11 +1,11 @@
 import { type EntityManager, In } from "typeorm";
 import { languageTag } from "../../../platform/graphql/locale.js";
 import type { Conference } from "../../conference/conference.entity.js";
-import { countryName } from "../../conference/country-names.rules.js";
+import { countryName } from "../../conference/countries/country-names.rules.js";
 import { Delegation, DelegationKind, TAKING_PART } from "../../conference/delegations/delegation.entity.js";
-import { Region } from "../../conference/region.entity.js";
+import { Region } from "../../conference/regions/region.entity.js";
 import { Series } from "../../conference/series.entity.js";
-import { readWrittenRuleSet } from "../../conference/store-rule-set.js";
+import { readWrittenRuleSet } from "../../conference/rule-sets/store-rule-set.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { Seat } from "../../round-table/seat.entity.js";
 import { FORMAT } from "../file/format.rules.js";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { MAJORITY_BASES, QUORUM_MEASURES, ROUND_REASONS } from "../rule-set.rules.js";
-import { LANGUAGES } from "../country-names.rules.js";
+import { MAJORITY_BASES, QUORUM_MEASURES, ROUND_REASONS } from "../rule-sets/rule-set.rules.js";
+import { LANGUAGES } from "../countries/country-names.rules.js";
 import { list } from "./list.rules.js";
 import { code, line, prose } from "./plain-text.rules.js";
 import { FORM } from "./value-sentences.rules.js";

@@ -1,4 +1,4 @@
-import { compareNames, type NamesByTag } from "../country-names.rules.js";
+import { compareNames, type NamesByTag } from "../countries/country-names.rules.js";
 
 interface OrderedDelegation {
   readonly kind: string;

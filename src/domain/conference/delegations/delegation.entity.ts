@@ -4,7 +4,7 @@ import { Node } from "../../../platform/graphql/node.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Conference } from "../conference.entity.js";
-import { Region } from "../region.entity.js";
+import { Region } from "../regions/region.entity.js";
 
 export enum DelegationKind {
   MEMBER = "MEMBER",

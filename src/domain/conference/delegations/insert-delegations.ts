@@ -2,7 +2,7 @@ import { type EntityManager, Not } from "typeorm";
 import { insertInBatches, type SourcedRow } from "../../../platform/database/batch-insert.js";
 import { languageTag } from "../../../platform/graphql/locale.js";
 import { Conference } from "../conference.entity.js";
-import { RuleSet } from "../rule-set.entity.js";
+import { RuleSet } from "../rule-sets/rule-set.entity.js";
 import { orderLanguage, sortDelegations } from "./delegation-order.rules.js";
 import { CHAIR_POSITION, Delegation } from "./delegation.entity.js";
 

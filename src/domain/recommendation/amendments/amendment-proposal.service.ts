@@ -5,7 +5,7 @@ import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { Conference } from "../../conference/conference.entity.js";
-import { RuleSet } from "../../conference/rule-set.entity.js";
+import { RuleSet } from "../../conference/rule-sets/rule-set.entity.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { RATES } from "../../quotas.rules.js";
 import { refuseInput } from "../../refusals.js";

@@ -7,7 +7,7 @@ import { Idea, type IdeaKind, IdeaSupport, IdeaWording } from "../../../domain/b
 import { ArrangedRow, PriorityReport, ReportedTopic } from "../../../domain/breakout/reports/priority-report.entity.js";
 import { Ranking, RankingAnswer } from "../../../domain/breakout/rankings/ranking.entity.js";
 import { rankTopics } from "../../../domain/breakout/rankings/ranking.rules.js";
-import { Region } from "../../../domain/conference/region.entity.js";
+import { Region } from "../../../domain/conference/regions/region.entity.js";
 import { Comment, CommentAudience } from "../../../domain/comments/comment.entity.js";
 import { AgendaItem } from "../../../domain/round-table/agenda-item.entity.js";
 import { RoundTable, RoundTableKind } from "../../../domain/round-table/round-table.entity.js";

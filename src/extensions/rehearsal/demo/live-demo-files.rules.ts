@@ -1,6 +1,6 @@
 import { FORMAT } from "../../../domain/conference-import/file/format.rules.js";
 import { addDays, dayOf } from "../../../domain/conference/clock-times.rules.js";
-import { SUGGESTED_REGIONS } from "../../../domain/conference/suggested-regions.rules.js";
+import { SUGGESTED_REGIONS } from "../../../domain/conference/regions/suggested-regions.rules.js";
 
 export type DemoLanguage = "ar" | "en" | "fr" | "es";
 type Words = Readonly<Record<DemoLanguage, string>>;

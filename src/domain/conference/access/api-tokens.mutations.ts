@@ -1,5 +1,5 @@
 import { Resolver } from "type-graphql";
-import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
 import {
   input,
   mutation,
@@ -7,9 +7,9 @@ import {
   NEW_SECRET,
   notRepeatable,
   safeToRepeat,
-} from "../../platform/graphql/mutation.js";
-import { ApiToken } from "../identity/api-token.entity.js";
-import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+} from "../../../platform/graphql/mutation.js";
+import { ApiToken } from "../../identity/api-token.entity.js";
+import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { CreateApiTokenInput, RevokeApiTokenInput } from "./api-tokens.inputs.js";
 import type { ConferenceApiTokenService } from "./api-tokens.service.js";
 

@@ -1,5 +1,5 @@
 import { Field, ID, InputType } from "type-graphql";
-import { ApiTokenScope } from "../identity/api-token.enums.js";
+import { ApiTokenScope } from "../../identity/api-token.enums.js";
 
 @InputType({ description: "Input for creating an API token." })
 export class CreateApiTokenInput {

@@ -1,9 +1,9 @@
 import { Field, Int, ObjectType } from "type-graphql";
-import { guard, inherited } from "../../platform/graphql/policy.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { BallotMode, TallyVisibility } from "../ballot/ballot.enums.js";
-import { RoundTableKind } from "../round-table/round-table.enums.js";
-import { SpeakingPolicy } from "../speakers-list/speakers-list.enums.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { BallotMode, TallyVisibility } from "../../ballot/ballot.enums.js";
+import { RoundTableKind } from "../../round-table/round-table.enums.js";
+import { SpeakingPolicy } from "../../speakers-list/speakers-list.enums.js";
 import { MajorityBase, QuestionKind, QuorumBasis, QuorumMeasure, QuorumMoment, RoundReason } from "./rule-set.enums.js";
 import { majorityFor, QUESTIONS } from "./rule-set.rules.js";
 import type { BodyRules, MajorityRule, QuorumRule, Rules, SpeakingRules } from "./rule-set.rules.js";

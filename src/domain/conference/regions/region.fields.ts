@@ -1,14 +1,14 @@
 import { Arg, Ctx, Field, FieldResolver, ObjectType, Resolver, Root } from "type-graphql";
-import type { Context } from "../../platform/graphql/context.js";
-import { languageTag, Locale } from "../../platform/graphql/locale.js";
-import { guard, inherited, type Policy } from "../../platform/graphql/policy.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { ViewerObject } from "../identity/viewer.types.js";
-import { Conference } from "./conference.entity.js";
-import { conferenceById, hasAccessCode, participationIn, participationsOf } from "./conference.loaders.js";
-import { mayManage } from "./conference.policy.js";
-import { Country } from "./country.types.js";
-import { Participation } from "./participation.entity.js";
+import type { Context } from "../../../platform/graphql/context.js";
+import { languageTag, Locale } from "../../../platform/graphql/locale.js";
+import { guard, inherited, type Policy } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { ViewerObject } from "../../identity/viewer.types.js";
+import { Conference } from "../conference.entity.js";
+import { conferenceById, hasAccessCode, participationIn, participationsOf } from "../conference.loaders.js";
+import { mayManage } from "../conference.policy.js";
+import { Country } from "../countries/country.types.js";
+import { Participation } from "../participation.entity.js";
 import { Region } from "./region.entity.js";
 
 @ObjectType({ description: "A name in one language." })

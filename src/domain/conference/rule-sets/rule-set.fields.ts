@@ -1,7 +1,7 @@
 import { FieldResolver, Int, Resolver, Root } from "type-graphql";
-import { languageTag, Locale } from "../../platform/graphql/locale.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { DelegateFunction } from "./delegations/delegate.enums.js";
+import { languageTag, Locale } from "../../../platform/graphql/locale.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { DelegateFunction } from "../delegations/delegate.enums.js";
 import { RuleSet } from "./rule-set.entity.js";
 import { VoteChangeLimit } from "./rule-set.enums.js";
 import {

@@ -1,18 +1,18 @@
-import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
-import { refuse } from "../../platform/kernel/refusal.js";
-import { VALID_API_TOKEN } from "../identity/api-token-viewers.js";
-import { ApiToken } from "../identity/api-token.entity.js";
-import type { ApiTokenService, CreatedApiToken } from "../identity/api-token.service.js";
-import { lockOwnAccount } from "../identity/open-sessions.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseState, refuseViewer } from "../refusals.js";
+import type { Transaction, Transactions } from "../../../event-log/transactions.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import { requireDistinct, requireId, requireText } from "../../../platform/graphql/input.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
+import { VALID_API_TOKEN } from "../../identity/api-token-viewers.js";
+import { ApiToken } from "../../identity/api-token.entity.js";
+import type { ApiTokenService, CreatedApiToken } from "../../identity/api-token.service.js";
+import { lockOwnAccount } from "../../identity/open-sessions.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../../refusals.js";
 import { expiryOrDefault } from "./access-codes.service.js";
 import type { CreateApiTokenInput } from "./api-tokens.inputs.js";
-import { mayManage } from "./conference.policy.js";
-import { holdOwnStructure, lockConference } from "./lock-conference.js";
-import { Participation } from "./participation.entity.js";
+import { mayManage } from "../conference.policy.js";
+import { holdOwnStructure, lockConference } from "../lock-conference.js";
+import { Participation } from "../participation.entity.js";
 
 /** Each token has the limits of one person, so their number limits the load that programs can cause. */
 export const MAXIMUM_VALID_TOKENS = 20;

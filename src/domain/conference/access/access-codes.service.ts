@@ -1,25 +1,25 @@
 import { type EntityManager, In } from "typeorm";
-import type { EventClass } from "../../event-log/declared-event.js";
-import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireDistinct, requireId } from "../../platform/graphql/input.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { refuse } from "../../platform/kernel/refusal.js";
-import type { AccessCodeService, IssuedCode } from "../identity/access-code.service.js";
-import { lockOwnAccount } from "../identity/open-sessions.js";
-import { markAsBadges } from "../identity/write-access-codes.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseInput, refuseViewer } from "../refusals.js";
+import type { EventClass } from "../../../event-log/declared-event.js";
+import type { Transaction, Transactions } from "../../../event-log/transactions.js";
+import { requireDistinct, requireId } from "../../../platform/graphql/input.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
+import type { AccessCodeService, IssuedCode } from "../../identity/access-code.service.js";
+import { lockOwnAccount } from "../../identity/open-sessions.js";
+import { markAsBadges } from "../../identity/write-access-codes.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseInput, refuseViewer } from "../../refusals.js";
 import {
   AccessCodeIssuedEvent,
   AccessCodesReissuedEvent,
   AccessCodesRevokedEvent,
   type AccountPayload,
-} from "./conference.events.js";
-import type { IssueAccessCodesInput } from "./conference.inputs.js";
-import { mayManage } from "./conference.policy.js";
-import { holdStructure } from "./lock-conference.js";
-import { Participation } from "./participation.entity.js";
-import { requireNotAnonymised } from "./require-not-anonymised.js";
+} from "../conference.events.js";
+import type { IssueAccessCodesInput } from "../conference.inputs.js";
+import { mayManage } from "../conference.policy.js";
+import { holdStructure } from "../lock-conference.js";
+import { Participation } from "../participation.entity.js";
+import { requireNotAnonymised } from "../require-not-anonymised.js";
 
 const DAY = 86_400_000;
 const DEFAULT_DAYS = 14;

@@ -1,16 +1,16 @@
 import { Args, Ctx, FieldResolver, Resolver, Root } from "type-graphql";
-import { connectionOf, loadPage, type Page, PageArgs } from "../../platform/graphql/connection.js";
-import type { Context } from "../../platform/graphql/context.js";
-import { guard, type Policy } from "../../platform/graphql/policy.js";
-import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
-import { VALID_API_TOKEN } from "../identity/api-token-viewers.js";
-import { ApiToken } from "../identity/api-token.entity.js";
-import { viewerOf } from "../identity/viewer.policy.js";
-import { ViewerObject } from "../identity/viewer.types.js";
-import { Conference } from "./conference.entity.js";
-import { conferenceById, participationIn, participationsOf, seriesById } from "./conference.loaders.js";
-import { mayManage } from "./conference.policy.js";
-import { Participation } from "./participation.entity.js";
+import { connectionOf, loadPage, type Page, PageArgs } from "../../../platform/graphql/connection.js";
+import type { Context } from "../../../platform/graphql/context.js";
+import { guard, type Policy } from "../../../platform/graphql/policy.js";
+import { rowBy, rowsBy } from "../../../platform/graphql/row-loaders.js";
+import { VALID_API_TOKEN } from "../../identity/api-token-viewers.js";
+import { ApiToken } from "../../identity/api-token.entity.js";
+import { viewerOf } from "../../identity/viewer.policy.js";
+import { ViewerObject } from "../../identity/viewer.types.js";
+import { Conference } from "../conference.entity.js";
+import { conferenceById, participationIn, participationsOf, seriesById } from "../conference.loaders.js";
+import { mayManage } from "../conference.policy.js";
+import { Participation } from "../participation.entity.js";
 
 const ApiTokenConnection = connectionOf(ApiToken, "ApiToken");
 const apiTokenById = rowBy(ApiToken, "id");

@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
-import { uuidv7 } from "../../platform/kernel/ids.js";
-import { canonicalJson } from "../../platform/kernel/json.js";
-import type { RuleSet as WrittenRuleSet } from "./checks/rule-set-format.rules.js";
+import { uuidv7 } from "../../../platform/kernel/ids.js";
+import { canonicalJson } from "../../../platform/kernel/json.js";
+import type { RuleSet as WrittenRuleSet } from "../checks/rule-set-format.rules.js";
 
 /**
  * Returns the id of the rule set. Rule sets never change: identical rules are reused, different rules become the next

@@ -1,8 +1,8 @@
 import { Field, ObjectType } from "type-graphql";
-import { guard, inherited } from "../../platform/graphql/policy.js";
-import { shareable } from "../../platform/graphql/sharing.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
 import { alpha3 } from "./country-names.rules.js";
-import type { Delegation } from "./delegations/delegation.entity.js";
+import type { Delegation } from "../delegations/delegation.entity.js";
 import { otherNamesOf } from "./find-countries.rules.js";
 
 @ObjectType({

@@ -1,9 +1,9 @@
 import { Field, ID, Int, ObjectType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, PrimaryColumn, Unique } from "typeorm";
-import { Node } from "../../platform/graphql/node.js";
-import { guard, inherited } from "../../platform/graphql/policy.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { Series } from "./series.entity.js";
+import { Node } from "../../../platform/graphql/node.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { Series } from "../series.entity.js";
 import { readRules, type Rules, type StoredRules } from "./rule-set.rules.js";
 
 @ObjectType({

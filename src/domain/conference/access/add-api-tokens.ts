@@ -1,9 +1,9 @@
-import type { Transaction } from "../../event-log/transactions.js";
-import { VALID_API_TOKEN } from "../identity/api-token-viewers.js";
-import { ApiToken } from "../identity/api-token.entity.js";
-import { ApiTokenCreatedEvent } from "../identity/api-token.events.js";
-import { ALL_CONFERENCES, publishTokenEvent } from "../identity/api-token.service.js";
-import { insertProgram } from "./write-participations.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { VALID_API_TOKEN } from "../../identity/api-token-viewers.js";
+import { ApiToken } from "../../identity/api-token.entity.js";
+import { ApiTokenCreatedEvent } from "../../identity/api-token.events.js";
+import { ALL_CONFERENCES, publishTokenEvent } from "../../identity/api-token.service.js";
+import { insertProgram } from "../write-participations.js";
 
 /** Lets the tokens for all conferences open a new conference. */
 export async function addTokensForAllConferences(tx: Transaction, conferenceId: string): Promise<void> {

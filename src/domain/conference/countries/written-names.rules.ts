@@ -1,5 +1,5 @@
 /** Recognises the names of delegations in running text. */
-import type { Delegation } from "./delegations/delegation.entity.js";
+import type { Delegation } from "../delegations/delegation.entity.js";
 import { alpha3, COUNTRY_CODES, countryNames } from "./country-names.rules.js";
 import { foldCountryName, otherNamesOf } from "./find-countries.rules.js";
 
