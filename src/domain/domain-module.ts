@@ -10,14 +10,14 @@ import type { HttpRoute } from "../platform/http/routes.js";
 import type { KeyStore } from "../platform/sealing/key-store.js";
 import type { ImportedConference } from "./conference-import/loading/import-conference.js";
 import type { ImportedParticipants } from "./conference-import/loading/import-participants.js";
-import type { AppointmentHook } from "./round-table/appointment.service.js";
+import type { AppointmentHook } from "./round-table/chair/appointment.service.js";
 import type { ConferenceChangeHook } from "./conference/conference.service.js";
 import type { TextMoveHook } from "./forwarding/move.service.js";
 import type { AccessCodeService } from "./identity/access-code.service.js";
 import type { ApiTokenService } from "./identity/api-token.service.js";
 import type { SignedIn, SignInService } from "./identity/sign-in.service.js";
 import type { ProgrammeService } from "./programme/programme.service.js";
-import type { AgendaItemHook } from "./round-table/agenda.service.js";
+import type { AgendaItemHook } from "./round-table/agenda-items/agenda.service.js";
 import type { SittingEndHook } from "./round-table/sitting.service.js";
 import type { EngineSettings } from "./translation-desk/engine/engine-settings.rules.js";
 

@@ -1,4 +1,4 @@
-// Covers: domain/joining/ domain/structure/ domain/personal-data/ domain/round-table/withdraw-delegates.ts
+// Covers: domain/joining/ domain/structure/ domain/personal-data/ domain/round-table/attendance/withdraw-delegates.ts
 import { expect, it } from "@jest/globals";
 import { participationOf } from "../support/delegations.js";
 import { invitationOf, newSecret, startRoundTable } from "../support/joining.js";

@@ -2,7 +2,7 @@ import { describe, expect, it } from "@jest/globals";
 import { rulingsAfter } from "../../src/domain/accreditation/credentials.rules.js";
 import { Credentials, DelegationKind } from "../../src/domain/conference/delegations/delegation.entity.js";
 import { mayVote } from "../../src/domain/conference/delegations/delegation.policy.js";
-import { presenceChanges } from "../../src/domain/round-table/attendance-call.rules.js";
+import { presenceChanges } from "../../src/domain/round-table/attendance/attendance-call.rules.js";
 import { itForAll } from "../support/for-all.js";
 
 describe("credentials", () => {

@@ -7,7 +7,7 @@ import { Participation } from "../conference/participation.entity.js";
 import { changeParticipations } from "../conference/write-participations.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
-import { requirePerson } from "../round-table/hall-screen.service.js";
+import { requirePerson } from "../round-table/hall-screens/hall-screen.service.js";
 import { CredentialsOfficerAppointedEvent, CredentialsOfficerDismissedEvent } from "./accreditation.events.js";
 
 /** Lets the secretariat appoint and dismiss the officers who decide on credentials. */

@@ -10,7 +10,7 @@ import { insertPerson } from "../conference/write-participations.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
-import { requirePerson } from "../round-table/hall-screen.service.js";
+import { requirePerson } from "../round-table/hall-screens/hall-screen.service.js";
 import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
 import type { AddDelegateInput } from "./accreditation.inputs.js";
 import { mayChangePeople } from "./accreditation.policy.js";

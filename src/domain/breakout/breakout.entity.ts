@@ -4,7 +4,7 @@ import type { Locale, Translations } from "../../platform/graphql/locale.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import type { PlannedStep } from "./plan.enums.js";
 
 /** What a breakout stores of its plan. The deadline of the step is the timer of the breakout. */

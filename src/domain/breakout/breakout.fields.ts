@@ -9,7 +9,7 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
 import { Breakout } from "./breakout.entity.js";
 import * as load from "./breakout.loaders.js";

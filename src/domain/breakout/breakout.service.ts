@@ -5,7 +5,7 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
 import { lockRow, requireChair, requireItemNotOver, requireNotOver } from "../round-table/access.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { noteTypedTitle } from "../translation/stored-translations.js";
 import { Breakout } from "./breakout.entity.js";
 import { BreakoutChangedEvent, BreakoutClosedEvent, BreakoutOpenedEvent } from "./breakout.events.js";

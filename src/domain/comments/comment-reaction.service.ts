@@ -8,7 +8,7 @@ import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { requireNotOver } from "../round-table/access.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
 import { limitRate } from "../round-table/limit-rate.js";
-import { ReadMarkQueue } from "../round-table/read-mark-queue.js";
+import { ReadMarkQueue } from "../round-table/read-marks/read-mark-queue.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
 import type { SupportCommentInput } from "./comment-reaction.inputs.js";

@@ -3,7 +3,13 @@ import type { Reader } from "../../platform/database/database.js";
 import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { type Context, joinKey, orderByKey, splitKeys } from "../../platform/graphql/context.js";
 import { admissionOf, viewerRoleOf } from "../round-table/admission.policy.js";
-import { lastReadId, MAX_UNREAD_IDS, NOTHING_UNREAD, type Unread, UNREAD_COLUMNS } from "../round-table/read-marks.js";
+import {
+  lastReadId,
+  MAX_UNREAD_IDS,
+  NOTHING_UNREAD,
+  type Unread,
+  UNREAD_COLUMNS,
+} from "../round-table/read-marks/read-marks.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 
 /** These fields differ for each viewer. Clients ask for them in a query of their own, so that others stay shared. */

@@ -17,7 +17,7 @@ import {
   textsOf,
   versionsOf,
 } from "../recommendation/recommendation.loaders.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { lineageOf } from "../forwarding/lineage.loaders.js";
 import type { Conclusions } from "./conclusions.entity.js";

@@ -13,7 +13,7 @@ import { isVotable } from "../recommendation/recommendation.rules.js";
 import { readCurrentText } from "../recommendation/text-versions.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { lockRoundTable, lockRow, requireChair, requireOpen } from "../round-table/access.js";
-import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
+import { AgendaItem, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";

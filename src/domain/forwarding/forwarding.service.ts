@@ -10,7 +10,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { changeState } from "../recommendation/change-state.js";
-import { AgendaItem, AgendaItemKind, AgendaItemState } from "../round-table/agenda-item.entity.js";
+import { AgendaItem, AgendaItemKind, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
 import { findAdmission, isItemOver, requireChair, requireItemNotOver, requireNotOver } from "../round-table/access.js";
 import { findPlenaryId, lockWithPlenary } from "../round-table/lock-with-plenary.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";

@@ -13,7 +13,7 @@ import { Recommendation, RecommendationState } from "../recommendation/recommend
 import { isVotable } from "../recommendation/recommendation.rules.js";
 import { requireNotWithGroup } from "../recommendation/require-not-with-group.js";
 import { MAX_STORED_TEXT_LENGTH, MAX_TITLE_LENGTH } from "../recommendation/text-input.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { lockRow, requireChair, requireItemNotOver, requireNotOver } from "../round-table/access.js";
 import { RoundTableKind } from "../round-table/round-table.entity.js";
 import {

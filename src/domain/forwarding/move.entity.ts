@@ -1,6 +1,6 @@
 import { Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 
 /** One move of a text to another agenda item. An item is null once it was removed from the agenda. */
 @Entity("recommendation_move")

@@ -13,7 +13,7 @@ import { Recommendation, RecommendationState } from "../recommendation/recommend
 import { isVotable } from "../recommendation/recommendation.rules.js";
 import { refuseState } from "../refusals.js";
 import { lockRow, requireChair, requireItemNotOver, requireNotOver } from "../round-table/access.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { Intervention } from "../speakers-list/intervention.entity.js";
 import { InterventionKind } from "../speakers-list/speakers-list.enums.js";

@@ -11,7 +11,7 @@ import type { Participation } from "../conference/participation.entity.js";
 import { refuseState } from "../refusals.js";
 import { isOver } from "../round-table/access.js";
 import { type RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
-import { checkInDelegates } from "../round-table/set-presence.js";
+import { checkInDelegates } from "../round-table/attendance/set-presence.js";
 import { addDelegations, identityOf } from "../structure/add-delegations.js";
 import { checkInAtRegions } from "../structure/check-in-at-regions.js";
 import type { StructureChange } from "../structure/structure-change.js";

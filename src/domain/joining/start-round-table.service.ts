@@ -12,7 +12,7 @@ import { LENGTHS, MOST } from "../conference/structure.rules.js";
 import type { SignedIn, SignInService } from "../identity/sign-in.service.js";
 import { requireSecret } from "../identity/starter-secrets.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { fileOfNewConference } from "../structure/create-conference.service.js";
 import { requireCountry, requireLength, requireLine } from "../structure/require-values.js";

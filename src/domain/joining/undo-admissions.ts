@@ -8,7 +8,7 @@ import { releaseSecrets } from "../identity/write-access-codes.js";
 import { lockContacts } from "../conference/contacts/lock-contacts.js";
 import { forgetPeople } from "../personal-data/forget-people.js";
 import { refuseState } from "../refusals.js";
-import { withdrawDelegates } from "../round-table/withdraw-delegates.js";
+import { withdrawDelegates } from "../round-table/attendance/withdraw-delegates.js";
 import { endAccess, endFunctions } from "../structure/end-access.js";
 import { requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
 import { withdrawDelegations } from "../structure/withdraw-delegation.js";

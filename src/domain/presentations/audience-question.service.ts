@@ -9,7 +9,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer } from "../refusals.js";
 import { lockRoundTable, lockRow, requireNotOver } from "../round-table/access.js";
 import type { Admission } from "../round-table/admission.policy.js";
-import { HallScreen } from "../round-table/hall-screen.entity.js";
+import { HallScreen } from "../round-table/hall-screens/hall-screen.entity.js";
 import { RoomQueue } from "../round-table/room-queue.js";
 import { forgetTranslations } from "../translation/stored-translations.js";
 import { audienceAction } from "./audience-action.js";

@@ -8,7 +8,7 @@ import { isUuid } from "../../platform/kernel/ids.js";
 import { participationById } from "../conference/conference.loaders.js";
 import { Participation } from "../conference/participation.entity.js";
 import { attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
 import { Presentation, PresentationSpeaker, Slides } from "./presentation.entity.js";

@@ -18,7 +18,7 @@ import {
   requireNotOver,
   type RoundTableAccess,
 } from "../round-table/access.js";
-import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
+import { AgendaItem, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { followSource } from "./followed-titles.js";
 import { lockWithCopies } from "./lock-with-copies.js";

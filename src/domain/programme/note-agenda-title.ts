@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { languageTag, Locale } from "../../platform/graphql/locale.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
-import type { AgendaItem } from "../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { noteTypedTitle } from "../translation/stored-translations.js";
 import { passagesOf } from "../translation/translation.loaders.js";
 

@@ -7,7 +7,7 @@ import { participationIn } from "../conference/conference.loaders.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { representedDelegation } from "../conference/delegations/delegation.policy.js";
 import { admissionOf } from "../round-table/admission.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { admittedRoundTables, roundTableById } from "../round-table/round-table.loaders.js";
 import * as load from "./programme.loaders.js";

@@ -1,7 +1,7 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
-import { AgendaItemKind } from "../round-table/agenda-item.entity.js";
+import { AgendaItemKind } from "../round-table/agenda-items/agenda-item.entity.js";
 import { MOST } from "../conference/structure.rules.js";
 import { SittingKind } from "./sitting.entity.js";
 

@@ -1,6 +1,6 @@
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { BilateralAttendee } from "../../extensions/bilaterals/bilateral-request.entity.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { CalendarFeed } from "./calendar-feed.entity.js";
 import { Sitting } from "./sitting.entity.js";
 

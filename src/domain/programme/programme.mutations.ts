@@ -3,7 +3,7 @@ import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import type { AgendaChangeService } from "./agenda-change.service.js";
 import { SittingsClash } from "./programme.errors.js";

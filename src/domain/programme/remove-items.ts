@@ -3,7 +3,7 @@ import { FOREIGN_KEY_VIOLATION, sqlState } from "../../platform/database/errors.
 import { Poll, PollState } from "../presentations/poll.entity.js";
 import { Presentation, PresentationSpeaker, Slides } from "../presentations/presentation.entity.js";
 import { refuseState } from "../refusals.js";
-import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
+import { AgendaItem, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
 import { forgetTranslations } from "../translation/stored-translations.js";
 
 /** Deletes items. Throws `InvalidState` for an item under discussion, and for one with a text, a speaker or questions. */

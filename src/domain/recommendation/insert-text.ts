@@ -10,7 +10,7 @@ import { Series } from "../conference/series.entity.js";
 import { notifyEnteredForDelegation } from "../notices/notify.js";
 import { QUOTAS, RATES } from "../quotas.rules.js";
 import { requireItemNotOver, requireNotOver, requireOpen, type RoundTableAccess } from "../round-table/access.js";
-import type { AgendaItem } from "../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { chairDelegationId } from "./chairs-text.js";

@@ -11,7 +11,7 @@ import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { requireActingDelegation } from "../round-table/acting-delegation.js";
 import { type Admission, maySpeakForDelegation, viewerRoleOf } from "../round-table/admission.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { lockRow, requireItemNotOver, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { isChairsText, requireProposer, requireStaffWriter } from "./chairs-text.js";

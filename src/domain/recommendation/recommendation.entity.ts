@@ -7,7 +7,7 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { IdeaTopic } from "../breakout/topics/idea-topic.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import type { OutdatedTitles } from "./outdated-titles.rules.js";
 
 export enum RecommendationState {

@@ -5,7 +5,7 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { actorForEveryone } from "../round-table/actor.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
 import { Recommendation } from "./recommendation.entity.js";

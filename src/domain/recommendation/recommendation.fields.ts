@@ -10,7 +10,7 @@ import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { inRegions } from "../round-table/in-regions.js";
 import { agendaItemById, roundTableById } from "../round-table/round-table.loaders.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";

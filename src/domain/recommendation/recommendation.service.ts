@@ -10,7 +10,7 @@ import { RATES } from "../quotas.rules.js";
 import { refuseState, refuseViewer } from "../refusals.js";
 import { maySpeakForDelegation, mayPreside } from "../round-table/admission.policy.js";
 import { lockRow, requireNotOver, type RoundTableAccess, lockRoundTable, requireChair } from "../round-table/access.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { adaptAmendmentsToRevision, lapseAmendmentsTo } from "./amendments/settle-amendments.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";

@@ -2,7 +2,7 @@ import { Resolver } from "type-graphql";
 import { InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import type { RecommendationService } from "./recommendation.service.js";
 import { RemoveRecommendationInput } from "./removal.inputs.js";
 

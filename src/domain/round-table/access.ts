@@ -7,10 +7,10 @@ import { Ballot } from "../ballot/ballot.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer } from "../refusals.js";
 import { type Admission, type AdmissionRow, ADMISSIONS, mayPreside, toAdmission } from "./admission.policy.js";
-import { type AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
+import { type AgendaItem, AgendaItemState } from "./agenda-items/agenda-item.entity.js";
 import { RoundTable, RoundTableState } from "./round-table.entity.js";
 import { RoundTableNotOpen } from "./round-table.errors.js";
-import { Seat } from "./seat.entity.js";
+import { Seat } from "./seats/seat.entity.js";
 
 /** A locked round table and the viewer's admission to it. Both were read after the lock was taken. */
 export interface RoundTableAccess {

@@ -6,7 +6,7 @@ import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { NotShareable } from "../../platform/graphql/sharing.js";
 import { viewerOf } from "../identity/viewer.policy.js";
-import { AppointmentRole } from "./appointment.entity.js";
+import { AppointmentRole } from "./chair/appointment.entity.js";
 
 /** The role that decides what a viewer can see at a round table. */
 export type ViewerRole = "STAFF" | "DELEGATE" | "OBSERVER";

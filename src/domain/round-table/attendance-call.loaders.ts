@@ -2,7 +2,7 @@ import type { Reader } from "../../platform/database/database.js";
 import { orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { byDelegation } from "../conference/delegations/delegation.loaders.js";
-import { AttendanceCall, AttendanceEntry } from "./attendance-call.entity.js";
+import { AttendanceCall, AttendanceEntry } from "./attendance/attendance-call.entity.js";
 import { countsAsCheckIn } from "./read-check-ins.js";
 
 const MAXIMUM_CALLS = 20;

@@ -3,7 +3,7 @@ import { insertInBatches, type SourcedRow } from "../../platform/database/batch-
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
 import { RoundTable } from "./round-table.entity.js";
-import type { Seat } from "./seat.entity.js";
+import type { Seat } from "./seats/seat.entity.js";
 
 type NewRoundTable = Pick<
   RoundTable,

@@ -1,43 +1,43 @@
 import { reachable } from "../../platform/graphql/node.js";
 import type { DomainModule } from "../domain-module.js";
 import { isAdmitted, viewerRoleIn } from "./admission.policy.js";
-import { AgendaItem } from "./agenda-item.entity.js";
-import { AgendaMutations } from "./agenda.mutations.js";
-import { AgendaService } from "./agenda.service.js";
-import { Appointment, AppointmentRole } from "./appointment.entity.js";
-import { AppointmentService } from "./appointment.service.js";
-import { AttendanceCall, AttendanceEntry } from "./attendance-call.entity.js";
+import { AgendaItem } from "./agenda-items/agenda-item.entity.js";
+import { AgendaMutations } from "./agenda-items/agenda.mutations.js";
+import { AgendaService } from "./agenda-items/agenda.service.js";
+import { Appointment, AppointmentRole } from "./chair/appointment.entity.js";
+import { AppointmentService } from "./chair/appointment.service.js";
+import { AttendanceCall, AttendanceEntry } from "./attendance/attendance-call.entity.js";
 import { attendanceCallById } from "./attendance-call.loaders.js";
-import { ChairRecord } from "./chair-record.entity.js";
-import { ChairMutations } from "./chair.mutations.js";
-import { ChairService } from "./chair.service.js";
-import { HallScreen } from "./hall-screen.entity.js";
-import { HallScreenMutations } from "./hall-screen.mutations.js";
-import { HallScreenService } from "./hall-screen.service.js";
+import { ChairRecord } from "./chair/chair-record.entity.js";
+import { ChairMutations } from "./chair/chair.mutations.js";
+import { ChairService } from "./chair/chair.service.js";
+import { HallScreen } from "./hall-screens/hall-screen.entity.js";
+import { HallScreenMutations } from "./hall-screens/hall-screen.mutations.js";
+import { HallScreenService } from "./hall-screens/hall-screen.service.js";
 import { ConferenceParticipantsResolver, ParticipationAppointmentsResolver } from "./participants.fields.js";
-import { PresenceRecord } from "./presence-record.entity.js";
-import { PresenceService } from "./presence.service.js";
+import { PresenceRecord } from "./attendance/presence-record.entity.js";
+import { PresenceService } from "./attendance/presence.service.js";
 import {
   AttendanceCallResolver,
   AttendanceEntryResolver,
   EarlyCheckInResolver,
   RoundTableQuorumResolver,
-} from "./attendance-call.fields.js";
-import { AttendanceCallService } from "./attendance-call.service.js";
+} from "./attendance/attendance-call.fields.js";
+import { AttendanceCallService } from "./attendance/attendance-call.service.js";
 import { RateCounter } from "./rate-counter.entity.js";
-import { ReadMark } from "./read-mark.entity.js";
+import { ReadMark } from "./read-marks/read-mark.entity.js";
 import { RoundTable } from "./round-table.entity.js";
 import { RoundTableResolver } from "./round-table.fields.js";
 import { agendaItemById, appointmentById, roundTableById, seatById } from "./round-table.loaders.js";
 import { RoundTableMutations } from "./round-table.mutations.js";
-import { Seat } from "./seat.entity.js";
+import { Seat } from "./seats/seat.entity.js";
 import {
   AgendaItemResolver,
   AppointmentResolver,
   ConferenceRoundTablesResolver,
   SeatResolver,
   ViewerRoundTablesResolver,
-} from "./seat.fields.js";
+} from "./seats/seat.fields.js";
 import { SittingService } from "./sitting.service.js";
 import * as roundTableEvents from "./round-table.events.js";
 

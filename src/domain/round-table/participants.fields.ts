@@ -6,7 +6,7 @@ import { Conference } from "../conference/conference.entity.js";
 import { participationById, participationIn } from "../conference/conference.loaders.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
-import { Appointment } from "./appointment.entity.js";
+import { Appointment } from "./chair/appointment.entity.js";
 import { appointmentsByParticipation } from "./round-table.loaders.js";
 
 const ParticipationConnection = connectionOf(Participation, "Participation");

@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { eventsOf } from "../../audit-trail/events-of.js";
 import { dayOf } from "../conference/clock-times.rules.js";
-import type { CheckIn } from "./check-ins.rules.js";
+import type { CheckIn } from "./attendance/check-ins.rules.js";
 
 /** SQL condition: an attendance call has said that this presence record was a mistake. */
 export const isCorrected = (record: string): string =>

@@ -1,7 +1,7 @@
 import { Field, Int } from "type-graphql";
 import { domainError, DomainError } from "../../platform/graphql/domain-errors.js";
 import { InterventionState } from "../speakers-list/speakers-list.enums.js";
-import { AgendaItemState } from "./agenda-item.entity.js";
+import { AgendaItemState } from "./agenda-items/agenda-item.entity.js";
 import { RoundTableState } from "./round-table.entity.js";
 
 @domainError("The round table is not open.")

@@ -7,13 +7,13 @@ import { participationById } from "../conference/conference.loaders.js";
 import { Participation } from "../conference/participation.entity.js";
 import { isMet, type QuorumCount } from "../conference/rule-sets/quorum.rules.js";
 import { actorForEveryone, actorForNobody, actorForStaff } from "./actor.policy.js";
-import { AgendaItem } from "./agenda-item.entity.js";
-import { AttendanceCall } from "./attendance-call.entity.js";
+import { AgendaItem } from "./agenda-items/agenda-item.entity.js";
+import { AttendanceCall } from "./attendance/attendance-call.entity.js";
 import { attendanceCallById } from "./attendance-call.loaders.js";
 import { QuorumState } from "./quorum.types.js";
 import { eventInterface, RoundTableEvent, roundTableEvent } from "./round-table-event.js";
 import { agendaItemById, seatById } from "./round-table.loaders.js";
-import { Seat } from "./seat.entity.js";
+import { Seat } from "./seats/seat.entity.js";
 
 @eventInterface("An event that changed the state, the agenda or the programme of the round table.")
 export abstract class SittingEvent<More extends Payload = NoPayload> extends RoundTableEvent<More> {}

@@ -15,11 +15,11 @@ import { Region } from "../conference/regions/region.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { admissionOf, attributesAt, viewerRoleIn } from "./admission.policy.js";
 import { AdmissionObject } from "./admission.types.js";
-import { AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
-import { Appointment, AppointmentRole } from "./appointment.entity.js";
+import { AgendaItem, AgendaItemState } from "./agenda-items/agenda-item.entity.js";
+import { Appointment, AppointmentRole } from "./chair/appointment.entity.js";
 import { RoundTable } from "./round-table.entity.js";
 import * as load from "./round-table.loaders.js";
-import { Seat } from "./seat.entity.js";
+import { Seat } from "./seats/seat.entity.js";
 
 @Resolver(() => RoundTable)
 export class RoundTableResolver {

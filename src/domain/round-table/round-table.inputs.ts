@@ -1,5 +1,5 @@
 import { Field, ID, InputType } from "type-graphql";
-import { AppointmentRole } from "./appointment.entity.js";
+import { AppointmentRole } from "./chair/appointment.entity.js";
 
 @InputType({ description: "Input for opening a round table." })
 export class OpenRoundTableInput {

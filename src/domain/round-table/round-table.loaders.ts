@@ -7,12 +7,12 @@ import { viewerOf } from "../identity/viewer.policy.js";
 import { byDelegation } from "../conference/delegations/delegation.loaders.js";
 import { ownConferenceIds } from "../conference/own-conference-ids.js";
 import { admissionsOf } from "./admission.policy.js";
-import { AgendaItem } from "./agenda-item.entity.js";
-import { Appointment } from "./appointment.entity.js";
+import { AgendaItem } from "./agenda-items/agenda-item.entity.js";
+import { Appointment } from "./chair/appointment.entity.js";
 import { PRESENT_SEAT, presentDelegationsOf, type QuorumStatus, quorumStatusesOf } from "./quorum-status.js";
 import { RoundTable } from "./round-table.entity.js";
-import { PresenceRecord } from "./presence-record.entity.js";
-import { Seat } from "./seat.entity.js";
+import { PresenceRecord } from "./attendance/presence-record.entity.js";
+import { Seat } from "./seats/seat.entity.js";
 import { countsAsCheckIn } from "./read-check-ins.js";
 
 export const roundTableById = rowBy(RoundTable, "id");

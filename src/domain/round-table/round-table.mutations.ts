@@ -3,9 +3,9 @@ import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
-import { Appointment } from "./appointment.entity.js";
-import type { AppointmentService } from "./appointment.service.js";
-import type { PresenceService } from "./presence.service.js";
+import { Appointment } from "./chair/appointment.entity.js";
+import type { AppointmentService } from "./chair/appointment.service.js";
+import type { PresenceService } from "./attendance/presence.service.js";
 import { RoundTable } from "./round-table.entity.js";
 import { QuorumNotMet } from "./round-table.errors.js";
 import {
@@ -21,7 +21,7 @@ import {
   UndoRoundTableOpeningInput,
   WithdrawDelegateInput,
 } from "./round-table.inputs.js";
-import { Seat } from "./seat.entity.js";
+import { Seat } from "./seats/seat.entity.js";
 import type { SittingService } from "./sitting.service.js";
 
 const OpenRoundTable = mutationResult(

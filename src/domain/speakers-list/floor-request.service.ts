@@ -7,7 +7,7 @@ import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
-import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
+import { AgendaItem, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
 import {
   lockRow,
   requireItemNotOver,
@@ -17,7 +17,7 @@ import {
 } from "../round-table/access.js";
 import { mayPreside, viewerRoleOf } from "../round-table/admission.policy.js";
 import { limitRate } from "../round-table/limit-rate.js";
-import { checkInDelegate, requireCheckedIn } from "../round-table/presence.service.js";
+import { checkInDelegate, requireCheckedIn } from "../round-table/attendance/presence.service.js";
 import { isDelegationPresent } from "../round-table/quorum-status.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import { type DelegateAtSeat, refuseAbsent, requireSpeakingDelegate } from "../spoken-entries/speaking-delegate.js";

@@ -3,7 +3,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-sets/rule-set.entity.js";
 import type { SpeakingRules } from "../conference/rule-sets/rule-set.rules.js";
-import { type AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
+import { type AgendaItem, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Intervention } from "./intervention.entity.js";

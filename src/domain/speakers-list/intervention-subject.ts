@@ -8,7 +8,7 @@ import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
 import { sponsorsOf } from "../recommendation/sponsorship.service.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
-import type { AgendaItem } from "../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Intervention } from "./intervention.entity.js";
 import { settingsOf } from "./speakers-queue.js";

@@ -6,7 +6,7 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { InterventionKind, InterventionState } from "./speakers-list.enums.js";
 
 const KINDS =

@@ -1,5 +1,5 @@
 import { Check, Column, Entity, ForeignKey, PrimaryColumn } from "typeorm";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import type { SpeakingPolicy } from "./speakers-list.enums.js";
 
 /** The speakers' list of an agenda item. The row exists once the list has been opened. Clients read `SpeakersListObject`. */

@@ -8,7 +8,7 @@ import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegateById, delegationById } from "../conference/delegations/delegation.loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { agendaItemById, presentDelegations } from "../round-table/round-table.loaders.js";
 import { Intervention } from "./intervention.entity.js";

@@ -4,7 +4,7 @@ import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput } from "../refusals.js";
-import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
+import { AgendaItem, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
 import { lockRow, requireChair, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import { SpeakersList } from "./speakers-list.entity.js";

@@ -1,7 +1,7 @@
 import { Field, Int, ObjectType } from "type-graphql";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import type { AgendaItem } from "../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import type { SpeakersListSettings } from "./speakers-queue.js";
 import { SpeakingPolicy } from "./speakers-list.enums.js";
 

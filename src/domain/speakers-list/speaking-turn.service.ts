@@ -6,7 +6,7 @@ import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js"
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { isDelegationPresent, presentDelegationsOf } from "../round-table/quorum-status.js";
 import { lockRow, requireChair, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { FloorTaken } from "../round-table/round-table.errors.js";

@@ -8,8 +8,8 @@ import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { Participation } from "../conference/participation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import { Seat } from "../round-table/seat.entity.js";
-import { CallReason } from "../round-table/seat.enums.js";
+import { Seat } from "../round-table/seats/seat.entity.js";
+import { CallReason } from "../round-table/seats/seat.enums.js";
 
 @ObjectType({ description: "A delegation calls the chair, or one of its people offers to lead." })
 @guard(inherited)

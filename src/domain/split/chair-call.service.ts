@@ -9,12 +9,12 @@ import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { lockRoundTable, requireNotOver } from "../round-table/access.js";
 import type { Admission } from "../round-table/admission.policy.js";
-import { AppointmentRole } from "../round-table/appointment.entity.js";
+import { AppointmentRole } from "../round-table/chair/appointment.entity.js";
 import { limitRate } from "../round-table/limit-rate.js";
-import { requireCheckedIn } from "../round-table/presence.service.js";
+import { requireCheckedIn } from "../round-table/attendance/presence.service.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
-import { Seat } from "../round-table/seat.entity.js";
-import { CallReason } from "../round-table/seat.enums.js";
+import { Seat } from "../round-table/seats/seat.entity.js";
+import { CallReason } from "../round-table/seats/seat.enums.js";
 import { ChairCallChangedEvent } from "./split.events.js";
 import type { CallChairInput } from "./split.inputs.js";
 

@@ -6,7 +6,7 @@ import { lockBreakoutRow } from "../breakout/lock-breakout.js";
 import { MAX_TITLE_LENGTH } from "../breakout/titles.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { isOver } from "../round-table/access.js";
-import type { AgendaItem } from "../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { publishToAll, type StructureChange, withPresentRoundTables } from "../structure/structure-change.js";
 import { commonQuestion } from "./common-question.js";

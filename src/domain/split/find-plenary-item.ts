@@ -2,7 +2,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { refuseState } from "../refusals.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { type RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import type { StructureChange } from "../structure/structure-change.js";
 

@@ -12,7 +12,7 @@ import { SUGGESTED_REGIONS, suggestedRegionCode } from "../conference/regions/su
 import { refuseInput, refuseState } from "../refusals.js";
 import { isOver } from "../round-table/access.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
-import { Seat } from "../round-table/seat.entity.js";
+import { Seat } from "../round-table/seats/seat.entity.js";
 import { addRegion, translationInputs } from "../structure/change-regions.js";
 import { addRoundTable, requireDelegations } from "../structure/change-round-tables.js";
 import { beginAndEndSeats } from "../structure/change-seats.js";

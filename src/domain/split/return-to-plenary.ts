@@ -12,10 +12,15 @@ import { requireNoAnnulment } from "../forwarding/require-no-annulment.js";
 import { withdrawAnnouncementsOfSplit } from "../notices/announcement.service.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { isItemOver, isOver } from "../round-table/access.js";
-import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
-import { endItem } from "../round-table/agenda.service.js";
+import { AgendaItem, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
+import { endItem } from "../round-table/agenda-items/agenda.service.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
-import { checkedInAt, checkInDelegates, checkOutDelegates, checkOutEverybody } from "../round-table/set-presence.js";
+import {
+  checkedInAt,
+  checkInDelegates,
+  checkOutDelegates,
+  checkOutEverybody,
+} from "../round-table/attendance/set-presence.js";
 import { openSitting, suspendSitting } from "../round-table/sitting.service.js";
 import { requireBallotsDeclared } from "../structure/affected-round-tables.js";
 import { publishToAll, type StructureChange } from "../structure/structure-change.js";

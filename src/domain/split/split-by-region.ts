@@ -1,8 +1,8 @@
 import { requireText } from "../../platform/graphql/input.js";
 import { MAX_TITLE_LENGTH } from "../breakout/titles.js";
 import { requireOpen } from "../round-table/access.js";
-import type { AgendaItem } from "../round-table/agenda-item.entity.js";
-import { takeUpItem } from "../round-table/agenda.service.js";
+import type { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
+import { takeUpItem } from "../round-table/agenda-items/agenda.service.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { requireNotSplit, suspendSitting } from "../round-table/sitting.service.js";
 import { requireBallotsDeclared } from "../structure/affected-round-tables.js";

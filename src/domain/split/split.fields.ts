@@ -11,7 +11,7 @@ import { SUGGESTED_REGIONS } from "../conference/regions/suggested-regions.rules
 import { viewerOf } from "../identity/viewer.policy.js";
 import { nextSittingsOf } from "../programme/programme.loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import {
   agendaItemById,

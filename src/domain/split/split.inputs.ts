@@ -1,7 +1,7 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
-import { CallReason } from "../round-table/seat.enums.js";
+import { CallReason } from "../round-table/seats/seat.enums.js";
 
 export const MAX_MINUTES = 1440;
 export const MAX_STEP_MINUTES = 60;

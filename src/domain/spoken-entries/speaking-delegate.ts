@@ -2,10 +2,10 @@ import type { EntityManager } from "typeorm";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import type { Admission } from "../round-table/admission.policy.js";
-import { presidingOfficerOf } from "../round-table/chair.service.js";
+import { presidingOfficerOf } from "../round-table/chair/chair.service.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { NotPresent } from "../round-table/round-table.errors.js";
-import { Seat } from "../round-table/seat.entity.js";
+import { Seat } from "../round-table/seats/seat.entity.js";
 
 export type DelegateAtSeat = NonNullable<Admission["seat"]>;
 

@@ -11,7 +11,7 @@ import { delegationById } from "../conference/delegations/delegation.loaders.js"
 import { ParagraphKind } from "../recommendation/paragraph.enums.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { admissionOf, attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
 import { ENTERED_BY, loadEnteredBy } from "../spoken-entries/spoken-entry.loaders.js";

@@ -12,7 +12,7 @@ import { RecommendationParagraph } from "../recommendation/paragraph.entity.js";
 import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { lockRow, requireChair, requireItemNotOver, requireOpen } from "../round-table/access.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoomQueue } from "../round-table/room-queue.js";
 import { replaceEntries } from "../spoken-entries/write-entries.js";
 import { prepareAnswers } from "./prepare-answers.js";

@@ -8,7 +8,7 @@ import { Region } from "../conference/regions/region.entity.js";
 import { LENGTHS, organisationKey } from "../conference/structure.rules.js";
 import { refuseInput } from "../refusals.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
-import { checkedInAt, checkInDelegates } from "../round-table/set-presence.js";
+import { checkedInAt, checkInDelegates } from "../round-table/attendance/set-presence.js";
 import { requireCountryValues } from "./add-delegations.js";
 import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
 import type { ChangeDelegationInput } from "./delegations.inputs.js";

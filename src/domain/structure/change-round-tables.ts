@@ -10,14 +10,14 @@ import { LENGTHS, MOST, ROUND_TABLE_CODE } from "../conference/structure.rules.j
 import { removeItems } from "../programme/remove-items.js";
 import { Sitting } from "../programme/sitting.entity.js";
 import { refuseInput, refuseState, requireRoom } from "../refusals.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
-import { Appointment } from "../round-table/appointment.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
+import { Appointment } from "../round-table/chair/appointment.entity.js";
 import { insertRoundTables, newSeat } from "../round-table/insert-round-tables.js";
 import { RateCounter } from "../round-table/rate-counter.entity.js";
 import { ROUND_TABLE_CONTENT } from "../round-table/round-table.audit.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import { RoundTableKind } from "../round-table/round-table.enums.js";
-import { Seat } from "../round-table/seat.entity.js";
+import { Seat } from "../round-table/seats/seat.entity.js";
 import { admittedAt } from "./affected-round-tables.js";
 import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
 import { roundTableCodeFor } from "./derive-codes.rules.js";

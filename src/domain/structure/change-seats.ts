@@ -4,13 +4,13 @@ import type { Delegation } from "../conference/delegations/delegation.entity.js"
 import { QUOTAS } from "../quotas.rules.js";
 import { requireRoom } from "../refusals.js";
 import { lockRoundTable } from "../round-table/access.js";
-import { Appointment } from "../round-table/appointment.entity.js";
-import { endAppointment } from "../round-table/appointment.service.js";
+import { Appointment } from "../round-table/chair/appointment.entity.js";
+import { endAppointment } from "../round-table/chair/appointment.service.js";
 import { newSeat } from "../round-table/insert-round-tables.js";
 import { quorumStatusesOf } from "../round-table/quorum-status.js";
-import { insertPresenceRecords, type NewPresenceRecord } from "../round-table/record-presence.js";
+import { insertPresenceRecords, type NewPresenceRecord } from "../round-table/attendance/record-presence.js";
 import { ROUND_TABLE_CONTENT } from "../round-table/round-table.audit.js";
-import { Seat } from "../round-table/seat.entity.js";
+import { Seat } from "../round-table/seats/seat.entity.js";
 import { addRoundTableConsequences, admittedAt, requireBallotsDeclared } from "./affected-round-tables.js";
 import { endWithSeats } from "./end-with-seats.js";
 import { publishSeatSteps, stepsOfLeaving } from "./seat-steps.js";

@@ -1,6 +1,6 @@
 import type { Transaction } from "../../event-log/transactions.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
-import { checkInDelegates } from "../round-table/set-presence.js";
+import { checkInDelegates } from "../round-table/attendance/set-presence.js";
 
 /**
  * Checks in each delegate at the one of these locked round tables that belongs to the region of the delegation. An observer

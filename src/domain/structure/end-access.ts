@@ -5,8 +5,8 @@ import type { Participation } from "../conference/participation.entity.js";
 import { changeParticipations } from "../conference/write-participations.js";
 import { lockAccounts } from "../identity/lock-accounts.js";
 import { lockRoundTable } from "../round-table/access.js";
-import { Appointment } from "../round-table/appointment.entity.js";
-import { endAppointment } from "../round-table/appointment.service.js";
+import { Appointment } from "../round-table/chair/appointment.entity.js";
+import { endAppointment } from "../round-table/chair/appointment.service.js";
 import { dismissTranslators } from "../translation-desk/translators.js";
 import type { StructureChange } from "./structure-change.js";
 

@@ -7,7 +7,7 @@ import { Recommendation, RecommendationState } from "../recommendation/recommend
 import { isVotable } from "../recommendation/recommendation.rules.js";
 import { leaveSponsors, sponsorsOf } from "../recommendation/sponsorship.service.js";
 import { type RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
-import { Seat } from "../round-table/seat.entity.js";
+import { Seat } from "../round-table/seats/seat.entity.js";
 import { clearFloorOfDelegations } from "../speakers-list/clear-floor.js";
 import { withdrawOpenAnswers } from "../straw-polls/straw-poll.service.js";
 import { lapseProposals } from "../recommendation/end-proposals.js";

@@ -3,7 +3,7 @@ import { requireText } from "../../platform/graphql/input.js";
 import { Conference, ConferenceState } from "../conference/conference.entity.js";
 import { restoreSittings } from "../programme/programme.service.js";
 import { refuseState } from "../refusals.js";
-import { Appointment } from "../round-table/appointment.entity.js";
+import { Appointment } from "../round-table/chair/appointment.entity.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import { admittedAt } from "./affected-round-tables.js";
 import { areConclusionsPublished } from "./change-conference.js";

@@ -3,7 +3,7 @@ import type { Region } from "../conference/regions/region.entity.js";
 import { isFromOtherRegion } from "../conference/structure.rules.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
-import { Seat } from "../round-table/seat.entity.js";
+import { Seat } from "../round-table/seats/seat.entity.js";
 import { type SeatRequest } from "./change-seats.js";
 import type { StructureChange } from "./structure-change.js";
 

@@ -1,5 +1,5 @@
 import { Field, ID, InputType } from "type-graphql";
-import { AppointmentRole } from "../round-table/appointment.entity.js";
+import { AppointmentRole } from "../round-table/chair/appointment.entity.js";
 import { DRY_RUN } from "./consequences.types.js";
 
 @InputType({ description: "A function at a round table." })

@@ -13,7 +13,7 @@ import { OPTIONAL_CONFERENCE, ownConferenceIds } from "../conference/own-confere
 import { Participation } from "../conference/participation.entity.js";
 import { Region } from "../conference/regions/region.entity.js";
 import { admissionOf, viewerRoleIn } from "../round-table/admission.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
 

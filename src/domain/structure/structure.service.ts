@@ -15,7 +15,7 @@ import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
 import { findAdmission, lockAllRoundTables } from "../round-table/access.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { afterCountdowns } from "./after-countdowns.js";
 import { Consequences } from "./consequences.types.js";

@@ -5,7 +5,7 @@ import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegation
 import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation.entity.js";
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
 import { Participation } from "../conference/participation.entity.js";
-import { withdrawDelegates } from "../round-table/withdraw-delegates.js";
+import { withdrawDelegates } from "../round-table/attendance/withdraw-delegates.js";
 import { beginAndEndSeats } from "./change-seats.js";
 import type { WithdrawDelegationInput } from "./delegations.inputs.js";
 import { endAccess, endFunctions } from "./end-access.js";

@@ -11,7 +11,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { lockRoundTable, requireNotOver } from "../round-table/access.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
-import { requirePerson } from "../round-table/hall-screen.service.js";
+import { requirePerson } from "../round-table/hall-screens/hall-screen.service.js";
 import { lockTranslations, storeTranslations } from "../translation/stored-translations.js";
 import { PassageKind } from "../translation/translation.enums.js";
 import { publishTranslations } from "../translation/translation.events.js";

@@ -8,7 +8,7 @@ import { keysOf } from "../breakout/lock-breakout.js";
 import { titleForEvent } from "../breakout/titles.js";
 import { LENGTHS } from "../conference/structure.rules.js";
 import { AgendaChangedEvent } from "../programme/programme.events.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { PassageKind } from "../translation/translation.enums.js";
 import type { DeskPassage } from "./tasks.rules.js";

@@ -11,7 +11,7 @@ import { Comment } from "../comments/comment.entity.js";
 import { AudienceQuestion } from "../presentations/audience-question.entity.js";
 import { Poll } from "../presentations/poll.entity.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { StrawPoll } from "../straw-polls/straw-poll.entity.js";
 import { ONLY_LOCALE } from "./translation.events.js";

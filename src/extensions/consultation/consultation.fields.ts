@@ -10,7 +10,7 @@ import { delegationById } from "../../domain/conference/delegations/delegation.l
 import { delegateOf } from "../../domain/conference/delegations/delegation.policy.js";
 import { Region } from "../../domain/conference/regions/region.entity.js";
 import { admissionOf } from "../../domain/round-table/admission.policy.js";
-import { AgendaItem } from "../../domain/round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../domain/round-table/agenda-items/agenda-item.entity.js";
 import { agendaItemById } from "../../domain/round-table/round-table.loaders.js";
 import { BureauAnswer } from "./bureau-answer.entity.js";
 import { Consultation, ConsultationQuestion, ConsultationState, PublishedFigures } from "./consultation.entity.js";

@@ -5,7 +5,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Delegation } from "../../domain/conference/delegations/delegation.entity.js";
-import { AgendaItem } from "../../domain/round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../domain/round-table/agenda-items/agenda-item.entity.js";
 import { Consultation } from "./consultation.entity.js";
 
 @ObjectType({ description: "A group of bureaus that mentioned a theme." })

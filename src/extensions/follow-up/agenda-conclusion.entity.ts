@@ -1,6 +1,6 @@
 import { Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
 import { Recommendation } from "../../domain/recommendation/recommendation.entity.js";
-import { AgendaItem } from "../../domain/round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../domain/round-table/agenda-items/agenda-item.entity.js";
 
 /** A conclusion of an earlier conference from which an agenda item originates. */
 @Entity("agenda_conclusion")

@@ -8,7 +8,7 @@ import { Theme } from "../consultation/theme.entity.js";
 import { Conclusion } from "../../domain/conclusions/conclusions.fields.js";
 import type { Recommendation } from "../../domain/recommendation/recommendation.entity.js";
 import { recommendationById } from "../../domain/recommendation/recommendation.loaders.js";
-import { AgendaItem } from "../../domain/round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../domain/round-table/agenda-items/agenda-item.entity.js";
 import { AgendaConclusion } from "./agenda-conclusion.entity.js";
 import { earlierConclusionsOf } from "../../domain/conclusions/earlier-conclusions.js";
 

@@ -2,7 +2,7 @@ import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../domain/identity/viewer.policy.js";
-import { AgendaItem } from "../../domain/round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../domain/round-table/agenda-items/agenda-item.entity.js";
 import { SetAgendaItemSourcesInput } from "./agenda-sources.inputs.js";
 import type { AgendaSourcesService } from "./agenda-sources.service.js";
 

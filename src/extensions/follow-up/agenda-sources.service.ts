@@ -8,7 +8,7 @@ import { AgendaSource, Theme } from "../consultation/theme.entity.js";
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
 import { AgendaChangedEvent } from "../../domain/programme/programme.events.js";
 import { lockRow, requireChair, requireNotOver } from "../../domain/round-table/access.js";
-import { AgendaItem } from "../../domain/round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../domain/round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../../domain/round-table/round-table.entity.js";
 import { AgendaConclusion } from "./agenda-conclusion.entity.js";
 import type { SetAgendaItemSourcesInput } from "./agenda-sources.inputs.js";

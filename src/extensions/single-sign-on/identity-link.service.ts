@@ -10,8 +10,8 @@ import type { AccessCodeService } from "../../domain/identity/access-code.servic
 import type { Viewer } from "../../domain/identity/viewer.policy.js";
 import { insertIdentityLinks } from "../../domain/identity/write-access-codes.js";
 import { refuseInput, refuseState } from "../../domain/refusals.js";
-import { HallScreen } from "../../domain/round-table/hall-screen.entity.js";
-import { requirePerson } from "../../domain/round-table/hall-screen.service.js";
+import { HallScreen } from "../../domain/round-table/hall-screens/hall-screen.entity.js";
+import { requirePerson } from "../../domain/round-table/hall-screens/hall-screen.service.js";
 import { IdentityLinkedEvent, IdentityUnlinkedEvent } from "./identity-link.events.js";
 import { ACTIVE_LINK } from "./identity-link.loaders.js";
 import type { LinkIdentitiesInput } from "./identity-link.inputs.js";

@@ -16,10 +16,10 @@ import { ConferenceLoader } from "../../../src/domain/conference-import/conferen
 import { ProposalService } from "../../../src/domain/recommendation/proposal.service.js";
 import { RecommendationService } from "../../../src/domain/recommendation/recommendation.service.js";
 import { SponsorshipService } from "../../../src/domain/recommendation/sponsorship.service.js";
-import { AgendaService } from "../../../src/domain/round-table/agenda.service.js";
-import { ChairService } from "../../../src/domain/round-table/chair.service.js";
-import { PresenceService } from "../../../src/domain/round-table/presence.service.js";
-import { AttendanceCallService } from "../../../src/domain/round-table/attendance-call.service.js";
+import { AgendaService } from "../../../src/domain/round-table/agenda-items/agenda.service.js";
+import { ChairService } from "../../../src/domain/round-table/chair/chair.service.js";
+import { PresenceService } from "../../../src/domain/round-table/attendance/presence.service.js";
+import { AttendanceCallService } from "../../../src/domain/round-table/attendance/attendance-call.service.js";
 import { SecretVotingService } from "../../../src/domain/ballot/secret/secret-voting.service.js";
 import { BallotSeal } from "../../../src/domain/ballot/secret/secret.entity.js";
 import { SealingService } from "../../../src/domain/ballot/secret/sealing.service.js";

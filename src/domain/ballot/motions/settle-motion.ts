@@ -12,7 +12,7 @@ import {
   type TextChange,
 } from "../../recommendation/text-versions.js";
 import { refuseState } from "../../refusals.js";
-import { returnToAgenda } from "../../round-table/agenda.service.js";
+import { returnToAgenda } from "../../round-table/agenda-items/agenda.service.js";
 import type { Ballot } from "../ballot.entity.js";
 import type { Outcome } from "../ballot.enums.js";
 import { isLive } from "../ballot.policy.js";

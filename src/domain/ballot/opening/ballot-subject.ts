@@ -19,7 +19,7 @@ import {
 } from "../../recommendation/recommendation-version.entity.js";
 import { requireSponsors } from "../../recommendation/sponsorship.service.js";
 import { refuseState } from "../../refusals.js";
-import { returnToAgenda } from "../../round-table/agenda.service.js";
+import { returnToAgenda } from "../../round-table/agenda-items/agenda.service.js";
 import { requireNotOver } from "../../round-table/access.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import type { Ballot } from "../ballot.entity.js";

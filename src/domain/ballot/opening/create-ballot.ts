@@ -11,7 +11,7 @@ import { isVotable } from "../../recommendation/recommendation.rules.js";
 import { requireNotWithGroup } from "../../recommendation/require-not-with-group.js";
 import { refuseState, requireRoom } from "../../refusals.js";
 import { requireFuture } from "../../round-table/future-time.js";
-import { AgendaItem, AgendaItemState } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem, AgendaItemState } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { type RoundTableAccess } from "../../round-table/access.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
 import { AgendaItemNotUnderDiscussion, QuorumNotMet } from "../../round-table/round-table.errors.js";

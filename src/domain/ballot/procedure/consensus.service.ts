@@ -3,7 +3,7 @@ import { requireText } from "../../../platform/graphql/input.js";
 import { Stance } from "../../recommendation/amendments/positions/position.enums.js";
 import { readSharedWordings, writePosition } from "../../recommendation/amendments/positions/stored-positions.js";
 import { refuseState } from "../../refusals.js";
-import { requireCheckedIn } from "../../round-table/presence.service.js";
+import { requireCheckedIn } from "../../round-table/attendance/presence.service.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { requireChair } from "../../round-table/access.js";
 import { isDelegationPresent } from "../../round-table/quorum-status.js";

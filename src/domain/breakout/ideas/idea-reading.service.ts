@@ -1,7 +1,7 @@
 import type { Transactions } from "../../../event-log/transactions.js";
 import { findIn } from "../../../platform/graphql/row-loaders.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
-import { ReadMarkQueue } from "../../round-table/read-mark-queue.js";
+import { ReadMarkQueue } from "../../round-table/read-marks/read-mark-queue.js";
 import type { Breakout } from "../breakout.entity.js";
 import { breakoutById, ideaById } from "../breakout.loaders.js";
 

@@ -5,14 +5,14 @@ import { type Context, joinKey, orderByKey, splitKeys } from "../../../platform/
 import { unreadComments } from "../../comments/unread-comments.fields.js";
 import { recommendationsOfItem } from "../../recommendation/recommendation.loaders.js";
 import { admissionOf } from "../../round-table/admission.policy.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import {
   lastReadId,
   MAX_UNREAD_IDS,
   NOTHING_UNREAD,
   type Unread,
   UNREAD_COLUMNS,
-} from "../../round-table/read-marks.js";
+} from "../../round-table/read-marks/read-marks.js";
 import { Breakout } from "../breakout.entity.js";
 import { breakoutOfItem } from "../breakout.loaders.js";
 

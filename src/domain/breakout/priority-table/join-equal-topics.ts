@@ -1,7 +1,7 @@
 import type { Transaction } from "../../../event-log/transactions.js";
 import { loadsIn } from "../../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
-import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { findEqualRows } from "./equal-titles.rules.js";
 import { IdeaTopic } from "../topics/idea-topic.entity.js";
 import type { ReportedTopic } from "../reports/priority-report.entity.js";

@@ -1,7 +1,7 @@
 import { Ctx, Field } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { actorForEveryone, actorForNobody } from "../../round-table/actor.policy.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTableEvent, roundTableEvent } from "../../round-table/round-table-event.js";
 import { agendaItemById } from "../../round-table/round-table.loaders.js";
 import { loadPriorityTable } from "./priority-table.loaders.js";

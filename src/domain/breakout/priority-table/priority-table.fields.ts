@@ -3,7 +3,7 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { languageTag, Locale, textIn } from "../../../platform/graphql/locale.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Region } from "../../conference/regions/region.entity.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { loadRegionOf } from "../../round-table/load-region.js";
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { agendaItemById, agendaOf } from "../../round-table/round-table.loaders.js";

@@ -3,7 +3,7 @@ import type { Reader } from "../../../platform/database/database.js";
 import { columnsOf, toEntity } from "../../../platform/database/prepared-statements.js";
 import { groupByKey } from "../../../platform/graphql/context.js";
 import { type Loads, rowsBy } from "../../../platform/graphql/row-loaders.js";
-import { type AgendaItem, AgendaItemState } from "../../round-table/agenda-item.entity.js";
+import { type AgendaItem, AgendaItemState } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { agendaItemById, agendaOf, copiesOfItem } from "../../round-table/round-table.loaders.js";
 import { breakoutById, reportById, reportedTopicsOf } from "../breakout.loaders.js";
 import { ArrangedRow, PriorityReport } from "../reports/priority-report.entity.js";

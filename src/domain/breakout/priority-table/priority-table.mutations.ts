@@ -3,7 +3,7 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { loadTableWith } from "./priority-table.loaders.js";
 import {
   CreatePriorityRowInput,

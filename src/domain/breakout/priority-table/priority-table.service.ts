@@ -18,7 +18,7 @@ import {
   requireNotOver,
   type RoundTableAccess,
 } from "../../round-table/access.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { type RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { reportById, reportedTopicById } from "../breakout.loaders.js";
 import { IdeaTopic } from "../topics/idea-topic.entity.js";

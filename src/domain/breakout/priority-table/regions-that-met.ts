@@ -4,7 +4,7 @@ import { groupByKey } from "../../../platform/graphql/context.js";
 import type { Loads } from "../../../platform/graphql/row-loaders.js";
 import { regionById } from "../../conference/conference.loaders.js";
 import type { Region } from "../../conference/regions/region.entity.js";
-import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { copiesOfItem, roundTableById } from "../../round-table/round-table.loaders.js";
 
 /**

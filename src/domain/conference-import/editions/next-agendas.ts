@@ -6,7 +6,7 @@ import { AgendaConclusion } from "../../../extensions/follow-up/agenda-conclusio
 import { unfinishedConclusions } from "./unfinished-conclusions.js";
 import { Presentation } from "../../presentations/presentation.entity.js";
 import { lineageOf } from "../../forwarding/lineage.loaders.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { type RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { titlesIn } from "../writing/lines.rules.js";
 

@@ -7,7 +7,7 @@ import { Region } from "../../conference/regions/region.entity.js";
 import { Series } from "../../conference/series.entity.js";
 import { readWrittenRuleSet } from "../../conference/rule-sets/store-rule-set.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
-import { Seat } from "../../round-table/seat.entity.js";
+import { Seat } from "../../round-table/seats/seat.entity.js";
 import { FORMAT } from "../file/format.rules.js";
 import { titlesIn } from "./lines.rules.js";
 

@@ -9,7 +9,7 @@ import { DraftingGroup } from "../../drafting/groups/drafting-group.entity.js";
 import { Presentation, PresentationSpeaker } from "../../presentations/presentation.entity.js";
 import { findClashes } from "../../programme/clashes.rules.js";
 import { Sitting } from "../../programme/sitting.entity.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable, RoundTableState } from "../../round-table/round-table.entity.js";
 import {
   delegationOf,

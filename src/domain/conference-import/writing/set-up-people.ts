@@ -1,7 +1,7 @@
 import { type EntityManager, In, IsNull } from "typeorm";
 import type { DelegateFunction } from "../../conference/delegations/delegate.entity.js";
 import { LENGTHS, MOST } from "../../conference/structure.rules.js";
-import { Appointment } from "../../round-table/appointment.entity.js";
+import { Appointment } from "../../round-table/chair/appointment.entity.js";
 import { Translator } from "../../translation-desk/desk.entity.js";
 import { refOfRoundTable, type Structure } from "./file-parts.js";
 import { toLine } from "./lines.rules.js";

@@ -3,7 +3,7 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
-import { AttendanceCall } from "../../round-table/attendance-call.entity.js";
+import { AttendanceCall } from "../../round-table/attendance/attendance-call.entity.js";
 import { RoundTable } from "../../round-table/round-table.entity.js";
 import { loadAttendanceRecord, recordedCallsOf } from "./attendance-record.loaders.js";
 import { AttendanceRecord, RecordedSeat } from "./attendance-record.types.js";

@@ -2,7 +2,7 @@ import type { Reader } from "../../../platform/database/database.js";
 import { columnsOf, toEntity } from "../../../platform/database/prepared-statements.js";
 import { type Context, groupByKey } from "../../../platform/graphql/context.js";
 import { DelegationKind } from "../../conference/delegations/delegation.entity.js";
-import { AttendanceCall } from "../../round-table/attendance-call.entity.js";
+import { AttendanceCall } from "../../round-table/attendance/attendance-call.entity.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
 import { countsAsCheckIn } from "../../round-table/read-check-ins.js";
 import type { AttendanceRecord, RecordedSeat } from "./attendance-record.types.js";

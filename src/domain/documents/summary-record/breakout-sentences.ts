@@ -4,7 +4,7 @@ import * as load from "../../breakout/breakout.loaders.js";
 import { loadTableOfItem, loadTableOutsideSplits } from "../../breakout/priority-table/priority-table.loaders.js";
 import type { PriorityTable } from "../../breakout/priority-table/priority-table.types.js";
 import { withoutBlankTopics } from "../../breakout/rankings/ranking.rules.js";
-import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { type RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { agendaOf, copiesOfItem } from "../../round-table/round-table.loaders.js";
 import type { Wording } from "../wording.js";

@@ -5,7 +5,7 @@ import type { Corrigendum } from "../../corrigenda/corrigendum.types.js";
 import { loadOriginCorrigenda } from "../../corrigenda/origin-corrigenda.js";
 import { type Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { recommendationsOfItem } from "../../recommendation/recommendation.loaders.js";
-import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { notesOn } from "../contents/corrigenda.js";
 import type { Wording } from "../wording.js";
 

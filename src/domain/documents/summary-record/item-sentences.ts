@@ -16,7 +16,7 @@ import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules
 import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
 import { type Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { recommendationsOfItem } from "../../recommendation/recommendation.loaders.js";
-import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { type RoundTable, RoundTableState } from "../../round-table/round-table.entity.js";
 import type { StrawPoll } from "../../straw-polls/straw-poll.entity.js";
 import { loadCounts, loadSubject, strawPollsOf } from "../../straw-polls/straw-poll.loaders.js";

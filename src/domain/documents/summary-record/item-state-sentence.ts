@@ -1,4 +1,4 @@
-import { AgendaItemState } from "../../round-table/agenda-item.entity.js";
+import { AgendaItemState } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { type Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
 import type { Wording } from "../wording.js";
 

@@ -3,7 +3,7 @@ import { rowsBy } from "../../../platform/graphql/row-loaders.js";
 import { RecommendationMove } from "../../forwarding/move.entity.js";
 import { RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { shownRecommendationById } from "../../recommendation/recommendation.loaders.js";
-import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { agendaItemById } from "../../round-table/round-table.loaders.js";
 import type { Wording } from "../wording.js";
 import type { TimedSentence } from "./sentence-parts.js";

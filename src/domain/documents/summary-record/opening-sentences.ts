@@ -1,7 +1,7 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { participationById } from "../../conference/conference.loaders.js";
 import type { Participation } from "../../conference/participation.entity.js";
-import type { AppointmentRole } from "../../round-table/appointment.entity.js";
+import type { AppointmentRole } from "../../round-table/chair/appointment.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { loadAttendanceRecord } from "../attendance/attendance-record.loaders.js";
 import { attendanceSentence } from "../attendance/attendance-sentence.js";

@@ -1,7 +1,7 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { type Poll, PollKind, PollState } from "../../presentations/poll.entity.js";
 import { pollsOf, presentationOfItem } from "../../presentations/presentation.loaders.js";
-import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import type { Wording } from "../wording.js";
 import type { SummarySentence } from "./summary-record.types.js";
 

@@ -4,7 +4,7 @@ import { breakoutOfItem, currentReportOf } from "../../breakout/breakout.loaders
 import { headingsOf } from "../../breakout/reports/report-contents.js";
 import { RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { recommendationsOfItem } from "../../recommendation/recommendation.loaders.js";
-import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import type { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { agendaItemById, copiesOfItem } from "../../round-table/round-table.loaders.js";
 import type { Wording } from "../wording.js";
 import { historyOf } from "./history.loaders.js";

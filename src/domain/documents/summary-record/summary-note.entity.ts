@@ -3,7 +3,7 @@ import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm
 import { Locale } from "../../../platform/graphql/locale.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { Participation } from "../../conference/participation.entity.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../../round-table/round-table.entity.js";
 
 @guard(inherited)

@@ -1,5 +1,5 @@
 import type { Admission } from "../../round-table/admission.policy.js";
-import { AppointmentRole } from "../../round-table/appointment.entity.js";
+import { AppointmentRole } from "../../round-table/chair/appointment.entity.js";
 
 /** The secretariat may write too, because it translates the notes, and not every round table has a rapporteur. */
 export function mayWriteNotes(admission: Admission | null): boolean {

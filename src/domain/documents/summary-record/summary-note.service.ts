@@ -5,7 +5,7 @@ import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseViewer } from "../../refusals.js";
 import { lockRoundTable } from "../../round-table/access.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { SummaryNote } from "./summary-note.entity.js";
 import type { SaveSummaryNoteInput } from "./summary-note.inputs.js";

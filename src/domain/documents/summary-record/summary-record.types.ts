@@ -7,7 +7,7 @@ import { shareable } from "../../../platform/graphql/sharing.js";
 import { TranslationMark } from "../../corrigenda/corrigendum.enums.js";
 import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import type { Wording } from "../wording.js";
 

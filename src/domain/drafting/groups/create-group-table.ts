@@ -6,13 +6,13 @@ import { DelegationKind } from "../../conference/delegations/delegation.entity.j
 import { QUOTAS } from "../../quotas.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { refuseInput, requireRoom } from "../../refusals.js";
-import { AgendaItem, AgendaItemKind, AgendaItemState } from "../../round-table/agenda-item.entity.js";
-import { Appointment, AppointmentRole } from "../../round-table/appointment.entity.js";
-import { presidingOfficerOf } from "../../round-table/chair.service.js";
+import { AgendaItem, AgendaItemKind, AgendaItemState } from "../../round-table/agenda-items/agenda-item.entity.js";
+import { Appointment, AppointmentRole } from "../../round-table/chair/appointment.entity.js";
+import { presidingOfficerOf } from "../../round-table/chair/chair.service.js";
 import { insertRoundTables, newSeat } from "../../round-table/insert-round-tables.js";
 import { ROUND_TABLE_CONTENT } from "../../round-table/round-table.audit.js";
 import { RoundTable, RoundTableKind, RoundTableState } from "../../round-table/round-table.entity.js";
-import { Seat } from "../../round-table/seat.entity.js";
+import { Seat } from "../../round-table/seats/seat.entity.js";
 import { Translator } from "../../translation-desk/desk.entity.js";
 import { DraftingGroup } from "./drafting-group.entity.js";
 

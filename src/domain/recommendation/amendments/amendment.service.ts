@@ -7,7 +7,7 @@ import type { Viewer } from "../../identity/viewer.policy.js";
 import { NoticeKind } from "../../notices/notice.entity.js";
 import { notifyDelegations } from "../../notices/notify-about-corrections.js";
 import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
-import { Seat } from "../../round-table/seat.entity.js";
+import { Seat } from "../../round-table/seats/seat.entity.js";
 import { isChairsText } from "../chairs-text.js";
 import { sponsorsOf } from "../sponsorship.service.js";
 import { hadOnlyUndoneAgreements } from "../undone-agreements.js";

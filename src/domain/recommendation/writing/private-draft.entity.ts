@@ -6,7 +6,7 @@ import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { IdeaTopic } from "../../breakout/topics/idea-topic.entity.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { Participation } from "../../conference/participation.entity.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import type { ParagraphContent } from "../paragraphs.rules.js";
 import { Recommendation } from "../recommendation.entity.js";
 

@@ -10,7 +10,7 @@ import { QUOTAS, RATES } from "../../quotas.rules.js";
 import { refuseState, refuseViewer, requireRoom } from "../../refusals.js";
 import { type LockMode, lockRow, requireItemNotOver, requireNotOver } from "../../round-table/access.js";
 import { type Admission, maySpeakForDelegation } from "../../round-table/admission.policy.js";
-import { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { requireStaffWriter } from "../chairs-text.js";
 import { insertText, requireTopic } from "../insert-text.js";

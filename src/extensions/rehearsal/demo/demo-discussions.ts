@@ -9,7 +9,7 @@ import { Ranking, RankingAnswer } from "../../../domain/breakout/rankings/rankin
 import { rankTopics } from "../../../domain/breakout/rankings/ranking.rules.js";
 import { Region } from "../../../domain/conference/regions/region.entity.js";
 import { Comment, CommentAudience } from "../../../domain/comments/comment.entity.js";
-import { AgendaItem } from "../../../domain/round-table/agenda-item.entity.js";
+import { AgendaItem } from "../../../domain/round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable, RoundTableKind } from "../../../domain/round-table/round-table.entity.js";
 import { storeTranslations } from "../../../domain/translation/stored-translations.js";
 import { type DemoPositions, insertPositions } from "./demo-positions.js";

@@ -8,7 +8,7 @@ import {
   readConferenceFile,
 } from "../../../domain/conference-import/file/conference-file.rules.js";
 import type { ConferenceLoader } from "../../../domain/conference-import/conference-loader.service.js";
-import { Appointment, AppointmentRole } from "../../../domain/round-table/appointment.entity.js";
+import { Appointment, AppointmentRole } from "../../../domain/round-table/chair/appointment.entity.js";
 import { RoundTable, RoundTableState } from "../../../domain/round-table/round-table.entity.js";
 import { DEMO_CODES_EXPIRE_AT } from "./demo-data.js";
 import {

@@ -1,23 +1,23 @@
 import type { EntityManager } from "typeorm";
-import type { EventOptions } from "../../event-log/journal.js";
-import type { Transaction } from "../../event-log/transactions.js";
-import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
-import type { Written } from "../../platform/database/written.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import type { Outcome } from "../../platform/kernel/batch-queue.js";
-import { uuidv7 } from "../../platform/kernel/ids.js";
-import { outcomeOf, refuse } from "../../platform/kernel/refusal.js";
-import { DelegationKind } from "../conference/delegations/delegation.entity.js";
-import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
-import { RATE_MINUTES, RATES } from "../quotas.rules.js";
-import { refuseViewer, requireRoom } from "../refusals.js";
-import { acquireRoundTableLock, requireNotOver } from "./access.js";
-import { admissionsOf } from "./admission.policy.js";
+import type { EventOptions } from "../../../event-log/journal.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { columnsOf, queryPrepared, toEntity } from "../../../platform/database/prepared-statements.js";
+import type { Written } from "../../../platform/database/written.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import type { Outcome } from "../../../platform/kernel/batch-queue.js";
+import { uuidv7 } from "../../../platform/kernel/ids.js";
+import { outcomeOf, refuse } from "../../../platform/kernel/refusal.js";
+import { DelegationKind } from "../../conference/delegations/delegation.entity.js";
+import { ACCREDITED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
+import { RATE_MINUTES, RATES } from "../../quotas.rules.js";
+import { refuseViewer, requireRoom } from "../../refusals.js";
+import { acquireRoundTableLock, requireNotOver } from "../access.js";
+import { admissionsOf } from "../admission.policy.js";
 import type { PresenceRecord, PresenceSource } from "./presence-record.entity.js";
-import { type QuorumStatus, quorumStatusOf, withDelegation } from "./quorum-status.js";
-import type { RoundTable, RoundTableState } from "./round-table.entity.js";
-import { DelegateCheckedInEvent, DelegateCheckedOutEvent, publishQuorumChange } from "./round-table.events.js";
-import { Seat } from "./seat.entity.js";
+import { type QuorumStatus, quorumStatusOf, withDelegation } from "../quorum-status.js";
+import type { RoundTable, RoundTableState } from "../round-table.entity.js";
+import { DelegateCheckedInEvent, DelegateCheckedOutEvent, publishQuorumChange } from "../round-table.events.js";
+import { Seat } from "../seats/seat.entity.js";
 
 /** A check-in or check-out that a person sent and that is not checked yet. */
 export interface PresenceRequest {

@@ -1,15 +1,15 @@
 import type { EntityManager } from "typeorm";
-import { transactionQueue } from "../../event-log/transaction-queue.js";
-import type { Transactions } from "../../event-log/transactions.js";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
-import { joinKey } from "../../platform/graphql/context.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { requireId } from "../../platform/graphql/input.js";
-import { findAllIn } from "../../platform/graphql/row-loaders.js";
-import type { BatchQueue, Outcome } from "../../platform/kernel/batch-queue.js";
-import { Refusal } from "../../platform/kernel/refusal.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { type Admission, admissionByAccount } from "./admission.policy.js";
+import { transactionQueue } from "../../../event-log/transaction-queue.js";
+import type { Transactions } from "../../../event-log/transactions.js";
+import { queryPrepared } from "../../../platform/database/prepared-statements.js";
+import { joinKey } from "../../../platform/graphql/context.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import { requireId } from "../../../platform/graphql/input.js";
+import { findAllIn } from "../../../platform/graphql/row-loaders.js";
+import type { BatchQueue, Outcome } from "../../../platform/kernel/batch-queue.js";
+import { Refusal } from "../../../platform/kernel/refusal.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import { type Admission, admissionByAccount } from "../admission.policy.js";
 
 /** Finds the subject of an idea or a comment. Without `mayRead`, everybody who is admitted may read it. */
 type FindSubject<Subject> = (

@@ -1,10 +1,10 @@
 import { type EntityManager, In } from "typeorm";
-import type { Transaction } from "../../event-log/transactions.js";
-import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
-import { quorumStatusesOf, withDelegation } from "./quorum-status.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { ACCREDITED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
+import { quorumStatusesOf, withDelegation } from "../quorum-status.js";
 import { insertPresenceRecords, type NewPresenceRecord, publishPresence } from "./record-presence.js";
-import { AdmissionEndedEvent } from "./round-table.events.js";
-import { Seat } from "./seat.entity.js";
+import { AdmissionEndedEvent } from "../round-table.events.js";
+import { Seat } from "../seats/seat.entity.js";
 
 /**
  * Removes people from their delegations in the given order, checks them out everywhere and ends their subscriptions. Skips

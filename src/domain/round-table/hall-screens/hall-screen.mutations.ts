@@ -1,10 +1,10 @@
 import { Resolver } from "type-graphql";
-import { InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, NEW_SECRET, notRepeatable } from "../../platform/graphql/mutation.js";
-import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { InvalidState } from "../../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult, NEW_SECRET, notRepeatable } from "../../../platform/graphql/mutation.js";
+import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { OpenHallScreenInput } from "./hall-screen.inputs.js";
 import type { HallScreenService } from "./hall-screen.service.js";
-import { RoundTable } from "./round-table.entity.js";
+import { RoundTable } from "../round-table.entity.js";
 
 const OpenHallScreen = mutationResult(
   "openHallScreen",

@@ -1,12 +1,12 @@
 import { type EntityManager, In, IsNull, Not } from "typeorm";
-import type { Transaction } from "../../event-log/transactions.js";
-import type { Reader } from "../../platform/database/database.js";
-import { uuidv7 } from "../../platform/kernel/ids.js";
-import { AgendaItem } from "./agenda-item.entity.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import type { Reader } from "../../../platform/database/database.js";
+import { uuidv7 } from "../../../platform/kernel/ids.js";
+import { AgendaItem } from "../agenda-items/agenda-item.entity.js";
 import { earlyCheckIns } from "./check-ins.rules.js";
-import { readCheckIns, readLastTakingPart } from "./read-check-ins.js";
+import { readCheckIns, readLastTakingPart } from "../read-check-ins.js";
 import { type CallEntry, entryEnding, recordAttendanceCall } from "./record-attendance-call.js";
-import { RoundTable, RoundTableState } from "./round-table.entity.js";
+import { RoundTable, RoundTableState } from "../round-table.entity.js";
 import type { EarlyCheckIn } from "./early-check-in.types.js";
 
 /** Clears the check-ins of earlier days in an attendance call, if there are any. The round table must be locked for writing. */

@@ -1,11 +1,11 @@
 import { Field, ID, Int, ObjectType, registerEnumType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
-import type { Locale, Translations } from "../../platform/graphql/locale.js";
-import { Node } from "../../platform/graphql/node.js";
-import { guard, inherited } from "../../platform/graphql/policy.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { Sitting } from "../programme/sitting.entity.js";
-import { RoundTable } from "./round-table.entity.js";
+import type { Locale, Translations } from "../../../platform/graphql/locale.js";
+import { Node } from "../../../platform/graphql/node.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { Sitting } from "../../programme/sitting.entity.js";
+import { RoundTable } from "../round-table.entity.js";
 
 export enum AgendaItemKind {
   INFORMATION = "INFORMATION",

@@ -1,18 +1,18 @@
 import { type EntityManager, IsNull } from "typeorm";
-import type { EventClass } from "../../event-log/declared-event.js";
-import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId } from "../../platform/graphql/input.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { uuidv7 } from "../../platform/kernel/ids.js";
-import { refuse } from "../../platform/kernel/refusal.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseState, refuseViewer } from "../refusals.js";
-import { isChair } from "./admission.policy.js";
+import type { EventClass } from "../../../event-log/declared-event.js";
+import type { Transaction, Transactions } from "../../../event-log/transactions.js";
+import { requireId } from "../../../platform/graphql/input.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import { uuidv7 } from "../../../platform/kernel/ids.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../../refusals.js";
+import { isChair } from "../admission.policy.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
-import { lockRoundTable, requireChair, requireNoOpenBallot, requireNotOver } from "./access.js";
+import { lockRoundTable, requireChair, requireNoOpenBallot, requireNotOver } from "../access.js";
 import { ChairRecord } from "./chair-record.entity.js";
-import { RoundTable, RoundTableState } from "./round-table.entity.js";
-import { ChairHandedOverEvent, ChairTakenEvent } from "./round-table.events.js";
+import { RoundTable, RoundTableState } from "../round-table.entity.js";
+import { ChairHandedOverEvent, ChairTakenEvent } from "../round-table.events.js";
 
 const CHAIRS: readonly AppointmentRole[] = [AppointmentRole.FACILITATOR, AppointmentRole.VICE_CHAIR];
 

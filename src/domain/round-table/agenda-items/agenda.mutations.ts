@@ -1,7 +1,7 @@
 import { Resolver } from "type-graphql";
-import { InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
-import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { InvalidState } from "../../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
+import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { AgendaItem } from "./agenda-item.entity.js";
 import {
   CloseAgendaItemInput,
@@ -11,7 +11,7 @@ import {
   TakeUpAgendaItemInput,
 } from "./agenda.inputs.js";
 import type { AgendaService } from "./agenda.service.js";
-import { FloorTaken, RoundTableNotOpen } from "./round-table.errors.js";
+import { FloorTaken, RoundTableNotOpen } from "../round-table.errors.js";
 
 const TakeUpAgendaItem = mutationResult(
   "takeUpAgendaItem",

@@ -1,6 +1,6 @@
 import { Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
-import { Participation } from "../conference/participation.entity.js";
-import { RoundTable } from "./round-table.entity.js";
+import { Participation } from "../../conference/participation.entity.js";
+import { RoundTable } from "../round-table.entity.js";
 
 /** One change of the presiding officer. Append-only, because the minutes name who presided when a decision was taken. */
 @Entity("chair_record")

@@ -1,13 +1,13 @@
 /** A split copies the check-ins of the plenary to the regions, and with them their mistakes. */
 import { type EntityManager, In } from "typeorm";
-import type { Transaction } from "../../event-log/transactions.js";
-import { uuidv7 } from "../../platform/kernel/ids.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { acquireRoundTableLock, findAdmission, isOver, lockRoundTable, type RoundTableAccess } from "./access.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { uuidv7 } from "../../../platform/kernel/ids.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import { acquireRoundTableLock, findAdmission, isOver, lockRoundTable, type RoundTableAccess } from "../access.js";
 import { copiesToCorrect, isOpen } from "./check-ins.rules.js";
-import { readCheckIns, readLastTakingPart } from "./read-check-ins.js";
+import { readCheckIns, readLastTakingPart } from "../read-check-ins.js";
 import { type CallEntry, entryEnding, recordAttendanceCall } from "./record-attendance-call.js";
-import { RoundTable } from "./round-table.entity.js";
+import { RoundTable } from "../round-table.entity.js";
 
 /** Locks a round table for writing and, if it is a plenary, the regions that have met in its splits, in the order of the ids. */
 export async function lockWithRegions(

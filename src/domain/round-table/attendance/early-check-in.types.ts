@@ -1,5 +1,5 @@
 import { Field, ObjectType } from "type-graphql";
-import { guard, inherited } from "../../platform/graphql/policy.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
 
 @ObjectType({ description: "A delegation that checked in on an earlier day, although the round table has not opened." })
 @guard(inherited)

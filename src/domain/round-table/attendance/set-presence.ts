@@ -1,13 +1,13 @@
 /** Check-ins and check-outs that staff make for many people at once. The round table must be locked for writing. */
 import type { EntityManager } from "typeorm";
-import type { Transaction } from "../../event-log/transactions.js";
-import { columnsOf, toEntity } from "../../platform/database/prepared-statements.js";
-import { DelegationKind } from "../conference/delegations/delegation.entity.js";
-import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { columnsOf, toEntity } from "../../../platform/database/prepared-statements.js";
+import { DelegationKind } from "../../conference/delegations/delegation.entity.js";
+import { ACCREDITED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
 import type { PresenceSource } from "./presence-record.entity.js";
-import { quorumStatusOf, withDelegation } from "./quorum-status.js";
+import { quorumStatusOf, withDelegation } from "../quorum-status.js";
 import { insertPresenceRecords, publishPresence } from "./record-presence.js";
-import { Seat } from "./seat.entity.js";
+import { Seat } from "../seats/seat.entity.js";
 
 /** Checks in those of these delegates who have a seat at the round table and are not checked in. */
 export function checkInDelegates(tx: Transaction, roundTableId: string, delegateIds: readonly string[]): Promise<void> {

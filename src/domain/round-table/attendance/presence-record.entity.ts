@@ -1,7 +1,7 @@
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
-import { Delegate } from "../conference/delegations/delegate.entity.js";
-import { Account } from "../identity/account.entity.js";
-import { Seat } from "./seat.entity.js";
+import { Delegate } from "../../conference/delegations/delegate.entity.js";
+import { Account } from "../../identity/account.entity.js";
+import { Seat } from "../seats/seat.entity.js";
 
 /** Why a presence record was written. */
 export type PresenceSource = "SELF" | "ROLL_CALL" | "SECRETARIAT" | "WITHDRAWN" | "SESSION_END";

@@ -1,10 +1,10 @@
-import type { Transaction } from "../../event-log/transactions.js";
+import type { Transaction } from "../../../event-log/transactions.js";
 import { AttendanceCall } from "./attendance-call.entity.js";
 import { type CheckIn, isOpen } from "./check-ins.rules.js";
-import { quorumStatusOf } from "./quorum-status.js";
+import { quorumStatusOf } from "../quorum-status.js";
 import { insertPresenceRecords, type NewPresenceRecord } from "./record-presence.js";
-import type { RoundTable } from "./round-table.entity.js";
-import { AttendanceCalledEvent, AttendanceCorrectedEvent, publishQuorumChange } from "./round-table.events.js";
+import type { RoundTable } from "../round-table.entity.js";
+import { AttendanceCalledEvent, AttendanceCorrectedEvent, publishQuorumChange } from "../round-table.events.js";
 
 /** The result of an attendance call for one delegation, after its checks. */
 export interface CallEntry {

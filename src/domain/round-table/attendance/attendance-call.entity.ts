@@ -1,11 +1,11 @@
 import { Field, ID, Int, ObjectType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
-import { Node } from "../../platform/graphql/node.js";
-import { guard, inherited } from "../../platform/graphql/policy.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { Participation } from "../conference/participation.entity.js";
-import { Delegation } from "../conference/delegations/delegation.entity.js";
-import { RoundTable } from "./round-table.entity.js";
+import { Node } from "../../../platform/graphql/node.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { Participation } from "../../conference/participation.entity.js";
+import { Delegation } from "../../conference/delegations/delegation.entity.js";
+import { RoundTable } from "../round-table.entity.js";
 
 @ObjectType({
   implements: Node,

@@ -1,17 +1,17 @@
 import { Arg, Ctx, FieldResolver, Resolver, Root } from "type-graphql";
-import type { Context } from "../../platform/graphql/context.js";
-import { Locale, textIn } from "../../platform/graphql/locale.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { Conference } from "../conference/conference.entity.js";
-import { participationById } from "../conference/conference.loaders.js";
-import { Participation } from "../conference/participation.entity.js";
-import { Delegation } from "../conference/delegations/delegation.entity.js";
-import { delegationById } from "../conference/delegations/delegation.loaders.js";
-import { ViewerObject } from "../identity/viewer.types.js";
-import { AgendaItem } from "./agenda-item.entity.js";
-import { Appointment } from "./appointment.entity.js";
-import { RoundTable } from "./round-table.entity.js";
-import * as load from "./round-table.loaders.js";
+import type { Context } from "../../../platform/graphql/context.js";
+import { Locale, textIn } from "../../../platform/graphql/locale.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { Conference } from "../../conference/conference.entity.js";
+import { participationById } from "../../conference/conference.loaders.js";
+import { Participation } from "../../conference/participation.entity.js";
+import { Delegation } from "../../conference/delegations/delegation.entity.js";
+import { delegationById } from "../../conference/delegations/delegation.loaders.js";
+import { ViewerObject } from "../../identity/viewer.types.js";
+import { AgendaItem } from "../agenda-items/agenda-item.entity.js";
+import { Appointment } from "../chair/appointment.entity.js";
+import { RoundTable } from "../round-table.entity.js";
+import * as load from "../round-table.loaders.js";
 import { Seat } from "./seat.entity.js";
 
 @Resolver(() => Seat)

@@ -1,16 +1,16 @@
 import { Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
-import type { Context } from "../../platform/graphql/context.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { participationById } from "../conference/conference.loaders.js";
-import { Participation } from "../conference/participation.entity.js";
-import { Delegation } from "../conference/delegations/delegation.entity.js";
-import { delegationById } from "../conference/delegations/delegation.loaders.js";
-import { QuorumState } from "./quorum.types.js";
+import type { Context } from "../../../platform/graphql/context.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { participationById } from "../../conference/conference.loaders.js";
+import { Participation } from "../../conference/participation.entity.js";
+import { Delegation } from "../../conference/delegations/delegation.entity.js";
+import { delegationById } from "../../conference/delegations/delegation.loaders.js";
+import { QuorumState } from "../quorum.types.js";
 import { AttendanceCall, AttendanceEntry } from "./attendance-call.entity.js";
-import { attendanceCallsOf, entriesOf, mistakenCounts } from "./attendance-call.loaders.js";
-import { RoundTable } from "./round-table.entity.js";
-import { quorumStatusByRoundTable } from "./round-table.loaders.js";
-import { viewerRoleIn } from "./admission.policy.js";
+import { attendanceCallsOf, entriesOf, mistakenCounts } from "../attendance-call.loaders.js";
+import { RoundTable } from "../round-table.entity.js";
+import { quorumStatusByRoundTable } from "../round-table.loaders.js";
+import { viewerRoleIn } from "../admission.policy.js";
 import { EarlyCheckIn } from "./early-check-in.types.js";
 import { earlyCheckInsOf } from "./early-check-ins.js";
 

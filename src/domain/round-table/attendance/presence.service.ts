@@ -1,15 +1,15 @@
 import type { EntityManager } from "typeorm";
-import { transactionQueue } from "../../event-log/transaction-queue.js";
-import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId } from "../../platform/graphql/input.js";
-import type { BatchQueue } from "../../platform/kernel/batch-queue.js";
-import { refuse } from "../../platform/kernel/refusal.js";
-import { type Claiming, runEachOnce } from "../identity/key-claim.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { quorumStatusOf } from "./quorum-status.js";
+import { transactionQueue } from "../../../event-log/transaction-queue.js";
+import type { Transaction, Transactions } from "../../../event-log/transactions.js";
+import { requireId } from "../../../platform/graphql/input.js";
+import type { BatchQueue } from "../../../platform/kernel/batch-queue.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
+import { type Claiming, runEachOnce } from "../../identity/key-claim.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import { quorumStatusOf } from "../quorum-status.js";
 import { insertPresenceRecords, type PresenceRequest, publishPresence, recordPresence } from "./record-presence.js";
-import { NotPresent } from "./round-table.errors.js";
-import { Seat } from "./seat.entity.js";
+import { NotPresent } from "../round-table.errors.js";
+import { Seat } from "../seats/seat.entity.js";
 
 /** Check-ins and check-outs of delegates. An open connection does not count as presence. */
 export class PresenceService {

@@ -1,12 +1,12 @@
 import { Resolver } from "type-graphql";
-import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
-import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
+import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { CallAttendanceInput, HandOverChairInput, TakeChairInput } from "./chair.inputs.js";
 import type { ChairService } from "./chair.service.js";
-import { AttendanceCall } from "./attendance-call.entity.js";
-import type { AttendanceCallService } from "./attendance-call.service.js";
-import { RoundTable } from "./round-table.entity.js";
+import { AttendanceCall } from "../attendance/attendance-call.entity.js";
+import type { AttendanceCallService } from "../attendance/attendance-call.service.js";
+import { RoundTable } from "../round-table.entity.js";
 
 const TakeChair = mutationResult(
   "takeChair",

@@ -1,10 +1,10 @@
 import { type EntityManager, IsNull, Not } from "typeorm";
-import type { EventClass } from "../../event-log/declared-event.js";
-import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId } from "../../platform/graphql/input.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { Conclusions } from "../conclusions/conclusions.entity.js";
-import { refuseState } from "../refusals.js";
+import type { EventClass } from "../../../event-log/declared-event.js";
+import type { Transaction, Transactions } from "../../../event-log/transactions.js";
+import { requireId } from "../../../platform/graphql/input.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import { Conclusions } from "../../conclusions/conclusions.entity.js";
+import { refuseState } from "../../refusals.js";
 import { AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
 import {
   isItemOver,
@@ -13,15 +13,15 @@ import {
   requireNoOpenBallot,
   requireOpen,
   type RoundTableAccess,
-} from "./access.js";
-import type { RoundTable } from "./round-table.entity.js";
+} from "../access.js";
+import type { RoundTable } from "../round-table.entity.js";
 import {
   AgendaItemClosedEvent,
   AgendaItemDeferredEvent,
   AgendaItemReopenedEvent,
   AgendaItemSuspendedEvent,
   AgendaItemTakenUpEvent,
-} from "./round-table.events.js";
+} from "../round-table.events.js";
 
 const { PENDING, UNDER_DISCUSSION, CLOSED, DEFERRED } = AgendaItemState;
 

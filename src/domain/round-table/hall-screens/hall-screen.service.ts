@@ -1,25 +1,25 @@
 import type { EntityManager } from "typeorm";
-import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId } from "../../platform/graphql/input.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { uuidv7 } from "../../platform/kernel/ids.js";
-import { refuse } from "../../platform/kernel/refusal.js";
+import type { Transaction, Transactions } from "../../../event-log/transactions.js";
+import { requireId } from "../../../platform/graphql/input.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import { uuidv7 } from "../../../platform/kernel/ids.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
 import {
   AccessCodeIssuedEvent,
   AccessCodesReissuedEvent,
   AccessCodesRevokedEvent,
-} from "../conference/conference.events.js";
-import { Participation } from "../conference/participation.entity.js";
-import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
-import { insertProgram } from "../conference/write-participations.js";
-import type { AccessCodeService, IssuedCode } from "../identity/access-code.service.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseState } from "../refusals.js";
-import { Appointment, AppointmentRole } from "./appointment.entity.js";
-import { lockRoundTable, requireChair, requireNotOver } from "./access.js";
+} from "../../conference/conference.events.js";
+import { Participation } from "../../conference/participation.entity.js";
+import { requireNotAnonymised } from "../../conference/require-not-anonymised.js";
+import { insertProgram } from "../../conference/write-participations.js";
+import type { AccessCodeService, IssuedCode } from "../../identity/access-code.service.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseState } from "../../refusals.js";
+import { Appointment, AppointmentRole } from "../chair/appointment.entity.js";
+import { lockRoundTable, requireChair, requireNotOver } from "../access.js";
 import { HallScreen } from "./hall-screen.entity.js";
-import type { RoundTable } from "./round-table.entity.js";
-import { AdmissionGrantedEvent } from "./round-table.events.js";
+import type { RoundTable } from "../round-table.entity.js";
+import { AdmissionGrantedEvent } from "../round-table.events.js";
 
 /** Display name of the screens' account and participation. */
 const NAME = "Hall screen";

@@ -1,10 +1,10 @@
 import { Field, ID, ObjectType, registerEnumType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
-import { Node } from "../../platform/graphql/node.js";
-import { guard, inherited } from "../../platform/graphql/policy.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { Participation } from "../conference/participation.entity.js";
-import { RoundTable } from "./round-table.entity.js";
+import { Node } from "../../../platform/graphql/node.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { Participation } from "../../conference/participation.entity.js";
+import { RoundTable } from "../round-table.entity.js";
 
 export enum AppointmentRole {
   FACILITATOR = "FACILITATOR",

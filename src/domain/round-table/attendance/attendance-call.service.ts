@@ -1,23 +1,23 @@
 import { type EntityManager, In } from "typeorm";
-import type { Transactions } from "../../event-log/transactions.js";
-import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
-import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { uuidv7 } from "../../platform/kernel/ids.js";
-import { refuse } from "../../platform/kernel/refusal.js";
-import type { Viewer } from "../identity/viewer.policy.js";
-import { QUOTAS } from "../quotas.rules.js";
-import { refuseInput, refuseState, requireRoom } from "../refusals.js";
-import { lockRoundTable, requireChair, requireNotOver } from "./access.js";
-import type { CallAttendanceInput } from "./chair.inputs.js";
+import type { Transactions } from "../../../event-log/transactions.js";
+import { requireDistinct, requireId, requireText } from "../../../platform/graphql/input.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import { uuidv7 } from "../../../platform/kernel/ids.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import { QUOTAS } from "../../quotas.rules.js";
+import { refuseInput, refuseState, requireRoom } from "../../refusals.js";
+import { lockRoundTable, requireChair, requireNotOver } from "../access.js";
+import type { CallAttendanceInput } from "../chair/chair.inputs.js";
 import { presenceChanges, type RosteredDelegate } from "./attendance-call.rules.js";
 import { AttendanceCall } from "./attendance-call.entity.js";
 import { type CheckIn, lastStayToCorrect } from "./check-ins.rules.js";
 import { correctCopies, lockWithRegions } from "./correct-copies.js";
 import { earlyEntriesOf } from "./early-check-ins.js";
-import { readCheckIns, readLastTakingPart } from "./read-check-ins.js";
+import { readCheckIns, readLastTakingPart } from "../read-check-ins.js";
 import { type CallEntry, recordAttendanceCall } from "./record-attendance-call.js";
-import { type RoundTable, RoundTableState } from "./round-table.entity.js";
-import { Seat } from "./seat.entity.js";
+import { type RoundTable, RoundTableState } from "../round-table.entity.js";
+import { Seat } from "../seats/seat.entity.js";
 
 const MAXIMUM_ENTRIES = 400;
 

@@ -1,12 +1,12 @@
 import { Field, ID, ObjectType } from "type-graphql";
 import { Column, DeleteDateColumn, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
-import { Node } from "../../platform/graphql/node.js";
-import { guard, inherited } from "../../platform/graphql/policy.js";
-import { shareable } from "../../platform/graphql/sharing.js";
-import { Delegation, type DelegationKind } from "../conference/delegations/delegation.entity.js";
-import { Participation } from "../conference/participation.entity.js";
-import type { RoundTableKind } from "./round-table.entity.js";
-import { RoundTable } from "./round-table.entity.js";
+import { Node } from "../../../platform/graphql/node.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { Delegation, type DelegationKind } from "../../conference/delegations/delegation.entity.js";
+import { Participation } from "../../conference/participation.entity.js";
+import type { RoundTableKind } from "../round-table.entity.js";
+import { RoundTable } from "../round-table.entity.js";
 import type { CallReason } from "./seat.enums.js";
 
 @ObjectType({

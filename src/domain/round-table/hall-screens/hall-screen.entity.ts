@@ -1,6 +1,6 @@
 import { Column, Entity, ForeignKey, PrimaryColumn, Unique } from "typeorm";
-import { Participation } from "../conference/participation.entity.js";
-import { RoundTable } from "./round-table.entity.js";
+import { Participation } from "../../conference/participation.entity.js";
+import { RoundTable } from "../round-table.entity.js";
 
 /** The participation that all hall screens of a round table share. It stands for no person and is only an observer there. */
 @Entity("hall_screen")
