@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { adoptAll, compare, fileOf, propose, textOf } from "./amended-file.js";
 import { requestFor } from "../../src/domain/drafting/request-for.rules.js";
-import { outcomesOfRevision } from "../../src/domain/recommendation/amendments/outcomes.rules.js";
+import { outcomesOfRevision } from "../../src/domain/recommendation/amendments/adoption/outcomes.rules.js";
 import type { FileChange } from "../../src/extensions/text-files/amendments/comparison.js";
 import { changesFor } from "../../src/extensions/text-files/amendments/steps.js";
 

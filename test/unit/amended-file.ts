@@ -1,11 +1,11 @@
 import "reflect-metadata";
 import { paragraphBlock } from "../../src/domain/documents/contents/paragraph-block.rules.js";
 import { printable } from "../../src/domain/documents/formats/printable.rules.js";
-import { requireAmendment } from "../../src/domain/recommendation/amendments/amendment-input.js";
-import { applyChanges } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
+import { requireAmendment } from "../../src/domain/recommendation/amendments/proposing/amendment-input.js";
+import { applyChanges } from "../../src/domain/recommendation/amendments/adoption/apply-amendment.rules.js";
 import { type AmendmentChange, byAmendment } from "../../src/domain/recommendation/amendments/change.rules.js";
-import { outcomesOfAdoption } from "../../src/domain/recommendation/amendments/outcomes.rules.js";
-import { proposedChanges } from "../../src/domain/recommendation/amendments/proposed-changes.js";
+import { outcomesOfAdoption } from "../../src/domain/recommendation/amendments/adoption/outcomes.rules.js";
+import { proposedChanges } from "../../src/domain/recommendation/amendments/proposing/proposed-changes.js";
 import { titleIn, withoutTitle, withTitle } from "../../src/domain/recommendation/amendments/title.rules.js";
 import { paragraphLabels } from "../../src/domain/recommendation/reading/printed-label.rules.js";
 import {

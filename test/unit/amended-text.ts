@@ -1,9 +1,15 @@
 import { AmendmentKind } from "../../src/domain/recommendation/amendments/amendment.enums.js";
-import { applyChange, proposedEdits } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
+import {
+  applyChange,
+  proposedEdits,
+} from "../../src/domain/recommendation/amendments/adoption/apply-amendment.rules.js";
 import type { AmendmentChange } from "../../src/domain/recommendation/amendments/change.rules.js";
-import { type Consequence, consequences } from "../../src/domain/recommendation/amendments/consequences.rules.js";
+import {
+  type Consequence,
+  consequences,
+} from "../../src/domain/recommendation/amendments/adoption/consequences.rules.js";
 import { applyEdits } from "../../src/domain/recommendation/amendments/word-edits.rules.js";
-import { ParagraphKind } from "../../src/domain/recommendation/paragraph.enums.js";
+import { ParagraphKind } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
 import type { Paragraph } from "../../src/domain/recommendation/paragraphs.rules.js";
 
 /** A text and its pending amendments. */

@@ -5,12 +5,15 @@ import {
   lapseReasonIn,
   placeAfter,
   proposedEdits,
-} from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
+} from "../../src/domain/recommendation/amendments/adoption/apply-amendment.rules.js";
 import type { AmendmentChange } from "../../src/domain/recommendation/amendments/change.rules.js";
-import { consequences, consequencesOfRevision } from "../../src/domain/recommendation/amendments/consequences.rules.js";
+import {
+  consequences,
+  consequencesOfRevision,
+} from "../../src/domain/recommendation/amendments/adoption/consequences.rules.js";
 import { visibleText } from "../../src/platform/kernel/text.js";
 import { votingOrder } from "../../src/domain/recommendation/amendments/voting-order.rules.js";
-import { ParagraphKind } from "../../src/domain/recommendation/paragraph.enums.js";
+import { ParagraphKind } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
 import { matchParagraphs, type Paragraph, sortParagraphs } from "../../src/domain/recommendation/paragraphs.rules.js";
 import { comparePlaces, placeBetween } from "../../src/domain/recommendation/place.rules.js";
 import { diffWords } from "../../src/domain/recommendation/word-diff.rules.js";

@@ -1,13 +1,16 @@
 import { describe, expect, it } from "@jest/globals";
 import { AmendmentKind } from "../../src/domain/recommendation/amendments/amendment.enums.js";
-import { applyChange, placeAfter } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
+import { applyChange, placeAfter } from "../../src/domain/recommendation/amendments/adoption/apply-amendment.rules.js";
 import type { AmendmentChange } from "../../src/domain/recommendation/amendments/change.rules.js";
-import { consequences, consequencesOfRevision } from "../../src/domain/recommendation/amendments/consequences.rules.js";
+import {
+  consequences,
+  consequencesOfRevision,
+} from "../../src/domain/recommendation/amendments/adoption/consequences.rules.js";
 import { votingOrder } from "../../src/domain/recommendation/amendments/voting-order.rules.js";
 import { editsBetween } from "../../src/domain/recommendation/amendments/word-edits.rules.js";
-import { compareVersions } from "../../src/domain/recommendation/version-diff.rules.js";
+import { compareVersions } from "../../src/domain/recommendation/versions/version-diff.rules.js";
 import { paragraphNumbers } from "../../src/domain/recommendation/numbering.rules.js";
-import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
 import { matchParagraphs, type Paragraph, splitText } from "../../src/domain/recommendation/paragraphs.rules.js";
 import { diffWords, wordsOf } from "../../src/domain/recommendation/word-diff.rules.js";
 

@@ -6,7 +6,7 @@ import {
   type Source,
   unreliableIn,
 } from "../../src/domain/forwarding/assemble-text.rules.js";
-import { ParagraphKind } from "../../src/domain/recommendation/paragraph.enums.js";
+import { ParagraphKind } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
 
 const { PREAMBULAR, OPERATIVE } = ParagraphKind;
 

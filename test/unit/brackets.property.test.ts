@@ -1,7 +1,10 @@
 import { expect, it } from "@jest/globals";
-import { applyChanges } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
-import { outcomesOfAdoption } from "../../src/domain/recommendation/amendments/outcomes.rules.js";
-import { proposedChanges, proposedSubChange } from "../../src/domain/recommendation/amendments/proposed-changes.js";
+import { applyChanges } from "../../src/domain/recommendation/amendments/adoption/apply-amendment.rules.js";
+import { outcomesOfAdoption } from "../../src/domain/recommendation/amendments/adoption/outcomes.rules.js";
+import {
+  proposedChanges,
+  proposedSubChange,
+} from "../../src/domain/recommendation/amendments/proposing/proposed-changes.js";
 import { withTitle } from "../../src/domain/recommendation/amendments/title.rules.js";
 import { editsBetween } from "../../src/domain/recommendation/amendments/word-edits.rules.js";
 import { negotiatingText } from "../../src/domain/recommendation/brackets/negotiating-text.rules.js";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { GENERIC_RULE_SET, seatedDelegations } from "../../src/domain/conference-import/file/conference-file.rules.js";
 import { readFileText } from "../../src/domain/conference-import/file/read-file-text.rules.js";
-import { ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
+import { ParagraphLevel } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
 import { type Change, EXAMPLE, exampleWith, fileOf, pointersOf, problemsOf } from "./conference-file.example.js";
 
 const table = (ref: string, code: string, more: object) => ({ ref, code, title: ref, seats: [], agenda: [], ...more });

@@ -4,7 +4,7 @@ import {
   quotedWords,
   withCorrectedEnd,
 } from "../../src/domain/drafting/corrections/editorial-correction.rules.js";
-import { hasSameWords } from "../../src/domain/recommendation/same-words.rules.js";
+import { hasSameWords } from "../../src/domain/recommendation/translations/same-words.rules.js";
 import type { AmendmentChange } from "../../src/domain/recommendation/amendments/change.rules.js";
 import { applyEdits, editsBetween } from "../../src/domain/recommendation/amendments/word-edits.rules.js";
 import fc from "../support/fast-check.js";

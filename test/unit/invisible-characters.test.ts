@@ -1,8 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
 import { editsBetween, keepTypography } from "../../src/domain/recommendation/amendments/word-edits.rules.js";
-import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
 import { matchParagraphs, newParagraphs } from "../../src/domain/recommendation/paragraphs.rules.js";
-import { compareVersions } from "../../src/domain/recommendation/version-diff.rules.js";
+import { compareVersions } from "../../src/domain/recommendation/versions/version-diff.rules.js";
 import { diffWords } from "../../src/domain/recommendation/word-diff.rules.js";
 import { normalizeText, textProblem } from "../../src/platform/kernel/text.js";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "@jest/globals";
-import { keepCorrections } from "../../src/domain/recommendation/amendments/keep-corrections.rules.js";
-import { undoAdoption } from "../../src/domain/recommendation/amendments/undo-adoption.rules.js";
-import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
+import { keepCorrections } from "../../src/domain/recommendation/amendments/adoption/keep-corrections.rules.js";
+import { undoAdoption } from "../../src/domain/recommendation/amendments/adoption/undo-adoption.rules.js";
+import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
 import type { Paragraph } from "../../src/domain/recommendation/paragraphs.rules.js";
 
 const textOf = (words: string): Paragraph[] =>

@@ -1,4 +1,4 @@
-import type { Consequence } from "../../src/domain/recommendation/amendments/consequences.rules.js";
+import type { Consequence } from "../../src/domain/recommendation/amendments/adoption/consequences.rules.js";
 
 /** Phrases of a text and what an amendment makes of them. */
 export type Phrases = readonly (readonly [string, string])[];

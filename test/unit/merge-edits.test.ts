@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
 import { mergeEdits, type Wording } from "../../src/domain/recommendation/writing/merge-edits.rules.js";
 import fc from "../support/fast-check.js";
 

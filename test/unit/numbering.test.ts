@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { paragraphNumbers } from "../../src/domain/recommendation/numbering.rules.js";
-import { ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
-import { paragraphName } from "../../src/domain/recommendation/paragraph-name.rules.js";
+import { ParagraphLevel } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
+import { paragraphName } from "../../src/domain/recommendation/paragraphs/paragraph-name.rules.js";
 import { paragraphsHash } from "../../src/domain/recommendation/paragraphs.rules.js";
 import { paragraphLabels } from "../../src/domain/recommendation/reading/printed-label.rules.js";
 import { parentIndexes, structureProblem, withDescendants } from "../../src/domain/recommendation/structure.rules.js";

@@ -1,6 +1,6 @@
 import { expect, it } from "@jest/globals";
 import { LATIN, letters, roman } from "../../src/domain/recommendation/numbering.rules.js";
-import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
 import {
   isPreambleFirst,
   joinText,

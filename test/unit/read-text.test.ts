@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
 import { readParagraphs, readTranslation } from "../../src/domain/recommendation/reading/read-paragraphs.rules.js";
 import { type ReadingOptions, readText, readWording } from "../../src/domain/recommendation/reading/read-text.rules.js";
 import { RESOLUTIONS, typed, wrap } from "./resolutions.example.js";

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "@jest/globals";
-import { findReferences } from "../../src/domain/recommendation/find-references.rules.js";
+import { findReferences } from "../../src/domain/recommendation/references/find-references.rules.js";
 import { mergedReferences } from "../../src/domain/forwarding/merged-references.rules.js";
 import {
   bindingsOf,
   carryReferences,
   renumber,
   shiftedReferences,
-} from "../../src/domain/recommendation/references.rules.js";
+} from "../../src/domain/recommendation/references/references.rules.js";
 
 const cited = (locale, text) => findReferences(text, locale).map(({ start, end }) => text.slice(start, end));
 

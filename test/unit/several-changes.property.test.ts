@@ -1,9 +1,9 @@
 import { expect, it } from "@jest/globals";
-import { applyChanges } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
-import { outcomesOfAdoption } from "../../src/domain/recommendation/amendments/outcomes.rules.js";
-import { proposedChanges } from "../../src/domain/recommendation/amendments/proposed-changes.js";
+import { applyChanges } from "../../src/domain/recommendation/amendments/adoption/apply-amendment.rules.js";
+import { outcomesOfAdoption } from "../../src/domain/recommendation/amendments/adoption/outcomes.rules.js";
+import { proposedChanges } from "../../src/domain/recommendation/amendments/proposing/proposed-changes.js";
 import { withTitle } from "../../src/domain/recommendation/amendments/title.rules.js";
-import { undoAdoption } from "../../src/domain/recommendation/amendments/undo-adoption.rules.js";
+import { undoAdoption } from "../../src/domain/recommendation/amendments/adoption/undo-adoption.rules.js";
 import { comparePlaces } from "../../src/domain/recommendation/place.rules.js";
 import { parentIndexes, structureProblem } from "../../src/domain/recommendation/structure.rules.js";
 import { Refusal } from "../../src/platform/kernel/refusal.js";

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import { compareVersionsCached } from "../../src/domain/recommendation/version-diff.js";
-import { ParagraphKind } from "../../src/domain/recommendation/paragraph.enums.js";
+import { compareVersionsCached } from "../../src/domain/recommendation/versions/version-diff.js";
+import { ParagraphKind } from "../../src/domain/recommendation/paragraphs/paragraph.enums.js";
 
 const textOf = (words: string) => [{ id: "p", kind: ParagraphKind.OPERATIVE, text: words, place: [1] }];
 

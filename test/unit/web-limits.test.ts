@@ -9,8 +9,8 @@ import {
 } from "../../clients/web/src/features/limits/limits.js";
 import { MAX_POLLS } from "../../src/domain/presentations/poll.service.js";
 import * as server from "../../src/domain/quotas.rules.js";
-import { MAX_AMENDED_PARAGRAPHS } from "../../src/domain/recommendation/amendments/amendment-limits.js";
-import { MAX_AMENDED_CHARACTERS } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
+import { MAX_AMENDED_PARAGRAPHS } from "../../src/domain/recommendation/amendments/proposing/amendment-limits.js";
+import { MAX_AMENDED_CHARACTERS } from "../../src/domain/recommendation/amendments/adoption/apply-amendment.rules.js";
 
 const isTooLong = (paragraphs: AmendedText["paragraphs"], amendment: Partial<AmendedText["amendment"]>): boolean =>
   wouldBeTooLong({ paragraphs, amendment: { parent: null, pieces: [], changes: [], ...amendment } });

@@ -9,7 +9,7 @@ import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import { RuleSet } from "../conference/rule-sets/rule-set.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 import { BallotMode, BallotState, Majority, TallyVisibility } from "./ballot.enums.js";
 import type { MotionKind } from "./motions/motion.enums.js";
 

@@ -2,8 +2,8 @@ import { Field, ID, ObjectType } from "type-graphql";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { Paragraph } from "../recommendation/paragraph.types.js";
-import type { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { Paragraph } from "../recommendation/paragraphs/paragraph.types.js";
+import type { RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 import { Ballot } from "./ballot.entity.js";
 import { MotionKind } from "./motions/motion.enums.js";
 

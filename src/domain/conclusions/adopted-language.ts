@@ -2,7 +2,7 @@ import type { Context } from "../../platform/graphql/context.js";
 import type { Locale } from "../../platform/graphql/locale.js";
 import type { TranslationMark } from "../corrigenda/corrigendum.enums.js";
 import { loadCorrectedParagraphs, loadCorrectedTitle, loadPrintedText } from "../corrigenda/shown-text.loaders.js";
-import { Conformity, type RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { Conformity, type RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { type PlacedParagraph, textsOf, versionsOf } from "../recommendation/recommendation.loaders.js";
 

@@ -8,7 +8,7 @@ import { participationIn } from "../conference/conference.loaders.js";
 import { mayManage } from "../conference/conference.policy.js";
 import type { Participation } from "../conference/participation.entity.js";
 import { printedLabel } from "../recommendation/reading/printed-label.rules.js";
-import { Conformity, type RecommendationText } from "../recommendation/recommendation-version.entity.js";
+import { Conformity, type RecommendationText } from "../recommendation/versions/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import {
   paragraphsOf,

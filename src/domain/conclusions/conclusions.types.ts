@@ -3,7 +3,7 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { ParagraphKind, ParagraphLevel } from "../recommendation/paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../recommendation/paragraphs/paragraph.enums.js";
 import type { ArrangedConclusion, ArrangedConclusions } from "./conclusions.loaders.js";
 
 export const UNDECIDED =

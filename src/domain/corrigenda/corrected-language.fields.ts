@@ -1,11 +1,11 @@
 import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { keptTranslationsOf } from "../recommendation/kept-translations.loaders.js";
-import { OutdatedTranslation, VersionLanguage } from "../recommendation/paragraph.types.js";
-import { Conformity } from "../recommendation/recommendation-version.entity.js";
+import { keptTranslationsOf } from "../recommendation/translations/kept-translations.loaders.js";
+import { OutdatedTranslation, VersionLanguage } from "../recommendation/paragraphs/paragraph.types.js";
+import { Conformity } from "../recommendation/versions/recommendation-version.entity.js";
 import { recommendationById, versionById } from "../recommendation/recommendation.loaders.js";
-import { outdatedTextsOf } from "../recommendation/outdated-translations.loaders.js";
+import { outdatedTextsOf } from "../recommendation/translations/outdated-translations.loaders.js";
 import { TranslationMark } from "./corrigendum.enums.js";
 import { loadChangedText } from "./shown-text.loaders.js";
 import type { Place, ShownText } from "./shown-text.js";

@@ -2,7 +2,7 @@ import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from 
 import type { Locale } from "../../platform/graphql/locale.js";
 import type { AnnullingOffice } from "../ballot/procedure/procedure.enums.js";
 import { Participation } from "../conference/participation.entity.js";
-import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import type { CorrigendumState } from "./corrigendum.enums.js";
 import type { Change } from "./corrigendum.rules.js";

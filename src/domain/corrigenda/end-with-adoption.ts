@@ -1,7 +1,7 @@
 import type { Transaction } from "../../event-log/transactions.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import { replaceWords, type Words } from "../recommendation/amendments/replace-words.js";
-import { Conformity } from "../recommendation/recommendation-version.entity.js";
+import { replaceWords, type Words } from "../recommendation/amendments/proposing/replace-words.js";
+import { Conformity } from "../recommendation/versions/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { isAdopted } from "../recommendation/recommendation.rules.js";
 import { CorrigendumState } from "./corrigendum.enums.js";

@@ -1,7 +1,7 @@
 import { Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { Participation } from "../conference/participation.entity.js";
-import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 
 /**
  * What was filed in one language after the adoption of a version. A ballot rests on the languages of the version, so these words

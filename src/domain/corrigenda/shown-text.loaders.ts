@@ -4,7 +4,7 @@ import { anyOf, queryPrepared } from "../../platform/database/prepared-statement
 import type { Context } from "../../platform/graphql/context.js";
 import { Locale, textIn } from "../../platform/graphql/locale.js";
 import { findIn, rowsBy } from "../../platform/graphql/row-loaders.js";
-import { keptTranslationsOf } from "../recommendation/kept-translations.loaders.js";
+import { keptTranslationsOf } from "../recommendation/translations/kept-translations.loaders.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import {
   currentVersionOf,

@@ -1,8 +1,8 @@
 import { languageTag, Locale, type Translations } from "../../platform/graphql/locale.js";
-import { Conformity, type RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
-import { hasSameWords } from "../recommendation/same-words.rules.js";
+import { Conformity, type RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
+import { hasSameWords } from "../recommendation/translations/same-words.rules.js";
 import type { Structured } from "../recommendation/structure.rules.js";
-import type { FiledParagraph } from "../recommendation/translation-input.js";
+import type { FiledParagraph } from "../recommendation/translations/translation-input.js";
 import { TranslationMark } from "./corrigendum.enums.js";
 import type { Corrigendum } from "./corrigendum.types.js";
 import type { LateTranslation } from "./late-translation.entity.js";

@@ -15,7 +15,7 @@ import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Stance } from "../recommendation/amendments/positions/position.enums.js";
 import * as stored from "../recommendation/amendments/positions/stored-positions.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { requireSeenVersion } from "../recommendation/require-seen-version.js";
+import { requireSeenVersion } from "../recommendation/versions/require-seen-version.js";
 import { refuseState } from "../refusals.js";
 import { lockRow, requireChair, requireOpen } from "../round-table/access.js";
 import { AGREEMENT_ROWS } from "./agreement.audit.js";

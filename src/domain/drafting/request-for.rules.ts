@@ -1,5 +1,5 @@
-import type { RequestedChange } from "../recommendation/amendments/amendment-input.js";
-import { paragraphBefore } from "../recommendation/amendments/apply-amendment.rules.js";
+import type { RequestedChange } from "../recommendation/amendments/proposing/amendment-input.js";
+import { paragraphBefore } from "../recommendation/amendments/adoption/apply-amendment.rules.js";
 import type { AmendmentChange } from "../recommendation/amendments/change.rules.js";
 import type { Paragraph } from "../recommendation/paragraphs.rules.js";
 

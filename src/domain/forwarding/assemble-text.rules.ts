@@ -1,5 +1,5 @@
-import { ParagraphKind, ParagraphLevel } from "../recommendation/paragraph.enums.js";
-import type { MeantTarget } from "../recommendation/references.rules.js";
+import { ParagraphKind, ParagraphLevel } from "../recommendation/paragraphs/paragraph.enums.js";
+import type { MeantTarget } from "../recommendation/references/references.rules.js";
 import { parentIndexes } from "../recommendation/structure.rules.js";
 import { mergeKeys, parentKey } from "./merge-keys.rules.js";
 

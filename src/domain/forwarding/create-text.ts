@@ -4,14 +4,18 @@ import { Locale, type Translations } from "../../platform/graphql/locale.js";
 import { uuidv4 } from "../../platform/kernel/ids.js";
 import { readShownText } from "../corrigenda/shown-text.loaders.js";
 import { QUOTAS } from "../quotas.rules.js";
-import { carryTitles, outdateTitles, type OutdatedTitles } from "../recommendation/outdated-titles.rules.js";
+import {
+  carryTitles,
+  outdateTitles,
+  type OutdatedTitles,
+} from "../recommendation/translations/outdated-titles.rules.js";
 import { joinText } from "../recommendation/paragraphs.rules.js";
-import { reserveSymbol } from "../recommendation/insert-text.js";
+import { reserveSymbol } from "../recommendation/versions/insert-text.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { auditVersion, TEXT_CONTENT } from "../recommendation/recommendation.audit.js";
-import { Conformity } from "../recommendation/recommendation-version.entity.js";
+import { Conformity } from "../recommendation/versions/recommendation-version.entity.js";
 import { copySponsorEntries } from "../recommendation/sponsorship.service.js";
-import { writeVersion } from "../recommendation/text-versions.js";
+import { writeVersion } from "../recommendation/versions/text-versions.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { requireRoomAtRoundTable } from "../recommendation/text-quotas.js";
 import type { AssembledText, Source } from "./assemble-text.rules.js";

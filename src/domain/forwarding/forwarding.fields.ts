@@ -7,7 +7,7 @@ import { isItemOver } from "../round-table/access.js";
 import { admissionOf, mayPreside } from "../round-table/admission.policy.js";
 import { RoundTableKind } from "../round-table/round-table.entity.js";
 import { agendaOf, openPlenaryOf, roundTableById } from "../round-table/round-table.loaders.js";
-import { VersionLanguage } from "../recommendation/paragraph.types.js";
+import { VersionLanguage } from "../recommendation/paragraphs/paragraph.types.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { paragraphsOf } from "../recommendation/recommendation.loaders.js";
 import { mergeKeys } from "./merge-keys.rules.js";

@@ -1,6 +1,6 @@
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import { Participation } from "../conference/participation.entity.js";
-import { RecommendationParagraph } from "../recommendation/paragraph.entity.js";
+import { RecommendationParagraph } from "../recommendation/paragraphs/paragraph.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import type { LineageRelation } from "./lineage.enums.js";
 

@@ -2,7 +2,7 @@ import { Arg, Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { rejectArgument } from "../../platform/graphql/input.js";
 import { Locale, textIn } from "../../platform/graphql/locale.js";
-import { Paragraph } from "../recommendation/paragraph.types.js";
+import { Paragraph } from "../recommendation/paragraphs/paragraph.types.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { paragraphsOf, recommendationById } from "../recommendation/recommendation.loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";

@@ -1,7 +1,7 @@
 import { Field, Int, ObjectType } from "type-graphql";
 import type { Translations } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
-import { Paragraph } from "../recommendation/paragraph.types.js";
+import { Paragraph } from "../recommendation/paragraphs/paragraph.types.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { RoundTableKind } from "../round-table/round-table.entity.js";
 import { LineageRelation } from "./lineage.enums.js";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { visibleText } from "../../platform/kernel/text.js";
-import { ParagraphLevel } from "../recommendation/paragraph.enums.js";
+import { ParagraphLevel } from "../recommendation/paragraphs/paragraph.enums.js";
 import type { ParagraphContent } from "../recommendation/paragraphs.rules.js";
 import { parentIndexes } from "../recommendation/structure.rules.js";
 

@@ -8,7 +8,7 @@ import { Region } from "../conference/regions/region.entity.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { paragraphsOf, recommendationById, versionsOf } from "../recommendation/recommendation.loaders.js";
-import { hasSameWords } from "../recommendation/same-words.rules.js";
+import { hasSameWords } from "../recommendation/translations/same-words.rules.js";
 import { loadRegionOf } from "../round-table/load-region.js";
 import { LineageRelation } from "./lineage.enums.js";
 import { lineageOf, paragraphOriginsOf } from "./lineage.loaders.js";

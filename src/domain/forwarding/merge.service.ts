@@ -7,7 +7,7 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../refusals.js";
-import { paragraphName } from "../recommendation/paragraph-name.rules.js";
+import { paragraphName } from "../recommendation/paragraphs/paragraph-name.rules.js";
 import { isPreambleFirst, joinText, MAX_PARAGRAPHS } from "../recommendation/paragraphs.rules.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
@@ -32,7 +32,7 @@ import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource, type TextFromSources } from "./create-text.js";
 import { proposeAlternatives, requireAlternatives } from "./merge-alternatives.js";
 import { isChairsText } from "../recommendation/chairs-text.js";
-import { lapseProposals } from "../recommendation/end-proposals.js";
+import { lapseProposals } from "../recommendation/proposals/end-proposals.js";
 import { changeState } from "../recommendation/change-state.js";
 import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
 

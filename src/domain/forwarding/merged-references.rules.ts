@@ -1,6 +1,11 @@
 import type { Locale } from "../../platform/graphql/locale.js";
 import type { Paragraph } from "../recommendation/paragraphs.rules.js";
-import { bindingsOf, type Bindings, carryReferences, type MeantTarget } from "../recommendation/references.rules.js";
+import {
+  bindingsOf,
+  type Bindings,
+  carryReferences,
+  type MeantTarget,
+} from "../recommendation/references/references.rules.js";
 import type { ParagraphSource, Source } from "./assemble-text.rules.js";
 
 type MergedParagraph = Paragraph & { readonly origins: readonly ParagraphSource[] };

@@ -4,7 +4,7 @@ import { Ballot } from "../ballot/ballot.entity.js";
 import type { Participation } from "../conference/participation.entity.js";
 import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { requireNoAmendmentUnderVote } from "../recommendation/amendments/amendment-checks.js";
+import { requireNoAmendmentUnderVote } from "../recommendation/amendments/proposing/amendment-checks.js";
 import { AmendmentWithdrawal } from "../recommendation/amendments/amendment-withdrawal.entity.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { isInText } from "../recommendation/amendments/amendment.rules.js";

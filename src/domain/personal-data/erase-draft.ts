@@ -4,7 +4,7 @@ import type { Participation } from "../conference/participation.entity.js";
 import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 import { removeText, requireRemovable } from "../recommendation/recommendation.service.js";
 import { requireNotWithGroup } from "../recommendation/require-not-with-group.js";
 import { acquireRoundTableLock, requireNoOpenBallot } from "../round-table/access.js";

@@ -1,7 +1,7 @@
 import type { Transaction } from "../../event-log/transactions.js";
 import type { Participation } from "../conference/participation.entity.js";
 import { ERASED } from "../erased.rules.js";
-import { endProposal } from "../recommendation/end-proposals.js";
+import { endProposal } from "../recommendation/proposals/end-proposals.js";
 import { Proposal } from "../recommendation/proposals/proposal.entity.js";
 import { ProposalState } from "../recommendation/proposals/proposal.enums.js";
 import { forgetTranslations } from "../translation/stored-translations.js";

@@ -1,7 +1,7 @@
 import { reachable } from "../../platform/graphql/node.js";
 import type { DomainModule } from "../domain-module.js";
 import { isAdmitted } from "../round-table/admission.policy.js";
-import { AmendmentProposalService } from "./amendments/amendment-proposal.service.js";
+import { AmendmentProposalService } from "./amendments/proposing/amendment-proposal.service.js";
 import { AmendmentWithdrawal } from "./amendments/amendment-withdrawal.entity.js";
 import { AmendmentText } from "./amendments/amendment-text.entity.js";
 import { AmendmentTranslationService } from "./amendments/amendment-translation.service.js";
@@ -15,17 +15,17 @@ import { shownAmendmentById } from "./amendments/amendment.loaders.js";
 import { AmendmentMutations } from "./amendments/amendment.mutations.js";
 import { AmendmentService } from "./amendments/amendment.service.js";
 import { AmendmentChangesResolver } from "./amendments/change.fields.js";
-import { EnteredAmendmentResolver } from "./amendments/entered-amendment.resolver.js";
+import { EnteredAmendmentResolver } from "./amendments/proposing/entered-amendment.resolver.js";
 import { AmendmentPosition } from "./amendments/positions/position.entity.js";
 import * as positionEvents from "./amendments/positions/position.events.js";
 import { AmendmentInLanguageResolver } from "./amendments/in-language.fields.js";
 import { AmendmentPositionResolver, AmendmentPositionsResolver } from "./amendments/positions/position.fields.js";
 import { PositionMutations } from "./amendments/positions/position.mutations.js";
 import { PositionService } from "./amendments/positions/position.service.js";
-import { ProposeAmendmentMutations } from "./amendments/propose-amendment.mutations.js";
+import { ProposeAmendmentMutations } from "./amendments/proposing/propose-amendment.mutations.js";
 import { NegotiatingTextResolver } from "./brackets/negotiating-text.fields.js";
-import { NumberingResolver } from "./numbering.fields.js";
-import { ParagraphText, RecommendationParagraph } from "./paragraph.entity.js";
+import { NumberingResolver } from "./paragraphs/numbering.fields.js";
+import { ParagraphText, RecommendationParagraph } from "./paragraphs/paragraph.entity.js";
 import {
   OutdatedTranslationResolver,
   ParagraphResolver,
@@ -33,12 +33,12 @@ import {
   SponsorshipResolver,
   VersionLanguageResolver,
   VersionParagraphsResolver,
-} from "./paragraph.fields.js";
-import { shownProposalById } from "./proposal.loaders.js";
+} from "./paragraphs/paragraph.fields.js";
+import { shownProposalById } from "./proposals/proposal.loaders.js";
 import { ProposalService, readNewText } from "./proposal.service.js";
 import { ReadingResolver } from "./reading/reading.fields.js";
 import { ConferenceRecommendationsResolver } from "./recommendation-list.fields.js";
-import { RecommendationText, RecommendationVersion } from "./recommendation-version.entity.js";
+import { RecommendationText, RecommendationVersion } from "./versions/recommendation-version.entity.js";
 import { Recommendation } from "./recommendation.entity.js";
 import {
   AgendaItemRecommendationsResolver,
@@ -50,8 +50,8 @@ import { shownRecommendationById, versionById } from "./recommendation.loaders.j
 import { RecommendationMutations } from "./recommendation.mutations.js";
 import { mayReadTextOf } from "./recommendation.policy.js";
 import { RecommendationService } from "./recommendation.service.js";
-import { ReferenceResolver } from "./reference.resolver.js";
-import { ReferenceService } from "./reference.service.js";
+import { ReferenceResolver } from "./references/reference.resolver.js";
+import { ReferenceService } from "./references/reference.service.js";
 import { Sponsorship } from "./sponsorship.entity.js";
 import { SponsorshipService } from "./sponsorship.service.js";
 import type { NewRecommendationInput } from "./text.inputs.js";
@@ -64,11 +64,11 @@ import { PrivateDraftService } from "./writing/private-draft.service.js";
 import * as amendmentEvents from "./amendments/amendment.events.js";
 import * as recommendationEvents from "./recommendation.events.js";
 import { RemovalMutations } from "./removal.mutations.js";
-import { lapseProposals } from "./end-proposals.js";
+import { lapseProposals } from "./proposals/end-proposals.js";
 import { ProposalLapseCause } from "./proposals/proposal.enums.js";
 import { OwnLanguageService } from "./proposals/own-language.service.js";
 import { Proposal } from "./proposals/proposal.entity.js";
-import * as proposalEvents from "./proposal.events.js";
+import * as proposalEvents from "./proposals/proposal.events.js";
 import {
   AmendmentProposalResolver,
   NoticeProposalResolver,
@@ -77,7 +77,7 @@ import {
 } from "./proposals/proposal.fields.js";
 import { ProposalMutations } from "./proposals/proposal.mutations.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
-import { ReplacedTitle } from "./replaced-title.entity.js";
+import { ReplacedTitle } from "./translations/replaced-title.entity.js";
 
 /**
  * A paragraph keeps its id through all versions of a text. Only the server reads pasted texts and numbers paragraphs.

@@ -1,5 +1,5 @@
 import type { Locale } from "../../platform/graphql/locale.js";
-import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "./paragraphs/paragraph.enums.js";
 import type { Structured } from "./structure.rules.js";
 
 /** How a paragraph is counted, in no particular language. */

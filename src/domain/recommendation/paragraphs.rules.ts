@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { canonicalJson } from "../../platform/kernel/json.js";
 import { normalizeText } from "../../platform/kernel/text.js";
 import { pairTexts } from "./pair-texts.rules.js";
-import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "./paragraphs/paragraph.enums.js";
 import { comparePlaces, type Place } from "./place.rules.js";
 import type { Structured } from "./structure.rules.js";
 

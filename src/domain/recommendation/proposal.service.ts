@@ -15,7 +15,7 @@ import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { lockRow, requireItemNotOver, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { isChairsText, requireProposer, requireStaffWriter } from "./chairs-text.js";
-import { insertText, type NewText } from "./insert-text.js";
+import { insertText, type NewText } from "./versions/insert-text.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { RecommendationProposedEvent, RecommendationTakenUpEvent } from "./recommendation.events.js";
 import type { NewRecommendationInput, ProposeRecommendationInput } from "./text.inputs.js";

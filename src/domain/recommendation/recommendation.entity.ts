@@ -8,7 +8,7 @@ import { IdeaTopic } from "../breakout/topics/idea-topic.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
-import type { OutdatedTitles } from "./outdated-titles.rules.js";
+import type { OutdatedTitles } from "./translations/outdated-titles.rules.js";
 
 export enum RecommendationState {
   DRAFT = "DRAFT",

@@ -23,7 +23,11 @@ import {
   textsOf,
   versionsOf,
 } from "./recommendation.loaders.js";
-import { Conformity, type RecommendationText, RecommendationVersion } from "./recommendation-version.entity.js";
+import {
+  Conformity,
+  type RecommendationText,
+  RecommendationVersion,
+} from "./versions/recommendation-version.entity.js";
 
 @ObjectType({ description: "A text in one language." })
 @guard(inherited)

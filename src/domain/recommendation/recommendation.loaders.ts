@@ -3,10 +3,10 @@ import type { Reader } from "../../platform/database/database.js";
 import { groupByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { countParagraphs } from "./numbering.rules.js";
-import { RecommendationParagraph } from "./paragraph.entity.js";
-import type { Paragraph as ParagraphObject } from "./paragraph.types.js";
+import { RecommendationParagraph } from "./paragraphs/paragraph.entity.js";
+import type { Paragraph as ParagraphObject } from "./paragraphs/paragraph.types.js";
 import type { Place } from "./place.rules.js";
-import { RecommendationText, RecommendationVersion } from "./recommendation-version.entity.js";
+import { RecommendationText, RecommendationVersion } from "./versions/recommendation-version.entity.js";
 import { Recommendation } from "./recommendation.entity.js";
 import { Sponsorship } from "./sponsorship.entity.js";
 

@@ -12,7 +12,7 @@ import { maySpeakForDelegation, mayPreside } from "../round-table/admission.poli
 import { lockRow, requireNotOver, type RoundTableAccess, lockRoundTable, requireChair } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { limitRate } from "../round-table/limit-rate.js";
-import { adaptAmendmentsToRevision, lapseAmendmentsTo } from "./amendments/settle-amendments.js";
+import { adaptAmendmentsToRevision, lapseAmendmentsTo } from "./amendments/adoption/settle-amendments.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { matchParagraphs } from "./paragraphs.rules.js";
 import type { SubmittedText } from "./proposal.service.js";
@@ -25,7 +25,7 @@ import {
 import type { ReviseRecommendationInput } from "./text.inputs.js";
 import { isEditable, isVotable } from "./recommendation.rules.js";
 import { endSponsorships, leaveSponsors, sponsorsOf } from "./sponsorship.service.js";
-import { type CurrentText, readCurrentText, replaceText } from "./text-versions.js";
+import { type CurrentText, readCurrentText, replaceText } from "./versions/text-versions.js";
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
 import { BallotState } from "../ballot/ballot.enums.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";

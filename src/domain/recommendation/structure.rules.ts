@@ -1,4 +1,4 @@
-import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "./paragraphs/paragraph.enums.js";
 import { LEVEL } from "./level-sentences.rules.js";
 import type { Sentence } from "../../platform/kernel/sentence.js";
 

@@ -1,6 +1,6 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
-import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "./paragraphs/paragraph.enums.js";
 import { ReadingCorrectionInput } from "./reading/reading.types.js";
 import { ConflictResolutionInput } from "./concurrent-edit.errors.js";
 

@@ -5,7 +5,7 @@ import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
-import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 
 @ObjectType({

@@ -8,7 +8,7 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
-import { ParagraphKind } from "../recommendation/paragraph.enums.js";
+import { ParagraphKind } from "../recommendation/paragraphs/paragraph.enums.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { admissionOf, attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";

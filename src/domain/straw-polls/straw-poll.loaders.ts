@@ -3,7 +3,7 @@ import { anyOf, queryPrepared } from "../../platform/database/prepared-statement
 import { type Context, groupByKey } from "../../platform/graphql/context.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
-import type { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import type { RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import {
   paragraphsOf,

@@ -10,7 +10,7 @@ import { type RoundTable, RoundTableState } from "../round-table/round-table.ent
 import { Seat } from "../round-table/seats/seat.entity.js";
 import { clearFloorOfDelegations } from "../speakers-list/clear-floor.js";
 import { withdrawOpenAnswers } from "../straw-polls/straw-poll.service.js";
-import { lapseProposals } from "../recommendation/end-proposals.js";
+import { lapseProposals } from "../recommendation/proposals/end-proposals.js";
 import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
 
 /**

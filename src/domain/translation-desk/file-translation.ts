@@ -10,7 +10,7 @@ import { fileAmendmentText } from "../recommendation/amendments/amendment-transl
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { MAX_TITLE_LENGTH } from "../recommendation/text-input.js";
-import { fileParagraph, fileTitle, requireParagraph } from "../recommendation/amendments/file-in-parts.js";
+import { fileParagraph, fileTitle, requireParagraph } from "../recommendation/amendments/proposing/file-in-parts.js";
 import { PassageKind } from "../translation/translation.enums.js";
 import type { DeskPassage } from "./tasks.rules.js";
 import { wordProposal } from "./word-proposal.js";

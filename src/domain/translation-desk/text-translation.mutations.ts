@@ -3,7 +3,7 @@ import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { FileTranslationInput } from "../recommendation/translation.inputs.js";
+import { FileTranslationInput } from "../recommendation/translations/translation.inputs.js";
 import type { TextTranslationService } from "./text-translation.service.js";
 
 const FileTranslation = mutationResult(

@@ -10,8 +10,12 @@ import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { isAdopted } from "../recommendation/recommendation.rules.js";
 import { MAX_TITLE_LENGTH } from "../recommendation/text-input.js";
 import { requireSeen, requireTranslatable, translateVersion, type TranslationRequest } from "./translate-version.js";
-import { completeParagraphs, readSubmittedText, requireTypedText } from "../recommendation/translation-input.js";
-import type { FileTranslationInput } from "../recommendation/translation.inputs.js";
+import {
+  completeParagraphs,
+  readSubmittedText,
+  requireTypedText,
+} from "../recommendation/translations/translation-input.js";
+import type { FileTranslationInput } from "../recommendation/translations/translation.inputs.js";
 import { refuseInput, refuseViewer } from "../refusals.js";
 import { lockRow, requireNotOver } from "../round-table/access.js";
 

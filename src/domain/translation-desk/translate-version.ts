@@ -8,22 +8,22 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import type { RoundTableAccess } from "../round-table/access.js";
-import { requireAmendable } from "../recommendation/amendments/amendment-checks.js";
-import { replaceWords } from "../recommendation/amendments/replace-words.js";
-import { adaptAmendmentsToTranslation } from "../recommendation/amendments/settle-amendments.js";
+import { requireAmendable } from "../recommendation/amendments/proposing/amendment-checks.js";
+import { replaceWords } from "../recommendation/amendments/proposing/replace-words.js";
+import { adaptAmendmentsToTranslation } from "../recommendation/amendments/adoption/settle-amendments.js";
 import {
   readConformity,
   readFiledParagraphs,
   requireDraft,
   saveTitle,
   saveTranslation,
-} from "../recommendation/filed-translations.js";
+} from "../recommendation/translations/filed-translations.js";
 import { joinText } from "../recommendation/paragraphs.rules.js";
 import { TEXT_ROWS, PARAGRAPHS_CONTENT } from "../recommendation/recommendation.audit.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { TranslationFiledEvent } from "../recommendation/recommendation.events.js";
 import { isAdopted, isVotable } from "../recommendation/recommendation.rules.js";
-import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { Conformity, RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 import { MAX_STORED_TEXT_LENGTH, refuseTooLong } from "../recommendation/text-input.js";
 import {
   completeParagraphs,
@@ -32,8 +32,8 @@ import {
   readSubmittedText,
   type SubmittedText,
   type TypedText,
-} from "../recommendation/translation-input.js";
-import type { FileTranslationInput } from "../recommendation/translation.inputs.js";
+} from "../recommendation/translations/translation-input.js";
+import type { FileTranslationInput } from "../recommendation/translations/translation.inputs.js";
 
 /** Replacing a conformed translation adds a version that has the hash of the one before it. All versions are kept. */
 export const MAX_EQUAL_VERSIONS = 100;

@@ -1,6 +1,6 @@
 import type { Locale } from "../../platform/graphql/locale.js";
 import { normalizeText } from "../../platform/kernel/text.js";
-import { ParagraphLevel } from "../../domain/recommendation/paragraph.enums.js";
+import { ParagraphLevel } from "../../domain/recommendation/paragraphs/paragraph.enums.js";
 import { MAX_PARAGRAPHS, MAX_TEXT_LENGTH } from "../../domain/recommendation/paragraphs.rules.js";
 import { hasBullet } from "../../domain/recommendation/reading/lines.rules.js";
 import { isTitle, opensParagraph } from "../../domain/recommendation/reading/phrases.rules.js";

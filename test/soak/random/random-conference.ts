@@ -1,7 +1,7 @@
 import { CredentialsService } from "../../../src/domain/accreditation/credentials.service.js";
 import { DelegateService } from "../../../src/domain/accreditation/delegate.service.js";
 import { AmendmentService } from "../../../src/domain/recommendation/amendments/amendment.service.js";
-import { AmendmentProposalService } from "../../../src/domain/recommendation/amendments/amendment-proposal.service.js";
+import { AmendmentProposalService } from "../../../src/domain/recommendation/amendments/proposing/amendment-proposal.service.js";
 import { AnnulmentService } from "../../../src/domain/ballot/procedure/annulment.service.js";
 import { BallotOpeningService } from "../../../src/domain/ballot/opening/ballot-opening.service.js";
 import { VotingService } from "../../../src/domain/ballot/votes/voting.service.js";
@@ -27,7 +27,7 @@ import { SittingService } from "../../../src/domain/round-table/sitting.service.
 import { HOOKS } from "../../../src/server/hooks.js";
 import type { Infrastructure } from "../../../src/server/infrastructure.js";
 import { Recommendation } from "../../../src/domain/recommendation/recommendation.entity.js";
-import { readCurrentText } from "../../../src/domain/recommendation/text-versions.js";
+import { readCurrentText } from "../../../src/domain/recommendation/versions/text-versions.js";
 import type { SeededRandom } from "../../support/seeded-random.js";
 
 const COUNTRIES = ["ZM", "KE", "NG", "GH", "TZ", "UG", "RW", "SN", "CI"];

@@ -1,6 +1,6 @@
 import type { Translations } from "../../../platform/graphql/locale.js";
 import { paragraphNumbers } from "../../recommendation/numbering.rules.js";
-import { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import { parentIndexes, type Structured } from "../../recommendation/structure.rules.js";
 import type { Question } from "../opening/question.rules.js";
 

@@ -4,12 +4,12 @@ import { canonicalJson } from "../../../platform/kernel/json.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules.js";
 import { allChangesOf } from "../../recommendation/amendments/change.rules.js";
-import { outcomesOfRevision } from "../../recommendation/amendments/outcomes.rules.js";
+import { outcomesOfRevision } from "../../recommendation/amendments/adoption/outcomes.rules.js";
 import { withTitle } from "../../recommendation/amendments/title.rules.js";
-import { unsettledAmendments } from "../../recommendation/amendments/settle-amendments.js";
+import { unsettledAmendments } from "../../recommendation/amendments/adoption/settle-amendments.js";
 import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
-import { readCurrentText } from "../../recommendation/text-versions.js";
+import { readCurrentText } from "../../recommendation/versions/text-versions.js";
 import { refuseInput, refuseState } from "../../refusals.js";
 import { requireSeatedMember } from "../../round-table/acting-delegation.js";
 import type { Ballot } from "../ballot.entity.js";
@@ -20,7 +20,7 @@ import { previousRound } from "../rounds.js";
 import { questionOnNoAction, questionOnParagraphs } from "./motion-question.rules.js";
 import { MotionKind } from "./motion.enums.js";
 import { divide, MAX_SEPARATE_PARAGRAPHS } from "../motion.rules.js";
-import { requireNoAmendmentUnderVote } from "../../recommendation/amendments/amendment-checks.js";
+import { requireNoAmendmentUnderVote } from "../../recommendation/amendments/proposing/amendment-checks.js";
 
 /** What the chair asks for. `paragraphIds` is empty unless it is a separate vote. */
 export type MotionRequest = {

@@ -9,8 +9,8 @@ import { delegationById } from "../../conference/delegations/delegation.loaders.
 import { countParagraphs } from "../../recommendation/numbering.rules.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { paragraphsOf, recommendationById, versionsOf } from "../../recommendation/recommendation.loaders.js";
-import { ShiftedReferenceObject } from "../../recommendation/reference.types.js";
-import { REFERENCE_ROWS, shiftedBy } from "../../recommendation/shifted-references.js";
+import { ShiftedReferenceObject } from "../../recommendation/references/reference.types.js";
+import { REFERENCE_ROWS, shiftedBy } from "../../recommendation/references/shifted-references.js";
 import { viewerRoleIn } from "../../round-table/admission.policy.js";
 import { Ballot } from "../ballot.entity.js";
 import { BallotState, Outcome } from "../ballot.enums.js";

@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
-import { adaptAmendmentsToRevision } from "../../recommendation/amendments/settle-amendments.js";
+import { adaptAmendmentsToRevision } from "../../recommendation/amendments/adoption/settle-amendments.js";
 import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
 import { Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { RecommendationRevisedEvent } from "../../recommendation/recommendation.events.js";
@@ -10,7 +10,7 @@ import {
   readCurrentText,
   replaceText,
   type TextChange,
-} from "../../recommendation/text-versions.js";
+} from "../../recommendation/versions/text-versions.js";
 import { refuseState } from "../../refusals.js";
 import { returnToAgenda } from "../../round-table/agenda-items/agenda.service.js";
 import type { Ballot } from "../ballot.entity.js";
@@ -21,7 +21,7 @@ import { hasOperativeParagraph } from "../opening/operative.rules.js";
 import { MotionResult } from "./motion.enums.js";
 import { RecommendationStateChangedEvent } from "../motion.events.js";
 import { divide, resultOf } from "../motion.rules.js";
-import { lapseProposals } from "../../recommendation/end-proposals.js";
+import { lapseProposals } from "../../recommendation/proposals/end-proposals.js";
 import { changeState } from "../../recommendation/change-state.js";
 import { ProposalLapseCause } from "../../recommendation/proposals/proposal.enums.js";
 

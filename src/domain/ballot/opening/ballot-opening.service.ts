@@ -4,7 +4,7 @@ import { requireTranslations } from "../../../platform/graphql/translations.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
-import { requireSeenVersion } from "../../recommendation/require-seen-version.js";
+import { requireSeenVersion } from "../../recommendation/versions/require-seen-version.js";
 import { refuseInput } from "../../refusals.js";
 import { lockRow, requireChair, requireOpen } from "../../round-table/access.js";
 import type { OpenBallotInput } from "../ballot.inputs.js";

@@ -5,7 +5,7 @@ import type { Locale } from "../../../platform/graphql/locale.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { canonicalJson } from "../../../platform/kernel/json.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
-import { unsettledAmendments } from "../../recommendation/amendments/settle-amendments.js";
+import { unsettledAmendments } from "../../recommendation/amendments/adoption/settle-amendments.js";
 import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules.js";
 import { changesOf, wordingOf } from "../../recommendation/amendments/change.rules.js";
@@ -16,7 +16,7 @@ import {
   Conformity,
   RecommendationText,
   RecommendationVersion,
-} from "../../recommendation/recommendation-version.entity.js";
+} from "../../recommendation/versions/recommendation-version.entity.js";
 import { requireSponsors } from "../../recommendation/sponsorship.service.js";
 import { refuseState } from "../../refusals.js";
 import { returnToAgenda } from "../../round-table/agenda-items/agenda.service.js";
@@ -29,7 +29,7 @@ import { Decision } from "../decisions/decision.entity.js";
 import { type Question, questionOnAmendment, questionOnText } from "./question.rules.js";
 import { reopenMotion, settleMotion } from "../motions/settle-motion.js";
 import { hasOperativeParagraph } from "./operative.rules.js";
-import { readCurrentText } from "../../recommendation/text-versions.js";
+import { readCurrentText } from "../../recommendation/versions/text-versions.js";
 import { changeState } from "../../recommendation/change-state.js";
 
 /** What a ballot is about: the text or amendment as it was at the opening, with its hashes and the default question. */

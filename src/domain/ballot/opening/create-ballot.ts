@@ -36,7 +36,7 @@ import { publishBallotEvent } from "../publish-ballot-event.js";
 import { MotionKind } from "../motions/motion.enums.js";
 import type { motionAsSubject } from "../motions/motion-subject.js";
 import { applyMotionState } from "../motions/settle-motion.js";
-import { lapseProposals } from "../../recommendation/end-proposals.js";
+import { lapseProposals } from "../../recommendation/proposals/end-proposals.js";
 import { changeState } from "../../recommendation/change-state.js";
 import { ProposalLapseCause } from "../../recommendation/proposals/proposal.enums.js";
 

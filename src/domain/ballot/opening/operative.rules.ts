@@ -1,4 +1,4 @@
-import { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import type { Structured } from "../../recommendation/structure.rules.js";
 
 /** Returns whether a text says anything that can be adopted. Headings and annexes do not count. */

@@ -12,7 +12,7 @@ import {
 } from "../../conference/structure.rules.js";
 import { MAX_CONSULTATIONS, MAX_QUESTIONS, MAX_THEMES } from "../../conference/checks/consultation.rules.js";
 import { QUOTAS } from "../../quotas.rules.js";
-import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import { ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import { MAX_PARAGRAPHS, MAX_TEXT_LENGTH } from "../../recommendation/paragraphs.rules.js";
 import { list } from "../../conference/checks/list.rules.js";
 import { code, line, prose, ref } from "../../conference/checks/plain-text.rules.js";

@@ -1,5 +1,5 @@
 import type { Translations } from "../../../platform/graphql/locale.js";
-import { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import { MAX_PARAGRAPHS, splitText } from "../../recommendation/paragraphs.rules.js";
 import { readTranslation, withoutTypedNumbers } from "../../recommendation/reading/read-paragraphs.rules.js";
 import { type Note, readText } from "../../recommendation/reading/read-text.rules.js";

@@ -1,6 +1,9 @@
-import { MAX_AMENDED_CHARACTERS, proposedEdits } from "../../recommendation/amendments/apply-amendment.rules.js";
+import {
+  MAX_AMENDED_CHARACTERS,
+  proposedEdits,
+} from "../../recommendation/amendments/adoption/apply-amendment.rules.js";
 import { MAX_PARAGRAPHS, splitText } from "../../recommendation/paragraphs.rules.js";
-import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
+import { ParagraphKind } from "../../recommendation/paragraphs/paragraph.enums.js";
 import { structureSentence } from "../../recommendation/structure.rules.js";
 import { LANGUAGES } from "../../conference/countries/country-names.rules.js";
 import type { LooseFile } from "./format.rules.js";

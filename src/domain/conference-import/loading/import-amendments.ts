@@ -1,7 +1,7 @@
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { AmendmentKind, AmendmentState } from "../../recommendation/amendments/amendment.enums.js";
-import { proposedEdits } from "../../recommendation/amendments/apply-amendment.rules.js";
+import { proposedEdits } from "../../recommendation/amendments/adoption/apply-amendment.rules.js";
 import type { AmendmentChange } from "../../recommendation/amendments/change.rules.js";
 import { applyEdits } from "../../recommendation/amendments/word-edits.rules.js";
 import type { ConferenceFile } from "../file/conference-file.rules.js";

@@ -4,7 +4,7 @@ import { insertInBatches } from "../../../platform/database/batch-insert.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { uuidv4, uuidv7 } from "../../../platform/kernel/ids.js";
 import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
-import { ParagraphText, RecommendationParagraph } from "../../recommendation/paragraph.entity.js";
+import { ParagraphText, RecommendationParagraph } from "../../recommendation/paragraphs/paragraph.entity.js";
 import { joinText } from "../../recommendation/paragraphs.rules.js";
 import { Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { symbolOf, versionHash } from "../../recommendation/recommendation.rules.js";
@@ -12,7 +12,7 @@ import {
   Conformity,
   RecommendationText,
   RecommendationVersion,
-} from "../../recommendation/recommendation-version.entity.js";
+} from "../../recommendation/versions/recommendation-version.entity.js";
 import { Sponsorship } from "../../recommendation/sponsorship.entity.js";
 import type { Structured } from "../../recommendation/structure.rules.js";
 import type { ConferenceFile } from "../file/conference-file.rules.js";

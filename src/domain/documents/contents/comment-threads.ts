@@ -2,7 +2,7 @@ import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import type { CommentAudience } from "../../comments/comment.entity.js";
 import type { CommentAnchorState } from "../../comments/comment.types.js";
-import type { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import type { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import { DELEGATION, type Query, ROUND_TABLE, type RoundTableData, type WithDelegation } from "./query.js";
 import { type ListPage, PAGE_INFO, readAll } from "./read-all.js";
 import { type Translated, TRANSLATIONS } from "./translated-words.js";

@@ -1,7 +1,7 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { CommentAudience } from "../../comments/comment.entity.js";
 import { CommentAnchorState } from "../../comments/comment.types.js";
-import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
+import { ParagraphKind } from "../../recommendation/paragraphs/paragraph.enums.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
 import { isolate } from "../text-direction.rules.js";
 import { Wording } from "../wording.js";

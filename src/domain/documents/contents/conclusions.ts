@@ -4,7 +4,7 @@ import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { BallotMode } from "../../ballot/ballot.enums.js";
 import type { TranslationMark } from "../../corrigenda/corrigendum.enums.js";
-import type { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import type { ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
 import { type MessageKey, type Result, Wording } from "../wording.js";
 import { CORRIGENDA, type CorrigendumData, marksOf, notesOn, remarkBlocks, remarksOn } from "./corrigenda.js";

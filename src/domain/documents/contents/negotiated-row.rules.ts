@@ -1,4 +1,4 @@
-import type { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import type { ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import type { TextBlock } from "../document.js";
 
 /** A `BracketedParagraph` of the API, with what the files need to know about its amendments. */

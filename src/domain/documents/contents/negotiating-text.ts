@@ -1,7 +1,7 @@
 import { parse } from "graphql";
 import { languageTag, type Locale } from "../../../platform/graphql/locale.js";
 import type { TranslationMark } from "../../corrigenda/corrigendum.enums.js";
-import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import { ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import { type Block, type Document, optionalBlock, type Pages, type TextBlock } from "../document.js";
 import { Wording } from "../wording.js";
 import { bracketedTexts } from "./bracketed-texts.rules.js";

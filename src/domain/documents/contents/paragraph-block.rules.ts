@@ -1,4 +1,4 @@
-import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import { ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import type { TextBlock } from "../document.js";
 
 export interface LabelledParagraph {

@@ -4,7 +4,7 @@ import type { Locale } from "../../../platform/graphql/locale.js";
 import { rowBy } from "../../../platform/graphql/row-loaders.js";
 import { PersonalDataRecord } from "../../personal-data/personal-data.entity.js";
 import { countParagraphs } from "../../recommendation/numbering.rules.js";
-import { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
 
 export const erasureOfAmendment = rowBy(PersonalDataRecord, "subjectId", { where: "kind = 'AMENDMENT_ERASED'" });

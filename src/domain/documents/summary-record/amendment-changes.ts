@@ -4,12 +4,12 @@ import type { Amendment } from "../../recommendation/amendments/amendment.entity
 import { AmendmentKind } from "../../recommendation/amendments/amendment.enums.js";
 import { amendmentTextsOf } from "../../recommendation/amendments/amendment.loaders.js";
 import { amendmentSymbol, isInText, isUnsettled } from "../../recommendation/amendments/amendment.rules.js";
-import { paragraphBefore } from "../../recommendation/amendments/apply-amendment.rules.js";
+import { paragraphBefore } from "../../recommendation/amendments/adoption/apply-amendment.rules.js";
 import { type AmendmentChange, changesOf } from "../../recommendation/amendments/change.rules.js";
-import { inLanguage } from "../../recommendation/amendments/merge-translations.js";
+import { inLanguage } from "../../recommendation/amendments/adoption/merge-translations.js";
 import { applyEdits, editsBetween } from "../../recommendation/amendments/word-edits.rules.js";
-import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
-import type { RecommendationVersion } from "../../recommendation/recommendation-version.entity.js";
+import { ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
+import type { RecommendationVersion } from "../../recommendation/versions/recommendation-version.entity.js";
 import type { Wording } from "../wording.js";
 import { type Outline, outlinesOf, paragraphWordsOf } from "./amendment-change.loaders.js";
 import { NEW_WORDS, OLD_WORDS, rewordingPhrase, shortened } from "./changed-words.rules.js";

@@ -7,7 +7,7 @@ import type { AmendmentWithdrawal } from "../../recommendation/amendments/amendm
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { amendmentsOf, disownedAmendmentById } from "../../recommendation/amendments/amendment.loaders.js";
 import { amendmentSymbol, isInText } from "../../recommendation/amendments/amendment.rules.js";
-import type { RecommendationVersion } from "../../recommendation/recommendation-version.entity.js";
+import type { RecommendationVersion } from "../../recommendation/versions/recommendation-version.entity.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { versionsOf } from "../../recommendation/recommendation.loaders.js";
 import { isMessageKey, type Wording } from "../wording.js";
@@ -15,7 +15,7 @@ import { erasureOfAmendment } from "./amendment-change.loaders.js";
 import { changesPhrase } from "./amendment-changes.js";
 import { isAdoptedByGroup } from "./drafting-sentences.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
-import { comesFromProposal } from "../../recommendation/proposal.loaders.js";
+import { comesFromProposal } from "../../recommendation/proposals/proposal.loaders.js";
 
 /**
  * Says for each amendment to a text who proposed what, and how it ended if no ballot explains that. Proposal and end are separate

@@ -13,7 +13,7 @@ import { isAgreement } from "../../drafting/agreement.loaders.js";
 import { presentationOfItem, speakersOf } from "../../presentations/presentation.loaders.js";
 import { amendmentsOf } from "../../recommendation/amendments/amendment.loaders.js";
 import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules.js";
-import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
+import { ParagraphKind } from "../../recommendation/paragraphs/paragraph.enums.js";
 import { type Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { recommendationsOfItem } from "../../recommendation/recommendation.loaders.js";
 import type { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";

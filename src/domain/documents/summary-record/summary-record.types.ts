@@ -5,7 +5,7 @@ import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { smallRows } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { TranslationMark } from "../../corrigenda/corrigendum.enums.js";
-import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import { ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";

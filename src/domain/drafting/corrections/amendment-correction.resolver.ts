@@ -15,7 +15,7 @@ import { CorrectAmendmentInput } from "./amendment-correction.inputs.js";
 import { withdrawalsOf } from "./amendment-correction.loaders.js";
 import { isNamedByStaff, obstacleToCorrection } from "./amendment-correction.rules.js";
 import type { AmendmentCorrectionService } from "./amendment-correction.service.js";
-import { wordedProposalsOf } from "../../recommendation/proposal.loaders.js";
+import { wordedProposalsOf } from "../../recommendation/proposals/proposal.loaders.js";
 
 const CorrectAmendment = mutationResult(
   "correctAmendment",

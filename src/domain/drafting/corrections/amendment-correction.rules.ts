@@ -1,4 +1,4 @@
-import type { RequestedAmendment } from "../../recommendation/amendments/amendment-input.js";
+import type { RequestedAmendment } from "../../recommendation/amendments/proposing/amendment-input.js";
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { isInText, isUnsettled, isWithdrawable } from "../../recommendation/amendments/amendment.rules.js";
 import type { AmendmentWithdrawal } from "../../recommendation/amendments/amendment-withdrawal.entity.js";

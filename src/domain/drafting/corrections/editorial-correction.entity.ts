@@ -3,8 +3,8 @@ import { Column, Entity, ForeignKey, PrimaryColumn, Unique } from "typeorm";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { smallRows } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
-import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
-import { RecommendationVersion } from "../../recommendation/recommendation-version.entity.js";
+import { ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
+import { RecommendationVersion } from "../../recommendation/versions/recommendation-version.entity.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
 
 /** The two versions have the whole wordings. This keeps what screens and the record quote, so that they need not compare them. */

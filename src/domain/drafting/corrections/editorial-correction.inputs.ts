@@ -1,5 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import { ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 
 @InputType({
   description: "Input for an editorial correction. Send `title`, or `paragraphId` with `text`, `level` or both.",

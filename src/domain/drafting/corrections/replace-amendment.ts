@@ -1,7 +1,7 @@
 import type { Transaction } from "../../../event-log/transactions.js";
 import { Notice, NoticeKind } from "../../notices/notice.entity.js";
 import { notifyDelegations } from "../../notices/notify-about-corrections.js";
-import { nextNumber, requireRoomForAmendment } from "../../recommendation/amendments/amendment-limits.js";
+import { nextNumber, requireRoomForAmendment } from "../../recommendation/amendments/proposing/amendment-limits.js";
 import { AmendmentText } from "../../recommendation/amendments/amendment-text.entity.js";
 import { AmendmentWithdrawal } from "../../recommendation/amendments/amendment-withdrawal.entity.js";
 import { type Amendment, AmendmentAcceptance } from "../../recommendation/amendments/amendment.entity.js";
@@ -9,15 +9,15 @@ import { AmendmentState } from "../../recommendation/amendments/amendment.enums.
 import { AmendmentCorrectedEvent, idsOf } from "../../recommendation/amendments/amendment.events.js";
 import { endByWithdrawal } from "../../recommendation/amendments/amendment.service.js";
 import { changesOf, columnsFor } from "../../recommendation/amendments/change.rules.js";
-import { checkAgainstText } from "../../recommendation/amendments/check-against-text.js";
-import { announceAmendment, insertAmendment } from "../../recommendation/amendments/insert-amendment.js";
+import { checkAgainstText } from "../../recommendation/amendments/proposing/check-against-text.js";
+import { announceAmendment, insertAmendment } from "../../recommendation/amendments/proposing/insert-amendment.js";
 import type { LockedAmendment } from "../../recommendation/amendments/lock-amendment.js";
-import { inLanguage, readTexts, textColumnsFor } from "../../recommendation/amendments/merge-translations.js";
+import { inLanguage, readTexts, textColumnsFor } from "../../recommendation/amendments/adoption/merge-translations.js";
 import { Stance } from "../../recommendation/amendments/positions/position.enums.js";
 import * as stored from "../../recommendation/amendments/positions/stored-positions.js";
 import type { Proposer } from "../../recommendation/amendments/proposer.js";
-import { unsettledAmendments } from "../../recommendation/amendments/settle-amendments.js";
-import { readCurrentText } from "../../recommendation/text-versions.js";
+import { unsettledAmendments } from "../../recommendation/amendments/adoption/settle-amendments.js";
+import { readCurrentText } from "../../recommendation/versions/text-versions.js";
 import { refuseInput } from "../../refusals.js";
 import { correctedRequest, withContradictions } from "./amendment-correction.rules.js";
 

@@ -1,11 +1,11 @@
 import { requireOneOf, requireText } from "../../../platform/graphql/input.js";
 import { QUOTAS } from "../../quotas.rules.js";
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
-import { MAX_AMENDED_CHARACTERS } from "../../recommendation/amendments/apply-amendment.rules.js";
+import { MAX_AMENDED_CHARACTERS } from "../../recommendation/amendments/adoption/apply-amendment.rules.js";
 import { type AmendmentChange, changesOf } from "../../recommendation/amendments/change.rules.js";
 import { withoutTitle } from "../../recommendation/amendments/title.rules.js";
 import { keepTypography } from "../../recommendation/amendments/word-edits.rules.js";
-import type { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import type { ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import { MAX_TEXT_LENGTH, type Paragraph } from "../../recommendation/paragraphs.rules.js";
 import { readWording } from "../../recommendation/reading/read-text.rules.js";
 import { structureProblem } from "../../recommendation/structure.rules.js";

@@ -3,14 +3,17 @@ import type { Transaction } from "../../../event-log/transactions.js";
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { AmendmentKind } from "../../recommendation/amendments/amendment.enums.js";
 import { allChangesOf, type AmendmentChange } from "../../recommendation/amendments/change.rules.js";
-import { consequencesOfRevision, consequencesOfRuling } from "../../recommendation/amendments/consequences.rules.js";
-import { type Outcomes, outcomesOf } from "../../recommendation/amendments/outcomes.rules.js";
-import * as settling from "../../recommendation/amendments/settle-amendments.js";
+import {
+  consequencesOfRevision,
+  consequencesOfRuling,
+} from "../../recommendation/amendments/adoption/consequences.rules.js";
+import { type Outcomes, outcomesOf } from "../../recommendation/amendments/adoption/outcomes.rules.js";
+import * as settling from "../../recommendation/amendments/adoption/settle-amendments.js";
 import { titleIn, withoutTitle } from "../../recommendation/amendments/title.rules.js";
 import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { RecommendationRevisedEvent } from "../../recommendation/recommendation.events.js";
-import { type CurrentText, replaceText, type TextChange } from "../../recommendation/text-versions.js";
+import { type CurrentText, replaceText, type TextChange } from "../../recommendation/versions/text-versions.js";
 import { AgreedParagraph } from "../paragraphs.entity.js";
 import { followCorrection } from "./editorial-correction.rules.js";
 

@@ -1,20 +1,20 @@
 import type { Transaction } from "../../../event-log/transactions.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { Refusal } from "../../../platform/kernel/refusal.js";
-import type { RequestedAmendment } from "../../recommendation/amendments/amendment-input.js";
-import { nextNumber, requireRoomForAmendment } from "../../recommendation/amendments/amendment-limits.js";
+import type { RequestedAmendment } from "../../recommendation/amendments/proposing/amendment-input.js";
+import { nextNumber, requireRoomForAmendment } from "../../recommendation/amendments/proposing/amendment-limits.js";
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { changesOf } from "../../recommendation/amendments/change.rules.js";
-import { checkAgainstText } from "../../recommendation/amendments/check-against-text.js";
-import { insertAmendment } from "../../recommendation/amendments/insert-amendment.js";
+import { checkAgainstText } from "../../recommendation/amendments/proposing/check-against-text.js";
+import { insertAmendment } from "../../recommendation/amendments/proposing/insert-amendment.js";
 import {
   copyPositions,
   readPositions,
   readSharedWordings,
 } from "../../recommendation/amendments/positions/stored-positions.js";
-import { unsettledAmendments } from "../../recommendation/amendments/settle-amendments.js";
+import { unsettledAmendments } from "../../recommendation/amendments/adoption/settle-amendments.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
-import { type CurrentText, readCurrentText } from "../../recommendation/text-versions.js";
+import { type CurrentText, readCurrentText } from "../../recommendation/versions/text-versions.js";
 import { requestFor } from "../request-for.rules.js";
 
 interface Route {

@@ -8,7 +8,7 @@ import { BallotState } from "../../ballot/ballot.enums.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { NoticeKind } from "../../notices/notice.entity.js";
 import { notifyDraftingGroup } from "../../notices/notify.js";
-import { requireAmendable } from "../../recommendation/amendments/amendment-checks.js";
+import { requireAmendable } from "../../recommendation/amendments/proposing/amendment-checks.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { requireNotWithGroup } from "../../recommendation/require-not-with-group.js";
 import { refuseInput, refuseState } from "../../refusals.js";

@@ -1,5 +1,5 @@
 import type { AmendmentChange } from "./change.rules.js";
-import { rebaseEdits } from "./rebase-edits.rules.js";
+import { rebaseEdits } from "./adoption/rebase-edits.rules.js";
 import type { Edit } from "./word-edits.rules.js";
 
 /**

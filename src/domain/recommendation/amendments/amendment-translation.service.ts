@@ -12,7 +12,7 @@ import type { Recommendation } from "../recommendation.entity.js";
 import { joinText, MAX_TEXT_LENGTH } from "../paragraphs.rules.js";
 import { readWording } from "../reading/read-text.rules.js";
 import { MAX_TITLE_LENGTH } from "../text-input.js";
-import { readCurrentText } from "../text-versions.js";
+import { readCurrentText } from "../versions/text-versions.js";
 import { AmendmentText } from "./amendment-text.entity.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentTranslatedEvent, idsOf } from "./amendment.events.js";
@@ -20,7 +20,7 @@ import type { FileAmendmentTranslationInput } from "./amendment.inputs.js";
 import { lockAmendment } from "./lock-amendment.js";
 import { isUnsettled } from "./amendment.rules.js";
 import { type AmendmentChange, changesOf, paragraphsWrittenBy } from "./change.rules.js";
-import { deleteTexts, inLanguage, readTexts, readTranslations, textColumnsFor } from "./merge-translations.js";
+import { deleteTexts, inLanguage, readTexts, readTranslations, textColumnsFor } from "./adoption/merge-translations.js";
 import { applyEdits, editsBetween, keepTypography } from "./word-edits.rules.js";
 
 /** Lets the secretariat translate amendments, so that adopting them also changes the translations of the text. */

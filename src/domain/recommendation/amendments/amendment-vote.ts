@@ -2,16 +2,16 @@ import { type EntityManager, In, IsNull, MoreThan } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
 import { refuseState } from "../../refusals.js";
 import { Recommendation } from "../recommendation.entity.js";
-import { requireNoAmendmentUnderVote, requireTextNotVotedOn } from "./amendment-checks.js";
+import { requireNoAmendmentUnderVote, requireTextNotVotedOn } from "./proposing/amendment-checks.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
 import { AmendmentAdoptedEvent, AmendmentRejectedEvent, AmendmentRuledEvent, idsOf } from "./amendment.events.js";
 import { isInText, isUnsettled } from "./amendment.rules.js";
 import { allChangesOf, type AmendmentChange, changesOf, columnsFor } from "./change.rules.js";
 import { reasonFor } from "./contradictions.rules.js";
-import { deleteOutdatedTexts } from "./merge-translations.js";
-import { outcomesOfAdoption, outcomesOfRevision } from "./outcomes.rules.js";
-import { requireApplicable } from "./require-applicable.js";
+import { deleteOutdatedTexts } from "./adoption/merge-translations.js";
+import { outcomesOfAdoption, outcomesOfRevision } from "./adoption/outcomes.rules.js";
+import { requireApplicable } from "./adoption/require-applicable.js";
 import {
   incorporate,
   lapseSubAmendments,
@@ -19,8 +19,8 @@ import {
   readContradictions,
   settle,
   unsettledAmendments,
-} from "./settle-amendments.js";
-import { undoAdoptionOf } from "./undo-adoption.js";
+} from "./adoption/settle-amendments.js";
+import { undoAdoptionOf } from "./adoption/undo-adoption.js";
 import { votingOrder } from "./voting-order.rules.js";
 import { dropPositionsWithoutSeat } from "./positions/stored-positions.js";
 import { AMENDMENT_CONTENT } from "./amendment.audit.js";

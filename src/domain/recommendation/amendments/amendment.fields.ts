@@ -8,9 +8,9 @@ import { isUuid } from "../../../platform/kernel/ids.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
 import { AMENDMENT_QUOTAS } from "../../quotas.rules.js";
-import { toPieces } from "../paragraph.fields.js";
-import { Paragraph, ParagraphTextObject, TextPiece } from "../paragraph.types.js";
-import { ParagraphKind } from "../paragraph.enums.js";
+import { toPieces } from "../paragraphs/paragraph.fields.js";
+import { Paragraph, ParagraphTextObject, TextPiece } from "../paragraphs/paragraph.types.js";
+import { ParagraphKind } from "../paragraphs/paragraph.enums.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { recommendationById } from "../recommendation.loaders.js";
 import { attributesAt, viewerRoleIn } from "../../round-table/admission.policy.js";
@@ -36,7 +36,7 @@ import {
   remainingPiecesOf,
   suggestionOf,
   votingOrderOf,
-} from "./amendment-preview.js";
+} from "./proposing/amendment-preview.js";
 
 @Resolver(() => Amendment)
 export class AmendmentResolver {

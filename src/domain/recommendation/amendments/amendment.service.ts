@@ -23,13 +23,13 @@ import {
 import type { RuleOnAlternativesInput, RuleOnAmendmentInput, WithdrawAmendmentInput } from "./amendment.inputs.js";
 import { AmendmentWithdrawal } from "./amendment-withdrawal.entity.js";
 import { handOverOpposition } from "./positions/stored-positions.js";
-import { requireApplicable } from "./require-applicable.js";
-import { incorporate, lapseSubAmendments, readContradictions, settle } from "./settle-amendments.js";
+import { requireApplicable } from "./adoption/require-applicable.js";
+import { incorporate, lapseSubAmendments, readContradictions, settle } from "./adoption/settle-amendments.js";
 import { lockAmendment, type LockedAmendment } from "./lock-amendment.js";
 import { Amendment, AmendmentAcceptance, DisownedAmendment } from "./amendment.entity.js";
 import { isUnsettled, isWithdrawable } from "./amendment.rules.js";
 import { AmendmentState, type ContradictionRuling } from "./amendment.enums.js";
-import { requireAmendable, requireNoAmendmentUnderVote } from "./amendment-checks.js";
+import { requireAmendable, requireNoAmendmentUnderVote } from "./proposing/amendment-checks.js";
 import { ruleOnAlternatives, ruleOnContradiction } from "./chair-rulings.js";
 
 export const MAX_REASON_LENGTH = 500;

@@ -8,11 +8,11 @@ import { ContradictionRuling } from "./amendment.enums.js";
 import { AmendmentAlternativesRuledEvent, AmendmentReducedEvent, idsOf } from "./amendment.events.js";
 import { isInText, isUnsettled } from "./amendment.rules.js";
 import { allChangesOf, type AmendmentChange, changesOf } from "./change.rules.js";
-import { consequencesOfRuling } from "./consequences.rules.js";
+import { consequencesOfRuling } from "./adoption/consequences.rules.js";
 import { contradictionsOf, reasonFor, restOf } from "./contradictions.rules.js";
-import { deleteTexts } from "./merge-translations.js";
-import { outcomesOf } from "./outcomes.rules.js";
-import { applyOutcomes, lapseAmendments, readAmendedText, unsettledAmendments } from "./settle-amendments.js";
+import { deleteTexts } from "./adoption/merge-translations.js";
+import { outcomesOf } from "./adoption/outcomes.rules.js";
+import { applyOutcomes, lapseAmendments, readAmendedText, unsettledAmendments } from "./adoption/settle-amendments.js";
 import { applyEdits } from "./word-edits.rules.js";
 
 /** Ends an amendment that adopted ones contradict, or limits it to the rest. */

@@ -4,15 +4,15 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { lightList, smallRows } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
-import { ParagraphLevel } from "../paragraph.enums.js";
-import { toPieces } from "../paragraph.fields.js";
-import { Paragraph, TextPiece } from "../paragraph.types.js";
-import { ShiftedReferenceObject } from "../reference.types.js";
-import { REFERENCE_ROWS } from "../shifted-references.js";
-import { baseOf, paragraphIn, piecesWith, shiftedByAdoption } from "./amendment-preview.js";
+import { ParagraphLevel } from "../paragraphs/paragraph.enums.js";
+import { toPieces } from "../paragraphs/paragraph.fields.js";
+import { Paragraph, TextPiece } from "../paragraphs/paragraph.types.js";
+import { ShiftedReferenceObject } from "../references/reference.types.js";
+import { REFERENCE_ROWS } from "../references/shifted-references.js";
+import { baseOf, paragraphIn, piecesWith, shiftedByAdoption } from "./proposing/amendment-preview.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentKind } from "./amendment.enums.js";
-import { paragraphBefore } from "./apply-amendment.rules.js";
+import { paragraphBefore } from "./adoption/apply-amendment.rules.js";
 import { type AmendmentChange, changesOf, paragraphsWrittenBy } from "./change.rules.js";
 
 @ObjectType("AmendmentChange", { description: "What an amendment does to one paragraph or to the title." })

@@ -1,9 +1,9 @@
 import { derivedUuid } from "../../../platform/kernel/ids.js";
-import { type ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
+import { type ParagraphKind, ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import { joinText, splitText } from "../paragraphs.rules.js";
 import type { Place } from "../place.rules.js";
 import { AmendmentKind } from "./amendment.enums.js";
-import type { Contradiction } from "./rebase-edits.rules.js";
+import type { Contradiction } from "./adoption/rebase-edits.rules.js";
 import type { Edit } from "./word-edits.rules.js";
 
 /** One change that an amendment makes to the current text. */

@@ -2,7 +2,7 @@ import type { Amendment } from "./amendment.entity.js";
 import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
 import { isInText } from "./amendment.rules.js";
 import { allChangesOf, type AmendmentChange, changesOf } from "./change.rules.js";
-import { type Contradiction, contradictionsIn } from "./rebase-edits.rules.js";
+import { type Contradiction, contradictionsIn } from "./adoption/rebase-edits.rules.js";
 import { applyEdits } from "./word-edits.rules.js";
 
 /**

@@ -1,4 +1,4 @@
-import type { ParagraphKind } from "../paragraph.enums.js";
+import type { ParagraphKind } from "../paragraphs/paragraph.enums.js";
 import type { Paragraph } from "../paragraphs.rules.js";
 import { comparePlaces, type Place } from "../place.rules.js";
 import { parentIndexes } from "../structure.rules.js";

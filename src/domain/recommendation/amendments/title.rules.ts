@@ -1,4 +1,4 @@
-import { type ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
+import { type ParagraphKind, ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import type { Paragraph } from "../paragraphs.rules.js";
 
 /** No real paragraph has this kind, so nothing is placed beside the title or belongs to it. */

@@ -1,8 +1,8 @@
-import { paragraphName } from "../paragraph-name.rules.js";
+import { paragraphName } from "../paragraphs/paragraph-name.rules.js";
 import type { Paragraph } from "../paragraphs.rules.js";
 import { withDescendants } from "../structure.rules.js";
 import { type AmendmentChange, byAmendment, paragraphsWrittenBy } from "./change.rules.js";
-import { capitalize } from "./apply-amendment.rules.js";
+import { capitalize } from "./adoption/apply-amendment.rules.js";
 import { AmendmentKind } from "./amendment.enums.js";
 import { countWords, type Edit } from "./word-edits.rules.js";
 

@@ -2,7 +2,7 @@ import type { Locale } from "../../../platform/graphql/locale.js";
 import { type AmendmentChange, byAmendment } from "../amendments/change.rules.js";
 import { indexOf } from "../amendments/paragraph-index.rules.js";
 import { withoutTitle } from "../amendments/title.rules.js";
-import { ParagraphKind, type ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphKind, type ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import type { Paragraph } from "../paragraphs.rules.js";
 import { comparePlaces } from "../place.rules.js";
 import { depthOf } from "../structure.rules.js";

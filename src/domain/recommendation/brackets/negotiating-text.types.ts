@@ -4,8 +4,8 @@ import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { smallRowsWithLists } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Amendment } from "../amendments/amendment.entity.js";
-import { ParagraphLevel } from "../paragraph.enums.js";
-import { OutdatedTranslation, Paragraph } from "../paragraph.types.js";
+import { ParagraphLevel } from "../paragraphs/paragraph.enums.js";
+import { OutdatedTranslation, Paragraph } from "../paragraphs/paragraph.types.js";
 
 export enum BracketedParagraphKind {
   CURRENT = "CURRENT",

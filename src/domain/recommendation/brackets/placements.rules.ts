@@ -1,8 +1,8 @@
 import { AmendmentKind } from "../amendments/amendment.enums.js";
-import { applyChanges } from "../amendments/apply-amendment.rules.js";
+import { applyChanges } from "../amendments/adoption/apply-amendment.rules.js";
 import { type AmendmentChange, paragraphsWrittenBy } from "../amendments/change.rules.js";
 import { indexOf } from "../amendments/paragraph-index.rules.js";
-import { ParagraphKind } from "../paragraph.enums.js";
+import { ParagraphKind } from "../paragraphs/paragraph.enums.js";
 import type { Paragraph } from "../paragraphs.rules.js";
 
 /** What the adoption of one amendment does to the order of the paragraphs. */

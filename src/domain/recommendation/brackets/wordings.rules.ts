@@ -1,7 +1,7 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { AmendmentKind } from "../amendments/amendment.enums.js";
 import { type AmendmentChange, paragraphsWrittenBy } from "../amendments/change.rules.js";
-import { consequences } from "../amendments/consequences.rules.js";
+import { consequences } from "../amendments/adoption/consequences.rules.js";
 import { applyEdits, editsBetween } from "../amendments/word-edits.rules.js";
 import { joinText, type Paragraph } from "../paragraphs.rules.js";
 import type { Rewording } from "./brackets.rules.js";

@@ -12,17 +12,17 @@ import { lockRow, requireNotOver, requireOpen, type RoundTableAccess } from "../
 import { requireActingDelegation } from "../../round-table/acting-delegation.js";
 import { maySpeakForDelegation, viewerRoleOf } from "../../round-table/admission.policy.js";
 import { limitRate } from "../../round-table/limit-rate.js";
-import { requireAmendable } from "../amendments/amendment-checks.js";
-import { requireRoomForAmendment } from "../amendments/amendment-limits.js";
+import { requireAmendable } from "../amendments/proposing/amendment-checks.js";
+import { requireRoomForAmendment } from "../amendments/proposing/amendment-limits.js";
 import { MAX_REASON_LENGTH } from "../amendments/amendment.service.js";
 import { Recommendation } from "../recommendation.entity.js";
-import { readCurrentText } from "../text-versions.js";
-import { endProposal, requireWaiting } from "../end-proposals.js";
+import { readCurrentText } from "../versions/text-versions.js";
+import { endProposal, requireWaiting } from "./end-proposals.js";
 import { requireProposal, requireStart } from "./proposal-input.js";
 import { PROPOSAL_ROWS } from "./proposal.audit.js";
 import { Proposal } from "./proposal.entity.js";
 import { ProposalState } from "./proposal.enums.js";
-import { ProposalMadeEvent } from "../proposal.events.js";
+import { ProposalMadeEvent } from "./proposal.events.js";
 import type { DeclineProposalInput, ProposeInOwnLanguageInput } from "./proposal.inputs.js";
 
 const { WAITING, WORDED, WITHDRAWN, DECLINED } = ProposalState;

@@ -7,7 +7,7 @@ import { shareable } from "../../../platform/graphql/sharing.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { Participation } from "../../conference/participation.entity.js";
 import { Amendment } from "../amendments/amendment.entity.js";
-import { ParagraphKind } from "../paragraph.enums.js";
+import { ParagraphKind } from "../paragraphs/paragraph.enums.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { ProposalLapseCause, ProposalState } from "./proposal.enums.js";
 

@@ -8,13 +8,13 @@ import { Notice } from "../../notices/notice.entity.js";
 import { QUOTAS } from "../../quotas.rules.js";
 import { Amendment } from "../amendments/amendment.entity.js";
 import { amendmentById } from "../amendments/amendment.loaders.js";
-import { PieceOperation } from "../paragraph.enums.js";
-import { TextPiece } from "../paragraph.types.js";
+import { PieceOperation } from "../paragraphs/paragraph.enums.js";
+import { TextPiece } from "../paragraphs/paragraph.types.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { recommendationById } from "../recommendation.loaders.js";
 import { diffWords } from "../word-diff.rules.js";
 import { Proposal } from "./proposal.entity.js";
-import { proposalById, proposalOfAmendment, waitingProposalsOf } from "../proposal.loaders.js";
+import { proposalById, proposalOfAmendment, waitingProposalsOf } from "./proposal.loaders.js";
 
 /** A comparison counts as one row for so many characters, towards the limit of the operation. */
 const CHARACTERS_IN_ROW = 300;

@@ -1,6 +1,6 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../../platform/graphql/locale.js";
-import { ParagraphKind } from "../paragraph.enums.js";
+import { ParagraphKind } from "../paragraphs/paragraph.enums.js";
 
 @InputType({ description: "Input for proposing a change in another language than that of the text." })
 export class ProposeInOwnLanguageInput {

@@ -1,4 +1,4 @@
-import { ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import type { Block } from "./block-text.rules.js";
 import { withSectionNumbers } from "./headings.rules.js";
 import { guessHyphen, spellingsOf } from "./hyphens.rules.js";

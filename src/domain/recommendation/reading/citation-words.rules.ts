@@ -1,6 +1,6 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { ARABIC_ORDINALS } from "../numbering.rules.js";
-import { REFERENCE_WORDS } from "../reference-words.rules.js";
+import { REFERENCE_WORDS } from "../references/reference-words.rules.js";
 
 /** What tells a reference to the text itself from one to another document, beyond `REFERENCE_WORDS`. */
 interface CitationWords {

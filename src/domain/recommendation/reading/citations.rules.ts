@@ -1,4 +1,4 @@
-import { matchAt } from "../find-references.rules.js";
+import { matchAt } from "../references/find-references.rules.js";
 import { CITATION_LANGUAGES, type CitationLanguage, likelyLanguages } from "./citation-words.rules.js";
 import { opensParagraph } from "./phrases.rules.js";
 import { evenSpaces, plainSpaces } from "./spaces.rules.js";

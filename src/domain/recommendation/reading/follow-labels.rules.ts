@@ -1,5 +1,5 @@
 import { ABJAD, type Count, LATIN, labelOf, letters, roman } from "../numbering.rules.js";
-import { ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import type { Block } from "./block-text.rules.js";
 import { likelyLanguages } from "./citation-words.rules.js";
 import { type Citation, citationsIn, firstDocumentIn, type Part } from "./citations.rules.js";

@@ -1,4 +1,4 @@
-import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import { depthOf, type Structured } from "../structure.rules.js";
 import type { Block } from "./block-text.rules.js";
 import type { PlacedBlock } from "./outline.rules.js";

@@ -1,4 +1,4 @@
-import { ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import { opensParagraph, startsInLowerCase } from "./phrases.rules.js";
 import { levelsOf, type TypedNumber } from "./typed-number.rules.js";
 

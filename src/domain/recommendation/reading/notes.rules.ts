@@ -1,5 +1,5 @@
 import { type Count, labelOf } from "../numbering.rules.js";
-import { ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import { type Block, type Remark, typedText } from "./block-text.rules.js";
 import { openingsOf } from "./openings.rules.js";
 import type { ReadingNoteKind } from "./reading.types.js";

@@ -1,4 +1,4 @@
-import { ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import { depthOf } from "../structure.rules.js";
 import { type Block, typedText } from "./block-text.rules.js";
 import { withDigitHeadings } from "./headings.rules.js";

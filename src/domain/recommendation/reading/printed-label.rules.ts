@@ -1,6 +1,6 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { type Count, countParagraphs, labelOf } from "../numbering.rules.js";
-import { ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import type { Structured } from "../structure.rules.js";
 import { sectionNumbersOf, typedNumbersOf } from "./typed-number.rules.js";
 

@@ -1,6 +1,6 @@
 import { normalizeText } from "../../../platform/kernel/text.js";
 import { countParagraphs } from "../numbering.rules.js";
-import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import { joinText, type ParagraphContent, splitText } from "../paragraphs.rules.js";
 import type { Structured } from "../structure.rules.js";
 import { typedText } from "./block-text.rules.js";

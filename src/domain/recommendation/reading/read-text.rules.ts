@@ -2,7 +2,7 @@ import type { Locale } from "../../../platform/graphql/locale.js";
 import { visibleText } from "../../../platform/kernel/text.js";
 import { type Count, countParagraphs, labelOf } from "../numbering.rules.js";
 import { pairTexts } from "../pair-texts.rules.js";
-import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import { type ParagraphContent, splitText } from "../paragraphs.rules.js";
 import type { Structured } from "../structure.rules.js";
 import { type Block, typedText } from "./block-text.rules.js";

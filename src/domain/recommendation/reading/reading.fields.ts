@@ -11,7 +11,7 @@ import { viewerRoleIn } from "../../round-table/admission.policy.js";
 import { shownRecommendationById } from "../recommendation.loaders.js";
 import { requirePastedText, requireReading } from "../text-input.js";
 import { MAX_PARAGRAPHS, MAX_TEXT_LENGTH } from "../paragraphs.rules.js";
-import { type CurrentText, readCurrentText } from "../text-versions.js";
+import { type CurrentText, readCurrentText } from "../versions/text-versions.js";
 import type { Wording } from "../writing/merge-edits.rules.js";
 import { loadDraftVersion, loadOwnDraft } from "../writing/private-draft.loaders.js";
 import { notesOnWording } from "./read-text.rules.js";

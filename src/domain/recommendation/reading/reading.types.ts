@@ -2,7 +2,7 @@ import { Field, InputType, Int, ObjectType, registerEnumType } from "type-graphq
 import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { smallRows } from "../../../platform/graphql/row-budget.js";
-import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 
 export enum ReadingNoteKind {
   RENUMBERED = "RENUMBERED",

@@ -1,5 +1,5 @@
 import { ARABIC_ORDINALS } from "../numbering.rules.js";
-import { ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import type { Block } from "./block-text.rules.js";
 import type { Line } from "./lines.rules.js";
 import {

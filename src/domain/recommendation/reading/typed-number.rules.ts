@@ -1,6 +1,6 @@
 import { withoutInvisible } from "../../../platform/kernel/text.js";
 import { ABJAD, ARABIC_HEADINGS, ARABIC_ORDINALS, LATIN, roman } from "../numbering.rules.js";
-import { ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import { isLongTitle, isTitle, opensOperative, startsInLowerCase, withoutDirection } from "./phrases.rules.js";
 import { evenSpaces, typedLength } from "./spaces.rules.js";
 

@@ -1,6 +1,6 @@
 import type { Count } from "../numbering.rules.js";
 import { depthOf } from "../structure.rules.js";
-import { ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import type { Part } from "./citations.rules.js";
 import type { TypedNumber } from "./typed-number.rules.js";
 

@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
 import { normalizeText } from "../../../platform/kernel/text.js";
 import { pairTexts } from "../pair-texts.rules.js";
-import { ParagraphKind } from "../paragraph.enums.js";
+import { ParagraphKind } from "../paragraphs/paragraph.enums.js";
 import type { ParagraphContent } from "../paragraphs.rules.js";
 import { fitLevels } from "../reading/levels.rules.js";
 import { depthOf, parentIndexes } from "../structure.rules.js";
-import { unmovedIds } from "../version-diff.rules.js";
+import { unmovedIds } from "../versions/version-diff.rules.js";
 
 export interface Wording {
   readonly title: string;

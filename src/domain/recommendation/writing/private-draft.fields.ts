@@ -6,7 +6,7 @@ import { isUuid } from "../../../platform/kernel/ids.js";
 import { participationById } from "../../conference/conference.loaders.js";
 import { QUOTAS } from "../../quotas.rules.js";
 import { admissionOf } from "../../round-table/admission.policy.js";
-import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../paragraphs/paragraph.enums.js";
 import { joinText, type ParagraphContent } from "../paragraphs.rules.js";
 import { PrivateDraft } from "./private-draft.entity.js";
 import { loadDraftVersion, loadOwnDraft, privateDraftsAt } from "./private-draft.loaders.js";

@@ -13,7 +13,7 @@ import { type Admission, maySpeakForDelegation } from "../../round-table/admissi
 import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { requireStaffWriter } from "../chairs-text.js";
-import { insertText, requireTopic } from "../insert-text.js";
+import { insertText, requireTopic } from "../versions/insert-text.js";
 import type { ParagraphContent } from "../paragraphs.rules.js";
 import { Recommendation, RecommendationState } from "../recommendation.entity.js";
 import { MAX_TITLE_LENGTH, requireParagraphs, type TextInput } from "../text-input.js";

@@ -1,10 +1,10 @@
 import { visibleText } from "../../../platform/kernel/text.js";
 import { AmendmentKind } from "../../../domain/recommendation/amendments/amendment.enums.js";
 import { indexOf } from "../../../domain/recommendation/amendments/paragraph-index.rules.js";
-import type { ParagraphLevel } from "../../../domain/recommendation/paragraph.enums.js";
+import type { ParagraphLevel } from "../../../domain/recommendation/paragraphs/paragraph.enums.js";
 import { joinText, type Paragraph, splitText } from "../../../domain/recommendation/paragraphs.rules.js";
 import { depthOf, type Structured, withDescendants } from "../../../domain/recommendation/structure.rules.js";
-import { unmovedIds } from "../../../domain/recommendation/version-diff.rules.js";
+import { unmovedIds } from "../../../domain/recommendation/versions/version-diff.rules.js";
 import { type Carried, carryWords } from "./carry-words.js";
 import type { Step } from "./comparison.js";
 import { partsOf } from "./match-rows.rules.js";

@@ -1,5 +1,5 @@
-import { followSplit } from "../../../domain/recommendation/amendments/follow-split.rules.js";
-import { rebaseEdits } from "../../../domain/recommendation/amendments/rebase-edits.rules.js";
+import { followSplit } from "../../../domain/recommendation/amendments/adoption/follow-split.rules.js";
+import { rebaseEdits } from "../../../domain/recommendation/amendments/adoption/rebase-edits.rules.js";
 import { applyEdits, editsBetween, isSameEdit } from "../../../domain/recommendation/amendments/word-edits.rules.js";
 import { joinText, type Paragraph } from "../../../domain/recommendation/paragraphs.rules.js";
 import type { Step } from "./comparison.js";

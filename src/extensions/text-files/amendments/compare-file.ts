@@ -1,10 +1,10 @@
 import type { InvalidInput } from "../../../platform/graphql/domain-errors.js";
 import { Refusal } from "../../../platform/kernel/refusal.js";
 import { normalizeText, visibleText } from "../../../platform/kernel/text.js";
-import { requireAmendment } from "../../../domain/recommendation/amendments/amendment-input.js";
-import { requireWithinLimits } from "../../../domain/recommendation/amendments/amendment-limits.js";
+import { requireAmendment } from "../../../domain/recommendation/amendments/proposing/amendment-input.js";
+import { requireWithinLimits } from "../../../domain/recommendation/amendments/proposing/amendment-limits.js";
 import { indexOf } from "../../../domain/recommendation/amendments/paragraph-index.rules.js";
-import type { AmendmentChangeInput } from "../../../domain/recommendation/amendments/propose-amendment.inputs.js";
+import type { AmendmentChangeInput } from "../../../domain/recommendation/amendments/proposing/propose-amendment.inputs.js";
 import { withoutTitle } from "../../../domain/recommendation/amendments/title.rules.js";
 import { keepTypography } from "../../../domain/recommendation/amendments/word-edits.rules.js";
 import type { Paragraph } from "../../../domain/recommendation/paragraphs.rules.js";

@@ -1,9 +1,9 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
-import type { RequestedChange } from "../../../domain/recommendation/amendments/amendment-input.js";
+import type { RequestedChange } from "../../../domain/recommendation/amendments/proposing/amendment-input.js";
 import type { AmendmentKind } from "../../../domain/recommendation/amendments/amendment.enums.js";
 import type { AmendmentChange } from "../../../domain/recommendation/amendments/change.rules.js";
-import type { AmendmentChangeInput } from "../../../domain/recommendation/amendments/propose-amendment.inputs.js";
-import type { ParagraphKind, ParagraphLevel } from "../../../domain/recommendation/paragraph.enums.js";
+import type { AmendmentChangeInput } from "../../../domain/recommendation/amendments/proposing/propose-amendment.inputs.js";
+import type { ParagraphKind, ParagraphLevel } from "../../../domain/recommendation/paragraphs/paragraph.enums.js";
 import type { Paragraph } from "../../../domain/recommendation/paragraphs.rules.js";
 import type { DiffPiece } from "../../../domain/recommendation/word-diff.rules.js";
 import type { FileParagraph, SetApart } from "../file-content.js";

@@ -1,10 +1,10 @@
 import { AmendmentKind } from "../../../domain/recommendation/amendments/amendment.enums.js";
-import { paragraphBefore } from "../../../domain/recommendation/amendments/apply-amendment.rules.js";
+import { paragraphBefore } from "../../../domain/recommendation/amendments/adoption/apply-amendment.rules.js";
 import type { AmendmentChange } from "../../../domain/recommendation/amendments/change.rules.js";
-import { effectOf } from "../../../domain/recommendation/amendments/duplicates.js";
+import { effectOf } from "../../../domain/recommendation/amendments/proposing/duplicates.js";
 import { indexOf } from "../../../domain/recommendation/amendments/paragraph-index.rules.js";
 import { applyEdits, type Edit, editsBetween } from "../../../domain/recommendation/amendments/word-edits.rules.js";
-import { ParagraphLevel } from "../../../domain/recommendation/paragraph.enums.js";
+import { ParagraphLevel } from "../../../domain/recommendation/paragraphs/paragraph.enums.js";
 import { joinText, type Paragraph, splitText } from "../../../domain/recommendation/paragraphs.rules.js";
 import { depthOf } from "../../../domain/recommendation/structure.rules.js";
 import { containerAt } from "./carry-over.js";

@@ -1,7 +1,7 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { visibleText } from "../../../platform/kernel/text.js";
 import { titleIn } from "../../../domain/recommendation/amendments/title.rules.js";
-import { ParagraphKind, ParagraphLevel } from "../../../domain/recommendation/paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../../../domain/recommendation/paragraphs/paragraph.enums.js";
 import {
   joinText,
   type Paragraph,

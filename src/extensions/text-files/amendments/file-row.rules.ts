@@ -1,5 +1,5 @@
 import { normalizeText } from "../../../platform/kernel/text.js";
-import { ParagraphLevel } from "../../../domain/recommendation/paragraph.enums.js";
+import { ParagraphLevel } from "../../../domain/recommendation/paragraphs/paragraph.enums.js";
 import { isLongTitle, isTitle, opensParagraph } from "../../../domain/recommendation/reading/phrases.rules.js";
 import { startNumberOf } from "../../../domain/recommendation/reading/start-number.rules.js";
 import { PREAMBULAR_STYLE, type TypedNumber } from "../../../domain/recommendation/reading/typed-number.rules.js";

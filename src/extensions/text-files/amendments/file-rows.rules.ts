@@ -1,6 +1,6 @@
 import { paragraphBlock } from "../../../domain/documents/contents/paragraph-block.rules.js";
 import { printable } from "../../../domain/documents/formats/printable.rules.js";
-import { ParagraphLevel } from "../../../domain/recommendation/paragraph.enums.js";
+import { ParagraphLevel } from "../../../domain/recommendation/paragraphs/paragraph.enums.js";
 import { type Paragraph, splitText } from "../../../domain/recommendation/paragraphs.rules.js";
 import { hasBullet } from "../../../domain/recommendation/reading/lines.rules.js";
 import { endingOf, opensParagraph } from "../../../domain/recommendation/reading/phrases.rules.js";

@@ -1,9 +1,9 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { AmendmentKind } from "../../../domain/recommendation/amendments/amendment.enums.js";
-import { findReferences } from "../../../domain/recommendation/find-references.rules.js";
+import { findReferences } from "../../../domain/recommendation/references/find-references.rules.js";
 import { countParagraphs } from "../../../domain/recommendation/numbering.rules.js";
 import type { Paragraph } from "../../../domain/recommendation/paragraphs.rules.js";
-import { keyOf, Outline, referencesIn } from "../../../domain/recommendation/references.rules.js";
+import { keyOf, Outline, referencesIn } from "../../../domain/recommendation/references/references.rules.js";
 import type { Step } from "./comparison.js";
 import { splitParts } from "./edited-text.rules.js";
 import type { Plan } from "./plan-steps.js";

@@ -1,10 +1,10 @@
 import { AmendmentKind } from "../../../domain/recommendation/amendments/amendment.enums.js";
 import { indexOf } from "../../../domain/recommendation/amendments/paragraph-index.rules.js";
 import { keepTypography } from "../../../domain/recommendation/amendments/word-edits.rules.js";
-import { ParagraphKind } from "../../../domain/recommendation/paragraph.enums.js";
+import { ParagraphKind } from "../../../domain/recommendation/paragraphs/paragraph.enums.js";
 import { joinText, type Paragraph, splitText } from "../../../domain/recommendation/paragraphs.rules.js";
 import { depthOf, parentIndexes, withDescendants } from "../../../domain/recommendation/structure.rules.js";
-import { unmovedIds } from "../../../domain/recommendation/version-diff.rules.js";
+import { unmovedIds } from "../../../domain/recommendation/versions/version-diff.rules.js";
 import type { Step } from "./comparison.js";
 import type { EditedParagraph } from "./edited-text.rules.js";
 import { connected, replacement, stepOf, textAfter } from "./steps.js";

@@ -1,12 +1,12 @@
 import { uuidv4 } from "../../../platform/kernel/ids.js";
 import { Refusal } from "../../../platform/kernel/refusal.js";
 import { AMENDMENT_QUOTAS } from "../../../domain/quotas.rules.js";
-import type { RequestedChange } from "../../../domain/recommendation/amendments/amendment-input.js";
+import type { RequestedChange } from "../../../domain/recommendation/amendments/proposing/amendment-input.js";
 import { AmendmentKind } from "../../../domain/recommendation/amendments/amendment.enums.js";
-import { applyChanges } from "../../../domain/recommendation/amendments/apply-amendment.rules.js";
+import { applyChanges } from "../../../domain/recommendation/amendments/adoption/apply-amendment.rules.js";
 import type { AmendmentChange } from "../../../domain/recommendation/amendments/change.rules.js";
-import { proposedChanges } from "../../../domain/recommendation/amendments/proposed-changes.js";
-import type { ParagraphLevel } from "../../../domain/recommendation/paragraph.enums.js";
+import { proposedChanges } from "../../../domain/recommendation/amendments/proposing/proposed-changes.js";
+import type { ParagraphLevel } from "../../../domain/recommendation/paragraphs/paragraph.enums.js";
 import { type Paragraph, splitText } from "../../../domain/recommendation/paragraphs.rules.js";
 import type { Step } from "./comparison.js";
 
