@@ -1,4 +1,4 @@
-// Covers: domain/split/ domain/breakout/ domain/round-table/attendance/set-presence.ts domain/structure/check-in-at-regions.ts
+// Covers: domain/split/ domain/breakout/ domain/round-table/attendance/set-presence.ts domain/structure/delegations/check-in-at-regions.ts
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";

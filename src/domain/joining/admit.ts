@@ -12,7 +12,7 @@ import { lockOwnAccount } from "../identity/open-sessions.js";
 import { type HashedCode, insertHashedCodes } from "../identity/write-access-codes.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
-import { requireRoomForStaff } from "../structure/change-staff.js";
+import { requireRoomForStaff } from "../structure/staff/change-staff.js";
 import { findOwn, requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
 import { assignTranslator } from "../translation-desk/translators.js";
 import { JoinRequest } from "./join-request.entity.js";

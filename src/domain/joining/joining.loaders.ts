@@ -7,7 +7,7 @@ import { Country } from "../conference/countries/country.types.js";
 import { Delegation, TAKING_PART } from "../conference/delegations/delegation.entity.js";
 import { Region } from "../conference/regions/region.entity.js";
 import { suggestedRegionCode } from "../conference/regions/suggested-regions.rules.js";
-import { identityOf } from "../structure/add-delegations.js";
+import { identityOf } from "../structure/delegations/add-delegations.js";
 import { JoinRequest } from "./join-request.entity.js";
 import type { Joining } from "./joining.entity.js";
 import { JoinObstacle } from "./joining.enums.js";

@@ -14,7 +14,7 @@ import { requireSecret } from "../identity/starter-secrets.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import { fileOfNewConference } from "../structure/create-conference.service.js";
+import { fileOfNewConference } from "../structure/conference/create-conference.service.js";
 import { requireCountry, requireLength, requireLine } from "../structure/require-values.js";
 import { DecisionMethod } from "./joining.enums.js";
 import { JoiningOpenedEvent } from "./joining.events.js";

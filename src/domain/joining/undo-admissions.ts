@@ -11,7 +11,7 @@ import { refuseState } from "../refusals.js";
 import { withdrawDelegates } from "../round-table/attendance/withdraw-delegates.js";
 import { endAccess, endFunctions } from "../structure/end-access.js";
 import { requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
-import { withdrawDelegations } from "../structure/withdraw-delegation.js";
+import { withdrawDelegations } from "../structure/delegations/withdraw-delegation.js";
 import { correctAttendance } from "./correct-attendance.js";
 import { JoinRequest } from "./join-request.entity.js";
 import { JoinAdmissionUndoneEvent } from "./joining.events.js";

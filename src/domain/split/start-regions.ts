@@ -15,7 +15,7 @@ import { RoundTable, RoundTableState } from "../round-table/round-table.entity.j
 import { checkedInAt } from "../round-table/attendance/set-presence.js";
 import { lackingQuorum, openSitting } from "../round-table/sitting.service.js";
 import { requireBallotsDeclared } from "../structure/affected-round-tables.js";
-import { checkInAtRegions } from "../structure/check-in-at-regions.js";
+import { checkInAtRegions } from "../structure/delegations/check-in-at-regions.js";
 import type { StructureChange } from "../structure/structure-change.js";
 import { namingRoundTable } from "./naming-round-table.js";
 
